@@ -17,9 +17,9 @@ const { values } = parseArgs({
 });
 const [runs, seed] = [Number(values.runs), Number(values.seed)];
 
-function report(name: string, { read, refused }: FuzzCounts): void {
+function report(name: string, { read, rejected }: FuzzCounts): void {
   console.log(
-    `${name}: ${read + refused} inputs, seed ${seed}: ${read} accepted, ${refused} rejected, no failures`,
+    `${name}: ${read + rejected} inputs, seed ${seed}: ${read} accepted, ${rejected} rejected, no failures`,
   );
 }
 

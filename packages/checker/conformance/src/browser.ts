@@ -13,7 +13,9 @@ export {
   checkTrace,
   /** @deprecated Renamed to `checkTrace`. */
   checkTrace as judgeTrace,
-  type Judgement,
+  type ModelValidation,
+  /** @deprecated Renamed to `ModelValidation`. */
+  type ModelValidation as Judgement,
   type ReportOptions,
   reportTrace,
 } from './model/check-trace.js';
@@ -26,4 +28,15 @@ export { readMappedLog } from './trace/mapping/read-log.js';
 export { readExecution } from './trace/read/any-format.js';
 export { joinTraces } from './trace/read/join.js';
 export type * from './trace/report.js';
-export type * from './trace/trace.js';
+export type {
+  EventLog,
+  EventParameters,
+  EventPayload as Said,
+  ExactTimes,
+  Observation,
+  SkippedLines as LeftOut,
+  Trace,
+  TraceEvent,
+  TraceHeader,
+  TraceOrder,
+} from './trace/trace.js';

@@ -22,7 +22,7 @@ export function withRelativePath<C extends { readonly file: string }>(conjunct: 
   return path === undefined ? conjunct : { ...conjunct, file: path.relative('.', conjunct.file) };
 }
 
-/** More conjuncts than this would hide the one that matters. */
+/** The maximum number of conjuncts reported. More would bury the relevant one. */
 const maxConjuncts = 4;
 
 /** Selects the conjuncts to report: the distinct innermost ones that cause the failure. */

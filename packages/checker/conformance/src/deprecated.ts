@@ -1,4 +1,5 @@
-// Exports of earlier releases, kept for compatibility. They come from the defining files, because internal.ts needs the types of Node.
+// Exports of earlier releases, kept for compatibility. They are re-exported from the files that define them,
+// because internal.ts requires Node's type declarations.
 
 export {
   /** @deprecated Use `traceTexts`: its events have the labels and the states of a behaviour. */
@@ -58,7 +59,7 @@ export {
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   check,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  compareFound,
+  compareResults as compareFound,
   /** @deprecated Use `TranscriptionReport`. */
   type Verdict,
 } from './check/compare-with-tlc.js';
@@ -97,8 +98,8 @@ export {
   type Signature,
 } from './check/operators/table.js';
 export {
-  /** @deprecated Use `startWhere` from `@synod/spec` without this argument. */
-  pickByReads,
+  /** @deprecated Use `withInitialPredicate` from `@synod/spec` without this argument. */
+  filterMemoized as pickByReads,
 } from './check/read-tracking/memoize-by-reads.js';
 export {
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
@@ -106,47 +107,47 @@ export {
   /** @deprecated Use `TranscriptionReport`. */
   type RefinementCheck,
   /** @deprecated Use `TranscriptionReport`. */
-  type View,
+  type RefinementView as View,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  viewsOf,
+  refinementViews as viewsOf,
 } from './check/refinement.js';
 export {
-  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  askedOperators,
   /** @deprecated Use `TranscriptionOptions`. */
-  type LookAtTextOptions,
+  type ExploreCompiledOptions as LookAtTextOptions,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  lookAtText,
+  exploreCompiled as lookAtText,
+  /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
+  withArgumentTuples as askedOperators,
 } from './check/sides/compiled.js';
 export {
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   buffersOf,
   /** @deprecated Use `TranscriptionReport`. */
-  type PackedCode,
+  type PackedCompiledResult as PackedText,
   /** @deprecated Use `TranscriptionReport`. */
-  type PackedFound,
+  type PackedSideResult as PackedFound,
   /** @deprecated Use `TranscriptionReport`. */
-  type PackedText,
+  type PackedTypeScriptResult as PackedCode,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  packCode,
+  packCompiledResult as packText,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  packFound,
+  packSideResult as packFound,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  packText,
+  packTypeScriptResult as packCode,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  unpackCode,
+  unpackCompiledResult as unpackText,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  unpackFound,
+  unpackSideResult as unpackFound,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  unpackText,
+  unpackTypeScriptResult as unpackCode,
 } from './check/sides/pack.js';
 export {
   /** @deprecated Use `TranscriptionReport`. */
-  type Found,
+  type CompiledResult as FoundInText,
   /** @deprecated Use `TranscriptionReport`. */
-  type FoundInCode,
+  type SideResult as Found,
   /** @deprecated Use `TranscriptionReport`. */
-  type FoundInText,
+  type TypeScriptResult as FoundInCode,
 } from './check/sides/result.js';
 export {
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
@@ -156,9 +157,9 @@ export {
 } from './check/sides/tlc-export.js';
 export {
   /** @deprecated Use `TranscriptionOptions`. */
-  type LookOptions,
+  type ExploreTypeScriptOptions as LookOptions,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
-  lookAtCode,
+  exploreTypeScript as lookAtCode,
 } from './check/sides/typescript.js';
 export {
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
@@ -177,6 +178,12 @@ export {
   rateText,
 } from './coverage/thresholds.js';
 export {
+  /** @deprecated Use `distance` from the fastest-levenshtein package. */
+  closestMatch as nearest,
+  /** @deprecated Use `distance` from the fastest-levenshtein package. */
+  didYouMean,
+} from './did-you-mean.js';
+export {
   /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
   openEngine,
   /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
@@ -189,12 +196,22 @@ export {
   type StepGraph as EngineGraph,
 } from './engine/state-graph.js';
 export {
+  /** @deprecated Renamed to `GeneratedSuite`. */
+  type GeneratedSuite as Generated,
+} from './generate/generate.js';
+export {
+  /** @deprecated Renamed to `CoverageCriterion`. */
+  type CoverageCriterion as Cover,
   /** @deprecated Pass the string literal to `generateBehaviours`. */
-  covers,
+  coverageCriteria as covers,
+  /** @deprecated Renamed to `UncoveredGoal`. */
+  type UncoveredGoal as Uncovered,
 } from './generate/goals.js';
 export {
+  /** @deprecated Renamed to `ObservationMode`. */
+  type ObservationMode as Observe,
   /** @deprecated Pass the string literal to `traceTexts`. */
-  observations,
+  observationModes as observations,
 } from './generate/write-traces.js';
 export {
   /** @deprecated Use `ExportedGraph`. */
@@ -204,7 +221,7 @@ export {
 } from './graph/numbering.js';
 export {
   /** @deprecated Use `ExportedGraph`. */
-  type Recognised,
+  type RecognisedGraph as Recognised,
   /** @deprecated Use `readGraph`: it detects the format. */
   readGraphAs,
   /** @deprecated Use `readGraph`: it detects the format. */
@@ -226,9 +243,9 @@ export {
 } from './model/check-trace.js';
 export {
   /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
-  headerConstants,
+  assertConstantsMatch as refuseOtherConstants,
   /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
-  refuseOtherConstants,
+  headerConstants,
 } from './model/config.js';
 export {
   /** @deprecated Use `openGraph`: it decompresses files, and reads standard input as `-`. */
@@ -253,8 +270,12 @@ export {
   generateTypes as vocabularyText,
 } from './model/generate-types.js';
 export {
+  /** @deprecated Renamed to `ResultCache`. */
+  type ResultCache as Keep,
+} from './model/model.js';
+export {
   /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
-  admitted,
+  checkHeader as admitted,
   /** @deprecated Use `Model`. */
   type OpenedEngine,
   /** @deprecated Use `Model`. */
@@ -265,22 +286,16 @@ export {
   specModel,
 } from './model/open-specification.js';
 export {
-  /** @deprecated Use `distance` from the fastest-levenshtein package. */
-  didYouMean,
-  /** @deprecated Use `distance` from the fastest-levenshtein package. */
-  nearest,
-} from './spelling.js';
-export {
   /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
-  named,
+  namedValues as named,
   /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
   stateValues,
 } from './state-values.js';
 export {
   /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
-  asksForOperators,
-  /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
   eventCount,
+  /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
+  observesOperators as asksForOperators,
 } from './trace/events.js';
 export {
   /** @deprecated Use `explainTrace`: its report lists the enabled steps and the failing conjunct. */
@@ -288,11 +303,11 @@ export {
 } from './trace/explain/explain.js';
 export {
   /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
-  beyondModel,
+  boundHint as nearBound,
   /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
-  damagedBefore,
+  corruptLineReason as damagedBefore,
   /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
-  nearBound,
+  outOfBoundsReason as beyondModel,
 } from './trace/explain/inconclusive.js';
 export {
   /** @deprecated Use `explainTrace`: its report lists the enabled steps and the failing conjunct. */
@@ -355,10 +370,10 @@ export {
 export {
   /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
   cutOf,
-  /** @deprecated Use `Validation`. */
-  type Reached,
   /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
-  readReached,
+  parseReachedCut as readReached,
+  /** @deprecated Use `Validation`. */
+  type ReachedCut as Reached,
   /** @deprecated Use `Validation`. */
   type TlcMaximalCut,
   /** @deprecated Use `Validation`. */
@@ -370,13 +385,15 @@ export {
   /** @deprecated Use `Trace`. */
   type EventLog,
   /** @deprecated Use `Trace`. */
-  type Said,
+  type EventPayload as Said,
+  /** @deprecated Renamed to `SkippedLines`. */
+  type SkippedLines as LeftOut,
 } from './trace/trace.js';
 export {
-  /** @deprecated Use `Validation`. */
-  type Following,
   /** @deprecated Use `validateTrace` on the events recorded so far. */
   followTrace,
+  /** @deprecated Use `Validation`. */
+  type IncrementalValidator as Following,
   /** @deprecated Use `explainTrace`: its report lists the enabled steps and the failing conjunct. */
   nextEvents,
   /** @deprecated Use `TraceReport`. */

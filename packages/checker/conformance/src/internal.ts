@@ -29,7 +29,7 @@ export { compareOperators } from './check/compare-operators.js';
 export {
   type CheckOptions,
   check,
-  compareFound,
+  compareResults,
   compareWithTlc,
   type Verdict,
 } from './check/compare-with-tlc.js';
@@ -51,43 +51,48 @@ export {
   operatorTable,
   type Signature,
 } from './check/operators/table.js';
-export { pickByReads } from './check/read-tracking/memoize-by-reads.js';
-export { checkRefinement, type RefinementCheck, type View, viewsOf } from './check/refinement.js';
-export { askedOperators, type LookAtTextOptions, lookAtText } from './check/sides/compiled.js';
+export { filterMemoized } from './check/read-tracking/memoize-by-reads.js';
+export {
+  checkRefinement,
+  type RefinementCheck,
+  type RefinementView,
+  refinementViews,
+} from './check/refinement.js';
+export { type ExploreCompiledOptions, exploreCompiled, withArgumentTuples } from './check/sides/compiled.js';
 export {
   buffersOf,
-  type PackedCode,
-  type PackedFound,
-  type PackedText,
-  packCode,
-  packFound,
-  packText,
-  unpackCode,
-  unpackFound,
-  unpackText,
+  type PackedCompiledResult,
+  type PackedSideResult,
+  type PackedTypeScriptResult,
+  packCompiledResult,
+  packSideResult,
+  packTypeScriptResult,
+  unpackCompiledResult,
+  unpackSideResult,
+  unpackTypeScriptResult,
 } from './check/sides/pack.js';
-export type { Found, FoundInCode, FoundInText } from './check/sides/result.js';
+export type { CompiledResult, SideResult, TypeScriptResult } from './check/sides/result.js';
 export {
   readTlcExport,
   type TlcExport,
 } from './check/sides/tlc-export.js';
-export { type LookOptions, lookAtCode } from './check/sides/typescript.js';
+export { type ExploreTypeScriptOptions, exploreTypeScript } from './check/sides/typescript.js';
 export { variablesOf } from './check/transcription/common-operators.js';
 export { shownConjuncts, withRelativePath } from './conjunct.js';
 export { type CoverageLimits, type TraceCoverage, traceCoverage } from './coverage/per-trace.js';
 export { rateText } from './coverage/thresholds.js';
-export { openEngine, openModule, openModule as openForeignSpec } from './engine/open.js';
+export { closestMatch, didYouMean } from './did-you-mean.js';
+export { openEngine, openModule } from './engine/open.js';
 export {
   graphOfEngine,
-  type StepGraph as EngineGraph,
   type StepGraph,
   type StepGraphOptions,
   stepGraphOf,
 } from './engine/state-graph.js';
-export { covers } from './generate/goals.js';
-export { observations } from './generate/write-traces.js';
+export { coverageCriteria } from './generate/goals.js';
+export { observationModes } from './generate/write-traces.js';
 export { type Numbering, numberStates } from './graph/numbering.js';
-export { type Recognised, readGraphAs, recogniseGraph } from './graph/read/any-format.js';
+export { type RecognisedGraph, readGraphAs, recogniseGraph } from './graph/read/any-format.js';
 export { readPrintedTraces } from './graph/read/error-traces.js';
 export {
   exportSource,
@@ -97,33 +102,31 @@ export { getOrCreate } from './memoize.js';
 export {
   divergenceOf,
   inconclusiveVerdict,
-  type Judgement,
-  type Judging,
+  type ModelValidation,
   strictReason,
   strictReasons,
+  type TraceValidator,
   traceReportFields,
   validateAgainstModel,
   validateAgainstSpace,
 } from './model/check-trace.js';
-export { headerConstants, refuseOtherConstants } from './model/config.js';
+export { assertConstantsMatch, headerConstants } from './model/config.js';
 export { graphBytes, readConfig, standardInput } from './model/files.js';
 export { openModel } from './model/from-graph.js';
 export { engineModel, modelOf, specSpace } from './model/from-spec.js';
 export {
-  admitted,
+  checkHeader,
   compiledEngine,
   type OpenedEngine,
   type OpenedModule,
-  type OpenedModule as ForeignSpec,
   openedModule,
 } from './model/module.js';
 export { specModel } from './model/open-specification.js';
 export * from './public.js';
-export { didYouMean, nearest } from './spelling.js';
-export { named, stateValues } from './state-values.js';
-export { asksForOperators, eventCount, gapReason, gapText, isMidRun } from './trace/events.js';
+export { namedValues, stateValues } from './state-values.js';
+export { eventCount, gapReason, gapText, isMidRun, observesOperators } from './trace/events.js';
 export { eventReport } from './trace/explain/explain.js';
-export { beyondModel, damagedBefore, nearBound } from './trace/explain/inconclusive.js';
+export { boundHint, corruptLineReason, outOfBoundsReason } from './trace/explain/inconclusive.js';
 export { guardsOf } from './trace/explain/mismatch.js';
 export {
   uncheckedInvariants,
@@ -135,7 +138,7 @@ export { type EventOrder, orderEvents } from './trace/order.js';
 export { recogniseExecution } from './trace/read/any-format.js';
 export { traceSchema } from './trace/read/json-schema.js';
 export { readTrace } from './trace/read/parser.js';
-export { type LogPositions, logPositions } from './trace/read/sequence-numbers.js';
+export { createSequenceChecker, type SequenceChecker } from './trace/read/sequence-numbers.js';
 export { type Line, type LineSplitter, splitLines } from './trace/read/split-lines.js';
 export { streamTrace, TraceLineReader, type TraceStream } from './trace/read/stream.js';
 export { tail } from './trace/read/tail.js';
@@ -153,8 +156,8 @@ export {
 export type { TlcModel } from './trace/tlc/model.js';
 export {
   cutOf,
-  type Reached,
-  readReached,
+  parseReachedCut,
+  type ReachedCut,
   type TlcMaximalCut,
   type TlcOutcome,
   tlcOutcome,
@@ -165,5 +168,5 @@ export {
   validateEachWithTlc,
   validateWithTlc,
 } from './trace/tlc/validate.js';
-export { type EventLog, type Said } from './trace/trace.js';
-export { type Following, followTrace, nextEvents, type SearchContext } from './trace/validate.js';
+export { type EventLog, type EventPayload } from './trace/trace.js';
+export { followTrace, type IncrementalValidator, nextEvents, type SearchContext } from './trace/validate.js';

@@ -1,18 +1,22 @@
 /**
- * Low-level API. The minimal exports for validating traces against a graph, which load faster. All of them are also in
- * `synod/conformance`.
+ * Low-level API. Only the exports that validating a trace against a graph needs, for faster startup. They are also
+ * available from `synod/conformance`.
  *
  * @packageDocumentation
  */
 
+export { closestMatch as nearest } from './did-you-mean.js';
 export { type PackedGraph, packGraph, unpackGraph } from './graph/pack.js';
-export { headerConstants, refuseOtherConstants } from './model/config.js';
+export { assertConstantsMatch as refuseOtherConstants, headerConstants } from './model/config.js';
 export { graphBytes, standardInput } from './model/files.js';
 export { openGraph } from './model/open-graph.js';
-export { nearest } from './spelling.js';
-export { asksForOperators, eventCount } from './trace/events.js';
+export { eventCount, observesOperators as asksForOperators } from './trace/events.js';
 export { explainTrace } from './trace/explain/explain.js';
-export { beyondModel, damagedBefore, nearBound } from './trace/explain/inconclusive.js';
+export {
+  boundHint as nearBound,
+  corruptLineReason as damagedBefore,
+  outOfBoundsReason as beyondModel,
+} from './trace/explain/inconclusive.js';
 export { shrinkTrace } from './trace/explain/shrink.js';
 export { suggestHidden } from './trace/explain/suggest.js';
 export { readExecution } from './trace/read/any-format.js';

@@ -1,10 +1,10 @@
 /** Runs a function on the first call, and caches its result or error. */
-export function once<T>(work: () => T): () => T {
+export function once<T>(compute: () => T): () => T {
   let outcome: { readonly value: T } | { readonly error: unknown } | undefined;
   return () => {
     if (outcome === undefined) {
       try {
-        outcome = { value: work() };
+        outcome = { value: compute() };
       } catch (error) {
         outcome = { error };
       }
@@ -16,21 +16,21 @@ export function once<T>(work: () => T): () => T {
 
 /** Memoizes a function of one argument. */
 export function memoize<Argument, Result>(
-  work: (argument: Argument) => Result,
+  compute: (argument: Argument) => Result,
 ): (argument: Argument) => Result {
   const cache = new Map<Argument, Result>();
-  return (argument) => getOrCreate(cache, argument, () => work(argument));
+  return (argument) => getOrCreate(cache, argument, () => compute(argument));
 }
 
 /** Returns a map's value for a key, computing and storing it if it is missing. */
 export function getOrCreate<Key, Value>(
   map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
   key: Key,
-  make: () => Value,
+  create: () => Value,
 ): Value {
   const cached = map.get(key);
   if (cached !== undefined) return cached;
-  const value = make();
+  const value = create();
   map.set(key, value);
   return value;
 }
@@ -38,8 +38,8 @@ export function getOrCreate<Key, Value>(
 const maxCachedChars = 32_000_000;
 
 /**
- * Memoizes a function in bounded memory. When the cached text exceeds the limit, the cache is cleared; frequent entries
- * soon return.
+ * Memoizes a function in bounded memory. When the cached text exceeds the limit, the cache is cleared; frequently used
+ * entries are soon recomputed.
  *
  * @param length the number of characters that an entry retains
  */

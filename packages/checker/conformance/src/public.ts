@@ -22,15 +22,23 @@ export { missedThresholds, type Thresholds } from './coverage/thresholds.js';
 export type { Adapter, Awaitable, NativeAdapter, StepCall } from './drive/adapter.js';
 export { assertConforms } from './drive/assert-conforms.js';
 export { type DriveOptions, driveBehaviours } from './drive/drive.js';
-export type { ConversationOptions } from './drive/line-protocol.js';
+export type { ProcessAdapterOptions as ConversationOptions } from './drive/line-protocol.js';
 export { type ProcessAdapter, processAdapter } from './drive/process-adapter.js';
 export type { DriveFailure, DriveReport } from './drive/report.js';
 export type { EngineFiles } from './engine/open.js';
-export type { Generated, GeneratedBound, GenerateOptions } from './generate/generate.js';
+export type { GeneratedBound, GeneratedSuite, GenerateOptions } from './generate/generate.js';
 export { generateBehaviours } from './generate/generate.js';
-export type { Cover, Uncovered } from './generate/goals.js';
-export { type Observe, type TraceTextOptions, traceTexts } from './generate/write-traces.js';
-export type * from './graph/exported-graph.js';
+export type { CoverageCriterion, UncoveredGoal } from './generate/goals.js';
+export { type ObservationMode, type TraceTextOptions, traceTexts } from './generate/write-traces.js';
+export type {
+  Behaviour,
+  ExportedGraph,
+  GraphKind,
+  GraphKnowledge,
+  GraphSource,
+  ParsedLabel as LabelMeaning,
+  RunCounts,
+} from './graph/exported-graph.js';
 export type * from './graph/format.js';
 export { readGraph } from './graph/read/any-format.js';
 export { type Degree, type GraphStatistics, graphStatistics } from './graph/statistics.js';
@@ -38,7 +46,7 @@ export { behaviourTo, dotText, itfText, jsonText, ndjsonText } from './graph/wri
 export { type CheckedTrace, checkTrace, type ReportOptions, reportTrace } from './model/check-trace.js';
 export type { OpenModelOptions } from './model/from-graph.js';
 export { generateTypes } from './model/generate-types.js';
-export type { Keep, Model } from './model/model.js';
+export type { Model, ResultCache } from './model/model.js';
 export { type OpenGraphOptions, openGraph } from './model/open-graph.js';
 export {
   openSpecification,
@@ -68,11 +76,20 @@ export type { TraceSource } from './trace/read/stream.js';
 export type * from './trace/report.js';
 export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './trace/search/search.js';
 export type {
-  ActionVocabulary,
+  ActionSignature as ActionVocabulary,
   SpaceStep,
   StateInvariant,
   StateSpace,
-  StepQuestion,
+  StepQuery as StepQuestion,
 } from './trace/space/state-space.js';
-export type * from './trace/trace.js';
+export type {
+  EventParameters,
+  ExactTimes,
+  Observation,
+  SkippedLines,
+  Trace,
+  TraceEvent,
+  TraceHeader,
+  TraceOrder,
+} from './trace/trace.js';
 export { type Validation, validateTrace } from './trace/validate.js';

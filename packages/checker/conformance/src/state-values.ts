@@ -6,10 +6,10 @@ export type StateValues = { readonly [variable: string]: TlaValue };
 
 /** Returns a state of a graph as values by variable name. */
 export function stateValues(graph: StateGraph, state: number): StateValues {
-  return named(graph.variables, graph.values(state));
+  return namedValues(graph.variables, graph.values(state));
 }
 
 /** Pairs values with their variable names. */
-export function named(variables: readonly string[], values: readonly TlaValue[]): StateValues {
+export function namedValues(variables: readonly string[], values: readonly TlaValue[]): StateValues {
   return Object.fromEntries(variables.map((variable, index) => [variable, values[index] as TlaValue]));
 }

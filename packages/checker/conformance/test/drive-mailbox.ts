@@ -25,7 +25,7 @@ export function drive(change: Change<Mailbox> = {}, options: DriveOptions = {}):
 
 export async function failureOf(change: Change<Mailbox>, options: DriveOptions = {}): Promise<DriveFailure> {
   const { failure, verdict } = await drive(change, options);
-  if (failure === undefined) throw new Error('nothing fails');
+  if (failure === undefined) throw new Error('expected a failure, but the implementation conforms');
   if (verdict !== 'diverges') throw new Error(verdict);
   return failure;
 }

@@ -5,12 +5,12 @@ import { type ExportedGraph, type GraphSource, jsonText, ndjsonText, readGraph }
 const dir = new URL('../../tla/fixtures/', import.meta.url);
 
 /** The fixture files that hold a graph or an error trace. */
-export const specimens: readonly string[] = readdirSync(dir).filter((name) =>
+export const fixtureNames: readonly string[] = readdirSync(dir).filter((name) =>
   /\.(?:dot|dump|json|out)$/.test(name),
 );
 
 /** Reads a TLC fixture as text. */
-export function specimen(name: string): string {
+export function fixtureText(name: string): string {
   return readFileSync(new URL(name, dir), 'utf8');
 }
 
@@ -20,8 +20,8 @@ export function read(text: string, overrides: Partial<GraphSource> = {}): Promis
 }
 
 /** Reads a fixture. One of them looks truncated, so it is given TLC's counts. */
-export function readSpecimen(name: string): Promise<ExportedGraph> {
-  return read(specimen(name), name === 'Bad-tlchead.dot' ? { counts: { distinct: 5, generated: 6 } } : {});
+export function readFixture(name: string): Promise<ExportedGraph> {
+  return read(fixtureText(name), name === 'Bad-tlchead.dot' ? { counts: { distinct: 5, generated: 6 } } : {});
 }
 
 /** A transition as the texts of its states and its label. */

@@ -3,7 +3,7 @@ import { mutate } from '../../tla/fuzz/mutate.js';
 import { random } from '../../tla/fuzz/random.js';
 import { readGraph } from '../src/graph/read/any-format.js';
 import { readPrintedTraces } from '../src/graph/read/error-traces.js';
-import { json, ndjson, readSpecimen, specimen, specimens } from './graph-files.js';
+import { fixtureNames, fixtureText, json, ndjson, readFixture } from './graph-files.js';
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
@@ -11,7 +11,7 @@ const decoder = new TextDecoder();
 /** The number of inputs that were read and that were rejected. */
 export interface FuzzCounts {
   readonly read: number;
-  readonly refused: number;
+  readonly rejected: number;
 }
 
 /**
@@ -20,10 +20,13 @@ export interface FuzzCounts {
  * @throws Error that names the run, for any other result
  */
 export async function fuzzFiles(runs: number, seed: number): Promise<FuzzCounts> {
-  const exported = await Promise.all(['ConL-tlchead.dot', 'BadL.json'].map(readSpecimen));
-  const texts = [...exported.flatMap((graph) => [ndjson(graph), json(graph)]), ...specimens.map(specimen)];
+  const exported = await Promise.all(['ConL-tlchead.dot', 'BadL.json'].map(readFixture));
+  const texts = [
+    ...exported.flatMap((graph) => [ndjson(graph), json(graph)]),
+    ...fixtureNames.map(fixtureText),
+  ];
   const corpus = texts.filter((text) => text.length < 6000).map((text) => encoder.encode(text));
-  const counts = { read: 0, refused: 0 };
+  const counts = { read: 0, rejected: 0 };
   for (let run = 0; run < runs; run++) {
     const rng = random(seed, run);
     const input = mutate(rng.pick(corpus), rng.pick(corpus), rng);
@@ -36,7 +39,7 @@ export async function fuzzFiles(runs: number, seed: number): Promise<FuzzCounts>
       if (!(error instanceof InputError) || formatError(error).includes('\n')) {
         throw new Error(`seed ${seed}, run ${run} of the graph files: ${String(error)}`, { cause: error });
       }
-      counts.refused++;
+      counts.rejected++;
     }
   }
   return counts;
@@ -52,7 +55,7 @@ export function fuzzTraces(runs: number, seed: number): FuzzCounts {
     `2: Back to state: <Reset ${position}>`,
     '3: Stuttering',
   ];
-  const counts = { read: 0, refused: 0 };
+  const counts = { read: 0, rejected: 0 };
   for (let run = 0; run < runs; run++) {
     const rng = random(seed, run);
     const printed = states.map((state) => {
@@ -66,7 +69,7 @@ export function fuzzTraces(runs: number, seed: number): FuzzCounts {
       if (!(error instanceof InputError)) {
         throw new Error(`seed ${seed}, run ${run} of the traces: ${String(error)}`, { cause: error });
       }
-      counts.refused++;
+      counts.rejected++;
     }
   }
   return counts;

@@ -6,7 +6,7 @@ export type Schema = { readonly [keyword: string]: Json };
 type Check = (
   json: unknown,
   operand: Json,
-  fits: (json: unknown, schema: Json) => boolean,
+  isValid: (json: unknown, schema: Json) => boolean,
   schema: Schema,
 ) => boolean;
 
@@ -14,7 +14,7 @@ const isObject = (json: unknown): json is Schema =>
   typeof json === 'object' && json !== null && !Array.isArray(json);
 const isFieldOf = (name: string, parent: Json | undefined): boolean =>
   isObject(parent) && Object.hasOwn(parent, name);
-const all = (json: unknown): readonly Json[] => json as readonly Json[];
+const asArray = (json: unknown): readonly Json[] => json as readonly Json[];
 
 const types: { readonly [type: string]: (json: unknown) => boolean } = {
   object: isObject,
@@ -29,31 +29,33 @@ const types: { readonly [type: string]: (json: unknown) => boolean } = {
 const checks: { readonly [keyword: string]: Check } = {
   type: (json, type) => types[type as string]?.(json) ?? false,
   const: (json, value) => json === value,
-  enum: (json, values) => all(values).includes(json as Json),
-  anyOf: (json, schemas, fits) => all(schemas).some((schema) => fits(json, schema)),
+  enum: (json, values) => asArray(values).includes(json as Json),
+  anyOf: (json, schemas, isValid) => asArray(schemas).some((schema) => isValid(json, schema)),
   required: (json, names) =>
-    !isObject(json) || all(names).every((name) => Object.hasOwn(json, name as string)),
-  properties: (json, schemas, fits) =>
+    !isObject(json) || asArray(names).every((name) => Object.hasOwn(json, name as string)),
+  properties: (json, schemas, isValid) =>
     !isObject(json) ||
     Object.entries(schemas as Schema).every(
-      ([name, schema]) => !Object.hasOwn(json, name) || fits(json[name], schema),
+      ([name, schema]) => !Object.hasOwn(json, name) || isValid(json[name], schema),
     ),
-  additionalProperties: (json, schema, fits, { properties }) =>
+  additionalProperties: (json, schema, isValid, { properties }) =>
     !isObject(json) ||
-    Object.keys(json).every((name) => isFieldOf(name, properties) || fits(json[name], schema)),
-  propertyNames: (json, schema, fits) =>
-    !isObject(json) || Object.keys(json).every((name) => fits(name, schema)),
+    Object.keys(json).every((name) => isFieldOf(name, properties) || isValid(json[name], schema)),
+  propertyNames: (json, schema, isValid) =>
+    !isObject(json) || Object.keys(json).every((name) => isValid(name, schema)),
   dependentRequired: (json, operand) =>
     !isObject(json) ||
     Object.entries(operand as Schema).every(
       ([name, names]) =>
-        !Object.hasOwn(json, name) || all(names).every((other) => Object.hasOwn(json, other as string)),
+        !Object.hasOwn(json, name) || asArray(names).every((other) => Object.hasOwn(json, other as string)),
     ),
   minProperties: (json, min) => !isObject(json) || Object.keys(json).length >= Number(min),
-  items: (json, schema, fits, { prefixItems = [] }) =>
-    !Array.isArray(json) || json.slice(all(prefixItems).length).every((element) => fits(element, schema)),
-  prefixItems: (json, schemas, fits) =>
-    !Array.isArray(json) || all(schemas).every((schema, i) => i >= json.length || fits(json[i], schema)),
+  items: (json, schema, isValid, { prefixItems = [] }) =>
+    !Array.isArray(json) ||
+    json.slice(asArray(prefixItems).length).every((element) => isValid(element, schema)),
+  prefixItems: (json, schemas, isValid) =>
+    !Array.isArray(json) ||
+    asArray(schemas).every((schema, i) => i >= json.length || isValid(json[i], schema)),
   minItems: (json, min) => !Array.isArray(json) || json.length >= Number(min),
   maxItems: (json, max) => !Array.isArray(json) || json.length <= Number(max),
   minimum: (json, min) => typeof json !== 'number' || json >= Number(min),
@@ -71,14 +73,14 @@ const annotations = new Set(['$schema', '$defs', 'title', 'description']);
  * @throws Error for an unknown keyword
  */
 export function validator(root: Schema): (json: unknown, schema?: Json) => boolean {
-  const fits = (json: unknown, schema: Json): boolean => {
+  const isValid = (json: unknown, schema: Json): boolean => {
     if (typeof schema === 'boolean') return schema;
     return Object.entries(schema as Schema).every(([keyword, operand]) => {
       if (annotations.has(keyword)) return true;
-      if (keyword === '$ref') return fits(json, definition(operand as string));
+      if (keyword === '$ref') return isValid(json, definition(operand as string));
       const check = checks[keyword];
       if (check === undefined) throw new Error(`unknown keyword ${keyword}`);
-      return check(json, operand, fits, schema as Schema);
+      return check(json, operand, isValid, schema as Schema);
     });
   };
   const definition = (ref: string): Json => {
@@ -86,5 +88,5 @@ export function validator(root: Schema): (json: unknown, schema?: Json) => boole
     if (definition === undefined) throw new Error(`unresolved reference ${ref}`);
     return definition;
   };
-  return (json, schema = root) => fits(json, schema);
+  return (json, schema = root) => isValid(json, schema);
 }

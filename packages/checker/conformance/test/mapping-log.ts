@@ -43,5 +43,5 @@ export async function rejectionOf(attempt: () => unknown): Promise<string> {
     if (text.includes('\n')) throw new Error(`not one line: ${text}`, { cause: error });
     return text;
   }
-  return 'not refused';
+  return 'not rejected';
 }

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { conversions } from '../src/trace/mapping/convert.js';
 import { formatNames } from '../src/trace/mapping/formats.js';
 import { mappingSchema } from '../src/trace/mapping/schema.js';
-import { observedValue, wholeValue } from '../src/trace/read/value-schema.js';
+import { completeValue, observedValue } from '../src/trace/read/value-schema.js';
 
 // The schemas of templates and conditions, from which docs/mapping.schema.json is generated. When a mapping is read,
 // dedicated functions make the same decisions with better messages; a test compares the two.
@@ -87,7 +87,7 @@ export const wholeMapping: z.ZodType = mappingSchema({
   template,
   condition,
   format,
-  value: wholeValue,
+  value: completeValue,
   observed: observedValue,
 });
 

@@ -45,7 +45,7 @@ it('the trace example distinguishes a conforming trace from a diverging one', as
 
 it('each deprecated options type points to another options type', () => {
   const replaced = file('../src/deprecated.ts').matchAll(
-    /@deprecated Use `(\w+)`\. \*\/\n {2}type (\w*(?:Options|Limits|Source)),/g,
+    /@deprecated Use `(\w+)`\. \*\/\n {2}type (?:\w+ as )?(\w*(?:Options|Limits|Source)),/g,
   );
   const pairs = Array.from(replaced, ([, by, name]) => `${name}: ${by}`);
   expect(pairs.length).toBeGreaterThan(5);

@@ -8,7 +8,7 @@ export interface Change<S> {
   readonly step?: (state: S, action: string, params: Params, next: readonly S[]) => S | false | undefined;
   readonly observe?: (state: S, all: Params) => Params;
   /** Whether it takes the expected one of several successors. If false, it takes the last. */
-  readonly obeys?: boolean;
+  readonly followsExpected?: boolean;
 }
 
 export type Params = { readonly [name: string]: Json };
@@ -30,7 +30,9 @@ export function systemAdapter<S>(system: TransitionSystem<S>, change: Change<S> 
       if (changed === false) return false;
       const target = JSON.stringify(expected);
       const intended =
-        change.obeys === false ? undefined : next.find((candidate) => textOf(system, candidate) === target);
+        change.followsExpected === false
+          ? undefined
+          : next.find((candidate) => textOf(system, candidate) === target);
       const taken = changed ?? intended ?? next.at(-1);
       if (taken === undefined) return false;
       state = taken;

@@ -21,7 +21,7 @@ export interface InvariantCase {
   readonly events: readonly object[];
   readonly verdict: 'conforms' | 'diverges' | 'could not tell';
   /** Part of the reason. */
-  readonly says?: string;
+  readonly reason?: string;
 }
 
 const pay = (n?: number): object => ({ action: 'Pay', ...(n === undefined ? {} : { params: [n] }) });
@@ -34,20 +34,20 @@ export const invariantCases: readonly InvariantCase[] = [
     title: 'are violated in a state that is not logged',
     events: [pay(1), pay(2), refill],
     verdict: 'diverges',
-    says: `:3: ${negative}`,
+    reason: `:3: ${negative}`,
   },
   {
     title: 'are violated initially',
     header: { init: { cash: 10 } },
     events: [pay(2)],
     verdict: 'diverges',
-    says: ':1: invariant Small is violated in the initial state',
+    reason: ':1: invariant Small is violated in the initial state',
   },
   {
-    title: 'are undecided if the state is open',
+    title: 'are undecided if the state is ambiguous',
     events: [pay()],
     verdict: 'could not tell',
-    says: 'NeverNegative may be violated',
+    reason: 'NeverNegative may be violated',
   },
   { title: 'hold if a later event rules out the violation', events: [pay(), pay(1)], verdict: 'conforms' },
   {
@@ -55,7 +55,7 @@ export const invariantCases: readonly InvariantCase[] = [
     header: { hidden: ['Pay'] },
     events: [{ state: { cash: -2 } }],
     verdict: 'diverges',
-    says: `:2: ${negative}`,
+    reason: `:2: ${negative}`,
   },
   {
     title: 'are violated in every order',
@@ -65,13 +65,13 @@ export const invariantCases: readonly InvariantCase[] = [
       { ...at('b'), ...pay(2) },
     ],
     verdict: 'diverges',
-    says: negative,
+    reason: negative,
   },
   {
     title: 'differ between behaviours, but one is always violated',
     header: { init: {} },
     events: [pay(3)],
     verdict: 'diverges',
-    says: 'one of the invariants',
+    reason: 'one of the invariants',
   },
 ];

@@ -5,7 +5,7 @@ import { readExecution } from '../src/trace/read/any-format.js';
 import { joinTraces } from '../src/trace/read/join.js';
 import { readTrace } from '../src/trace/read/parser.js';
 import type { Trace } from '../src/trace/trace.js';
-import { specimen } from './graph-files.js';
+import { fixtureText } from './graph-files.js';
 import type { FuzzCounts } from './graph-fuzz.js';
 import { mutateJson, nestedText } from './mutate-json.js';
 
@@ -44,7 +44,7 @@ const corpus: readonly (readonly string[])[] = [
   intervals,
   totals,
   [JSON.stringify(itf)],
-  ...['BadA.json', 'BadL.json', 'BadP.json'].map((name) => [specimen(name).trim()]),
+  ...['BadA.json', 'BadL.json', 'BadP.json'].map((name) => [fixtureText(name).trim()]),
 ];
 
 /** A slightly mutated trace. */
@@ -88,23 +88,23 @@ async function readOrMessage(chunks: Chunks, read: typeof readExecution): Promis
  * @throws Error that names the run, for any other result
  */
 export async function fuzzExecutions(runs: number, seed: number): Promise<FuzzCounts> {
-  const counts = { read: 0, refused: 0 };
+  const counts = { read: 0, rejected: 0 };
   const reference = await readTrace({ chunks: [clocks.join('\n')], file: 'whole' });
   for (let run = 0; run < runs; run++) {
     const rng = random(seed, run);
     const input = mutatedTrace(rng);
     try {
-      const end = await readOrMessage([input], readExecution);
+      const result = await readOrMessage([input], readExecution);
       const cut = rng.below(input.length + 1);
       const rechunked = await readOrMessage([input.subarray(0, cut), input.subarray(cut)], readExecution);
-      if (JSON.stringify(plain(end)) !== JSON.stringify(plain(rechunked)))
+      if (JSON.stringify(plain(result)) !== JSON.stringify(plain(rechunked)))
         throw new Error(
-          `read otherwise in two pieces: ${JSON.stringify(plain(end)).slice(0, 300)} ### ${JSON.stringify(plain(rechunked)).slice(0, 300)}`,
+          `the result differs when read in two chunks: ${JSON.stringify(plain(result)).slice(0, 300)} ### ${JSON.stringify(plain(rechunked)).slice(0, 300)}`,
         );
-      if (typeof end === 'string') counts.refused += 1;
+      if (typeof result === 'string') counts.rejected += 1;
       else {
         counts.read += 1;
-        await readOrMessage([], async () => joinTraces([reference, end]));
+        await readOrMessage([], async () => joinTraces([reference, result]));
       }
       await readOrMessage([input], (source) => readTrace({ ...source, part: true }));
     } catch (error) {

@@ -8,7 +8,7 @@ import { createPatternReader } from '../src/trace/pattern/read.js';
 import { eventSchema, headerSchema } from '../src/trace/read/line-schema.js';
 import { readEvent, readHeader } from '../src/trace/read/parse-line.js';
 import { readTrace } from '../src/trace/read/parser.js';
-import { observedValue, wholeValue } from '../src/trace/read/value-schema.js';
+import { completeValue, observedValue } from '../src/trace/read/value-schema.js';
 import { type Schema, validator } from './json-schema.js';
 import { eventLines, headerLines } from './line-arbitraries.js';
 import { linesOfDraft } from './oracle/draft.js';
@@ -59,7 +59,7 @@ describe('the trace schema', () => {
 });
 
 describe('the zod schema, the published schema and the reader agree', () => {
-  const values = { whole: wholeValue, observed: observedValue };
+  const values = { complete: completeValue, observed: observedValue };
   // No schema can express that the arguments of a #map are distinct.
   const repeats = (json: unknown): boolean =>
     JSON.stringify(json, (_, inner: unknown) => {

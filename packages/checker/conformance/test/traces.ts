@@ -11,7 +11,7 @@ export async function rejectionOf(task: () => unknown): Promise<string> {
     if (text.includes('\n')) throw new Error(`not one line: ${text}`, { cause: error });
     return text;
   }
-  throw new Error('nothing is refused');
+  throw new Error('expected an InputError, but nothing was thrown');
 }
 
 /** A file with these lines, each ending in a newline. */

@@ -7,7 +7,7 @@ import type { StateSpace } from '../trace/space/state-space.js';
 import { modelSpace } from '../trace/space/typescript.js';
 import { validateTrace } from '../trace/validate.js';
 import { endOf, type SpaceBehaviour } from './behaviour.js';
-import { behaviourOf, stepsOf } from './by-labels.js';
+import { behaviourOf, stepLookup } from './by-labels.js';
 import { randomBehaviour } from './random.js';
 import { shrinkCandidates } from './shrink.js';
 import { behaviourTrace } from './to-trace.js';
@@ -23,7 +23,7 @@ function labels({ steps }: SpaceBehaviour): readonly string[] {
 function isBehaviour(stateSpace: StateSpace, { start, steps }: SpaceBehaviour): boolean {
   let state = start;
   for (const { label, to } of steps) {
-    if (!stepsOf(stateSpace)(state, label).some((step) => step.to === to)) return false;
+    if (!stepLookup(stateSpace)(state, label).some((step) => step.to === to)) return false;
     state = to;
   }
   return stateSpace.initial.includes(start);
@@ -104,7 +104,7 @@ describe('shrinkCandidates', () => {
   it('prefers the step with the same effect among steps with the same label', () => {
     const sent = behaviourOf(space, ['Send(1)', 'Send(2)', 'Send(3)']) as SpaceBehaviour;
     const label = { action: 'Take', parameters: ['b'], key: 'Take("b")' };
-    for (const step of stepsOf(space)(endOf(sent), label)) {
+    for (const step of stepLookup(space)(endOf(sent), label)) {
       const candidates = shrinkCandidates(space, { ...sent, steps: [...sent.steps, step] });
       const taken = key(space.values(step.to)[1] as TlaValue);
       const ends = [...candidates].flatMap((candidate) =>
@@ -180,7 +180,7 @@ describe('randomBehaviour', () => {
     const behaviour = randomBehaviour(largeSpace, 3000, seededRandom(7));
     let [possible, taken, state] = [0, 0, behaviour.start];
     for (const { label, to } of behaviour.steps) {
-      if (stepsOf(largeSpace)(state, clear).length > 0) possible += 1;
+      if (stepLookup(largeSpace)(state, clear).length > 0) possible += 1;
       if (label.action === 'Clear') taken += 1;
       state = to;
     }

@@ -1,32 +1,32 @@
 import type { SpaceStep } from '../trace/space/state-space.js';
 
-/** A candidate state, linked to one path that reaches it. */
+/** A state that the system may be in, linked to its predecessor on one path to it. */
 export interface Candidate {
   readonly state: number;
-  readonly before?: { readonly reached: Candidate; readonly step: SpaceStep };
+  readonly predecessor?: { readonly candidate: Candidate; readonly step: SpaceStep };
 }
 
 /** Returns the distinct successors of the candidate states. */
 export function advance(
-  reached: readonly Candidate[],
+  candidates: readonly Candidate[],
   stepsFrom: (state: number) => readonly SpaceStep[],
 ): readonly Candidate[] {
   const next = new Map<number, Candidate>();
-  for (const before of reached) {
-    for (const step of stepsFrom(before.state)) {
-      if (!next.has(step.to)) next.set(step.to, { state: step.to, before: { reached: before, step } });
+  for (const candidate of candidates) {
+    for (const step of stepsFrom(candidate.state)) {
+      if (!next.has(step.to)) next.set(step.to, { state: step.to, predecessor: { candidate, step } });
     }
   }
   return [...next.values()];
 }
 
 /** Reconstructs the behaviour that reaches a candidate state. */
-export function behaviourReaching(reached: Candidate): SpaceBehaviour {
+export function behaviourReaching(candidate: Candidate): SpaceBehaviour {
   const steps: SpaceStep[] = [];
-  let end = reached;
-  while (end.before !== undefined) {
-    steps.push(end.before.step);
-    end = end.before.reached;
+  let end = candidate;
+  while (end.predecessor !== undefined) {
+    steps.push(end.predecessor.step);
+    end = end.predecessor.candidate;
   }
   return { start: end.state, steps: steps.toReversed() };
 }

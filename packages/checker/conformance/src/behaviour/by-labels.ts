@@ -2,7 +2,7 @@ import type { Label } from '@synod/spec';
 import { type TlaValue, toJson } from '@synod/tla';
 import { wholePattern } from '../trace/pattern/pattern.js';
 import { anyStep } from '../trace/search/matcher.js';
-import type { SpaceStep, StateSpace, StepQuestion } from '../trace/space/state-space.js';
+import type { SpaceStep, StateSpace, StepQuery } from '../trace/space/state-space.js';
 import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from './behaviour.js';
 
 /**
@@ -23,7 +23,7 @@ export function behaviourFrom(
   start: number,
   labels: readonly Label[],
 ): SpaceBehaviour | undefined {
-  return followLabels([start], labels, stepsOf(space));
+  return followLabels([start], labels, stepLookup(space));
 }
 
 function followLabels<L>(
@@ -31,26 +31,29 @@ function followLabels<L>(
   labels: readonly L[],
   stepsFrom: (state: number, label: L) => readonly SpaceStep[],
 ): SpaceBehaviour | undefined {
-  let reached: readonly Candidate[] = starts.map((state) => ({ state }));
-  for (const label of labels) reached = advance(reached, (state) => stepsFrom(state, label));
-  const [end] = reached;
+  let candidates: readonly Candidate[] = starts.map((state) => ({ state }));
+  for (const label of labels) candidates = advance(candidates, (state) => stepsFrom(state, label));
+  const [end] = candidates;
   return end && behaviourReaching(end);
 }
 
 /** Returns the transitions from a state that have a given label. */
-export type StepsOf = (state: number, label: Label) => readonly SpaceStep[];
+export type StepLookup = (state: number, label: Label) => readonly SpaceStep[];
 
-const lookupCache = new WeakMap<StateSpace, StepsOf>();
+const lookupCache = new WeakMap<StateSpace, StepLookup>();
 
-/** Looks up transitions by label. The query for each label is cached, because spaces answer a repeated query faster. */
-export function stepsOf(space: StateSpace): StepsOf {
-  const lookup = lookupCache.get(space) ?? createStepsOf(space);
+/**
+ * Looks up transitions by label. The query for each label is cached, because state spaces memoize their results by
+ * query object.
+ */
+export function stepLookup(space: StateSpace): StepLookup {
+  const lookup = lookupCache.get(space) ?? createStepLookup(space);
   lookupCache.set(space, lookup);
   return lookup;
 }
 
-function createStepsOf(space: StateSpace): StepsOf {
-  const queries = new Map<string, StepQuestion>();
+function createStepLookup(space: StateSpace): StepLookup {
+  const queries = new Map<string, StepQuery>();
   return (state, label) => {
     let query = queries.get(label.key);
     if (query === undefined) {

@@ -7,14 +7,14 @@ import type { SpaceBehaviour } from './behaviour.js';
  * action with few parameter values is picked as often as one with many.
  *
  * @param length the number of steps; the behaviour is shorter if it reaches a state with no enabled action
- * @param next returns a random integer in `[0, bound)`
+ * @param randomBelow returns a random integer in `[0, bound)`
  */
 export function randomBehaviour(
   space: StateSpace,
   length: number,
-  next: (bound: number) => number,
+  randomBelow: (bound: number) => number,
 ): SpaceBehaviour {
-  const start = space.initial[next(space.initial.length)] as number;
+  const start = space.initial[randomBelow(space.initial.length)] as number;
   const steps: SpaceStep[] = [];
   let state = start;
   while (steps.length < length) {
@@ -25,8 +25,8 @@ export function randomBehaviour(
       else group.push(step);
     }
     if (actions.size === 0) break;
-    const enabled = [...actions.values()][next(actions.size)] as readonly SpaceStep[];
-    const step = enabled[next(enabled.length)] as SpaceStep;
+    const enabled = [...actions.values()][randomBelow(actions.size)] as readonly SpaceStep[];
+    const step = enabled[randomBelow(enabled.length)] as SpaceStep;
     steps.push(step);
     state = step.to;
   }

@@ -1,7 +1,7 @@
 import { isTuple, key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import type { SpaceStep, StateSpace } from '../trace/space/state-space.js';
 import { endOf, type SpaceBehaviour } from './behaviour.js';
-import { behaviourFrom, stepsOf } from './by-labels.js';
+import { behaviourFrom, stepLookup } from './by-labels.js';
 
 /**
  * Behaviours up to this length also get the expensive candidates: removing two non-adjacent steps, and following the
@@ -72,7 +72,7 @@ function removeSteps(
   const [first = [0, 0]] = ranges;
   const prefix = steps.slice(0, first[0]).map(({ step }) => step);
   const rest = steps.filter((_, i) => i >= first[0] && !ranges.some(([from, to]) => i >= from && i < to));
-  return follow(space, { start, steps: prefix }, rest);
+  return replayLabels(space, { start, steps: prefix }, rest);
 }
 
 /** A step of the original behaviour, with its source state. */
@@ -94,7 +94,11 @@ function plannedSteps({ start, steps }: SpaceBehaviour): readonly PlannedStep[] 
 }
 
 /** Extends a behaviour with the labels of further steps, skipping those that are not enabled. */
-function follow(space: StateSpace, behaviour: SpaceBehaviour, rest: readonly PlannedStep[]): SpaceBehaviour {
+function replayLabels(
+  space: StateSpace,
+  behaviour: SpaceBehaviour,
+  rest: readonly PlannedStep[],
+): SpaceBehaviour {
   const steps = [...behaviour.steps];
   let state = endOf(behaviour);
   for (const [i, planned] of rest.entries()) {
@@ -119,7 +123,7 @@ function mostSimilarStep(
   planned: PlannedStep,
   rest: readonly PlannedStep[],
 ): SpaceStep | undefined {
-  const enabled = stepsOf(space)(state, planned.step.label);
+  const enabled = stepLookup(space)(state, planned.step.label);
   if (enabled.length < 2) return enabled[0];
   const plannedEffect = effectOf(space, planned.from, planned.step.to);
   const distances = enabled.map((step) => distance(plannedEffect, effectOf(space, state, step.to)));
@@ -132,11 +136,11 @@ function mostSimilarStep(
 
 /** Counts the labels that can be followed from a state, always taking the first matching transition. */
 function countFollowable(space: StateSpace, from: number, rest: readonly PlannedStep[]): number {
-  const steps = stepsOf(space);
+  const stepsFrom = stepLookup(space);
   let state = from;
   let count = 0;
   for (const { step } of rest) {
-    const [next] = steps(state, step.label);
+    const [next] = stepsFrom(state, step.label);
     if (next === undefined) continue;
     state = next.to;
     count += 1;
@@ -184,7 +188,7 @@ function collectChanges(before: TlaValue, after: TlaValue, path: string, effect:
     if (oldValue === undefined) effect.add(`${entryPath} = ${key(value)}`);
     else collectChanges(oldValue, value, entryPath, effect);
   }
-  for (const argument of old.keys()) if (!fresh.has(argument)) effect.add(`${path}[${argument}] gone`);
+  for (const argument of old.keys()) if (!fresh.has(argument)) effect.add(`${path}[${argument}] removed`);
 }
 
 function keysOf(set: TlaSet): ReadonlySet<string> {

@@ -16,7 +16,7 @@ export interface OtherSide {
 export interface SidesComparison {
   readonly divergences: readonly (InitialDivergence | StepDivergence)[];
   /** For each other side, maps the expected graph's state IDs to that side's, or to -1. */
-  readonly same: readonly Int32Array[];
+  readonly localIds: readonly Int32Array[];
   /** Shortest paths in the expected graph, through states that all sides have. */
   readonly paths: Paths;
 }
@@ -35,7 +35,7 @@ export function compareSides(expected: StateGraph, otherSides: readonly OtherSid
   const steps = Array.from(mismatches.values(), (mismatch) => stepDivergence(sides, paths, mismatch));
   return {
     divergences: [...initialDivergences(sides, size), ...steps],
-    same: sides.slice(1).map(({ same }) => same),
+    localIds: sides.slice(1).map(({ localIds }) => localIds),
     paths,
   };
 }
@@ -44,9 +44,9 @@ export function compareSides(expected: StateGraph, otherSides: readonly OtherSid
 interface AlignedSide extends Required<Omit<OtherSide, 'side'>> {
   readonly side: Side;
   /** The common ID of each state: its ID in the expected graph, or a larger one if that graph lacks it. */
-  readonly numbers: Int32Array;
+  readonly commonIds: Int32Array;
   /** Maps the expected graph's state IDs to this graph's, or to -1. */
-  readonly same: Int32Array;
+  readonly localIds: Int32Array;
 }
 
 /**
@@ -58,50 +58,50 @@ function alignStates(
 ): { readonly sides: readonly AlignedSide[]; readonly size: number } {
   const identity = identityIds(expected.size);
   const sides: AlignedSide[] = [
-    { side: 'expected', graph: expected, expanded: expected.size, numbers: identity, same: identity },
+    { side: 'expected', graph: expected, expanded: expected.size, commonIds: identity, localIds: identity },
   ];
   const unexpected = new Map<string, number>();
   let { size } = expected;
   for (const { side, graph, expanded = graph.size } of otherSides) {
-    const same = new Int32Array(expected.size).fill(-1);
-    const numbers = Int32Array.from({ length: graph.size }, (_, state) => {
+    const localIds = new Int32Array(expected.size).fill(-1);
+    const commonIds = Int32Array.from({ length: graph.size }, (_, state) => {
       const values = graph.values(state);
       const localId = expected.find(values);
-      if (localId >= 0) same[localId] = state;
+      if (localId >= 0) localIds[localId] = state;
       if (localId >= 0) return localId;
       // With only two graphs, no other side can share this state, so it need not be stored.
       if (otherSides.length === 1) return size++;
       const text = values.map(key).join('\n');
-      const known = unexpected.get(text) ?? size++;
-      unexpected.set(text, known);
-      return known;
+      const id = unexpected.get(text) ?? size++;
+      unexpected.set(text, id);
+      return id;
     });
-    sides.push({ side, graph, expanded, numbers, same });
+    sides.push({ side, graph, expanded, commonIds, localIds });
   }
   return { sides, size };
 }
 
 function initialDivergences(sides: readonly AlignedSide[], size: number): readonly InitialDivergence[] {
-  const all = sides.reduce((bits, { side }) => bits | bitOf[side], 0);
-  const has = new Uint8Array(size);
-  for (const { side, graph, numbers } of sides) {
+  const allSides = sides.reduce((bits, { side }) => bits | bitOf[side], 0);
+  const presentIn = new Uint8Array(size);
+  for (const { side, graph, commonIds } of sides) {
     for (const state of graph.initial) {
-      const number = numbers[state] as number;
-      has[number] = (has[number] as number) | bitOf[side];
+      const id = commonIds[state] as number;
+      presentIn[id] = (presentIn[id] as number) | bitOf[side];
     }
   }
   const divergences: InitialDivergence[] = [];
-  for (const { graph, numbers } of sides) {
+  for (const { graph, commonIds } of sides) {
     for (const state of graph.initial) {
-      const number = numbers[state] as number;
-      if (has[number] === all) continue;
+      const id = commonIds[state] as number;
+      if (presentIn[id] === allSides) continue;
       divergences.push({
         type: 'initial',
-        ...attribute(has[number] as number, all),
+        ...attributeToSides(presentIn[id] as number, allSides),
         state: stateValues(graph, state),
       });
       // Report it only once, even if other sides have it too.
-      has[number] = all;
+      presentIn[id] = allSides;
     }
   }
   return divergences;
@@ -110,7 +110,7 @@ function initialDivergences(sides: readonly AlignedSide[], size: number): readon
 /** The first transition of an action that some sides have and others lack. */
 interface Mismatch {
   /** Bit masks of the sides that have the transition, and of the sides that were compared. */
-  readonly has: number;
+  readonly presentIn: number;
   readonly compared: number;
   readonly state: number;
   readonly label: string;
@@ -125,16 +125,16 @@ function createStepComparer(
   size: number,
 ): (state: number, mismatches: Map<string, Mismatch>) => void {
   const keys = new Map<string, number>();
-  const number = (label: Label): number => keys.get(label.key) ?? keys.set(label.key, keys.size).size - 1;
-  const labels = sides.map(({ graph }) => Int32Array.from(graph.labels, number));
+  const labelId = (label: Label): number => keys.get(label.key) ?? keys.set(label.key, keys.size).size - 1;
+  const labels = sides.map(({ graph }) => Int32Array.from(graph.labels, labelId));
   return (state, mismatches) => {
     // Maps each transition, encoded as `label * size + target`, to the sides that have it.
-    const has = new Map<number, number>();
+    const presentIn = new Map<number, number>();
     let compared = 0;
     // Report the TypeScript's transitions first.
     for (let i = sides.length - 1; i >= 0; i--) {
-      const { side, graph, same, expanded, numbers } = sides[i] as AlignedSide;
-      const localId = same[state] as number;
+      const { side, graph, localIds, expanded, commonIds } = sides[i] as AlignedSide;
+      const localId = localIds[state] as number;
       if (localId < 0 || localId >= expanded) continue;
       const bit = bitOf[side];
       compared |= bit;
@@ -144,51 +144,51 @@ function createStepComparer(
         edge++
       ) {
         const label = labels[i]?.[graph.stepLabels[edge] as number] as number;
-        const code = label * size + (numbers[graph.targets[edge] as number] as number);
-        has.set(code, (has.get(code) ?? 0) | bit);
+        const code = label * size + (commonIds[graph.targets[edge] as number] as number);
+        presentIn.set(code, (presentIn.get(code) ?? 0) | bit);
       }
     }
-    for (const [code, bits] of has)
+    for (const [code, bits] of presentIn)
       if (bits !== compared) recordMismatch(state, code, bits, compared, mismatches);
   };
 
   function recordMismatch(
     state: number,
     code: number,
-    has: number,
+    presentIn: number,
     compared: number,
     mismatches: Map<string, Mismatch>,
   ): void {
-    const first = firstOf(has);
+    const first = firstOf(presentIn);
     const index = sides.findIndex(({ side }) => side === first);
-    const { graph, same, numbers } = sides[index] as AlignedSide;
-    let edge = graph.offsets[same[state] as number] as number;
+    const { graph, localIds, commonIds } = sides[index] as AlignedSide;
+    let edge = graph.offsets[localIds[state] as number] as number;
     const currentCode = (): number =>
       (labels[index]?.[graph.stepLabels[edge] as number] as number) * size +
-      (numbers[graph.targets[edge] as number] as number);
+      (commonIds[graph.targets[edge] as number] as number);
     while (currentCode() !== code) edge++;
     const label = graph.labels[graph.stepLabels[edge] as number] as Label;
-    const id = `${has}/${compared} ${label.action}`;
-    const known = mismatches.get(id);
-    if (known === undefined)
-      mismatches.set(id, { has, compared, state, label: label.key, step: edge, count: 1 });
-    else known.count++;
+    const id = `${presentIn}/${compared} ${label.action}`;
+    const existing = mismatches.get(id);
+    if (existing === undefined)
+      mismatches.set(id, { presentIn, compared, state, label: label.key, step: edge, count: 1 });
+    else existing.count++;
   }
 }
 
 function stepDivergence(
   sides: readonly AlignedSide[],
   paths: Paths,
-  { has, compared, state, label, step, count }: Mismatch,
+  { presentIn, compared, state, label, step, count }: Mismatch,
 ): StepDivergence {
   const targets = (side: Side): readonly StateValues[] => {
-    const { graph, same } = sides.find((candidate) => candidate.side === side) ?? {};
-    const localId = same?.[state] ?? -1;
+    const { graph, localIds } = sides.find((candidate) => candidate.side === side) ?? {};
+    const localId = localIds?.[state] ?? -1;
     return graph === undefined || localId < 0
       ? []
       : targetsOf(graph, localId, label).map((to) => stateValues(graph, to));
   };
-  const attribution = attribute(has, compared);
+  const attribution = attributeToSides(presentIn, compared);
   const { graph } = sides.find(({ side }) => side === attribution.onlyIn) as AlignedSide;
   return {
     type: 'step',
@@ -215,10 +215,10 @@ function targetsOf(graph: StateGraph, state: number, label: string): readonly nu
 /** The bit for each side in a mask. */
 const bitOf: { readonly [side in Side]: number } = { expected: 1, actual: 2, compiled: 4 };
 
-const order: readonly Side[] = ['expected', 'compiled', 'actual'];
+const sideOrder: readonly Side[] = ['expected', 'compiled', 'actual'];
 
 function sidesOf(bits: number): readonly Side[] {
-  return order.filter((side) => (bits & bitOf[side]) !== 0);
+  return sideOrder.filter((side) => (bits & bitOf[side]) !== 0);
 }
 
 /** The first side in a mask, in the order expected, actual, compiled. */
@@ -227,10 +227,13 @@ function firstOf(bits: number): Side {
 }
 
 /** Names the sides that have a state or transition. If only two were compared, one name is enough. */
-function attribute(has: number, compared: number): { readonly onlyIn: Side; readonly sides?: Sides } {
-  const onlyIn = firstOf(has);
+function attributeToSides(
+  presentIn: number,
+  compared: number,
+): { readonly onlyIn: Side; readonly sides?: Sides } {
+  const onlyIn = firstOf(presentIn);
   if ((compared & bitOf.compiled) === 0) return { onlyIn };
-  return { onlyIn, sides: { has: sidesOf(has), lacks: sidesOf(compared & ~has) } };
+  return { onlyIn, sides: { has: sidesOf(presentIn), lacks: sidesOf(compared & ~presentIn) } };
 }
 
 /** The result of comparing two state graphs. */
@@ -254,6 +257,8 @@ export function compareGraphs(
   actual: StateGraph,
   expanded: number = actual.size,
 ): GraphComparison {
-  const { divergences, same, paths } = compareSides(expected, [{ side: 'actual', graph: actual, expanded }]);
-  return { divergences, same: same[0] as Int32Array, paths };
+  const { divergences, localIds, paths } = compareSides(expected, [
+    { side: 'actual', graph: actual, expanded },
+  ]);
+  return { divergences, same: localIds[0] as Int32Array, paths };
 }

@@ -8,7 +8,7 @@ export interface OtherValues {
   readonly side: Exclude<Side, 'expected'>;
   readonly operators: OperatorTable;
   /** Maps the expected graph's state IDs to this side's, or to -1. */
-  readonly same: Int32Array;
+  readonly localIds: Int32Array;
 }
 
 /** One side's values of an operator, aligned with the expected side's value IDs. */
@@ -16,11 +16,12 @@ interface AlignedColumn {
   readonly side: Side;
   readonly texts: readonly string[];
   /** Maps the expected graph's state IDs to this side's, or to -1. */
-  readonly same: Int32Array;
+  readonly localIds: Int32Array;
   /**
-   * `numbers` is the value ID in each state. `expectedIds` maps it to the expected side's ID for that value, or to -1.
+   * `valueIds` has the value ID in each state. `expectedIds` maps it to the expected side's ID for that value, or to
+   * -1.
    */
-  readonly numbers: Int32Array;
+  readonly valueIds: Int32Array;
   readonly expectedIds: Int32Array;
 }
 
@@ -41,9 +42,9 @@ export function compareValues(
   );
   return expected.signatures.flatMap(({ name }, operator) => {
     const expectedColumn = expected.columns[operator] as OperatorColumn;
-    const columns = otherSides.map(({ side, operators, same }, i): AlignedColumn => {
+    const columns = otherSides.map(({ side, operators, localIds }, i): AlignedColumn => {
       const column = operators.columns[indices[i]?.[operator] as number] as OperatorColumn;
-      return alignColumn(side, column, expectedColumn, same);
+      return alignColumn(side, column, expectedColumn, localIds);
     });
     if (columns.every((column) => agreesEverywhere(expectedColumn.numbers, column))) return [];
     const mismatches = new Map<string, { readonly state: number; count: number }>();
@@ -51,9 +52,9 @@ export function compareValues(
       const value = expectedColumn.numbers[state] as number;
       if (columns.every((column) => agrees(value, column, state))) continue;
       const id = agreementKey(state, value, columns);
-      const known = mismatches.get(id);
-      if (known === undefined) mismatches.set(id, { state, count: 1 });
-      else known.count++;
+      const existing = mismatches.get(id);
+      if (existing === undefined) mismatches.set(id, { state, count: 1 });
+      else existing.count++;
     }
     return Array.from(mismatches.values(), ({ state, count }): OperatorDivergence => {
       const text = (side: Side): string | undefined => {
@@ -78,27 +79,27 @@ function alignColumn(
   side: Side,
   column: OperatorColumn,
   expectedColumn: OperatorColumn,
-  same: Int32Array,
+  localIds: Int32Array,
 ): AlignedColumn {
-  const numbers = new Map(expectedColumn.texts.map((text, number) => [text, number]));
-  const expectedIds = Int32Array.from(column.texts, (text) => numbers.get(text) ?? -1);
-  return { side, texts: column.texts, same, numbers: column.numbers, expectedIds };
+  const idsByText = new Map(expectedColumn.texts.map((text, id) => [text, id]));
+  const expectedIds = Int32Array.from(column.texts, (text) => idsByText.get(text) ?? -1);
+  return { side, texts: column.texts, localIds, valueIds: column.numbers, expectedIds };
 }
 
 /** The ID of a side's value in a state of the expected graph, or -1 if the side lacks that state. */
-function valueIn({ same, numbers }: AlignedColumn, state: number): number {
-  const localId = same[state] as number;
-  return localId < 0 ? -1 : (numbers[localId] as number);
+function valueIn({ localIds, valueIds }: AlignedColumn, state: number): number {
+  const localId = localIds[state] as number;
+  return localId < 0 ? -1 : (valueIds[localId] as number);
 }
 
 /** Whether a side has the expected value in a state, or lacks the state. */
-function agrees(value: number, { same, numbers, expectedIds }: AlignedColumn, state: number): boolean {
-  const other = same[state] as number;
-  return other < 0 || expectedIds[numbers[other] as number] === value;
+function agrees(value: number, { localIds, valueIds, expectedIds }: AlignedColumn, state: number): boolean {
+  const localId = localIds[state] as number;
+  return localId < 0 || expectedIds[valueIds[localId] as number] === value;
 }
 
 function agreesEverywhere(values: Int32Array, column: AlignedColumn): boolean {
-  for (let state = 0; state < column.same.length; state++)
+  for (let state = 0; state < column.localIds.length; state++)
     if (!agrees(values[state] as number, column, state)) return false;
   return true;
 }
@@ -110,9 +111,9 @@ function agreementKey(
   columns: readonly AlignedColumn[],
 ): string {
   const texts = columns.map((column) => {
-    const number = valueIn(column, state);
-    if (number < 0) return 'none';
-    return column.expectedIds[number] === expected ? 'expected' : (column.texts[number] as string);
+    const id = valueIn(column, state);
+    if (id < 0) return 'none';
+    return column.expectedIds[id] === expected ? 'expected' : (column.texts[id] as string);
   });
   const [first] = texts;
   return texts.map((text) => (['none', 'expected'].includes(text) ? text : `${text === first}`)).join(' ');
@@ -130,8 +131,8 @@ function matchOperators(expected: OperatorTable, actual: OperatorTable, sideName
       `TLC evaluated ${missing.join(', ')}, which ${sideName} does not define; add the definition, or export the model again`,
     );
   }
-  const known = new Set(expected.signatures.map(({ name }) => name));
-  const extra = actual.signatures.filter(({ name }) => !known.has(name)).map(({ name }) => name);
+  const expectedNames = new Set(expected.signatures.map(({ name }) => name));
+  const extra = actual.signatures.filter(({ name }) => !expectedNames.has(name)).map(({ name }) => name);
   if (extra.length > 0) {
     throw new InputError(
       'operators-differ',
@@ -144,15 +145,15 @@ function matchOperators(expected: OperatorTable, actual: OperatorTable, sideName
 /**
  * Compares every operator in every state that both sides have.
  *
- * @param same maps the expected graph's state IDs to the actual graph's, or to -1
+ * @param localIds maps the expected graph's state IDs to the actual graph's, or to -1
  * @throws InputError if the tables cover different operators, because the comparison would be silently incomplete
  */
 export function compareOperators(
   graph: StateGraph,
   paths: Paths,
-  same: Int32Array,
+  localIds: Int32Array,
   expected: OperatorTable,
   actual: OperatorTable,
 ): readonly OperatorDivergence[] {
-  return compareValues(graph, paths, expected, [{ side: 'actual', operators: actual, same }]);
+  return compareValues(graph, paths, expected, [{ side: 'actual', operators: actual, localIds }]);
 }

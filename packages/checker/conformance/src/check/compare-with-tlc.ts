@@ -4,11 +4,11 @@ import { compareGraphs, compareSides } from './compare-graphs.js';
 import { compareValues } from './compare-operators.js';
 import type { Divergence, Side } from './divergence.js';
 import type { RefinementCheck } from './refinement.js';
-import type { FoundInCode, FoundInText } from './sides/result.js';
+import type { CompiledResult, TypeScriptResult } from './sides/result.js';
 import type { TlcExport } from './sides/tlc-export.js';
-import { lookAtCode } from './sides/typescript.js';
+import { exploreTypeScript } from './sides/typescript.js';
 
-/** The extent of the comparison, and every difference found. */
+/** The result of a comparison: how much was compared, and every difference found. */
 export interface Verdict {
   readonly module: string;
   readonly conforms: boolean;
@@ -18,7 +18,10 @@ export interface Verdict {
   readonly states: number;
   readonly steps: number;
   readonly depth: number;
-  /** The number of operators compared, and of values: one per state and argument tuple. */
+  /**
+   * `count` is the number of operators compared, and `values` the number of evaluations: one per state and argument
+   * tuple.
+   */
   readonly operators: { readonly count: number; readonly values: number };
   readonly invariants: readonly string[];
   readonly refinements: readonly Omit<RefinementCheck, 'divergence'>[];
@@ -28,11 +31,11 @@ export interface Verdict {
 /** Options for `check`. */
 export interface CheckOptions {
   /** Called periodically with a description of the current phase. */
-  readonly onProgress?: (doing: string) => void;
+  readonly onProgress?: (phase: string) => void;
   /** Do not require initial states to map to abstract initial states. */
   readonly startsAnywhere?: boolean;
   /** The results for the compiled specification. If given, all three sides are compared. */
-  readonly text?: FoundInText;
+  readonly text?: CompiledResult;
 }
 
 /**
@@ -43,43 +46,43 @@ export interface CheckOptions {
 export function check<S>(
   system: TransitionSystem<S>,
   expected: TlcExport,
-  { onProgress, startsAnywhere = false, text }: CheckOptions = {},
+  { onProgress, startsAnywhere = false, text: compiled }: CheckOptions = {},
 ): Verdict {
-  const code = lookAtCode(system, { expected: expected.graph.size, startsAnywhere, onProgress });
+  const typescript = exploreTypeScript(system, { expected: expected.graph.size, startsAnywhere, onProgress });
   onProgress?.('comparing');
-  return compareFound(system, expected, code, text);
+  return compareResults(system, expected, typescript, compiled);
 }
 
 /** Compares the results for the TypeScript and the compiled specification with TLC's export and with each other. */
-export function compareFound(
+export function compareResults(
   { name, invariants }: Pick<TransitionSystem, 'name' | 'invariants'>,
   expected: TlcExport,
-  code: FoundInCode,
-  text?: FoundInText,
+  typescript: TypeScriptResult,
+  compiled?: CompiledResult,
 ): Verdict {
   const otherSides = [
-    ...(text === undefined ? [] : [{ side: 'compiled' as const, ...text }]),
-    { side: 'actual' as const, ...code },
+    ...(compiled === undefined ? [] : [{ side: 'compiled' as const, ...compiled }]),
+    { side: 'actual' as const, ...typescript },
   ];
-  const { divergences: differing, same, paths } = compareSides(expected.graph, otherSides);
-  const values = compareValues(
+  const { divergences: graphDivergences, localIds, paths } = compareSides(expected.graph, otherSides);
+  const operatorDivergences = compareValues(
     expected.graph,
     paths,
     expected.operators,
-    otherSides.map((other, i) => ({ ...other, same: same[i] as Int32Array })),
+    otherSides.map((other, i) => ({ ...other, localIds: localIds[i] as Int32Array })),
   );
   const divergences: readonly Divergence[] = [
-    ...differing,
-    ...values,
-    ...code.invariants,
-    ...code.refinements.flatMap(({ divergence }) => (divergence ? [divergence] : [])),
-    ...(text?.broken ?? []),
+    ...graphDivergences,
+    ...operatorDivergences,
+    ...typescript.invariants,
+    ...typescript.refinements.flatMap(({ divergence }) => (divergence ? [divergence] : [])),
+    ...(compiled?.broken ?? []),
   ];
-  const { operators } = code;
+  const { operators } = typescript;
   return {
     module: name,
     conforms: divergences.length === 0,
-    sides: text === undefined ? ['expected', 'actual'] : ['expected', 'compiled', 'actual'],
+    sides: compiled === undefined ? ['expected', 'actual'] : ['expected', 'compiled', 'actual'],
     states: expected.graph.size,
     steps: expected.graph.targets.length,
     depth: depth(paths),
@@ -88,7 +91,7 @@ export function compareFound(
       values: operators.arguments.reduce((sum, count) => sum + count, 0) * expected.graph.size,
     },
     invariants,
-    refinements: code.refinements.map(({ divergence: _, ...counts }) => counts),
+    refinements: typescript.refinements.map(({ divergence: _, ...counts }) => counts),
     divergences,
   };
 }
@@ -97,7 +100,7 @@ export function compareFound(
 export interface TlcComparison {
   readonly divergences: readonly Divergence[];
   /** Actions that are compared without parameters, because TLC's labels have none. */
-  readonly bare: readonly string[];
+  readonly unparameterizedActions: readonly string[];
   readonly depth: number;
 }
 
@@ -114,11 +117,12 @@ export function compareWithTlc(
     const message = `the export has the variables ${exported.variables.join(', ')}, but the compiled specification has ${graph.variables.join(', ')}`;
     throw new InputError('other-variables', message);
   }
-  const bare = withoutParameters(exported, graph);
-  const isSameShape = bare.size === 0 && exported.variables.join() === graph.variables.join();
-  const compiled = isSameShape ? graph : adaptToTlc(graph, exported.variables, bare);
+  const unparameterizedActions = withoutParameters(exported, graph);
+  const isSameShape =
+    unparameterizedActions.size === 0 && exported.variables.join() === graph.variables.join();
+  const compiled = isSameShape ? graph : adaptToTlc(graph, exported.variables, unparameterizedActions);
   const { divergences, paths } = compareGraphs(exported, compiled, expanded);
-  return { divergences, bare: [...bare], depth: depth(paths) };
+  return { divergences, unparameterizedActions: [...unparameterizedActions], depth: depth(paths) };
 }
 
 /** The actions that TLC labelled by name only. */
@@ -127,20 +131,24 @@ function withoutParameters(exported: StateGraph, { labels }: StateGraph): Readon
     exported.labels.flatMap(({ action, parameters }) => (parameters.length > 0 ? [action] : [])),
   );
   const exportedActions = new Set(exported.labels.map(({ action }) => action));
-  const bare = labels.filter(
+  const unparameterizedActions = labels.filter(
     ({ action, parameters }) =>
       parameters.length > 0 && exportedActions.has(action) && !withParameters.has(action),
   );
-  return new Set(bare.map(({ action }) => action));
+  return new Set(unparameterizedActions.map(({ action }) => action));
 }
 
 /** Adapts a graph to TLC's: reorders its variables and drops the parameters of the given actions. */
-function adaptToTlc(graph: StateGraph, variables: readonly string[], bare: ReadonlySet<string>): StateGraph {
+function adaptToTlc(
+  graph: StateGraph,
+  variables: readonly string[],
+  unparameterizedActions: ReadonlySet<string>,
+): StateGraph {
   return {
     ...graph,
     variables,
     labels: graph.labels.map((label) =>
-      bare.has(label.action) ? { ...label, parameters: [], key: label.action } : label,
+      unparameterizedActions.has(label.action) ? { ...label, parameters: [], key: label.action } : label,
     ),
     values: (state) => reorder(graph.values(state), graph.variables, variables),
     find: (values) => graph.find(reorder(values, variables, graph.variables)),

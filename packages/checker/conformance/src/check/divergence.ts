@@ -81,6 +81,7 @@ export interface RefinementDivergence {
   readonly type: 'refinement';
   /** The instance name: `V`, or `V!C` for a refinement of the abstract specification. */
   readonly refinement: string;
+  /** The name of the abstract specification. */
   readonly above: string;
   /** The name of the abstract specification's next-state relation, if it is not Next. */
   readonly next?: string;

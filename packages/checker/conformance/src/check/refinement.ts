@@ -6,7 +6,7 @@ import {
   type StateGraph,
   type TransitionSystem,
 } from '@synod/spec';
-import { named, stateValues } from '../state-values.js';
+import { namedValues, stateValues } from '../state-values.js';
 import type { RefinementDivergence } from './divergence.js';
 import { pathTo } from './divergence.js';
 import { lookUpAll } from './operators/table.js';
@@ -17,6 +17,7 @@ import { untrack } from './read-tracking/tracker.js';
 export interface RefinementCheck {
   /** The instance name: `V`, or `V!C` for a refinement of the abstract specification. */
   readonly name: string;
+  /** The name of the abstract specification. */
   readonly above: string;
   /**
    * The number of transitions checked. `changing` counts those that are not stuttering steps of the abstract
@@ -46,11 +47,11 @@ export interface RefinementOptions {
 export function checkRefinement(
   graph: StateGraph,
   paths: Paths,
-  view: View,
+  view: RefinementView,
   { prefix = '', startsAnywhere = false }: RefinementOptions = {},
 ): readonly RefinementCheck[] {
   const direct = checkSteps(graph, paths, prefix, view, startsAnywhere);
-  const further = view.further.flatMap((nested) =>
+  const nestedChecks = view.further.flatMap((nested) =>
     checkRefinement(
       graph,
       paths,
@@ -58,41 +59,41 @@ export function checkRefinement(
       { prefix: `${prefix}${view.refinement.name}!`, startsAnywhere },
     ),
   );
-  return [direct, ...further];
+  return [direct, ...nestedChecks];
 }
 
 function checkSteps(
   graph: StateGraph,
   paths: Paths,
   prefix: string,
-  { refinement: { name, above }, numbers, distinct, number }: View,
+  { refinement, numbers: abstractIds, distinct: abstractStates, number: idOf }: RefinementView,
   startsAnywhere: boolean,
 ): RefinementCheck {
-  const states = distinct.length;
-  const initial = new Set([...above.init()].map(number));
+  const { name, above: abstractSystem } = refinement;
+  const initial = new Set([...abstractSystem.init()].map(idOf));
   const successors = new Map<number, ReadonlySet<number>>();
   const stepsFrom = (state: number): ReadonlySet<number> => {
     let cached = successors.get(state);
     if (cached === undefined) {
-      cached = new Set(Array.from(above.next(distinct[state]), (step) => number(step.state)));
+      cached = new Set(Array.from(abstractSystem.next(abstractStates[state]), (step) => idOf(step.state)));
       successors.set(state, cached);
     }
     return cached;
   };
 
-  let [changing, count] = [0, 0];
+  let [nonStutteringCount, count] = [0, 0];
   let first: { state: number; step?: number } | undefined;
   for (const state of graph.initial) {
-    if (startsAnywhere || initial.has(numbers[state] as number)) continue;
+    if (startsAnywhere || initial.has(abstractIds[state] as number)) continue;
     count++;
     first ??= { state };
   }
   for (const state of paths.order) {
-    const from = numbers[state] as number;
+    const from = abstractIds[state] as number;
     for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
-      const to = numbers[graph.targets[step] as number] as number;
+      const to = abstractIds[graph.targets[step] as number] as number;
       if (from === to) continue;
-      changing++;
+      nonStutteringCount++;
       if (stepsFrom(from).has(to)) continue;
       count++;
       first ??= { state, step };
@@ -100,22 +101,22 @@ function checkSteps(
   }
   return {
     name: prefix + name,
-    above: above.name,
+    above: abstractSystem.name,
     steps: graph.targets.length,
-    changing,
-    states,
+    changing: nonStutteringCount,
+    states: abstractStates.length,
     divergence: first && divergence(first, count),
   };
 
   function divergence(violation: { state: number; step?: number }, total: number): RefinementDivergence {
-    const mapped = (state: number) =>
-      named(above.variables, above.decode(distinct[numbers[state] as number]));
+    const decode = (state: number) => abstractSystem.decode(abstractStates[abstractIds[state] as number]);
+    const mapped = (state: number) => namedValues(abstractSystem.variables, decode(state));
     const target = violation.step === undefined ? undefined : (graph.targets[violation.step] as number);
     return {
       type: 'refinement',
       refinement: prefix + name,
-      above: above.name,
-      ...(above.nextName === undefined ? {} : { next: above.nextName }),
+      above: abstractSystem.name,
+      ...(abstractSystem.nextName === undefined ? {} : { next: abstractSystem.nextName }),
       path: pathTo(graph, paths, violation.state),
       mappedFrom: mapped(violation.state),
       count: total,
@@ -131,7 +132,7 @@ function checkSteps(
 }
 
 /** A system's states under a refinement mapping, and recursively under the abstract specification's mappings. */
-export interface View<S = unknown> {
+export interface RefinementView<S = unknown> {
   readonly refinement: Refinement<S>;
   /** The ID of the abstract state for each concrete state. */
   readonly numbers: Int32Array;
@@ -141,7 +142,8 @@ export interface View<S = unknown> {
   readonly number: (state: unknown) => number;
   /** Evaluates functions in all abstract states. */
   readonly forAllStates: ForAllStates<unknown>;
-  readonly further: readonly View[];
+  /** The same for each refinement mapping of the abstract specification. */
+  readonly further: readonly RefinementView[];
 }
 
 /**
@@ -149,26 +151,33 @@ export interface View<S = unknown> {
  *
  * @param forAllStates evaluates functions in all of these states
  */
-export function viewsOf<S>(
+export function refinementViews<S>(
   system: TransitionSystem<S>,
   states: readonly S[],
   forAllStates: ForAllStates<S> = memoizeByReads(system, states),
-): readonly View<S>[] {
+): readonly RefinementView<S>[] {
   return system.refinements.map((refinement) => {
-    const { above } = refinement;
-    const builder = new GraphBuilder(above.name, above.variables);
-    const number = (state: unknown): number => builder.state(above.decode(state));
-    const distinct: unknown[] = [];
+    const { above: abstractSystem } = refinement;
+    const builder = new GraphBuilder(abstractSystem.name, abstractSystem.variables);
+    const idOf = (state: unknown): number => builder.state(abstractSystem.decode(state));
+    const abstractStates: unknown[] = [];
     const mappedIds = forAllStates((state) => {
       const mapped = refinement.map(state);
-      const values = above.decode(mapped).map(untrack);
+      const values = abstractSystem.decode(mapped).map(untrack);
       const id = builder.state(values);
-      if (id === distinct.length) distinct.push(above.encode?.(values) ?? mapped);
+      if (id === abstractStates.length) abstractStates.push(abstractSystem.encode?.(values) ?? mapped);
       return id;
     });
-    const numbers = lookUpAll(Int32Array.from(mappedIds.outcomes), mappedIds.numbers);
-    const forAllAbstract = memoizeByReads(above, distinct);
-    const further = viewsOf(above, distinct, forAllAbstract);
-    return { refinement, numbers, distinct, number, forAllStates: forAllAbstract, further };
+    const abstractIds = lookUpAll(Int32Array.from(mappedIds.outcomes), mappedIds.numbers);
+    const forAllAbstract = memoizeByReads(abstractSystem, abstractStates);
+    const nestedViews = refinementViews(abstractSystem, abstractStates, forAllAbstract);
+    return {
+      refinement,
+      numbers: abstractIds,
+      distinct: abstractStates,
+      number: idOf,
+      forAllStates: forAllAbstract,
+      further: nestedViews,
+    };
   });
 }

@@ -2,21 +2,28 @@ import { explore, instantiate } from '@synod/spec';
 import { expect, it } from 'vitest';
 import { type Change, constants, counter } from '../../test/counter.js';
 import { compareSides } from './compare-graphs.js';
-import { compareFound } from './compare-with-tlc.js';
+import { compareResults } from './compare-with-tlc.js';
 import type { Divergence } from './divergence.js';
-import { packCode, packFound, packText, unpackCode, unpackFound, unpackText } from './sides/pack.js';
-import type { FoundInCode, FoundInText } from './sides/result.js';
-import { lookAtCode } from './sides/typescript.js';
+import {
+  packCompiledResult,
+  packSideResult,
+  packTypeScriptResult,
+  unpackCompiledResult,
+  unpackSideResult,
+  unpackTypeScriptResult,
+} from './sides/pack.js';
+import type { CompiledResult, TypeScriptResult } from './sides/result.js';
+import { exploreTypeScript } from './sides/typescript.js';
 
 const system = instantiate(counter(), constants);
 
-function explored(change: Change): FoundInCode {
+function explored(change: Change): TypeScriptResult {
   const options = { expected: 5, startsAnywhere: false };
-  return lookAtCode(instantiate(counter(change), constants), options);
+  return exploreTypeScript(instantiate(counter(change), constants), options);
 }
 
 /** A stand-in for the result of the compiled specification. */
-function asCompiled(change: Change): FoundInText {
+function asCompiled(change: Change): CompiledResult {
   const { graph, operators, expanded } = explored(change);
   return { graph, operators, expanded, broken: [] };
 }
@@ -30,13 +37,13 @@ function compared({
   text?: Change;
   code?: Change;
 } = {}): readonly Divergence[] {
-  return compareFound(system, explored(tlc), explored(code), asCompiled(text)).divergences;
+  return compareResults(system, explored(tlc), explored(code), asCompiled(text)).divergences;
 }
 
 const missingStep: Change = { add: (n, by, max) => (n + by < max ? [n + by] : []) };
 
 it('three identical sides conform', () => {
-  const verdict = compareFound(system, explored({}), explored({}), asCompiled({}));
+  const verdict = compareResults(system, explored({}), explored({}), asCompiled({}));
   expect(verdict).toMatchObject({ conforms: true, sides: ['expected', 'compiled', 'actual'] });
 });
 
@@ -136,12 +143,12 @@ it('results give the same verdict after a structured clone', () => {
   const changes: readonly Change[] = [{}, missingStep, { small: (n) => n < 2 }, { start: [1] }];
   for (const change of changes) {
     const [code, text] = [explored(change), asCompiled(change)];
-    const sent = compareFound(
+    const sent = compareResults(
       system,
-      unpackFound(structuredClone(packFound(explored({})))),
-      unpackCode(structuredClone(packCode(code))),
-      unpackText(structuredClone(packText(text))),
+      unpackSideResult(structuredClone(packSideResult(explored({})))),
+      unpackTypeScriptResult(structuredClone(packTypeScriptResult(code))),
+      unpackCompiledResult(structuredClone(packCompiledResult(text))),
     );
-    expect(sent).toEqual(compareFound(system, explored({}), code, text));
+    expect(sent).toEqual(compareResults(system, explored({}), code, text));
   }
 });

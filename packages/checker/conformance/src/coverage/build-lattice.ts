@@ -1,6 +1,6 @@
 import { IntList, type StateGraph } from '@synod/spec';
 import { getOrCreate } from '../memoize.js';
-import { isAsObserved } from '../trace/search/bind.js';
+import { satisfiesChecks } from '../trace/search/bind.js';
 import { anyStep } from '../trace/search/matcher.js';
 import type { Cut } from '../trace/search/search.js';
 import { matchingLabelMask } from '../trace/space/graph.js';
@@ -24,7 +24,7 @@ interface OpenCut {
  * @param maxPairs the maximum number of (cut, state) pairs
  * @returns undefined if the limit is exceeded or time runs out
  */
-export function unfold(
+export function buildLattice(
   validation: Validation,
   steps: EventSteps,
   maxPairs: number,
@@ -37,22 +37,22 @@ export function unfold(
     0,
   );
   for (const start of search.starts) builder.node(first, start);
-  const last = search.kinds.reduce((sum, processKinds) => sum + processKinds.length, 0);
+  const lastLevel = search.kinds.reduce((sum, processKinds) => sum + processKinds.length, 0);
   let level: readonly OpenCut[] = [first];
   for (let size = 0; level.length > 0; size++) {
     const next = new Map<string, OpenCut>();
     for (const open of level) {
       if (expired()) return undefined;
-      const following = nextEvents(order, open.cut).map(({ process, index }) => {
+      const successors = nextEvents(order, open.cut).map(({ process, index }) => {
         const cut = open.cut.with(process, index + 1);
-        const name = cut.join(' ');
-        const target = getOrCreate(next, name, () => builder.cut(cut, size + 1));
+        const cutKey = cut.join(' ');
+        const target = getOrCreate(next, cutKey, () => builder.cut(cut, size + 1));
         return { kind: search.kinds[process]?.[index] as number, target };
       });
       // Hidden steps add entries to this map during the iteration.
       for (const [state, node] of open.nodes) {
         steps.hidden(state, (step, to) => builder.edge(node, step, builder.node(open, to)));
-        for (const { kind, target } of following) {
+        for (const { kind, target } of successors) {
           steps.event(kind, state, (step, to) => builder.edge(node, step, builder.node(target, to)));
         }
         if (builder.pairs > maxPairs || builder.edges > maxPairs * maxEdgesPerPair) return undefined;
@@ -60,7 +60,7 @@ export function unfold(
     }
     level = [...next.values()].filter(({ nodes }) => nodes.size > 0);
   }
-  return prune(builder.result(new Set(search.starts).size, last));
+  return prune(builder.result(new Set(search.starts).size, lastLevel));
 }
 
 class LatticeBuilder {
@@ -85,8 +85,8 @@ class LatticeBuilder {
   }
 
   node({ id, nodes }: OpenCut, state: number): number {
-    const known = nodes.get(state);
-    if (known !== undefined) return known;
+    const existing = nodes.get(state);
+    if (existing !== undefined) return existing;
     const node = this.pairs;
     this.#states.push(state);
     this.#cuts.push(id);
@@ -100,14 +100,14 @@ class LatticeBuilder {
     this.#step.push(step);
   }
 
-  result(entries: number, last: number): UnprunedLattice {
+  result(entryCount: number, lastLevel: number): UnprunedLattice {
     return {
       states: toInt32Array(this.#states),
       cuts: toInt32Array(this.#cuts),
       levels: toInt32Array(this.#levels),
-      entries,
+      entryCount,
       edges: { from: toInt32Array(this.#from), to: toInt32Array(this.#to), step: toInt32Array(this.#step) },
-      last,
+      lastLevel,
     };
   }
 }
@@ -147,16 +147,16 @@ export function eventSteps({ trace, search }: Validation, graph: StateGraph): Ev
       if (hiddenNames.size > 0) visitSteps(hiddenLabels, state, visit);
     },
     event(kind, state, visit) {
-      const { question, checks, repeats } = kinds[kind] as (typeof kinds)[number];
-      const known = (observed[kind] ??= new Map<number, boolean>());
-      const isObserved = (after: number): boolean =>
-        getOrCreate(known, after, () => isAsObserved(checks, after));
-      if ((question === undefined || repeats === true) && isObserved(state)) visit(-1, state);
+      const { question: eventQuery, checks, repeats } = kinds[kind] as (typeof kinds)[number];
+      const cache = (observed[kind] ??= new Map<number, boolean>());
+      const matchesObservation = (after: number): boolean =>
+        getOrCreate(cache, after, () => satisfiesChecks(checks, after));
+      if ((eventQuery === undefined || repeats === true) && matchesObservation(state)) visit(-1, state);
       visitSteps(
-        (matchingLabels[kind] ??= matchingLabelMask(graph, question ?? anyStep)),
+        (matchingLabels[kind] ??= matchingLabelMask(graph, eventQuery ?? anyStep)),
         state,
         (step, to) => {
-          if (isObserved(to)) visit(step, to);
+          if (matchesObservation(to)) visit(step, to);
         },
       );
     },

@@ -43,10 +43,10 @@ export interface UnprunedLattice {
   readonly cuts: Int32Array;
   readonly levels: Int32Array;
   /** The number of leading nodes that are initial states before the first event. */
-  readonly entries: number;
+  readonly entryCount: number;
   readonly edges: LatticeEdges;
   /** The level at which all events have been consumed. */
-  readonly last: number;
+  readonly lastLevel: number;
 }
 
 /** Removes the nodes from which the last level is unreachable. */
@@ -59,7 +59,7 @@ export function prune(unpruned: UnprunedLattice): Lattice {
     numbers[node] = number;
   });
   const cuts = liveNodes.map((node) => unpruned.cuts[node] as number);
-  const levelSizes = new Int32Array(unpruned.last + 1);
+  const levelSizes = new Int32Array(unpruned.lastLevel + 1);
   for (const cut of cuts) {
     const level = unpruned.levels[cut] as number;
     levelSizes[level] = (levelSizes[level] as number) + 1;
@@ -71,7 +71,7 @@ export function prune(unpruned: UnprunedLattice): Lattice {
     cutStarts: group(cuts, unpruned.levels.length).starts,
     levels: unpruned.levels,
     levelSizes,
-    entries: Uint8Array.from(liveNodes, (node) => (node < unpruned.entries ? 1 : 0)),
+    entries: Uint8Array.from(liveNodes, (node) => (node < unpruned.entryCount ? 1 : 0)),
     edges,
     outgoing: group(edges.from, liveNodes.length),
     incoming: group(edges.to, liveNodes.length),
@@ -91,12 +91,12 @@ function survivingEdges({ from, to, step }: LatticeEdges, numbers: Int32Array): 
 }
 
 /** For each node, 1 if the last level can be reached from it. */
-function canReachEnd({ states, cuts, levels, edges, last }: UnprunedLattice): Uint8Array {
+function canReachEnd({ states, cuts, levels, edges, lastLevel }: UnprunedLattice): Uint8Array {
   const incoming = group(edges.to, states.length);
   const reachesEnd = new Uint8Array(states.length);
   const stack: number[] = [];
   cuts.forEach((cut, node) => {
-    if (levels[cut] !== last) return;
+    if (levels[cut] !== lastLevel) return;
     reachesEnd[node] = 1;
     stack.push(node);
   });
@@ -127,18 +127,18 @@ function group(numbers: Int32Array, count: number): Grouping {
 }
 
 /** Transitions and states by their IDs in a graph, and actions by name. */
-export interface Exercised {
+export interface GraphSubset {
   readonly steps: ReadonlySet<number>;
   readonly states: ReadonlySet<number>;
   readonly actions: ReadonlySet<string>;
 }
 
 /** The parts of a graph that these transitions and states cover. A transition of -1 is ignored. */
-export function exercised(
+export function coveredSubset(
   graph: StateGraph,
   taken: Iterable<number>,
   states: ReadonlySet<number>,
-): Exercised {
+): GraphSubset {
   const steps = new Set(taken);
   steps.delete(-1);
   const actions = new Set(Array.from(steps, (step) => actionOf(graph, step)));
@@ -152,7 +152,7 @@ export function actionOf({ labels, stepLabels }: StateGraph, step: number): stri
 }
 
 /** Follows the first choice at every node of a lattice. The result includes everything that all behaviours cover. */
-export function oneBehaviour(lattice: Lattice, graph: StateGraph): Exercised {
+export function coverageOfOneBehaviour(lattice: Lattice, graph: StateGraph): GraphSubset {
   const { states, cuts, levels, levelSizes, entries, edges } = lattice;
   const steps = new Set<number>();
   let node = entries.indexOf(1);
@@ -164,7 +164,7 @@ export function oneBehaviour(lattice: Lattice, graph: StateGraph): Exercised {
       visited.add(states[node] as number);
     }
   }
-  return exercised(graph, steps, visited);
+  return coveredSubset(graph, steps, visited);
 }
 
 /** A shortest path from a node to the next level: hidden steps, then one event. */

@@ -1,6 +1,6 @@
 // A report identifies states and steps by number. Earlier versions numbered the graph of a compiled specification differently:
 // they sorted each state's steps by label and target, and their compiler could emit the successors of some actions before all
-// others. Those actions are not recorded in the report, so candidates are tried. The digest makes a wrong guess impossible.
+// others. Those actions are not recorded in the report, so each subset of actions is tried until the digest matches.
 import type { Label, StateGraph } from '@synod/spec';
 import { addBit, type Bits, emptyBits, hasBit } from './bit-set.js';
 import { graphDigest } from './graph-digest.js';
@@ -32,10 +32,10 @@ export function legacyNumbering(graph: StateGraph, digest: string): Numbering | 
 export function translateTally(tally: Tally, { states, steps }: Numbering): Tally {
   return {
     ...tally,
-    stepsTaken: translate(tally.stepsTaken, steps),
-    stepsPerhaps: translate(tally.stepsPerhaps, steps),
-    statesTaken: translate(tally.statesTaken, states),
-    statesPerhaps: translate(tally.statesPerhaps, states),
+    coveredSteps: translate(tally.coveredSteps, steps),
+    possiblyCoveredSteps: translate(tally.possiblyCoveredSteps, steps),
+    coveredStates: translate(tally.coveredStates, states),
+    possiblyCoveredStates: translate(tally.possiblyCoveredStates, states),
   };
 }
 

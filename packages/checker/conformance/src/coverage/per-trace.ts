@@ -1,9 +1,9 @@
 import type { StateGraph } from '@synod/spec';
 import type { TraceEvent } from '../trace/trace.js';
 import type { Validation } from '../trace/validate.js';
-import { type EventSteps, eventSteps, unfold } from './build-lattice.js';
+import { buildLattice, type EventSteps, eventSteps } from './build-lattice.js';
 import type { Lattice } from './lattice.js';
-import { actionOf, type Exercised, exercised, oneBehaviour } from './lattice.js';
+import { actionOf, coverageOfOneBehaviour, coveredSubset, type GraphSubset } from './lattice.js';
 
 /** Limits on the work spent on one trace. */
 export interface CoverageLimits {
@@ -40,7 +40,7 @@ export interface CoveredParts<T> {
   readonly perhaps: readonly T[];
 }
 
-const noCoverage: Exercised = { steps: new Set(), states: new Set(), actions: new Set() };
+const noCoverage: GraphSubset = { steps: new Set(), states: new Set(), actions: new Set() };
 
 /**
  * Computes which parts of a graph a trace covers, and which it possibly covers. A trace does not record its hidden
@@ -68,48 +68,48 @@ export function traceCoverage(
     ),
   );
   const expired = limits.expired ?? (() => false);
-  const lattice = unfold(validation, allowed, maxPairs, expired);
+  const lattice = buildLattice(validation, allowed, maxPairs, expired);
   const certain = lattice && certainlyCovered(lattice, graph, namedActions, expired);
   if (lattice === undefined || certain === undefined) {
-    const taken = { ...noCoverage, actions: namedActions };
+    const covered = { ...noCoverage, actions: namedActions };
     return toCoverage(
       { conforms: true, events, exact: false },
-      taken,
-      singleWalk(validation, graph, allowed),
+      covered,
+      coverageOfWalk(validation, graph, allowed),
     );
   }
-  const possible = exercised(graph, new Set(lattice.edges.step), new Set(lattice.states));
+  const possible = coveredSubset(graph, new Set(lattice.edges.step), new Set(lattice.states));
   return toCoverage({ conforms: true, events, exact: true }, certain, possible);
 }
 
 function toCoverage(
   summary: Pick<TraceCoverage, 'conforms' | 'events' | 'exact'>,
-  taken: Exercised,
-  possible: Exercised,
+  covered: GraphSubset,
+  possible: GraphSubset,
 ): TraceCoverage {
   return {
     ...summary,
-    steps: split(taken.steps, possible.steps, (a, b) => a - b),
-    states: split(taken.states, possible.states, (a, b) => a - b),
-    actions: split(taken.actions, possible.actions, (a, b) => (a < b ? -1 : 1)),
+    steps: split(covered.steps, possible.steps, (a, b) => a - b),
+    states: split(covered.states, possible.states, (a, b) => a - b),
+    actions: split(covered.actions, possible.actions, (a, b) => (a < b ? -1 : 1)),
   };
 }
 
 function split<T>(
-  taken: ReadonlySet<T>,
+  covered: ReadonlySet<T>,
   possible: ReadonlySet<T>,
   order: (a: T, b: T) => number,
 ): CoveredParts<T> {
   return {
-    taken: [...taken].toSorted(order),
-    perhaps: [...possible].filter((element) => !taken.has(element)).toSorted(order),
+    taken: [...covered].toSorted(order),
+    perhaps: [...possible].filter((element) => !covered.has(element)).toSorted(order),
   };
 }
 
 /** The transitions and states of the one behaviour that validation found, with as few hidden steps as possible. */
-function singleWalk({ search }: Validation, graph: StateGraph, allowed: EventSteps): Exercised {
+function coverageOfWalk({ search }: Validation, graph: StateGraph, allowed: EventSteps): GraphSubset {
   const walk = search.walk(search.kinds.map((processEvents) => processEvents.length));
-  if (walk === undefined) return exercised(graph, [], new Set());
+  if (walk === undefined) return coveredSubset(graph, [], new Set());
   const taken: number[] = [];
   const next = search.kinds.map(() => 0);
   let state = walk.start;
@@ -123,7 +123,7 @@ function singleWalk({ search }: Validation, graph: StateGraph, allowed: EventSte
     }
     state = after;
   }
-  return exercised(graph, taken, states);
+  return coveredSubset(graph, taken, states);
 }
 
 /** A shortest path between two states that consists of hidden steps followed by an event of the given kind. */
@@ -153,20 +153,20 @@ function certainlyCovered(
   graph: StateGraph,
   namedActions: ReadonlySet<string>,
   expired: () => boolean,
-): Exercised | undefined {
+): GraphSubset | undefined {
   const { states, cuts, edges } = lattice;
-  const common = oneBehaviour(lattice, graph);
+  const candidates = coverageOfOneBehaviour(lattice, graph);
   const avoids = createAvoidanceTest(lattice);
   const canAvoid: typeof avoids = (exclusion) => expired() || avoids(exclusion);
   const steps = [
-    ...cutsOf(edges.step, (edge) => cuts[edges.to[edge] as number] as number, common.steps),
+    ...cutsOf(edges.step, (edge) => cuts[edges.to[edge] as number] as number, candidates.steps),
   ].filter(([step, cutIds]) => !canAvoid({ cuts: cutIds, step: (other) => other === step, state: never }));
-  const visited = [...cutsOf(states, (node) => cuts[node] as number, common.states)].filter(
+  const visited = [...cutsOf(states, (node) => cuts[node] as number, candidates.states)].filter(
     ([state, cutIds]) => !canAvoid({ cuts: cutIds, step: never, state: (other) => other === state }),
   );
   const allCuts = Array.from(lattice.levels, (_, cut) => cut);
   const isStepOf = (action: string) => (step: number) => step >= 0 && actionOf(graph, step) === action;
-  const actions = [...common.actions].filter(
+  const actions = [...candidates.actions].filter(
     (action) =>
       namedActions.has(action) || !canAvoid({ cuts: allCuts, step: isStepOf(action), state: never }),
   );
@@ -227,7 +227,7 @@ function createAvoidanceTest(lattice: Lattice): (exclusion: Exclusion) => boolea
       ) {
         open.add(cut);
       }
-      const following = new Set<number>();
+      const successorCuts = new Set<number>();
       let unreachableCount = 0;
       for (const cut of open) {
         unreachableCount += markUnreachable(lattice, cut, exclusion, unreachableIn, round);
@@ -235,12 +235,12 @@ function createAvoidanceTest(lattice: Lattice): (exclusion: Exclusion) => boolea
           if (unreachableIn[node] !== round) continue;
           for (let i = outgoing.starts[node] as number; i < (outgoing.starts[node + 1] as number); i++) {
             const target = cuts[edges.to[outgoing.order[i] as number] as number] as number;
-            if (target !== cut) following.add(target);
+            if (target !== cut) successorCuts.add(target);
           }
         }
       }
       if (unreachableCount === levelSizes[level]) return false;
-      open = following;
+      open = successorCuts;
       level++;
     }
   };

@@ -1,7 +1,7 @@
 import type { StateGraph } from '@synod/spec';
 import { InputError, type Place } from '@synod/tla';
 import * as z from 'zod';
-import { describeValue, fieldText, firstFault } from '../trace/read/field-errors.js';
+import { describeValue, fieldText, firstViolation } from '../trace/read/field-errors.js';
 import { type Bits, decodeBits } from './bit-set.js';
 import { graphDigest } from './graph-digest.js';
 import { legacyNumbering, type Numbering, translateTally } from './legacy-numbering.js';
@@ -17,32 +17,42 @@ interface ParsedReport {
 /**
  * Parses a coverage report for a graph.
  *
- * @param against the graph's name, for messages
+ * @param graphName the graph's name, for messages
  * @throws InputError if the report is corrupt, has another format version, or belongs to another graph
  */
-export function readReport(json: unknown, graph: StateGraph, against: string, location: Place): ParsedReport {
+export function readReport(
+  json: unknown,
+  graph: StateGraph,
+  graphName: string,
+  location: Place,
+): ParsedReport {
   const report = checkReport(json, location);
   const numbering =
-    report.graph === graphDigest(graph) ? undefined : findNumbering(report, graph, against, location);
+    report.graph === graphDigest(graph) ? undefined : findNumbering(report, graph, graphName, location);
   const tally = decodeTally(report.sets, graph, location);
   const counts = countsOf(tally, graph);
   for (const kind of ['actions', 'steps', 'states'] as const) {
     for (const field of ['total', 'taken', 'perhaps'] as const) {
       const [stated, counted] = [report[kind][field], counts[kind][field]];
       if (stated === counted) continue;
-      const what = field === 'total' ? 'the graph has' : 'its sets have';
-      throw corruptReport(`${kind}.${field}`, `is ${stated}, but ${what} ${counted}`, location);
+      const source = field === 'total' ? 'the graph has' : 'its sets have';
+      throw corruptReport(`${kind}.${field}`, `is ${stated}, but ${source} ${counted}`, location);
     }
   }
   return { report, tally: numbering === undefined ? tally : translateTally(tally, numbering) };
 }
 
 /** @throws InputError unless the report is for the same graph, as an earlier version numbered it */
-function findNumbering(report: StoredReport, graph: StateGraph, against: string, location: Place): Numbering {
+function findNumbering(
+  report: StoredReport,
+  graph: StateGraph,
+  graphName: string,
+  location: Place,
+): Numbering {
   const isSameSize = report.states.total === graph.size && report.steps.total === graph.targets.length;
   const numbering = isSameSize ? legacyNumbering(graph, report.graph) : undefined;
   if (numbering !== undefined) return numbering;
-  const message = `graph: this coverage report is for a different graph than ${against}. Measure coverage again, or pass the graph that the report is for.`;
+  const message = `graph: this coverage report is for a different graph than ${graphName}. Measure coverage again, or pass the graph that the report is for.`;
   throw new InputError('coverage-graph', message, location);
 }
 
@@ -57,9 +67,9 @@ function checkReport(json: unknown, location: Place): StoredReport {
     const message = `coverage: unsupported format version ${describeValue(version)}; expected 1.`;
     throw new InputError('coverage-version', message, location);
   }
-  const fault = firstFault(json, reportSchema);
-  if (fault === undefined) return reportSchema.parse(json);
-  const { issue, actual } = fault;
+  const violation = firstViolation(json, reportSchema);
+  if (violation === undefined) return reportSchema.parse(json);
+  const { issue, actual } = violation;
   throw corruptReport(fieldText(issue.path), `${issue.message}, but is ${actual}`, location);
 }
 
@@ -73,12 +83,12 @@ function decodeTally(sets: CoverageSets, graph: StateGraph, location: Place): Ta
       throw corruptReport(`sets.${name}`, `is not a base64 bit set of ${size} ${noun}`, location);
     return decoded;
   };
-  const known = new Set(actionsIn(graph));
+  const graphActions = new Set(actionsIn(graph));
   const actions = (name: 'actionsTaken' | 'actionsPerhaps'): Set<string> => {
     const names = new Set(sets[name]);
     if (names.size < sets[name].length)
       throw corruptReport(`sets.${name}`, 'lists an action twice', location);
-    const unknown = sets[name].find((action) => !known.has(action));
+    const unknown = sets[name].find((action) => !graphActions.has(action));
     if (unknown === undefined) return names;
     throw corruptReport(
       `sets.${name}`,
@@ -87,12 +97,12 @@ function decodeTally(sets: CoverageSets, graph: StateGraph, location: Place): Ta
     );
   };
   const tally: Tally = {
-    stepsTaken: bits('stepsTaken'),
-    stepsPerhaps: bits('stepsPerhaps'),
-    statesTaken: bits('statesTaken'),
-    statesPerhaps: bits('statesPerhaps'),
-    actionsTaken: actions('actionsTaken'),
-    actionsPerhaps: actions('actionsPerhaps'),
+    coveredSteps: bits('stepsTaken'),
+    possiblyCoveredSteps: bits('stepsPerhaps'),
+    coveredStates: bits('statesTaken'),
+    possiblyCoveredStates: bits('statesPerhaps'),
+    coveredActions: actions('actionsTaken'),
+    possiblyCoveredActions: actions('actionsPerhaps'),
   };
   const counts = countsOf(tally, graph);
   const disjoint = countsOf(normalizeTally(tally), graph);
@@ -103,8 +113,8 @@ function decodeTally(sets: CoverageSets, graph: StateGraph, location: Place): Ta
   return tally;
 }
 
-function corruptReport(field: string, what: string, location: Place): InputError {
-  return new InputError('coverage-report', `${field} ${what}. Measure coverage again.`, location);
+function corruptReport(field: string, problem: string, location: Place): InputError {
+  return new InputError('coverage-report', `${field} ${problem}. Measure coverage again.`, location);
 }
 
 /**

@@ -50,6 +50,7 @@ export interface MissingStep {
   /** The IDs of the step's source and target states. */
   readonly from: number;
   readonly to: number;
+  /** Whether the step is possibly covered. */
   readonly perhaps: boolean;
 }
 
@@ -57,6 +58,7 @@ export interface MissingStep {
 export interface CoveredTrace {
   readonly files: readonly string[];
   readonly events: number;
+  /** `could not tell` means inconclusive. */
   readonly verdict: 'conforms' | 'diverges' | 'could not tell';
   readonly reason?: string;
   /** The number of transitions that it certainly covered. `fresh` counts those that no earlier trace covered. */
@@ -66,6 +68,7 @@ export interface CoveredTrace {
   readonly exact: boolean;
 }
 
+/** The certainly covered (`…Taken`) and possibly covered (`…Perhaps`) parts of a graph. */
 export interface CoverageSets {
   readonly stepsTaken: string;
   readonly stepsPerhaps: string;

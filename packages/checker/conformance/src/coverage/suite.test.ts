@@ -40,7 +40,7 @@ function unordered({ traces, ...report }: CoverageReport) {
 
 describe('a coverage report', () => {
   it('counts covered and possibly covered parts separately', async () => {
-    const report = (await suiteWith({ there: twoTicks, perhaps: ambiguous, strike, bad })).report();
+    const report = (await suiteWith({ twoTicks, ambiguous, strike, bad })).report();
     expect(report).toMatchObject({
       coverage: 1,
       spec: 'Ticks',
@@ -64,8 +64,8 @@ describe('a coverage report', () => {
 
   it('counts a part once if one trace covers it and another possibly covers it', async () => {
     for (const runs of [
-      { there: twoTicks, still: observationOnly },
-      { still: observationOnly, there: twoTicks },
+      { twoTicks, observationOnly },
+      { observationOnly, twoTicks },
     ]) {
       const report = (await suiteWith(runs)).report();
       expect(report.steps).toEqual({ total: 30, taken: 2, perhaps: 4 });
@@ -75,7 +75,7 @@ describe('a coverage report', () => {
   });
 
   it('reports the verdict of each trace', async () => {
-    const suite = await suiteWith({ there: twoTicks, bad });
+    const suite = await suiteWith({ twoTicks, bad });
     suite.add(['b.ndjson', 'c.ndjson'], {
       type: 'judged',
       reason: 'line 2',
@@ -84,7 +84,7 @@ describe('a coverage report', () => {
     suite.add(['d'], { type: 'could not tell', events: 0, reason: 'it is empty' });
     const none = { steps: 0, fresh: 0, exact: true };
     expect(suite.report().traces).toEqual([
-      { files: ['there'], events: 2, verdict: 'conforms', steps: 2, fresh: 2, exact: true },
+      { files: ['twoTicks'], events: 2, verdict: 'conforms', steps: 2, fresh: 2, exact: true },
       { files: ['bad'], events: 1, verdict: 'diverges', ...none },
       { files: ['b.ndjson', 'c.ndjson'], events: 3, verdict: 'diverges', reason: 'line 2', ...none },
       { files: ['d'], events: 0, verdict: 'could not tell', reason: 'it is empty', ...none },
@@ -92,7 +92,7 @@ describe('a coverage report', () => {
   });
 
   it('counts the newly covered transitions of each trace', async () => {
-    const { traces } = (await suiteWith({ there: twoTicks, again: twoTicks, strike })).report();
+    const { traces } = (await suiteWith({ twoTicks, again: twoTicks, strike })).report();
     expect(traces.map(({ steps, fresh }) => [steps, fresh])).toEqual([
       [2, 2],
       [2, 0],
@@ -101,7 +101,7 @@ describe('a coverage report', () => {
   });
 
   it('counts transitions at the depth of their source state', async () => {
-    const { byDepth } = (await suiteWith({ there: twoTicks })).report();
+    const { byDepth } = (await suiteWith({ twoTicks })).report();
     expect(
       byDepth.map(({ depth, states, steps }) => [depth, states.total, states.taken, steps.taken]),
     ).toEqual([
@@ -127,7 +127,7 @@ describe('a coverage report', () => {
       ['Meet', ['Tick("a")', 'Tick("b")', 'Meet("a")']],
     ]);
     // An observation of b at 0 may follow a tick, but not a tick of b.
-    const { missing } = (await suiteWith({ still: observationOnly })).report();
+    const { missing } = (await suiteWith({ observationOnly })).report();
     expect(
       missing.map(({ behaviour, perhaps: isPossiblyCovered }) => [behaviour, isPossiblyCovered]),
     ).toEqual([
@@ -159,21 +159,22 @@ describe('a coverage report', () => {
   it('warns about uncompared parameters and exceeded limits', async () => {
     const suite = coverageSuite({ graph, spec: 'Ticks', against: 'x', limits: { pairs: 1 } });
     const unnamed = graphSpace(graph, { parameters: false });
-    suite.add(['there'], { type: 'judged', validation: validateTrace(await ticksTrace(twoTicks), unnamed) });
+    suite.add(['twoTicks'], {
+      type: 'judged',
+      validation: validateTrace(await ticksTrace(twoTicks), unnamed),
+    });
     const { warnings, traces } = suite.report();
     expect(warnings).toHaveLength(2);
-    expect(warnings[1]).toMatch(/^there: too many matching behaviours to explore; only/);
+    expect(warnings[1]).toMatch(/^twoTicks: too many matching behaviours to explore; only/);
     expect(traces[0]?.exact).toBe(false);
   });
 });
 
 describe('merged reports', () => {
   it('equal a single report of all traces, in any order', async () => {
-    const combined = (
-      await suiteWith({ there: twoTicks, perhaps: ambiguous, strike, still: observationOnly, bad })
-    ).report();
-    const first = (await suiteWith({ perhaps: ambiguous, still: observationOnly, bad })).report();
-    const other = (await suiteWith({ there: twoTicks, strike })).report();
+    const combined = (await suiteWith({ twoTicks, ambiguous, strike, observationOnly, bad })).report();
+    const first = (await suiteWith({ ambiguous, observationOnly, bad })).report();
+    const other = (await suiteWith({ twoTicks, strike })).report();
     for (const parts of [
       [first, other],
       [other, first],
@@ -183,13 +184,13 @@ describe('merged reports', () => {
       for (const part of parts) suite.merge(JSON.parse(JSON.stringify(part)));
       expect(unordered(suite.report())).toEqual(unordered(combined));
     }
-    const suite = await suiteWith({ there: twoTicks, strike });
+    const suite = await suiteWith({ twoTicks, strike });
     suite.merge(first);
     expect(unordered(suite.report())).toEqual(unordered(combined));
   });
 
   it('add no coverage when merged twice, but list the traces twice', async () => {
-    const first = (await suiteWith({ there: twoTicks, perhaps: ambiguous })).report();
+    const first = (await suiteWith({ twoTicks, ambiguous })).report();
     const suite = suiteOf();
     suite.merge(first);
     suite.merge(first);
@@ -251,7 +252,7 @@ describe('merging rejects a report that', () => {
       'sets.statesPerhaps overlaps statesTaken. Measure coverage again.',
     ],
     [
-      'has other counts than its sets',
+      'has counts that differ from its sets',
       (report) => ({ ...report, steps: { ...report.steps, taken: 3 } }),
       'steps.taken is 3, but its sets have 2. Measure coverage again.',
     ],
@@ -263,7 +264,7 @@ describe('merging rejects a report that', () => {
   ];
 
   it.each(cases)('%s', async (_, change, message) => {
-    const report = (await suiteWith({ there: twoTicks })).report();
+    const report = (await suiteWith({ twoTicks })).report();
     const suite = suiteOf();
     const before = suite.report();
     expect(await rejectionOf(() => suite.merge(change(report), { file: 'part.json' }))).toBe(

@@ -28,7 +28,7 @@ export interface CoverageSuiteOptions {
 
 /** The result of validating one trace against the graph. */
 export type TraceOutcome =
-  /** Validation finished. If the trace diverges, `reason` says why. */
+  /** Validation finished with a verdict (`judged`). If the trace diverges, `reason` explains why. */
   | { readonly type: 'judged'; readonly validation: Validation; readonly reason?: string }
   /** Validation was inconclusive: a file could not be read, or a limit was reached. */
   | { readonly type: 'could not tell'; readonly events: number; readonly reason: string };
@@ -53,7 +53,12 @@ export interface CoverageSuite {
 }
 
 /** Creates a suite that measures how much of a state graph a set of traces covers. */
-export function coverageSuite({ graph, spec, against, limits }: CoverageSuiteOptions): CoverageSuite {
+export function coverageSuite({
+  graph,
+  spec,
+  against: graphName,
+  limits,
+}: CoverageSuiteOptions): CoverageSuite {
   const tally = emptyTally(graph);
   const traces: CoveredTrace[] = [];
   const warnings = new Set<string>();
@@ -65,7 +70,7 @@ export function coverageSuite({ graph, spec, against, limits }: CoverageSuiteOpt
       return trace;
     },
     merge(json, place = {}) {
-      const { report, tally: other } = readReport(json, graph, against, place);
+      const { report, tally: other } = readReport(json, graph, graphName, place);
       addTally(tally, other);
       traces.push(...report.traces);
       for (const warning of report.warnings) warnings.add(warning);
@@ -76,7 +81,7 @@ export function coverageSuite({ graph, spec, against, limits }: CoverageSuiteOpt
       return {
         coverage: 1,
         spec,
-        against,
+        against: graphName,
         graph: graphDigest(graph),
         ...countsOf(normalized, graph),
         byAction: countByAction(normalized, graph),
@@ -118,19 +123,19 @@ export function coverageSuite({ graph, spec, against, limits }: CoverageSuiteOpt
 
 function encodeSets(tally: Tally): CoverageSets {
   return {
-    stepsTaken: encodeBits(tally.stepsTaken),
-    stepsPerhaps: encodeBits(tally.stepsPerhaps),
-    statesTaken: encodeBits(tally.statesTaken),
-    statesPerhaps: encodeBits(tally.statesPerhaps),
-    actionsTaken: [...tally.actionsTaken].toSorted(),
-    actionsPerhaps: [...tally.actionsPerhaps].toSorted(),
+    stepsTaken: encodeBits(tally.coveredSteps),
+    stepsPerhaps: encodeBits(tally.possiblyCoveredSteps),
+    statesTaken: encodeBits(tally.coveredStates),
+    statesPerhaps: encodeBits(tally.possiblyCoveredStates),
+    actionsTaken: [...tally.coveredActions].toSorted(),
+    actionsPerhaps: [...tally.possiblyCoveredActions].toSorted(),
   };
 }
 
 interface UncoveredStep {
   readonly from: number;
   readonly step: number;
-  readonly perhaps: boolean;
+  readonly isPossiblyCovered: boolean;
 }
 
 /**
@@ -141,25 +146,27 @@ function missingSteps(tally: Tally, graph: StateGraph, paths: Paths): readonly M
   const nearestByAction = new Map<string, UncoveredStep>();
   for (const from of paths.order) {
     for (let step = graph.offsets[from] as number; step < (graph.offsets[from + 1] as number); step++) {
-      if (hasBit(tally.stepsTaken, step)) continue;
+      if (hasBit(tally.coveredSteps, step)) continue;
       const action = actionOf(graph, step);
-      const known = nearestByAction.get(action);
-      const perhaps = hasBit(tally.stepsPerhaps, step);
+      const best = nearestByAction.get(action);
+      const isPossiblyCovered = hasBit(tally.possiblyCoveredSteps, step);
       // States are visited in order of distance, so only one at the same distance can improve on the current choice.
       const isBetter =
-        known === undefined ||
-        (known.perhaps && !perhaps && paths.distances[from] === paths.distances[known.from]);
-      if (isBetter) nearestByAction.set(action, { from, step, perhaps });
+        best === undefined ||
+        (best.isPossiblyCovered &&
+          !isPossiblyCovered &&
+          paths.distances[from] === paths.distances[best.from]);
+      if (isBetter) nearestByAction.set(action, { from, step, isPossiblyCovered });
     }
   }
-  return Array.from(nearestByAction, ([action, { from, step, perhaps }]) => ({
+  return Array.from(nearestByAction, ([action, { from, step, isPossiblyCovered }]) => ({
     action,
     behaviour: [...paths.to(from), step].map(
       (pathStep) => (graph.labels[graph.stepLabels[pathStep] as number] as Label).key,
     ),
     from,
     to: graph.targets[step] as number,
-    perhaps,
+    perhaps: isPossiblyCovered,
   })).toSorted((a, b) => a.behaviour.length - b.behaviour.length || (a.action < b.action ? -1 : 1));
 }
 
@@ -169,10 +176,10 @@ function zeroCount(): MutableCount {
   return { total: 0, taken: 0, perhaps: 0 };
 }
 
-function countStep(count: MutableCount, { stepsTaken, stepsPerhaps }: Tally, step: number): void {
+function countStep(count: MutableCount, { coveredSteps, possiblyCoveredSteps }: Tally, step: number): void {
   count.total++;
-  if (hasBit(stepsTaken, step)) count.taken++;
-  else if (hasBit(stepsPerhaps, step)) count.perhaps++;
+  if (hasBit(coveredSteps, step)) count.taken++;
+  else if (hasBit(possiblyCoveredSteps, step)) count.perhaps++;
 }
 
 /** Coverage per action: uncovered actions first, then by the fraction of transitions covered, then by name. */
@@ -185,7 +192,7 @@ function countByAction(tally: Tally, graph: StateGraph): readonly ActionCoverage
   return Array.from(counts, ([action, steps]) => ({
     action,
     steps,
-    taken: tally.actionsTaken.has(action),
+    taken: tally.coveredActions.has(action),
   })).toSorted(
     (a, b) =>
       Number(a.taken) - Number(b.taken) ||
@@ -201,8 +208,8 @@ function countByDepth(tally: Tally, graph: StateGraph, paths: Paths): CoverageRe
     const depth = paths.distances[state] as number;
     const { states, steps } = (depths[depth] ??= { depth, states: zeroCount(), steps: zeroCount() });
     states.total++;
-    if (hasBit(tally.statesTaken, state)) states.taken++;
-    else if (hasBit(tally.statesPerhaps, state)) states.perhaps++;
+    if (hasBit(tally.coveredStates, state)) states.taken++;
+    else if (hasBit(tally.possiblyCoveredStates, state)) states.perhaps++;
     for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
       countStep(steps, tally, step);
     }

@@ -3,24 +3,24 @@ import { addBit, addBits, type Bits, bitsWithout, countBits, emptyBits } from '.
 import type { TraceCoverage } from './per-trace.js';
 import type { CoverageCount } from './report.js';
 
-/** The parts of a graph that a suite has covered. The `…Perhaps` sets may overlap the `…Taken` sets. */
+/** The parts of a graph that a suite has covered. The possibly covered sets may overlap the covered ones. */
 export interface Tally {
-  readonly stepsTaken: Bits;
-  readonly stepsPerhaps: Bits;
-  readonly statesTaken: Bits;
-  readonly statesPerhaps: Bits;
-  readonly actionsTaken: Set<string>;
-  readonly actionsPerhaps: Set<string>;
+  readonly coveredSteps: Bits;
+  readonly possiblyCoveredSteps: Bits;
+  readonly coveredStates: Bits;
+  readonly possiblyCoveredStates: Bits;
+  readonly coveredActions: Set<string>;
+  readonly possiblyCoveredActions: Set<string>;
 }
 
 export function emptyTally({ size, targets }: StateGraph): Tally {
   return {
-    stepsTaken: emptyBits(targets.length),
-    stepsPerhaps: emptyBits(targets.length),
-    statesTaken: emptyBits(size),
-    statesPerhaps: emptyBits(size),
-    actionsTaken: new Set(),
-    actionsPerhaps: new Set(),
+    coveredSteps: emptyBits(targets.length),
+    possiblyCoveredSteps: emptyBits(targets.length),
+    coveredStates: emptyBits(size),
+    possiblyCoveredStates: emptyBits(size),
+    coveredActions: new Set(),
+    possiblyCoveredActions: new Set(),
   };
 }
 
@@ -30,20 +30,25 @@ export function emptyTally({ size, targets }: StateGraph): Tally {
  * @returns the number of newly covered transitions
  */
 export function addTrace(tally: Tally, { steps, states, actions }: TraceCoverage): number {
-  for (const step of steps.perhaps) addBit(tally.stepsPerhaps, step);
-  for (const state of states.taken) addBit(tally.statesTaken, state);
-  for (const state of states.perhaps) addBit(tally.statesPerhaps, state);
-  for (const action of actions.taken) tally.actionsTaken.add(action);
-  for (const action of actions.perhaps) tally.actionsPerhaps.add(action);
-  return steps.taken.filter((step) => addBit(tally.stepsTaken, step)).length;
+  for (const step of steps.perhaps) addBit(tally.possiblyCoveredSteps, step);
+  for (const state of states.taken) addBit(tally.coveredStates, state);
+  for (const state of states.perhaps) addBit(tally.possiblyCoveredStates, state);
+  for (const action of actions.taken) tally.coveredActions.add(action);
+  for (const action of actions.perhaps) tally.possiblyCoveredActions.add(action);
+  return steps.taken.filter((step) => addBit(tally.coveredSteps, step)).length;
 }
 
 /** Merges another suite's coverage of the same graph. */
 export function addTally(tally: Tally, other: Tally): void {
-  for (const set of ['stepsTaken', 'stepsPerhaps', 'statesTaken', 'statesPerhaps'] as const) {
+  for (const set of [
+    'coveredSteps',
+    'possiblyCoveredSteps',
+    'coveredStates',
+    'possiblyCoveredStates',
+  ] as const) {
     addBits(tally[set], other[set]);
   }
-  for (const set of ['actionsTaken', 'actionsPerhaps'] as const) {
+  for (const set of ['coveredActions', 'possiblyCoveredActions'] as const) {
     for (const action of other[set]) tally[set].add(action);
   }
 }
@@ -52,9 +57,11 @@ export function addTally(tally: Tally, other: Tally): void {
 export function normalizeTally(tally: Tally): Tally {
   return {
     ...tally,
-    stepsPerhaps: bitsWithout(tally.stepsPerhaps, tally.stepsTaken),
-    statesPerhaps: bitsWithout(tally.statesPerhaps, tally.statesTaken),
-    actionsPerhaps: new Set([...tally.actionsPerhaps].filter((action) => !tally.actionsTaken.has(action))),
+    possiblyCoveredSteps: bitsWithout(tally.possiblyCoveredSteps, tally.coveredSteps),
+    possiblyCoveredStates: bitsWithout(tally.possiblyCoveredStates, tally.coveredStates),
+    possiblyCoveredActions: new Set(
+      [...tally.possiblyCoveredActions].filter((action) => !tally.coveredActions.has(action)),
+    ),
   };
 }
 
@@ -63,16 +70,20 @@ export function countsOf(
   tally: Tally,
   graph: StateGraph,
 ): { readonly actions: CoverageCount; readonly steps: CoverageCount; readonly states: CoverageCount } {
-  const { actionsTaken, actionsPerhaps } = tally;
+  const { coveredActions, possiblyCoveredActions } = tally;
   return {
-    actions: { total: actionsIn(graph).length, taken: actionsTaken.size, perhaps: actionsPerhaps.size },
-    steps: countCovered(graph.targets.length, tally.stepsTaken, tally.stepsPerhaps),
-    states: countCovered(graph.size, tally.statesTaken, tally.statesPerhaps),
+    actions: {
+      total: actionsIn(graph).length,
+      taken: coveredActions.size,
+      perhaps: possiblyCoveredActions.size,
+    },
+    steps: countCovered(graph.targets.length, tally.coveredSteps, tally.possiblyCoveredSteps),
+    states: countCovered(graph.size, tally.coveredStates, tally.possiblyCoveredStates),
   };
 }
 
-function countCovered(total: number, taken: Bits, perhaps: Bits): CoverageCount {
-  return { total, taken: countBits(taken), perhaps: countBits(perhaps) };
+function countCovered(total: number, covered: Bits, possiblyCovered: Bits): CoverageCount {
+  return { total, taken: countBits(covered), perhaps: countBits(possiblyCovered) };
 }
 
 /** The sorted names of the actions that label a graph's transitions. */

@@ -14,7 +14,9 @@ export type StepCall<V extends Vocabulary> = {
   ];
 }[ActionName<V>];
 
-/** The signature of `Adapter.step`. An implementation takes its parameter types from it, so `action` narrows `params`. */
+/**
+ * The signature of `Adapter.step`. An implementation takes its parameter types from it, so `action` narrows `params`.
+ */
 interface NarrowingStep<V extends Vocabulary> {
   step(...call: StepCall<V>): Awaitable<boolean | void>;
 }

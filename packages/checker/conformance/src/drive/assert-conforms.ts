@@ -24,15 +24,15 @@ export async function assertConforms<V extends Vocabulary = AnyVocabulary>(
   const opened = typeof model === 'object' && 'space' in model ? model : await specModel<V>(model);
   const { behaviours } = generateBehaviours(opened.graph(), { cover: 'steps' });
   const report = await driveBehaviours(opened, adapter, behaviours, options);
-  const { failure, left } = report;
+  const { failure, left: abandoned } = report;
   if (failure !== undefined)
     throw new Error(
       `${formatDriveFailure(failure)}\n\nbehaviour: ${failure.labels.join(', ') || 'no steps'}`,
     );
   for (const warning of report.warnings) console.warn(`synod: warning: ${warning}`);
-  if (left > 0) {
+  if (abandoned > 0) {
     console.warn(
-      `synod: warning: not every transition was tested: ${left} of ${report.behaviours} behaviours ended early, because the implementation chose another allowed transition.`,
+      `synod: warning: not every transition was tested: ${abandoned} of ${report.behaviours} behaviours ended early, because the implementation chose another allowed transition.`,
     );
   }
 }

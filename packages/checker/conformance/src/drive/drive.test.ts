@@ -55,7 +55,7 @@ describe('a conforming implementation', () => {
   });
 
   it('may choose another transition with the same label, which can cut a behaviour short', async () => {
-    const report = await drive({ obeys: false });
+    const report = await drive({ followsExpected: false });
     expect(report.verdict).toBe('conforms');
     expect(report.left).toBeGreaterThan(5);
     expect(report.steps).toBeLessThan(4000);
@@ -63,7 +63,7 @@ describe('a conforming implementation', () => {
   });
 
   it('need not expose every variable', async () => {
-    const report = await drive({ obeys: false, observe: (_, { sent }) => ({ sent: sent ?? 0 }) });
+    const report = await drive({ followsExpected: false, observe: (_, { sent }) => ({ sent: sent ?? 0 }) });
     expect(report).toMatchObject({
       verdict: 'conforms',
       warnings: ['not compared, because observe() never returned a value for: last.'],

@@ -1,7 +1,7 @@
 import { type Label, labelKey } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import type { SpaceBehaviour } from '../behaviour/behaviour.js';
-import { stepsOf } from '../behaviour/by-labels.js';
+import { stepLookup } from '../behaviour/by-labels.js';
 import { checkTrace } from '../model/check-trace.js';
 import type { Model } from '../model/model.js';
 import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
@@ -25,7 +25,7 @@ export interface DriveOptions {
   /** Whether to shrink a failing behaviour. Default: true. */
   readonly shrink?: boolean;
   /** Called after each behaviour with the running totals. */
-  readonly onProgress?: (soFar: Pick<DriveReport, 'behaviours' | 'steps' | 'refusals'>) => void;
+  readonly onProgress?: (totals: Pick<DriveReport, 'behaviours' | 'steps' | 'refusals'>) => void;
   /** Called with the message of a failure, before it is reproduced and shrunk. */
   readonly onFailure?: (message: string) => void;
   /** Called with each step that was certainly taken, and its source state. */
@@ -46,23 +46,23 @@ export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
   behaviours: Iterable<SpaceBehaviour>,
   options: DriveOptions = {},
 ): Promise<DriveReport> {
-  const { refusals = true, shrink = true, onProgress, onFailure, onStep } = options;
+  const { refusals: probesDisabledSteps = true, shrink = true, onProgress, onFailure, onStep } = options;
   const { space } = model;
   const context: DriveContext = {
     model: model as Model,
     adapter: adapter as unknown as NativeAdapter,
     labels: allLabels(space),
-    stepsOf: stepsOf(space),
+    stepsOf: stepLookup(space),
     observer: createObserver(space),
     ...(onStep === undefined ? {} : { onStep }),
   };
-  const probed = refusals ? new Set<number>() : undefined;
+  const probed = probesDisabledSteps ? new Set<number>() : undefined;
   const total = { behaviours: 0, steps: 0, refusals: 0, left: 0 };
   let failure: DriveFailure | undefined;
   for (const behaviour of behaviours) {
     const run = await runPlan(context, { behaviour }, probed);
     total.behaviours += 1;
-    add(total, run);
+    addToTotals(total, run);
     const { failed } = run;
     onProgress?.(total);
     if (failed === undefined) continue;
@@ -90,20 +90,20 @@ export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
     ...(failure === undefined ? {} : { failure }),
     warnings: [
       ...model.warnings,
-      ...notObserved(context),
+      ...unobservedWarnings(context),
       ...Array.from(context.observer.uncompared, (name) => wildcardText([`observe().${name}`])),
     ],
   };
 }
 
-function add(total: { steps: number; refusals: number; left: number }, run: RunOutcome): void {
+function addToTotals(total: { steps: number; refusals: number; left: number }, run: RunOutcome): void {
   total.steps += run.steps;
-  total.refusals += run.refusals;
+  total.refusals += run.rejections;
   if (run.abandoned) total.left += 1;
 }
 
 /** Warns about variables that the adapter never exposed, because they were never compared. */
-function notObserved({ observer: { variables }, model }: DriveContext): readonly string[] {
+function unobservedWarnings({ observer: { variables }, model }: DriveContext): readonly string[] {
   const missing = model.space.variables.filter((name) => !variables.has(name));
   if (missing.length === 0) return [];
   if (variables.size === 0) return ['no state was compared: observe() never returned a variable.'];
@@ -114,17 +114,17 @@ async function failureReport(
   model: Model,
   failedRun: FailedRun,
   { run, remark }: ShrunkFailure,
-  foundIn: number,
+  originalLength: number,
 ): Promise<DriveFailure> {
   const { kind, message, label, thrown, plan } = run.failed;
   const labels = plan.behaviour.steps.map((step) => step.label.key);
-  const endsInDisabledStep = plan.last !== undefined && label !== undefined;
+  const endsInDisabledStep = plan.disabledStep !== undefined && label !== undefined;
   const report = await traceReport(model, run.trace);
   return {
     kind,
     message: remark === undefined ? message : `${message}. ${remark}`,
     labels: endsInDisabledStep ? [...labels, label.key] : labels,
-    foundIn: Math.max(foundIn, failedRun.failed.plan.behaviour.steps.length),
+    foundIn: Math.max(originalLength, failedRun.failed.plan.behaviour.steps.length),
     trace: run.trace,
     ...(report === undefined ? {} : { report }),
     ...(thrown === undefined ? {} : { thrown }),
@@ -175,9 +175,11 @@ function assertFullyLabelled(space: StateSpace): void {
     const message = `cannot drive an implementation without action labels: ${describeUnlabelled(spaceName(space), coarse)}. ${labelledExportAdvice}.`;
     throw new InputError('no-actions', message);
   }
-  const bare = [...actions].find(([, { arity, formals = [] }]) => arity === undefined && formals.length > 0);
-  if (bare === undefined) return;
-  const [name, { formals = [] }] = bare;
+  const withoutParameters = [...actions].find(
+    ([, { arity, formals = [] }]) => arity === undefined && formals.length > 0,
+  );
+  if (withoutParameters === undefined) return;
+  const [name, { formals = [] }] = withoutParameters;
   const message = `cannot drive an implementation: ${name} needs ${formals.join(', ')}, but the transitions of ${spaceName(space)} have no parameters. Export the graph with "synod export --spec MODULE.tla", which includes them.`;
   throw new InputError('no-parameters', message);
 }

@@ -4,7 +4,7 @@ import type { Readable, Writable } from 'node:stream';
 import { InputError, type Json } from '@synod/tla';
 
 /** Options for running an implementation as a child process. */
-export interface ConversationOptions {
+export interface ProcessAdapterOptions {
   /** The maximum time to wait for a response, in seconds. Default: 10. */
   readonly timeout?: number;
   /** The working directory of the process. */
@@ -14,7 +14,7 @@ export interface ConversationOptions {
 /** A client for a child process that responds to each line of JSON with one line of JSON. */
 export interface LineProtocolClient {
   /** Whether the process has exited or was killed after a timeout. */
-  readonly ended: boolean;
+  readonly hasEnded: boolean;
   /**
    * Sends a request and waits for its response. Only one request may be in flight.
    *
@@ -26,7 +26,7 @@ export interface LineProtocolClient {
   close(): Promise<void>;
 }
 
-/** In characters. */
+/** The maximum length of a response, in characters. */
 const maxResponseLength = 16_000_000;
 /** How long the process may take to exit after its standard input is closed. */
 const exitGraceMs = 500;
@@ -41,7 +41,7 @@ interface PendingRequest {
 export function startLineProtocol(
   command: string,
   args: readonly string[],
-  { timeout = 10, cwd }: ConversationOptions = {},
+  { timeout: timeoutSeconds = 10, cwd }: ProcessAdapterOptions = {},
 ): LineProtocolClient {
   const child = spawn(command, args, {
     stdio: ['pipe', 'pipe', 'inherit'],
@@ -49,17 +49,17 @@ export function startLineProtocol(
   });
   const removeHandlers = killOnExit(child);
   let pending: PendingRequest | undefined;
-  let closedWith: Error | undefined;
+  let closeError: Error | undefined;
   let hasResponded = false;
 
   const stop = (error: Error): void => {
-    closedWith ??= error;
+    closeError ??= error;
     child.kill('SIGKILL');
-    pending?.reject(closedWith);
+    pending?.reject(closeError);
   };
   // A process that has never responded probably does not implement the protocol at all.
-  const failure = (what: string): Error =>
-    hasResponded ? new Error(what) : protocolError(`${what} ${protocolHint}`);
+  const failure = (problem: string): Error =>
+    hasResponded ? new Error(problem) : protocolError(`${problem} ${protocolHint}`);
   const receive = (line: string): void => {
     if (pending === undefined)
       return stop(protocolError(`${command} wrote a line while no request was pending: ${truncate(line)}`));
@@ -75,7 +75,7 @@ export function startLineProtocol(
     }
   };
   listen(child, {
-    line: (line) => closedWith === undefined && line.trim() !== '' && receive(line),
+    line: (line) => closeError === undefined && line.trim() !== '' && receive(line),
     tooLong: () =>
       stop(protocolError(`${command} replied with a line longer than ${maxResponseLength} characters.`)),
     spawnFailed: (reason) => stop(protocolError(`cannot run ${command}: ${reason}`)),
@@ -86,14 +86,14 @@ export function startLineProtocol(
   });
 
   return {
-    get ended() {
-      return closedWith !== undefined;
+    get hasEnded() {
+      return closeError !== undefined;
     },
     request(message) {
-      if (closedWith !== undefined) return Promise.reject(closedWith);
+      if (closeError !== undefined) return Promise.reject(closeError);
       const text = JSON.stringify(message);
-      const timeoutMessage = `${command} did not reply to ${truncate(text)} within ${timeout} s.`;
-      const timer = setTimeout(() => stop(failure(timeoutMessage)), timeout * 1000);
+      const timeoutMessage = `${command} did not reply to ${truncate(text)} within ${timeoutSeconds} s.`;
+      const timer = setTimeout(() => stop(failure(timeoutMessage)), timeoutSeconds * 1000);
       const response = new Promise<Json>((resolve, reject) => {
         pending = { resolve, reject };
       });
@@ -101,7 +101,7 @@ export function startLineProtocol(
       return response.finally(() => clearTimeout(timer));
     },
     async close() {
-      closedWith ??= new Error(`${command} was terminated.`);
+      closeError ??= new Error(`${command} was terminated.`);
       await waitForExit(child);
       removeHandlers();
     },

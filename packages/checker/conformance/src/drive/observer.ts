@@ -22,7 +22,7 @@ export interface Observer {
   /** The variables observed so far. */
   readonly variables: ReadonlySet<string>;
   /** Records an observation that matched these states, for `uncompared`. */
-  matched(observation: Observation, states: readonly { readonly state: number }[]): void;
+  recordMatch(observation: Observation, states: readonly { readonly state: number }[]): void;
   /** The variables in which `{}` matched a non-empty function. */
   readonly uncompared: ReadonlySet<string>;
 }
@@ -38,27 +38,27 @@ export function createObserver(space: StateSpace): Observer {
   return {
     variables,
     uncompared,
-    matched({ checks }, states) {
+    recordMatch({ checks }, states) {
       for (const check of exactChecks(checks.filter(({ pattern }) => hasWildcard(pattern)))) {
         if (!states.some(({ state }) => matches(check.pattern, check.read(state))))
           uncompared.add(check.name);
       }
     },
     read(observed) {
-      const maps: string[] = [];
-      const json = copyJson(observed, 'observe()', maps);
+      const mapPaths: string[] = [];
+      const json = copyJson(observed, 'observe()', mapPaths);
       if (typeof json !== 'object' || json === null || Array.isArray(json)) {
         const message = 'observe() must return an object with the values of some or all variables.';
         throw new InputError('observe', message);
       }
       // A Map has the same JSON as an object, but is compared in full.
-      const name = JSON.stringify([json, maps]);
-      const cached = cache.get(name);
+      const cacheKey = JSON.stringify([json, mapPaths]);
+      const cached = cache.get(cacheKey);
       if (cached !== undefined) return cached;
       const observation = readObservation(binder, json as JsonValues, observed);
       for (const variable of Object.keys(json)) variables.add(variable);
       if (cache.size >= maxCacheSize) cache.clear();
-      cache.set(name, observation);
+      cache.set(cacheKey, observation);
       return observation;
     },
   };
@@ -98,17 +98,17 @@ const maxDepth = 500;
  * Deep-copies an observation into the trace format, so that later mutation cannot affect it.
  *
  * @param field its path, for messages: `observe().votes`
- * @param maps receives the path of each Map
+ * @param mapPaths receives the path of each Map
  * @throws InputError for a value such as a Date, which would otherwise appear empty
  */
-function copyJson(source: unknown, field: string, maps: string[], depth = 0): Json {
-  if (isMap(source)) maps.push(field);
+function copyJson(source: unknown, field: string, mapPaths: string[], depth = 0): Json {
+  if (isMap(source)) mapPaths.push(field);
   const value = encodeNative(source);
   if (typeof value === 'string' || typeof value === 'boolean' || value === null) return value;
   if (typeof value === 'number') return value;
   if (depth > maxDepth) throw invalidObservation(field, `is nested more than ${maxDepth} levels deep`);
   if (Array.isArray(value))
-    return value.map((element, i) => copyJson(element, `${field}[${i}]`, maps, depth + 1));
+    return value.map((element, i) => copyJson(element, `${field}[${i}]`, mapPaths, depth + 1));
   if (typeof value !== 'object')
     throw invalidObservation(field, value === undefined ? 'is undefined' : `is a ${typeof value}`);
   const prototype: unknown = Object.getPrototypeOf(value);
@@ -118,12 +118,12 @@ function copyJson(source: unknown, field: string, maps: string[], depth = 0): Js
   // An undefined field is not observed, but a Map is compared in full.
   const fields = Object.entries(value).filter(([, inner]) => inner !== undefined || isMap(source));
   return Object.fromEntries(
-    fields.map(([name, inner]) => [name, copyJson(inner, `${field}.${name}`, maps, depth + 1)]),
+    fields.map(([name, inner]) => [name, copyJson(inner, `${field}.${name}`, mapPaths, depth + 1)]),
   );
 }
 
-function invalidObservation(field: string, what: string): InputError {
-  const message = `${field} ${what}: the adapter must return JSON values, Sets, Maps or bigints (docs/model-based-testing.md).`;
+function invalidObservation(field: string, problem: string): InputError {
+  const message = `${field} ${problem}: the adapter must return JSON values, Sets, Maps or bigints (docs/model-based-testing.md).`;
   return new InputError('observe', message);
 }
 

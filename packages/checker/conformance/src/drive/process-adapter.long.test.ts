@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { model, randomBehaviours } from '../../test/drive-mailbox.js';
 import { rejectionOf } from '../../test/traces.js';
 import { driveBehaviours } from './drive.js';
-import type { ConversationOptions } from './line-protocol.js';
+import type { ProcessAdapterOptions } from './line-protocol.js';
 import { processAdapter } from './process-adapter.js';
 import type { DriveReport } from './report.js';
 
 const program = join(import.meta.dirname, '../../test/mailbox-process.mjs');
 
 /** Drives the program, with a seeded bug, through ten behaviours. */
-async function drive(bug: string, options: ConversationOptions = {}): Promise<DriveReport> {
+async function drive(bug: string, options: ProcessAdapterOptions = {}): Promise<DriveReport> {
   const adapter = processAdapter(process.execPath, [program, bug], options);
   try {
     return await driveBehaviours(model, adapter, randomBehaviours.slice(0, 10));

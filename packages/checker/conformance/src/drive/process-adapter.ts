@@ -1,8 +1,8 @@
 import { InputError, type Json } from '@synod/tla';
 import type { Adapter } from './adapter.js';
 import {
-  type ConversationOptions,
   type LineProtocolClient,
+  type ProcessAdapterOptions,
   startLineProtocol,
   truncate,
 } from './line-protocol.js';
@@ -30,7 +30,7 @@ export interface ProcessAdapter extends Adapter {
 export function processAdapter(
   command: string,
   args: readonly string[] = [],
-  options: ConversationOptions = {},
+  options: ProcessAdapterOptions = {},
 ): ProcessAdapter {
   let client: LineProtocolClient | undefined;
   let hasResponded = false;
@@ -52,7 +52,7 @@ export function processAdapter(
   };
   return {
     async reset(initial) {
-      if (client?.ended === true && hasResponded) client = undefined;
+      if (client?.hasEnded === true && hasResponded) client = undefined;
       const request = { reset: initial as Json };
       const response = await send(request);
       if (response['ok'] !== true) throw unexpected(request, response, '{"ok":true}');

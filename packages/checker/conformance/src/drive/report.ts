@@ -3,6 +3,7 @@ import type { TraceReport } from '../trace/report.js';
 /** The result of driving an implementation through behaviours, as plain data. */
 export interface DriveReport {
   readonly spec: string;
+  /** The name of the model. */
   readonly against: string;
   readonly verdict: 'conforms' | 'diverges';
   /** The number of behaviours run. The run stops at the first failure. */

@@ -1,21 +1,21 @@
 import type { Label } from '@synod/spec';
 import { InputError, type Json } from '@synod/tla';
 import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from '../behaviour/behaviour.js';
-import type { StepsOf } from '../behaviour/by-labels.js';
+import type { StepLookup } from '../behaviour/by-labels.js';
 import { eventLine, headerLine, type JsonValues, paramsJson, stateJson } from '../behaviour/to-trace.js';
 import type { Model } from '../model/model.js';
-import { isAsObserved } from '../trace/search/bind.js';
+import { satisfiesChecks } from '../trace/search/bind.js';
 import type { SpaceStep } from '../trace/space/state-space.js';
 import type { NativeAdapter } from './adapter.js';
 import { differenceText, type Observation, type Observer } from './observer.js';
 import type { DriveFailure } from './report.js';
 
-/** Everything needed to drive behaviours. */
+/** The model, adapter and caches that all runs share. */
 export interface DriveContext {
   readonly model: Model;
   readonly adapter: NativeAdapter;
   readonly labels: readonly Label[];
-  readonly stepsOf: StepsOf;
+  readonly stepsOf: StepLookup;
   readonly observer: Observer;
   /** Called with each step that was certainly taken, and its source state. */
   readonly onStep?: (from: number, step: SpaceStep) => void;
@@ -25,7 +25,7 @@ export interface DriveContext {
 export interface Plan {
   readonly behaviour: SpaceBehaviour;
   /** A final step that is attempted if it is disabled at the end of the behaviour. */
-  readonly last?: Label;
+  readonly disabledStep?: Label;
 }
 
 export interface RunFailure {
@@ -43,7 +43,7 @@ export interface RunOutcome {
   /** Whether the behaviour was abandoned before its end, which is not a failure. */
   readonly abandoned: boolean;
   readonly steps: number;
-  readonly refusals: number;
+  readonly rejections: number;
   /** The events of the run, as lines of a trace. */
   readonly trace: readonly string[];
 }
@@ -57,11 +57,11 @@ export interface RunState {
   init: JsonValues;
   readonly lines: string[];
   steps: number;
-  refusals: number;
+  rejections: number;
 }
 
 /** The reason why a run stops, or undefined if it continues. */
-export type Stop = RunFailure | 'left' | undefined;
+export type StopReason = RunFailure | 'abandoned' | undefined;
 
 function isEnabled({ context }: RunState, state: number, label: Label): boolean {
   return context.stepsOf(state, label).length > 0;
@@ -120,7 +120,7 @@ function describeThrow(
  */
 export async function runPlan(
   context: DriveContext,
-  { behaviour, last }: Plan,
+  { behaviour, disabledStep }: Plan,
   probed: Set<number> | undefined,
 ): Promise<RunOutcome> {
   const { space } = context.model;
@@ -132,14 +132,14 @@ export async function runPlan(
     init,
     lines: [],
     steps: 0,
-    refusals: 0,
+    rejections: 0,
   };
-  const stop = await runSteps(run, behaviour, last, probed);
+  const stop = await runSteps(run, behaviour, disabledStep, probed);
   return {
-    ...(stop === undefined || stop === 'left' ? {} : { failed: stop }),
-    abandoned: stop === 'left',
+    ...(stop === undefined || stop === 'abandoned' ? {} : { failed: stop }),
+    abandoned: stop === 'abandoned',
     steps: run.steps,
-    refusals: run.refusals,
+    rejections: run.rejections,
     trace: [headerLine(context.model, run.init), ...run.lines],
   };
 }
@@ -147,30 +147,31 @@ export async function runPlan(
 async function runSteps(
   run: RunState,
   behaviour: SpaceBehaviour,
-  last: Label | undefined,
+  disabledStep: Label | undefined,
   probed: Set<number> | undefined,
-): Promise<Stop> {
+): Promise<StopReason> {
   const resetFailure = await reset(run, behaviour.start);
   if (resetFailure !== undefined) return resetFailure;
   for (const step of [...behaviour.steps, undefined]) {
     const stop = (probed && (await probeState(run, probed))) ?? (step && (await takeStep(run, step)));
     if (stop !== undefined) return stop;
   }
-  const isDisabled = last !== undefined && run.candidates.every(({ state }) => !isEnabled(run, state, last));
-  return isDisabled ? attemptDisabledStep(run, last) : undefined;
+  const isDisabled =
+    disabledStep !== undefined && run.candidates.every(({ state }) => !isEnabled(run, state, disabledStep));
+  return isDisabled ? attemptDisabledStep(run, disabledStep) : undefined;
 }
 
-async function reset(run: RunState, start: number): Promise<Stop> {
+async function reset(run: RunState, start: number): Promise<StopReason> {
   const { adapter } = run.context;
   const plan: Plan = { behaviour: { start, steps: [] } };
-  const thrown = await attempt(() => adapter.reset(run.init));
-  if ('error' in thrown) return { kind: 'threw', plan, ...describeThrow('reset', thrown.error) };
+  const result = await attempt(() => adapter.reset(run.init));
+  if ('error' in result) return { kind: 'threw', plan, ...describeThrow('reset', result.error) };
   const observation = await observe(run);
   if ('error' in observation)
     return { kind: 'threw', plan, ...describeThrow('observe after reset', observation.error) };
   run.observation = observation.value;
-  if (isAsObserved(run.observation.checks, start)) {
-    run.context.observer.matched(run.observation, run.candidates);
+  if (satisfiesChecks(run.observation.checks, start)) {
+    run.context.observer.recordMatch(run.observation, run.candidates);
     return undefined;
   }
   run.init = run.observation.json;
@@ -180,7 +181,7 @@ async function reset(run: RunState, start: number): Promise<Stop> {
 }
 
 /** Attempts every disabled step, if the current state is known exactly and has not been probed before. */
-async function probeState(run: RunState, probed: Set<number>): Promise<Stop> {
+async function probeState(run: RunState, probed: Set<number>): Promise<StopReason> {
   const [current] = run.candidates;
   if (current === undefined || run.candidates.length > 1 || probed.has(current.state)) return undefined;
   probed.add(current.state);
@@ -193,17 +194,17 @@ async function probeState(run: RunState, probed: Set<number>): Promise<Stop> {
 }
 
 /** Attempts a disabled step, which the implementation must reject. */
-async function attemptDisabledStep(run: RunState, label: Label): Promise<Stop> {
+async function attemptDisabledStep(run: RunState, label: Label): Promise<StopReason> {
   const { space } = run.context.model;
-  const failed = {
+  const failureFields = {
     label,
-    plan: { behaviour: behaviourReaching(run.candidates[0] as Candidate), last: label },
+    plan: { behaviour: behaviourReaching(run.candidates[0] as Candidate), disabledStep: label },
   };
   const response = await requestStep(run, label, undefined);
   if ('error' in response) {
     return {
       kind: 'threw',
-      ...failed,
+      ...failureFields,
       ...describeThrow(`the disabled step ${label.key}`, response.error),
     };
   }
@@ -211,78 +212,86 @@ async function attemptDisabledStep(run: RunState, label: Label): Promise<Stop> {
   if (response.value !== false) {
     run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
     const message = `the implementation accepted ${label.key}, which the specification does not allow here`;
-    return { kind: 'not-allowed', ...failed, message };
+    return { kind: 'not-allowed', ...failureFields, message };
   }
-  const what = `rejecting ${label.key}`;
+  const operation = `rejecting ${label.key}`;
   if ('error' in observation)
-    return { kind: 'threw', ...failed, ...describeThrow(`observe after ${what}`, observation.error) };
+    return {
+      kind: 'threw',
+      ...failureFields,
+      ...describeThrow(`observe after ${operation}`, observation.error),
+    };
   const before = run.observation;
   if (observation.value !== before && observation.value.text() !== before.text()) {
     run.lines.push(JSON.stringify({ state: observation.value.json }));
     const message = `the implementation correctly rejected ${label.key}, but its state changed: ${changeText(before, observation.value)}`;
-    return { kind: 'changed', ...failed, message };
+    return { kind: 'changed', ...failureFields, message };
   }
-  run.refusals += 1;
+  run.rejections += 1;
   return undefined;
 }
 
 function changeText(before: Observation, after: Observation): string {
   const names = [...new Set([...Object.keys(before.json), ...Object.keys(after.json)])];
-  const changed = names.filter((name) => text(before.json[name]) !== text(after.json[name]));
+  const changed = names.filter((name) => valueText(before.json[name]) !== valueText(after.json[name]));
   return changed
-    .map((name) => `${name} changed from ${text(before.json[name])} to ${text(after.json[name])}`)
+    .map((name) => `${name} changed from ${valueText(before.json[name])} to ${valueText(after.json[name])}`)
     .join('; ');
 }
 
-function text(value: Json | undefined): string {
+function valueText(value: Json | undefined): string {
   return value === undefined ? 'nothing' : JSON.stringify(value);
 }
 
 /** Performs a step that the specification allows. */
-async function takeStep(run: RunState, planned: SpaceStep): Promise<Stop> {
+async function takeStep(run: RunState, planned: SpaceStep): Promise<StopReason> {
   const { context, candidates } = run;
   const { space } = context.model;
   const { label } = planned;
   const possible = advance(candidates, (state) => context.stepsOf(state, label));
   const intended = possible.find(({ state }) => state === planned.to) ?? possible[0];
-  if (intended === undefined) return 'left';
-  const failed = { label, plan: { behaviour: behaviourReaching(intended) } };
+  if (intended === undefined) return 'abandoned';
+  const failureFields = { label, plan: { behaviour: behaviourReaching(intended) } };
   const response = await requestStep(run, label, stateJson(space, intended.state));
   if ('error' in response) {
     run.lines.push(eventLine(space, label, undefined));
-    return { kind: 'threw', ...failed, ...describeThrow(label.key, response.error) };
+    return { kind: 'threw', ...failureFields, ...describeThrow(label.key, response.error) };
   }
   if (response.value === false) {
     // The implementation may be in a candidate state in which the step is disabled.
-    if (candidates.some(({ state }) => !isEnabled(run, state, label))) return 'left';
+    if (candidates.some(({ state }) => !isEnabled(run, state, label))) return 'abandoned';
     run.lines.push(eventLine(space, label, undefined));
     return {
       kind: 'refused',
-      ...failed,
+      ...failureFields,
       message: `the implementation rejected ${label.key}, which the specification allows here`,
     };
   }
   const observation = await observe(run);
   run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
   if ('error' in observation)
-    return { kind: 'threw', ...failed, ...describeThrow(`observe after ${label.key}`, observation.error) };
+    return {
+      kind: 'threw',
+      ...failureFields,
+      ...describeThrow(`observe after ${label.key}`, observation.error),
+    };
   run.observation = observation.value;
-  run.candidates = possible.filter(({ state }) => isAsObserved(run.observation.checks, state));
+  run.candidates = possible.filter(({ state }) => satisfiesChecks(run.observation.checks, state));
   if (run.candidates.length === 0) {
     const states = possible.map(({ state }) => state);
     const message = `after ${label.key}, the implementation's state does not match the specification: ${differenceText(run.observation.checks, states)}`;
-    return { kind: 'observation', ...failed, message };
+    return { kind: 'observation', ...failureFields, message };
   }
-  context.observer.matched(run.observation, run.candidates);
+  context.observer.recordMatch(run.observation, run.candidates);
   run.steps += 1;
   const [from, to] = [candidates[0], run.candidates[0]];
   if (
     candidates.length === 1 &&
     run.candidates.length === 1 &&
     from !== undefined &&
-    to?.before !== undefined
+    to?.predecessor !== undefined
   ) {
-    context.onStep?.(from.state, to.before.step);
+    context.onStep?.(from.state, to.predecessor.step);
   }
   return undefined;
 }

@@ -60,10 +60,13 @@ async function shrinkRun(
   let runs = 0;
   for (let shorter: FailedRun | undefined = first; shorter !== undefined; ) {
     shorter = undefined;
-    const { behaviour, last } = best.failed.plan;
+    const { behaviour, disabledStep } = best.failed.plan;
     for (const candidate of shrinkCandidates(model.space, behaviour)) {
       if (++runs > maxShrinkRuns) return best;
-      shorter = await rerun({ behaviour: candidate, ...(last === undefined ? {} : { last }) });
+      shorter = await rerun({
+        behaviour: candidate,
+        ...(disabledStep === undefined ? {} : { disabledStep }),
+      });
       if (shorter === undefined) continue;
       best = shorter;
       break;

@@ -2,14 +2,17 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import type { Keep } from '../model/model.js';
+import type { ResultCache } from '../model/model.js';
 import { openSpecification } from '../model/open-specification.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-keep-'));
 afterAll(() => rmSync(dir, { recursive: true }));
 
 const cache = new Map<string, unknown>();
-const keep: Keep = async <T>(inputs: Parameters<Keep>[0], make: () => T | Promise<T>): Promise<T> => {
+const keep: ResultCache = async <T>(
+  inputs: Parameters<ResultCache>[0],
+  make: () => T | Promise<T>,
+): Promise<T> => {
   if (!cache.has(inputs.join())) cache.set(inputs.join(), structuredClone(await make()));
   return cache.get(inputs.join()) as T;
 };

@@ -5,7 +5,7 @@ import { findModules } from '@synod/tla/node';
 import { once } from '../memoize.js';
 import type { FileReference } from '../model/files.js';
 import { pathOf, readConfig } from '../model/files.js';
-import type { Keep } from '../model/model.js';
+import type { ResultCache } from '../model/model.js';
 import { compiledEngine, type OpenedEngine, type OpenedModule, openedModule } from '../model/module.js';
 
 /** The files of a specification to compile, as paths or file URLs. */
@@ -25,10 +25,12 @@ export interface EngineFiles {
   /** Whether to compile goal-directed successor functions, which trace validation uses to find single steps. */
   readonly asked?: boolean | undefined;
   /** A cache for the parsed and compiled module. */
-  readonly keep?: Keep | undefined;
+  readonly keep?: ResultCache | undefined;
 }
 
-/** A user who did not name a cfg file may not know that one is needed. */
+/**
+ * The error for a missing default cfg file. It explains cfg files, because the user may not know that one is needed.
+ */
 function missingCfgError(file: string, error: InputError): InputError {
   const message = `no such file. ${basename(file)} needs a cfg file that names Init and Next and assigns each constant a value. Use --cfg if the file has a different name`;
   return new InputError(error.code, message, error.place, { cause: error });
@@ -40,24 +42,24 @@ function missingCfgError(file: string, error: InputError): InputError {
  * @throws InputError if a file cannot be read or uses a construct that the compiler does not support
  */
 export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
-  const { spec, cfg: alias, config = alias, asked = false, library, keep } = files;
+  const { spec, cfg: alias, config = alias, asked: isGoalDirected = false, library, keep: cache } = files;
   const file = pathOf(spec);
   const cfg = config === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(config);
-  const opened = await openModule(file, cfg, library, keep).catch((error: unknown) => {
+  const opened = await openModule(file, cfg, library, cache).catch((error: unknown) => {
     const isMissing = error instanceof InputError && error.code === 'missing-file';
     throw config === undefined && isMissing && error.place.file === cfg
       ? missingCfgError(file, error)
       : error;
   });
-  const compiled = once(() => compiledEngine(opened, file, asked));
-  if (keep === undefined || opened.config === undefined || readsEnvironment(opened.modules))
+  const compiled = once(() => compiledEngine(opened, file, isGoalDirected));
+  if (cache === undefined || opened.config === undefined || readsEnvironment(opened.modules))
     return compiled();
-  const programs = await keep([`program ${asked}`, cacheKey(opened)], () => compiled().programs);
+  const programs = await cache([`program ${isGoalDirected}`, cacheKey(opened)], () => compiled().programs);
   return {
     spec: opened,
     config: opened.config,
     file,
-    asked,
+    asked: isGoalDirected,
     engine: loadEngine(programs),
     get lowered() {
       return compiled().lowered;
@@ -76,7 +78,7 @@ export async function openModule(
   file: string,
   cfg: string | undefined,
   library?: readonly string[],
-  keep?: Keep,
+  cache?: ResultCache,
 ): Promise<OpenedModule> {
   if (!file.endsWith('.tla'))
     throw new InputError('spec', '--spec must be a TLA+ module, a file ending in .tla', { file });
@@ -86,17 +88,17 @@ export async function openModule(
     root,
     async (name) => (await find(name)) ?? onMissingModule(file, name === root),
     find,
-    keep && ((text, path) => keep(['module', path, text], () => parseModule(text, path))),
+    cache && ((text, path) => cache(['module', path, text], () => parseModule(text, path))),
   );
   const config = cfg === undefined ? undefined : await readConfig(cfg);
-  return keep === undefined || readsEnvironment(modules)
+  return cache === undefined || readsEnvironment(modules)
     ? openedModule(root, modules, config)
-    : cachedModule(root, modules, config, keep);
+    : cachedModule(root, modules, config, cache);
 }
 
 /**
- * These modules can read files or the environment, so only syntax trees may be cached for a specification that uses
- * them.
+ * Whether a specification uses a module that can read files or the environment. If so, only its syntax trees may be
+ * cached.
  */
 function readsEnvironment(modules: Modules): boolean {
   return [...modules.values()].some(({ name }) => ['IOUtils', 'Json', 'CSV'].includes(name));
@@ -110,10 +112,10 @@ async function cachedModule(
   root: string,
   modules: Modules,
   config: Config | undefined,
-  keep: Keep,
+  cache: ResultCache,
 ): Promise<OpenedModule> {
   const analysed = once(() => openedModule(root, modules, config));
-  const { values, ...names } = await keep(['names', cacheKey({ root, modules, config })], () => {
+  const { values, ...names } = await cache(['names', cacheKey({ root, modules, config })], () => {
     const { variables, constants, nextName, actions, operators } = analysed().formulas;
     return { variables, constants, nextName, actions, operators, values: constantTexts(analysed()) };
   });

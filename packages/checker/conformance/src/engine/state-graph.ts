@@ -29,7 +29,7 @@ export interface EngineVisitor {
   from(state: number): void;
   step(from: number, label: number, to: number): void;
   /** Called for each transition that a constraint excludes. */
-  cut?(from: number): void;
+  excluded?(from: number): void;
 }
 
 /**
@@ -66,7 +66,7 @@ export function visitEngine(
     engine.next(current, 0, (label) => {
       const isAllowed = actionConstraints.every(({ holds }) => holds(current, 0, successor, 0));
       if (isAllowed && satisfiesConstraints(engine, successor)) visitor.step(state, label, addState(false));
-      else visitor.cut?.(state);
+      else visitor.excluded?.(state);
     });
   }
   return { states, expanded: state };
@@ -81,7 +81,7 @@ export function visitEngine(
 export function stepGraphOf(engine: Engine, options: StepGraphOptions = {}): StepGraph {
   const initial = new Set<number>();
   const steps = createTransitionList();
-  const cut = new Set<number>();
+  const hasExcludedStep = new Set<number>();
   const labels = createLabelTable(engine);
   let generated = 0;
   const { states, expanded } = visitEngine(engine, options, {
@@ -94,7 +94,7 @@ export function stepGraphOf(engine: Engine, options: StepGraphOptions = {}): Ste
       generated += engine.multiplicity ?? 1;
       steps.add(labels.of(label), to);
     },
-    cut: (from) => cut.add(from),
+    excluded: (from) => hasExcludedStep.add(from),
   });
   const graph: StateGraph = {
     name: engine.name,
@@ -107,7 +107,7 @@ export function stepGraphOf(engine: Engine, options: StepGraphOptions = {}): Ste
     values: (number) => states.values(number),
     find: (values) => (engine.encode(values) ? states.find() : -1),
   };
-  return { graph, states, expanded, isCut: (number) => cut.has(number) };
+  return { graph, states, expanded, isCut: (number) => hasExcludedStep.has(number) };
 }
 
 /** Like `stepGraphOf`, with the state limit as the only option. */
@@ -150,16 +150,16 @@ function createTransitionList(): {
 /** Maps an engine's label IDs to distinct labels. Two engine IDs may denote the same label. */
 function createLabelTable(engine: Engine): { readonly all: readonly Label[]; of: (label: number) => number } {
   const all: Label[] = [];
-  const known = new Map<number, number>();
+  const idsByEngineLabel = new Map<number, number>();
   const byKey = new Map<string, number>();
   const add = (number: number): number => {
     const label = engine.label(number);
     const id = byKey.get(label.key) ?? all.push(label) - 1;
     byKey.set(label.key, id);
-    known.set(number, id);
+    idsByEngineLabel.set(number, id);
     return id;
   };
-  return { all, of: (number) => known.get(number) ?? add(number) };
+  return { all, of: (number) => idsByEngineLabel.get(number) ?? add(number) };
 }
 
 /** The states of a compiled specification that have been found so far, with IDs in order of discovery. */

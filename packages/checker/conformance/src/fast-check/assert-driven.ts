@@ -44,12 +44,12 @@ export async function assertDriven<V extends Vocabulary = AnyVocabulary>(
     if (cause instanceof InputError) throw cause;
     // The message includes the report, and a test runner would print it again as the cause.
     if (details.failed)
-      throw new Error(await formatRunFailure(details), cause instanceof Divergence ? {} : { cause });
+      throw new Error(await formatRunFailure(details), cause instanceof DivergenceError ? {} : { cause });
   });
 }
 
 /** The implementation diverged from the specification. */
-class Divergence extends Error {}
+class DivergenceError extends Error {}
 
 /** Omits fast-check's own options. */
 function drivenOptions({ minLength, maxLength, size, refusals }: DrivenOptions): DrivenOptions {
@@ -105,6 +105,6 @@ export function driven<V extends Vocabulary = AnyVocabulary>(
       throw new InputError('no-behaviour', message);
     }
     const { failure } = await driveBehaviours(model, adapter, [behaviour], { refusals, shrink: false });
-    if (failure !== undefined) throw new Divergence(formatDriveFailure(failure));
+    if (failure !== undefined) throw new DivergenceError(formatDriveFailure(failure));
   });
 }

@@ -147,7 +147,7 @@ function deadEnds(): Model {
   const line: TransitionSystem<number> = {
     name: 'Line',
     variables: ['at'],
-    actions: ['GoOn', 'FallOff'].map((name) => ({ name, formals: [] })),
+    actions: ['Increment', 'Abort'].map((name) => ({ name, formals: [] })),
     operators: [],
     invariants: [],
     refinements: [],
@@ -155,8 +155,8 @@ function deadEnds(): Model {
     init: () => [0],
     *next(position) {
       if (position >= 6) return;
-      yield { action: 'GoOn', parameters: [], state: position + 1 };
-      yield { action: 'FallOff', parameters: [], state: 100 };
+      yield { action: 'Increment', parameters: [], state: position + 1 };
+      yield { action: 'Abort', parameters: [], state: 100 };
     },
     decode: (position) => [position],
     perform: () => [],

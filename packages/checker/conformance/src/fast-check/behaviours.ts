@@ -132,12 +132,12 @@ function randomWalk(
       if (steps.pop() === undefined) start = pickStart();
       continue;
     }
-    const changing = enabled.filter(({ to }) => to !== state);
+    const nonStuttering = enabled.filter(({ to }) => to !== state);
     // If only stuttering steps remain, stop with probability 1/2.
-    if (changing.length === 0 && remaining <= 0 && random(2) === 0) break;
+    if (nonStuttering.length === 0 && remaining <= 0 && random(2) === 0) break;
     const stuttering = enabled.filter(({ to }) => to === state);
-    const both = changing.length > 0 && stuttering.length > 0;
-    const chosen = both ? (random(stutterOdds) === 0 ? stuttering : changing) : enabled;
+    const hasBoth = nonStuttering.length > 0 && stuttering.length > 0;
+    const chosen = hasBoth ? (random(stutterOdds) === 0 ? stuttering : nonStuttering) : enabled;
     const step = pickByAction(chosen, random);
     if (step === undefined) break;
     steps.push(step);

@@ -1,8 +1,8 @@
 import {
   type CoveragePlan,
+  type CoverageProblem,
   countEvents,
   createNearestSearch,
-  type GenerationGraph,
   type TestPath,
 } from './test-paths.js';
 
@@ -14,37 +14,41 @@ const maxExactPairs = 2 ** 23;
  * Covers every reachable action with the fewest events, and then the fewest behaviours. Falls back to a greedy
  * heuristic if there are too many states or actions.
  *
- * @param ofStep the action ID of each transition
- * @param actions the number of actions
+ * @param actionOfStep the action ID of each transition
+ * @param actionCount the number of actions
  */
-export function coverActions(problem: GenerationGraph, ofStep: Int32Array, actions: number): CoveragePlan {
-  const nearest = nearestSteps(problem, ofStep, actions);
+export function coverActions(
+  problem: CoverageProblem,
+  actionOfStep: Int32Array,
+  actionCount: number,
+): CoveragePlan {
+  const nearest = nearestSteps(problem, actionOfStep, actionCount);
   const bits = assignBits(nearest);
   const count = bits.filter((bit) => bit >= 0).length;
   if (count <= maxExactActions && problem.graph.size * 2 ** count <= maxExactPairs) {
-    const testPaths = cheapestPartition(shortestPathsByActionSet(problem, ofStep, bits, count), count);
+    const testPaths = cheapestPartition(shortestPathsByActionSet(problem, actionOfStep, bits, count), count);
     return { testPaths, lowerBound: { events: countEvents(testPaths), behaviours: testPaths.length } };
   }
   const targetSteps = nearest.filter((step) => step >= 0);
   const farthest = Math.max(...targetSteps.map((step) => distanceTo(problem, step)));
   return {
-    testPaths: coverGreedily(problem, ofStep, targetSteps),
+    testPaths: coverGreedily(problem, actionOfStep, targetSteps),
     lowerBound: { events: Math.max(count, farthest) },
   };
 }
 
 /** Extends the current path to the nearest uncovered action, or starts a new path if that is shorter. */
 function coverGreedily(
-  problem: GenerationGraph,
-  ofStep: Int32Array,
+  problem: CoverageProblem,
+  actionOfStep: Int32Array,
   targetSteps: readonly number[],
 ): readonly TestPath[] {
   const { graph, paths, sources, maxLength } = problem;
-  const uncovered = new Set(targetSteps.map((step) => ofStep[step] as number));
-  const search = createNearestSearch(problem, (step) => uncovered.has(ofStep[step] as number));
+  const uncovered = new Set(targetSteps.map((step) => actionOfStep[step] as number));
+  const search = createNearestSearch(problem, (step) => uncovered.has(actionOfStep[step] as number));
   const testPaths: { start: number; steps: number[] }[] = [];
   for (const step of targetSteps.toSorted((a, b) => distanceTo(problem, a) - distanceTo(problem, b))) {
-    while (uncovered.has(ofStep[step] as number)) {
+    while (uncovered.has(actionOfStep[step] as number)) {
       const last = testPaths.at(-1)?.steps;
       const budget = last && Math.min(distanceTo(problem, step), maxLength - last.length);
       const extension = last && search(graph.targets[last.at(-1) as number] as number, budget ?? 0);
@@ -53,26 +57,26 @@ function coverGreedily(
       if (last === undefined || extension === undefined)
         testPaths.push({ start: paths.start(from), steps: [...segment] });
       else last.push(...segment);
-      for (const segmentStep of segment) uncovered.delete(ofStep[segmentStep] as number);
+      for (const segmentStep of segment) uncovered.delete(actionOfStep[segmentStep] as number);
     }
   }
   return testPaths;
 }
 
-function distanceTo({ paths, sources }: GenerationGraph, step: number): number {
+function distanceTo({ paths, sources }: CoverageProblem, step: number): number {
   return (paths.distances[sources[step] as number] as number) + 1;
 }
 
 /** For each action, its transition nearest to an initial state, or -1 if it is unreachable. */
 function nearestSteps(
-  { graph, paths, usable }: GenerationGraph,
-  ofStep: Int32Array,
-  actions: number,
+  { graph, paths, usable }: CoverageProblem,
+  actionOfStep: Int32Array,
+  actionCount: number,
 ): number[] {
-  const nearest = new Array<number>(actions).fill(-1);
+  const nearest = new Array<number>(actionCount).fill(-1);
   for (const state of paths.order) {
     for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
-      const action = ofStep[step] as number;
+      const action = actionOfStep[step] as number;
       if (usable[step] === 1 && nearest[action] === -1) nearest[action] = step;
     }
   }
@@ -90,47 +94,47 @@ function assignBits(nearest: readonly number[]): readonly number[] {
  * (state, actions taken) pairs.
  */
 function shortestPathsByActionSet(
-  { graph, usable, maxLength }: GenerationGraph,
-  ofStep: Int32Array,
+  { graph, usable, maxLength }: CoverageProblem,
+  actionOfStep: Int32Array,
   bits: readonly number[],
   count: number,
 ): readonly (TestPath | undefined)[] {
   const { offsets, targets, initial, size } = graph;
-  const sets = 2 ** count;
-  const arrivals = new Int32Array(size * sets).fill(-2);
-  const parents = new Int32Array(size * sets);
-  const pathBySet = new Array<TestPath | undefined>(sets).fill(undefined);
-  let missing = sets;
+  const setCount = 2 ** count;
+  const arrivals = new Int32Array(size * setCount).fill(-2);
+  const parents = new Int32Array(size * setCount);
+  const pathBySet = new Array<TestPath | undefined>(setCount).fill(undefined);
+  let missingCount = setCount;
   const pathTo = (pair: number): TestPath => {
     const steps: number[] = [];
     let current = pair;
     for (; (arrivals[current] as number) >= 0; current = parents[current] as number)
       steps.push(arrivals[current] as number);
-    return { start: Math.floor(current / sets), steps: steps.toReversed() };
+    return { start: Math.floor(current / setCount), steps: steps.toReversed() };
   };
   /** Records this path for every subset of its actions that has no shorter one yet. */
   const record = (pair: number): void => {
-    const all = pair % sets;
+    const all = pair % setCount;
     if (pathBySet[all] !== undefined) return;
     const testPath = pathTo(pair);
     for (let set = all; set >= 0; set = set === 0 ? -1 : (set - 1) & all) {
       if (pathBySet[set] !== undefined) continue;
       pathBySet[set] = testPath;
-      missing--;
+      missingCount--;
     }
   };
-  let level = initial.map((state) => state * sets);
+  let level = initial.map((state) => state * setCount);
   for (const pair of level) arrivals[pair] = -1;
   for (let length = 0; level.length > 0; length++) {
     level.forEach(record);
-    if (missing === 0 || length >= maxLength) break;
+    if (missingCount === 0 || length >= maxLength) break;
     const next: number[] = [];
     for (const pair of level) {
-      const [state, set] = [Math.floor(pair / sets), pair % sets];
+      const [state, set] = [Math.floor(pair / setCount), pair % setCount];
       for (let step = offsets[state] as number; step < (offsets[state + 1] as number); step++) {
         if (usable[step] === 0) continue;
-        const bit = bits[ofStep[step] as number] as number;
-        const to = (targets[step] as number) * sets + (set | (1 << bit));
+        const bit = bits[actionOfStep[step] as number] as number;
+        const to = (targets[step] as number) * setCount + (set | (1 << bit));
         if (arrivals[to] !== -2) continue;
         arrivals[to] = step;
         parents[to] = pair;

@@ -1,16 +1,16 @@
 import { stateNetwork, stepNetwork } from './flow-network.js';
 import { minCostFlow } from './min-cost-flow.js';
-import { type CoveragePlan, countEvents, type GenerationGraph, type TestPath } from './test-paths.js';
+import { type CoveragePlan, type CoverageProblem, countEvents, type TestPath } from './test-paths.js';
 
 /** Covers every reachable transition with the fewest events, and then the fewest behaviours. */
-export function coverSteps(problem: GenerationGraph): CoveragePlan {
+export function coverSteps(problem: CoverageProblem): CoveragePlan {
   const network = stepNetwork(problem);
   const { amounts, entryFlow } = minCostFlow(network);
-  const times = Int32Array.from(problem.usable);
+  const multiplicities = Int32Array.from(problem.usable);
   network.steps.forEach((step, arc) => {
-    times[step] = (times[step] as number) + (amounts[arc] as number);
+    multiplicities[step] = (multiplicities[step] as number) + (amounts[arc] as number);
   });
-  const testPaths = decomposeFlow(problem, times, entryFlow);
+  const testPaths = decomposeFlow(problem, multiplicities, entryFlow);
   return { testPaths, lowerBound: { events: countEvents(testPaths), behaviours: testPaths.length } };
 }
 
@@ -18,19 +18,19 @@ export function coverSteps(problem: GenerationGraph): CoveragePlan {
  * Covers every reachable state with few events. The minimum-cost flow is only a lower bound, because it may contain
  * cycles that no path reaches and that need an extra path.
  */
-export function coverStates(problem: GenerationGraph): CoveragePlan {
+export function coverStates(problem: CoverageProblem): CoveragePlan {
   const network = stateNetwork(problem);
   const { amounts, entryFlow } = minCostFlow(network);
-  const times = new Int32Array(problem.usable.length);
+  const multiplicities = new Int32Array(problem.usable.length);
   let [cost, startCount] = [0, 0];
   network.steps.forEach((step, arc) => {
     if (step < 0) return;
-    times[step] = amounts[arc] as number;
+    multiplicities[step] = amounts[arc] as number;
     cost += amounts[arc] as number;
   });
   const starts = new Int32Array(problem.graph.size);
   for (const state of problem.graph.initial) startCount += starts[state] = entryFlow[2 * state] as number;
-  const testPaths = decomposeFlow(problem, times, starts);
+  const testPaths = decomposeFlow(problem, multiplicities, starts);
   return {
     testPaths,
     lowerBound: { events: cost, ...(testPaths.length === startCount ? { behaviours: startCount } : {}) },
@@ -42,16 +42,16 @@ export function coverStates(problem: GenerationGraph): CoveragePlan {
  * that it touches are spliced in (Hierholzer's algorithm, 1873). A cycle that no path touches gets its own path, with a
  * shortest prefix.
  *
- * @param times how often each transition must be taken
+ * @param multiplicities how many times each transition must be taken
  * @param starts how many paths start in each state
  */
 function decomposeFlow(
-  { graph, paths }: GenerationGraph,
-  times: Int32Array,
+  { graph, paths }: CoverageProblem,
+  multiplicities: Int32Array,
   starts: Int32Array,
 ): readonly TestPath[] {
   const { offsets, targets, initial } = graph;
-  const remaining = times.slice();
+  const remaining = multiplicities.slice();
   const cursors = offsets.slice(0, -1);
   const nextStep = (state: number): number => {
     const end = offsets[state + 1] as number;
@@ -80,15 +80,15 @@ function decomposeFlow(
     }
     return { start, steps: reversed.toReversed() };
   };
-  const plain: TestPath[] = [];
+  const basePaths: TestPath[] = [];
   for (const start of initial) {
     for (let i = 0; i < (starts[start] as number); i++) {
       const steps: number[] = [];
       walk(start, steps);
-      plain.push({ start, steps });
+      basePaths.push({ start, steps });
     }
   }
-  const testPaths = plain.map(withCycles);
+  const testPaths = basePaths.map(withCycles);
   for (const state of paths.order) {
     const { steps } = withCycles({ start: state, steps: [] });
     if (steps.length > 0)

@@ -2,11 +2,11 @@ import type { StateGraph } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { type Edge, graphOf } from '../../test/small-graph.js';
-import type { Generated } from './generate.js';
+import type { GeneratedSuite } from './generate.js';
 import { generateBehaviours } from './generate.js';
 
 describe('generation on edge-case graphs', () => {
-  const texts = ({ behaviours }: Generated): readonly string[] =>
+  const texts = ({ behaviours }: GeneratedSuite): readonly string[] =>
     behaviours.map(({ start, steps }) => [start, ...steps.map(({ label, to }) => label.key + to)].join(' '));
 
   it('covers a cycle through the initial state with one behaviour', () => {

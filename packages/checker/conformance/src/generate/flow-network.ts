@@ -1,4 +1,4 @@
-import type { GenerationGraph } from './test-paths.js';
+import type { CoverageProblem } from './test-paths.js';
 
 /**
  * An uncapacitated transshipment problem: flow must go from supply nodes, or from entries that add it at a cost, to
@@ -28,7 +28,7 @@ const eventCost = 2;
  * The network for covering every transition. Each transition is taken once up front. A state with more outgoing than
  * incoming transitions then needs extra visits, from states with a surplus of incoming ones or from an initial state.
  */
-export function stepNetwork({ graph, sources, usable }: GenerationGraph): Network {
+export function stepNetwork({ graph, sources, usable }: CoverageProblem): Network {
   const balance = new Int32Array(graph.size);
   graph.targets.forEach((to, step) => {
     if (usable[step] === 0) return;
@@ -52,7 +52,7 @@ export function stepNetwork({ graph, sources, usable }: GenerationGraph): Networ
  * The network for covering every state. State `s` is split into an arrival node `2s` with demand 1 and a departure node
  * `2s + 1` with supply 1. Further visits pass through both.
  */
-export function stateNetwork({ graph, paths, usable, maxLength }: GenerationGraph): Network {
+export function stateNetwork({ graph, paths, usable, maxLength }: CoverageProblem): Network {
   const { offsets, heads, steps } = distinctArcs({ graph, usable }, 2);
   const isRequired = (node: number): boolean => {
     const distance = paths.distances[node >> 1] as number;
@@ -75,7 +75,7 @@ export function stateNetwork({ graph, paths, usable, maxLength }: GenerationGrap
  * nodes per state, each state's arcs are preceded by one from its arrival node to its departure node.
  */
 function distinctArcs(
-  { graph, usable }: Pick<GenerationGraph, 'graph' | 'usable'>,
+  { graph, usable }: Pick<CoverageProblem, 'graph' | 'usable'>,
   nodesPerState: 1 | 2,
 ): Pick<Network, 'offsets' | 'heads' | 'steps'> {
   const { size, offsets, targets } = graph;

@@ -2,10 +2,10 @@ import { type StateGraph, shortestPaths } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
 import { graphOf } from '../../test/small-graph.js';
 import { type Network, stateNetwork, stepNetwork } from './flow-network.js';
-import { type Generated, type GenerateOptions, generateBehaviours } from './generate.js';
-import { type Cover, covers } from './goals.js';
+import { type GeneratedSuite, type GenerateOptions, generateBehaviours } from './generate.js';
+import { type CoverageCriterion, coverageCriteria } from './goals.js';
 import { type Flow, minCostFlow } from './min-cost-flow.js';
-import { prepareGraph } from './test-paths.js';
+import { createProblem } from './test-paths.js';
 
 /** Seeded random graphs. */
 function* graphs(count: number, maxStates: number, maxEdges: number): Iterable<StateGraph> {
@@ -26,7 +26,11 @@ function* graphs(count: number, maxStates: number, maxEdges: number): Iterable<S
 }
 
 /** Checks that the behaviours belong to the graph, and returns everything that they cover. */
-function coveredGoals(graph: StateGraph, { behaviours }: Generated, cover: Cover): ReadonlySet<string> {
+function coveredGoals(
+  graph: StateGraph,
+  { behaviours }: GeneratedSuite,
+  cover: CoverageCriterion,
+): ReadonlySet<string> {
   const covered = new Set<string>();
   for (const { start, steps } of behaviours) {
     expect(graph.initial).toContain(start);
@@ -51,7 +55,7 @@ function indexOf(graph: StateGraph, from: number, key: string, to: number): numb
 /** Finds the reachable goals and the optimal cover (fewest events, then fewest behaviours) by exhaustive search. */
 function bruteForce(
   graph: StateGraph,
-  cover: Cover,
+  cover: CoverageCriterion,
   maxLength = Infinity,
 ): { readonly goals: number; readonly events: number; readonly behaviours: number } {
   const goals: string[] = [];
@@ -111,27 +115,30 @@ function dualBound(
 }
 
 describe('generated behaviours', () => {
-  it.each(covers)('cover %s with the minimum number of events found by exhaustive search', (cover) => {
-    let exact = 0;
-    for (const graph of graphs(250, 5, 7)) {
-      const generated = generateBehaviours(graph, { cover });
-      const optimum = bruteForce(graph, cover);
-      expect(coveredGoals(graph, generated, cover).size).toBe(optimum.goals);
-      expect(generated.covered).toBe(optimum.goals);
-      expect(generated.bound.events).toBeLessThanOrEqual(optimum.events);
-      expect(generated.events).toBeGreaterThanOrEqual(optimum.events);
-      expect(generated.bound.exact).toBe(generated.bound.events === generated.events);
-      if (!generated.bound.exact) continue;
-      exact++;
-      expect(generated.events).toBe(optimum.events);
-      if (generated.bound.behaviours === undefined) continue;
-      expect(generated.bound.behaviours).toBe(optimum.behaviours);
-      expect(generated.behaviours.length).toBe(optimum.behaviours);
-    }
-    expect(exact).toBeGreaterThanOrEqual(cover === 'states' ? 200 : 250);
-  });
+  it.each(coverageCriteria)(
+    'cover %s with the minimum number of events found by exhaustive search',
+    (cover) => {
+      let exact = 0;
+      for (const graph of graphs(250, 5, 7)) {
+        const generated = generateBehaviours(graph, { cover });
+        const optimum = bruteForce(graph, cover);
+        expect(coveredGoals(graph, generated, cover).size).toBe(optimum.goals);
+        expect(generated.covered).toBe(optimum.goals);
+        expect(generated.bound.events).toBeLessThanOrEqual(optimum.events);
+        expect(generated.events).toBeGreaterThanOrEqual(optimum.events);
+        expect(generated.bound.exact).toBe(generated.bound.events === generated.events);
+        if (!generated.bound.exact) continue;
+        exact++;
+        expect(generated.events).toBe(optimum.events);
+        if (generated.bound.behaviours === undefined) continue;
+        expect(generated.bound.behaviours).toBe(optimum.behaviours);
+        expect(generated.behaviours.length).toBe(optimum.behaviours);
+      }
+      expect(exact).toBeGreaterThanOrEqual(cover === 'states' ? 200 : 250);
+    },
+  );
 
-  it.each(covers)('cover all %s that are reachable within maxLength', (cover) => {
+  it.each(coverageCriteria)('cover all %s that are reachable within maxLength', (cover) => {
     for (const graph of graphs(100, 4, 5)) {
       for (const maxLength of [1, 2, 3]) {
         const generated = generateBehaviours(graph, { cover, maxLength });
@@ -152,7 +159,7 @@ describe('generated behaviours', () => {
     for (const graph of graphs(60, 40, 150)) {
       const paths = shortestPaths(graph);
       if (paths.distances.includes(-1)) continue;
-      const network = networkOf(prepareGraph(graph, paths, Infinity));
+      const network = networkOf(createProblem(graph, paths, Infinity));
       const flow = minCostFlow(network);
       const totalCost = flow.amounts.reduce(
         (sum, amount, arc) => sum + amount * (network.costs[arc] ?? 0),

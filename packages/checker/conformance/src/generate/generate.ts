@@ -5,20 +5,20 @@ import type { SpaceStep } from '../trace/space/state-space.js';
 import { coverActions } from './cover-actions.js';
 import { coverStates, coverSteps } from './cover-by-flow.js';
 import {
-  type Cover,
+  type CoverageCriterion,
   countPath,
   countSteps,
   createGoals,
   type Goals,
   timesCovered,
-  type Uncovered,
+  type UncoveredGoal,
 } from './goals.js';
 import {
   type CoveragePlan,
+  type CoverageProblem,
   countEvents,
   createNearestSearch,
-  type GenerationGraph,
-  prepareGraph,
+  createProblem,
   type TestPath,
 } from './test-paths.js';
 
@@ -28,28 +28,28 @@ import {
  *
  * @throws InputError if no step can be taken, or `maxLength` is not a positive integer
  */
-export function generateBehaviours(graph: StateGraph, options: GenerateOptions): Generated {
+export function generateBehaviours(graph: StateGraph, options: GenerateOptions): GeneratedSuite {
   const { cover, maxLength = Infinity } = options;
   if (!(maxLength >= 1) || (maxLength !== Infinity && !Number.isSafeInteger(maxLength))) {
     throw new InputError('max-length', `the maximum length must be a positive integer, got ${maxLength}`);
   }
   assertHasSteps(graph);
-  const problem = prepareGraph(graph, shortestPaths(graph), maxLength);
-  const goal = createGoals(cover, problem);
-  const { testPaths, lowerBound } = planFor(cover, problem, goal);
+  const problem = createProblem(graph, shortestPaths(graph), maxLength);
+  const goals = createGoals(cover, problem);
+  const { testPaths, lowerBound } = planFor(cover, problem, goals);
   const pruned = pruneRedundant(
-    maxLength === Infinity ? testPaths : limitLength(testPaths, goal, problem),
-    goal,
+    maxLength === Infinity ? testPaths : limitLength(testPaths, goals, problem),
+    goals,
   );
   const events = countEvents(pruned);
-  const uncovered = Array.from(timesCovered(goal, pruned), (times, goalId) => ({ times, goalId }))
-    .filter(({ times }) => times === 0)
-    .map(({ goalId }) => goal.missing(goalId));
+  const uncovered = Array.from(timesCovered(goals, pruned), (counts, goalId) => ({ times: counts, goalId }))
+    .filter(({ times: counts }) => counts === 0)
+    .map(({ goalId }) => goals.describeUncovered(goalId));
   return {
-    behaviours: toBehaviours(orderByGain(pruned, goal), graph),
+    behaviours: toBehaviours(orderByGain(pruned, goals), graph),
     events,
-    total: goal.size,
-    covered: goal.size - uncovered.length,
+    total: goals.size,
+    covered: goals.size - uncovered.length,
     bound: { ...lowerBound, exact: events === lowerBound.events },
     uncovered,
   };
@@ -67,10 +67,10 @@ function fail(reason: string): never {
   throw new InputError('no-steps', `cannot generate behaviours: ${reason}`);
 }
 
-function planFor(cover: Cover, problem: GenerationGraph, goal: Goals): CoveragePlan {
+function planFor(cover: CoverageCriterion, problem: CoverageProblem, goals: Goals): CoveragePlan {
   switch (cover) {
     case 'actions':
-      return coverActions(problem, goal.ofStep, goal.size);
+      return coverActions(problem, goals.goalOfStep, goals.size);
     case 'states':
       return coverStates(problem);
     case 'steps':
@@ -97,21 +97,21 @@ function toBehaviours(testPaths: readonly TestPath[], graph: StateGraph): readon
  */
 function limitLength(
   testPaths: readonly TestPath[],
-  goal: Goals,
-  problem: GenerationGraph,
+  goals: Goals,
+  problem: CoverageProblem,
 ): readonly TestPath[] {
   const { graph, paths, sources, maxLength } = problem;
   const truncated = testPaths.map(({ start, steps }) => ({ start, steps: steps.slice(0, maxLength) }));
-  const times = timesCovered(goal, truncated);
-  const search = createNearestSearch(problem, (step) => times[goal.ofStep[step] as number] === 0);
+  const counts = timesCovered(goals, truncated);
+  const search = createNearestSearch(problem, (step) => counts[goals.goalOfStep[step] as number] === 0);
   const extra: TestPath[] = [];
   for (const { steps } of testPaths) {
     for (const step of steps.slice(maxLength)) {
-      if (times[goal.ofStep[step] as number] !== 0) continue;
+      if (counts[goals.goalOfStep[step] as number] !== 0) continue;
       const from = sources[step] as number;
       const pathSteps = [...paths.to(from), step];
       const testPath = { start: paths.start(from), steps: pathSteps };
-      countPath(goal, testPath, times, 1);
+      countPath(goals, testPath, counts, 1);
       for (;;) {
         const extension = search(
           graph.targets[pathSteps.at(-1) as number] as number,
@@ -119,7 +119,7 @@ function limitLength(
         );
         if (extension === undefined) break;
         pathSteps.push(...extension);
-        countSteps(goal, extension, times, 1);
+        countSteps(goals, extension, counts, 1);
       }
       extra.push(testPath);
     }
@@ -128,23 +128,23 @@ function limitLength(
 }
 
 /** Removes paths, and path suffixes, that cover only goals that are also covered elsewhere. */
-function pruneRedundant(testPaths: readonly TestPath[], goal: Goals): readonly TestPath[] {
-  const times = timesCovered(goal, testPaths);
-  const isRedundant = (goalId: number): boolean => goalId < 0 || (times[goalId] as number) > 1;
+function pruneRedundant(testPaths: readonly TestPath[], goals: Goals): readonly TestPath[] {
+  const counts = timesCovered(goals, testPaths);
+  const isRedundant = (goalId: number): boolean => goalId < 0 || (counts[goalId] as number) > 1;
   const pruned: TestPath[] = [];
   for (const testPath of testPaths) {
-    countPath(goal, testPath, times, -1);
-    const isNeeded = coversNewGoal(testPath, goal, times);
-    countPath(goal, testPath, times, 1);
+    countPath(goals, testPath, counts, -1);
+    const isNeeded = coversNewGoal(testPath, goals, counts);
+    countPath(goals, testPath, counts, 1);
     if (!isNeeded) {
-      countPath(goal, testPath, times, -1);
+      countPath(goals, testPath, counts, -1);
       continue;
     }
     const steps = [...testPath.steps];
     for (let last = steps.at(-1); last !== undefined; last = steps.at(-1)) {
-      const goalId = goal.ofStep[last] as number;
+      const goalId = goals.goalOfStep[last] as number;
       if (!isRedundant(goalId)) break;
-      times[goalId] = (times[goalId] as number) - 1;
+      counts[goalId] = (counts[goalId] as number) - 1;
       steps.pop();
     }
     pruned.push({ start: testPath.start, steps });
@@ -153,10 +153,15 @@ function pruneRedundant(testPaths: readonly TestPath[], goal: Goals): readonly T
 }
 
 /** Whether a path covers a goal whose count is zero. */
-function coversNewGoal({ start, steps }: TestPath, { ofStart, ofStep }: Goals, times: Int32Array): boolean {
-  const startGoal = ofStart(start);
+function coversNewGoal(
+  { start, steps }: TestPath,
+  { goalOfStart, goalOfStep }: Goals,
+  counts: Int32Array,
+): boolean {
+  const startGoal = goalOfStart(start);
   return (
-    (startGoal >= 0 && times[startGoal] === 0) || steps.some((step) => times[ofStep[step] as number] === 0)
+    (startGoal >= 0 && counts[startGoal] === 0) ||
+    steps.some((step) => counts[goalOfStep[step] as number] === 0)
   );
 }
 
@@ -164,20 +169,20 @@ function coversNewGoal({ start, steps }: TestPath, { ofStart, ofStep }: Goals, t
  * Orders paths greedily by the number of newly covered goals. A path's gain only decreases as others are chosen, so it
  * is recomputed only when the path would be next.
  */
-function orderByGain(testPaths: readonly TestPath[], goal: Goals): readonly TestPath[] {
-  const times = new Int32Array(goal.size);
-  const stamps = new Int32Array(goal.size).fill(-1);
+function orderByGain(testPaths: readonly TestPath[], goals: Goals): readonly TestPath[] {
+  const counts = new Int32Array(goals.size);
+  const stamps = new Int32Array(goals.size).fill(-1);
   let stamp = 0;
   const gainOf = ({ start, steps }: TestPath): number => {
     stamp++;
     let gain = 0;
     const count = (goalId: number): void => {
-      if (goalId < 0 || times[goalId] !== 0 || stamps[goalId] === stamp) return;
+      if (goalId < 0 || counts[goalId] !== 0 || stamps[goalId] === stamp) return;
       stamps[goalId] = stamp;
       gain++;
     };
-    count(goal.ofStart(start));
-    for (const step of steps) count(goal.ofStep[step] as number);
+    count(goals.goalOfStart(start));
+    for (const step of steps) count(goals.goalOfStep[step] as number);
     return gain;
   };
   /** Paths bucketed by an upper bound on their gain. */
@@ -186,15 +191,15 @@ function orderByGain(testPaths: readonly TestPath[], goal: Goals): readonly Test
   const ordered: TestPath[] = [];
   for (let maxGain = buckets.length - 1; maxGain >= 0; maxGain--) {
     const bucket = buckets[maxGain] ?? [];
-    const later: TestPath[][] = [];
+    const demoted: TestPath[][] = [];
     for (let testPath = bucket.pop(); testPath !== undefined; testPath = bucket.pop()) {
       const gain = gainOf(testPath);
       if (gain === maxGain) {
         ordered.push(testPath);
-        countPath(goal, testPath, times, 1);
-      } else (later[gain] ??= []).push(testPath);
+        countPath(goals, testPath, counts, 1);
+      } else (demoted[gain] ??= []).push(testPath);
     }
-    later.forEach((moved, gain) => {
+    demoted.forEach((moved, gain) => {
       buckets[gain] = [...moved.toReversed(), ...(buckets[gain] ?? [])];
     });
   }
@@ -203,13 +208,13 @@ function orderByGain(testPaths: readonly TestPath[], goal: Goals): readonly Test
 
 /** Options for `generateBehaviours`. */
 export interface GenerateOptions {
-  readonly cover: Cover;
+  readonly cover: CoverageCriterion;
   /** The maximum number of steps in one behaviour. */
   readonly maxLength?: number | undefined;
 }
 
 /** Behaviours that together cover a graph, ordered by decreasing new coverage. */
-export interface Generated {
+export interface GeneratedSuite {
   readonly behaviours: readonly SpaceBehaviour[];
   /** The total number of steps in all behaviours. */
   readonly events: number;
@@ -218,7 +223,7 @@ export interface Generated {
   readonly covered: number;
   readonly bound: GeneratedBound;
   /** The goals that are unreachable, or not reachable within `maxLength`. */
-  readonly uncovered: readonly Uncovered[];
+  readonly uncovered: readonly UncoveredGoal[];
 }
 
 /** A lower bound for covering the graph. */

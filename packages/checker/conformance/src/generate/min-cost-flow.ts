@@ -51,8 +51,8 @@ export function minCostFlow(network: Network): Flow {
 interface Solver {
   readonly network: Network;
   /** The arcs into each node, and the tail node of each arc. */
-  readonly intoOffsets: Int32Array;
-  readonly into: Int32Array;
+  readonly incomingOffsets: Int32Array;
+  readonly incoming: Int32Array;
   readonly tails: Int32Array;
   /** The remaining supply and demand. */
   readonly remainingSupply: Int32Array;
@@ -70,8 +70,8 @@ interface Solver {
 function distanceToDemand(solver: Solver): number {
   const {
     network,
-    intoOffsets,
-    into,
+    incomingOffsets,
+    incoming,
     tails,
     remainingSupply,
     remainingDemand,
@@ -101,8 +101,8 @@ function distanceToDemand(solver: Solver): number {
         const head = heads[arc] as number;
         reach(head, from + (costs[arc] as number) - (potentials[head] as number));
       }
-      for (let i = intoOffsets[node] as number; i < (intoOffsets[node + 1] as number); i++) {
-        const arc = into[i] as number;
+      for (let i = incomingOffsets[node] as number; i < (incomingOffsets[node + 1] as number); i++) {
+        const arc = incoming[i] as number;
         if (amounts[arc] === 0) continue;
         const tail = tails[arc] as number;
         reach(tail, from - (costs[arc] as number) - (potentials[tail] as number));
@@ -160,9 +160,9 @@ function augmentFrom(search: PathSearch, start: number, maxAmount: number): numb
       node = (move >= 0 ? heads[move] : tails[~move]) as number;
       continue;
     }
-    const before = path.pop();
-    if (before === undefined) return 0;
-    node = (before >= 0 ? tails[before] : heads[~before]) as number;
+    const lastMove = path.pop();
+    if (lastMove === undefined) return 0;
+    node = (lastMove >= 0 ? tails[lastMove] : heads[~lastMove]) as number;
   }
   const bottleneck = (rest: number, move: number): number =>
     move >= 0 ? rest : Math.min(rest, amounts[~move] as number);
@@ -182,18 +182,18 @@ function augmentFrom(search: PathSearch, start: number, maxAmount: number): numb
 
 /** The next residual arc out of a node that has zero reduced cost and leads to an open node. */
 function nextArc(
-  { network, intoOffsets, into, tails, amounts, potentials, cursors, closed }: PathSearch,
+  { network, incomingOffsets, incoming, tails, amounts, potentials, cursors, closed }: PathSearch,
   node: number,
 ): number | undefined {
   const { offsets, heads, costs } = network;
   const begin = offsets[node] as number;
   const forwardCount = (offsets[node + 1] as number) - begin;
-  const back = intoOffsets[node] as number;
-  const all = forwardCount + (intoOffsets[node + 1] as number) - back;
+  const incomingStart = incomingOffsets[node] as number;
+  const arcCount = forwardCount + (incomingOffsets[node + 1] as number) - incomingStart;
   const potential = potentials[node] as number;
-  for (let cursor = cursors[node] as number; cursor < all; cursor++) {
+  for (let cursor = cursors[node] as number; cursor < arcCount; cursor++) {
     const isForward = cursor < forwardCount;
-    const arc = (isForward ? begin + cursor : into[back + cursor - forwardCount]) as number;
+    const arc = (isForward ? begin + cursor : incoming[incomingStart + cursor - forwardCount]) as number;
     if (!isForward && amounts[arc] === 0) continue;
     const to = (isForward ? heads[arc] : tails[arc]) as number;
     const cost = (isForward ? 1 : -1) * (costs[arc] as number);
@@ -201,28 +201,28 @@ function nextArc(
     cursors[node] = cursor + 1;
     return isForward ? arc : ~arc;
   }
-  cursors[node] = all;
+  cursors[node] = arcCount;
   return undefined;
 }
 
 /** Indexes a network's arcs by head node. */
 function reverseIndex({ offsets, heads }: Pick<Network, 'offsets' | 'heads'>): {
-  readonly intoOffsets: Int32Array;
-  readonly into: Int32Array;
+  readonly incomingOffsets: Int32Array;
+  readonly incoming: Int32Array;
   readonly tails: Int32Array;
 } {
   const nodes = offsets.length - 1;
-  const [tails, into] = [new Int32Array(heads.length), new Int32Array(heads.length)];
-  const intoOffsets = new Int32Array(nodes + 1);
-  for (const head of heads) intoOffsets[head + 1] = (intoOffsets[head + 1] as number) + 1;
+  const [tails, incoming] = [new Int32Array(heads.length), new Int32Array(heads.length)];
+  const incomingOffsets = new Int32Array(nodes + 1);
+  for (const head of heads) incomingOffsets[head + 1] = (incomingOffsets[head + 1] as number) + 1;
   for (let node = 0; node < nodes; node++) {
-    intoOffsets[node + 1] = (intoOffsets[node + 1] as number) + (intoOffsets[node] as number);
+    incomingOffsets[node + 1] = (incomingOffsets[node + 1] as number) + (incomingOffsets[node] as number);
     tails.fill(node, offsets[node], offsets[node + 1]);
   }
-  const next = intoOffsets.slice();
+  const next = incomingOffsets.slice();
   heads.forEach((head, arc) => {
-    into[next[head] as number] = arc;
+    incoming[next[head] as number] = arc;
     next[head] = (next[head] as number) + 1;
   });
-  return { intoOffsets, into, tails };
+  return { incomingOffsets, incoming, tails };
 }

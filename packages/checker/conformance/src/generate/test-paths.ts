@@ -12,7 +12,7 @@ export function countEvents(testPaths: readonly TestPath[]): number {
 }
 
 /** A graph prepared for test generation. */
-export interface GenerationGraph {
+export interface CoverageProblem {
   readonly graph: StateGraph;
   readonly paths: Paths;
   /** The source state of each transition. */
@@ -24,7 +24,7 @@ export interface GenerationGraph {
 }
 
 /** Marks the transitions that are usable within `maxLength`: those whose source state is closer than that. */
-export function prepareGraph(graph: StateGraph, paths: Paths, maxLength: number): GenerationGraph {
+export function createProblem(graph: StateGraph, paths: Paths, maxLength: number): CoverageProblem {
   const { offsets, targets, size } = graph;
   const sources = new Int32Array(targets.length);
   const usable = new Uint8Array(targets.length);
@@ -45,7 +45,7 @@ const maxExpanded = 2000;
  * the path would exceed the given length or the search budget.
  */
 export function createNearestSearch(
-  { graph, usable }: GenerationGraph,
+  { graph, usable }: CoverageProblem,
   isTarget: (step: number) => boolean,
 ): (from: number, maxLength: number) => readonly number[] | undefined {
   const { offsets, targets, size } = graph;

@@ -6,9 +6,9 @@ import { memoize } from '../memoize.js';
 import type { StateSpace } from '../trace/space/state-space.js';
 
 /** Which variables each event records: all, those that its step changed, or none. */
-export const observations = ['all', 'changed', 'none'] as const;
+export const observationModes = ['all', 'changed', 'none'] as const;
 
-export type Observe = (typeof observations)[number];
+export type ObservationMode = (typeof observationModes)[number];
 
 /** Options for writing behaviours as traces. */
 export interface TraceTextOptions {
@@ -17,7 +17,7 @@ export interface TraceTextOptions {
   /** The name of the bundled model. */
   readonly model?: string | undefined;
   /** Which variables each event records. Default: `all`. */
-  readonly observe?: Observe | undefined;
+  readonly observe?: ObservationMode | undefined;
 }
 
 /**

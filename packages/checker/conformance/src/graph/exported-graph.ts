@@ -15,7 +15,7 @@ export type GraphKind =
   | 'ndjson'
   /** Synod's state graph format as one JSON document. */
   | 'json'
-  /** `-dumpTrace json FILE` of newer TLC versions. It can be told from `json` only after parsing. */
+  /** `-dumpTrace json FILE` of newer TLC versions. It can be distinguished from `json` only after parsing. */
   | 'error-trace';
 
 /** A graph file, and any additional information about it. */
@@ -28,8 +28,8 @@ export interface GraphSource {
   readonly module?: string | undefined;
   /** The order of the variables. Default: sorted by name, because TLC's order differs between versions. */
   readonly variables?: readonly string[] | undefined;
-  /** The meaning of each label, if the labels were generated for the export. */
-  readonly labels?: ReadonlyMap<string, LabelMeaning> | undefined;
+  /** The action and arguments of each label, if the labels were generated for the export. */
+  readonly labels?: ReadonlyMap<string, ParsedLabel> | undefined;
   /** The names of model values, for formats that cannot distinguish them from strings. */
   readonly modelValues?: ReadonlySet<string> | undefined;
   /** TLC's counts for the run that wrote the file. A graph with different counts is rejected. */
@@ -37,7 +37,7 @@ export interface GraphSource {
 }
 
 /** An action and its arguments. */
-export interface LabelMeaning {
+export interface ParsedLabel {
   readonly action: string;
   readonly parameters: readonly TlaValue[];
 }

@@ -42,14 +42,14 @@ export function numberStates(graph: StateGraph): Numbering {
   for (let i = 0; i < end; i++) {
     const from = order[i] as number;
     const distance = (distances[from] as number) + 1;
-    const leading = steps(from)
+    const toUnnumbered = steps(from)
       .filter((step) => isUnnumbered(graph.targets[step] as number))
       .toSorted((left, right) => rank(left) - rank(right));
-    for (let start = 0; start < leading.length; ) {
-      const label = rank(leading[start] as number);
+    for (let start = 0; start < toUnnumbered.length; ) {
+      const label = rank(toUnnumbered[start] as number);
       let stop = start + 1;
-      while (stop < leading.length && rank(leading[stop] as number) === label) stop++;
-      const targets = leading.slice(start, stop).map((step) => graph.targets[step] as number);
+      while (stop < toUnnumbered.length && rank(toUnnumbered[stop] as number) === label) stop++;
+      const targets = toUnnumbered.slice(start, stop).map((step) => graph.targets[step] as number);
       for (const target of sortByText(graph, targets.filter(isUnnumbered))) add(target, distance);
       start = stop;
     }

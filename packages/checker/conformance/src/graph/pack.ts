@@ -28,10 +28,10 @@ export function packGraph(graph: StateGraph): PackedGraph {
   const objects = variables.map(() => new Map<TlaValue, number>());
   const keys = variables.map(() => new Map<string, number>());
   const numberOf = (variable: number, value: TlaValue): number => {
-    const known = keys[variable] as Map<string, number>;
+    const idsByText = keys[variable] as Map<string, number>;
     const text = key(value);
-    const number = known.get(text) ?? known.size;
-    known.set(text, number);
+    const number = idsByText.get(text) ?? idsByText.size;
+    idsByText.set(text, number);
     objects[variable]?.set(value, number);
     return number;
   };
@@ -44,7 +44,7 @@ export function packGraph(graph: StateGraph): PackedGraph {
   }
   const labels = graph.labels.map((label) => ({ ...label, parameters: label.parameters.map(key) }));
   const steps = { offsets, stepLabels, targets };
-  const components = keys.map((known) => [...known.keys()]);
+  const components = keys.map((idsByText) => [...idsByText.keys()]);
   return { name, variables, size, initial, ...steps, generated, components, tuples, labels };
 }
 
@@ -67,9 +67,9 @@ export function unpackGraph(packed: PackedGraph): UnpackedGraph {
       parameters: label.parameters.map((text) => parseValue(text)),
     })),
     values: (state) =>
-      values.map((known, i) => {
+      values.map((parsed, i) => {
         const number = tuples[state * variables.length + i] as number;
-        return (known[number] ??= parseValue(components[i]?.[number] as string));
+        return (parsed[number] ??= parseValue(components[i]?.[number] as string));
       }),
     find(stateValues) {
       const { numbers, states } = index();

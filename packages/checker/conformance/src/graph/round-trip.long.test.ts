@@ -9,11 +9,11 @@ import {
   dotFile,
   dotState,
   dotStep,
+  fixtureNames,
   json,
   ndjson,
   read,
-  readSpecimen,
-  specimens,
+  readFixture,
   stepTexts,
 } from '../../test/graph-files.js';
 import type { ExportedGraph } from './exported-graph.js';
@@ -52,15 +52,15 @@ async function expectRoundTrip(exported: ExportedGraph): Promise<void> {
 
 describe('a state graph round-trips', () => {
   // Lz-tlchead.dump is large and has the same states as Lz-tlc174.dump.
-  it.each(specimens.filter((name) => !['ConL-strict.dot', 'Lz-tlchead.dump'].includes(name)))(
+  it.each(fixtureNames.filter((name) => !['ConL-strict.dot', 'Lz-tlchead.dump'].includes(name)))(
     '%s',
     async (name) => {
-      await expectRoundTrip(await readSpecimen(name));
+      await expectRoundTrip(await readFixture(name));
     },
   );
 
   it('finds the specimen files', () => {
-    expect(specimens.length).toBeGreaterThan(20);
+    expect(fixtureNames.length).toBeGreaterThan(20);
   });
 
   const states = fc.uniqueArray(
@@ -153,7 +153,7 @@ describe('equal graphs are written identically', () => {
     ['ConL-tlchead.dot', 'ConL-colorize.dot'],
     ['ConL-tlchead.dot', 'ConL-stuttering.dot'],
   ])('%s and %s', async (firstForm, secondForm) => {
-    const [left, right] = [await readSpecimen(firstForm), await readSpecimen(secondForm)];
+    const [left, right] = [await readFixture(firstForm), await readFixture(secondForm)];
     const lines = (exported: ExportedGraph): string[] => ndjson(exported).split('\n').slice(1);
     expect(lines(right)).toEqual(lines(left));
   });

@@ -1,12 +1,12 @@
 import { countComponents, GraphBuilder, type StateGraph } from '@synod/spec';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { read, readSpecimen, specimen } from '../../test/graph-files.js';
+import { fixtureText, read, readFixture } from '../../test/graph-files.js';
 import { graphStatistics } from './statistics.js';
 
 describe('graphStatistics', () => {
   it('computes every statistic', async () => {
-    expect(graphStatistics(await readSpecimen('ConL-tlchead.dot'))).toEqual({
+    expect(graphStatistics(await readFixture('ConL-tlchead.dot'))).toEqual({
       states: 6,
       initial: 1,
       steps: 13,
@@ -31,7 +31,7 @@ describe('graphStatistics', () => {
   });
 
   it('gives null for statistics that the file cannot provide', async () => {
-    expect(graphStatistics(await readSpecimen('Val-tlc174.dump'))).toMatchObject({
+    expect(graphStatistics(await readFixture('Val-tlc174.dump'))).toMatchObject({
       states: 77,
       initial: null,
       steps: null,
@@ -43,7 +43,7 @@ describe('graphStatistics', () => {
         { variable: 'val', values: expect.any(Number) as number },
       ],
     });
-    expect(graphStatistics(await read(specimen('ConST-tlc173.out')))).toMatchObject({
+    expect(graphStatistics(await read(fixtureText('ConST-tlc173.out')))).toMatchObject({
       initial: null,
       depth: null,
       steps: 13,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dotFile, dotState, dotStep, read, readSpecimen, specimen } from '../../test/graph-files.js';
+import { dotFile, dotState, dotStep, fixtureText, read, readFixture } from '../../test/graph-files.js';
 import { readPrintedTraces } from './read/error-traces.js';
 import { behaviourTo, dotText, itfText } from './write.js';
 
@@ -31,7 +31,7 @@ describe('DOT', () => {
 
 describe('ITF', () => {
   it('has the behaviour of an error trace, and the start of its cycle', async () => {
-    const { graph, behaviours } = await read(specimen('BadL.json'));
+    const { graph, behaviours } = await read(fixtureText('BadL.json'));
     const behaviour = behaviours.at(0);
     if (behaviour === undefined) throw new Error('no behaviour');
     expect(JSON.parse(itfText(graph, behaviour))).toEqual({
@@ -61,7 +61,7 @@ describe('ITF', () => {
   });
 
   it('behaviourTo finds a shortest behaviour to a state', async () => {
-    const { graph } = await readSpecimen('ConL-tlchead.dot');
+    const { graph } = await readFixture('ConL-tlchead.dot');
     const values = (state: number): unknown => graph.values(state)[1];
     const last = Array.from({ length: graph.size }, (_, state) => state).filter(
       (state) => values(state) === 1,

@@ -2,7 +2,12 @@ import type { Constants } from '@synod/spec';
 import { formatError, InputError, type TlaValue } from '@synod/tla';
 import { eventCount, gapReason } from '../trace/events.js';
 import { explainTrace } from '../trace/explain/explain.js';
-import { beyondModel, damagedBefore, nearBound, stringKeysReason } from '../trace/explain/inconclusive.js';
+import {
+  boundHint,
+  corruptLineReason,
+  outOfBoundsReason,
+  stringKeysReason,
+} from '../trace/explain/inconclusive.js';
 import type { ExplainGuards } from '../trace/explain/mismatch.js';
 import { repeatedStepAdvice } from '../trace/explain/repeated-step.js';
 import { shrinkTrace } from '../trace/explain/shrink.js';
@@ -23,7 +28,7 @@ export interface CheckedTrace {
 }
 
 /** How far a trace matches a model, with the data needed to explain a divergence. */
-export interface Judgement {
+export interface ModelValidation {
   readonly validation: Validation;
   /** Evaluates guards in the TLA+ module, if there is one. */
   readonly guards: ExplainGuards | undefined;
@@ -48,13 +53,13 @@ export function validateAgainstSpace(
   { admit, space, guards, constants }: Pick<Model<Vocabulary>, 'admit' | 'space' | 'guards' | 'constants'>,
   options: SearchOptions = {},
   advice?: (constant: string, value: TlaValue) => string,
-): Judgement {
+): ModelValidation {
   const warnings = admit?.(trace) ?? [];
   const result = validateTrace(trace, space, options);
   const reason =
-    beyondModel(result, constants, advice) ??
+    outOfBoundsReason(result, constants, advice) ??
     stringKeysReason(result) ??
-    damagedBefore(result, trace) ??
+    corruptLineReason(result, trace) ??
     (result.outcome.conforms ? undefined : gapReason(trace));
   const validation = { ...result, warnings: [...result.warnings, ...warnings] };
   return { validation, guards, constants, ...(reason === undefined ? {} : { reason }) };
@@ -77,12 +82,12 @@ export function checkTrace(
   const { validation, reason, guards } = validateAgainstSpace(trace, model, options);
   const { conforms, matched, first } = validation.outcome;
   if (reason !== undefined) {
-    const isOutOfBounds = beyondModel(validation, model.constants) !== undefined;
+    const isOutOfBounds = outOfBoundsReason(validation, model.constants) !== undefined;
     const code = stringKeysReason(validation) === undefined ? 'left-out' : 'trace-value';
     throw new InputError(isOutOfBounds ? 'beyond-model' : code, reason, first?.place);
   }
   const divergence = conforms ? undefined : explainTrace(validation, guards, options);
-  const steps: TraceReport = {
+  const stepReport: TraceReport = {
     files,
     spec: trace.header.spec ?? '',
     against: model.name,
@@ -94,14 +99,15 @@ export function checkTrace(
     ...(divergence === undefined ? { verdict: 'conforms' } : { verdict: 'diverges', divergence }),
     seconds: (performance.now() - started) / 1000,
   };
-  const report = withInvariants(steps, checkInvariants(validation, options), options.invariants);
+  const report = withInvariants(stepReport, checkInvariants(validation, options), options.invariants);
   if (report.verdict === 'could not tell') throw new InputError('invariant', report.reason as string);
   return { validation, report };
 }
 
 /** A custom validator, such as one that instantiates the specification with each trace's own constants. */
-export interface Judging extends Pick<Model, 'name' | 'warnings'> {
-  judge(trace: Trace, options: SearchOptions): Judgement;
+export interface TraceValidator extends Pick<Model, 'name' | 'warnings'> {
+  /** Validates a trace. */
+  judge(trace: Trace, options: SearchOptions): ModelValidation;
 }
 
 /** Options for `reportTrace`. */
@@ -115,7 +121,7 @@ export interface ReportOptions extends InvariantOptions {
   /** The engine named in the report. Default: `spec` for a compiled module, otherwise `graph`. */
   readonly engine?: TraceReport['engine'] | undefined;
   /** Receives the underlying validation result, if there is one, for callers that also display its states. */
-  readonly onJudged?: ((judgement: Judgement) => void) | undefined;
+  readonly onJudged?: ((result: ModelValidation) => void) | undefined;
 }
 
 /**
@@ -126,7 +132,7 @@ export interface ReportOptions extends InvariantOptions {
  */
 export function reportTrace(
   trace: Trace,
-  model: Model<Vocabulary> | Judging,
+  model: Model<Vocabulary> | TraceValidator,
   files: readonly string[],
   options: ReportOptions = {},
 ): TraceReport {
@@ -137,24 +143,24 @@ export function reportTrace(
   const warnings = [...trace.warnings];
   let matched = 0;
   try {
-    const judgement = validateAgainstModel(model, trace, options);
-    options.onJudged?.(judgement);
-    const { validation, ballots } = judgement;
+    const modelValidation = validateAgainstModel(model, trace, options);
+    options.onJudged?.(modelValidation);
+    const { validation, ballots } = modelValidation;
     const { conforms } = validation.outcome;
     matched = validation.outcome.matched;
-    warnings.push(...model.warnings, ...validation.warnings, ...(judgement.assumptions ?? []));
+    warnings.push(...model.warnings, ...validation.warnings, ...(modelValidation.assumptions ?? []));
     const base = { ...common, matched, warnings, ...(ballots === undefined ? {} : { ballots }) };
     // The engine `model` has no cfg file, and its invariants are theorems that are slow to evaluate with many ballots.
     const skipsInvariants =
-      judgement.reason !== undefined || ('judge' in model && options.invariants !== true);
+      modelValidation.reason !== undefined || ('judge' in model && options.invariants !== true);
     const finish = (result: Pick<TraceReport, 'verdict' | 'reason' | 'divergence'>): TraceReport => {
       const invariants = skipsInvariants ? [] : checkInvariants(validation, options);
       return withInvariants({ ...base, ...result, seconds: seconds() }, invariants, options.invariants);
     };
-    const reason = judgement.reason ?? strictReason(trace, { ...validation, conforms }, options);
+    const reason = modelValidation.reason ?? strictReason(trace, { ...validation, conforms }, options);
     if (reason !== undefined) return finish({ verdict: 'could not tell', reason });
     if (conforms) return finish({ verdict: 'conforms' });
-    const divergence = divergenceOf(judgement, options, (warning) => warnings.push(warning));
+    const divergence = divergenceOf(modelValidation, options, (warning) => warnings.push(warning));
     return finish({ verdict: 'diverges', divergence });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
@@ -168,10 +174,10 @@ export function reportTrace(
  * @throws InputError if the trace cannot be validated against the model
  */
 export function validateAgainstModel(
-  model: Model<Vocabulary> | Judging,
+  model: Model<Vocabulary> | TraceValidator,
   trace: Trace,
   options: SearchOptions = {},
-): Judgement {
+): ModelValidation {
   if ('judge' in model) return model.judge(trace, options);
   return validateAgainstSpace(trace, { ...model, ...model.searched }, options);
 }
@@ -181,9 +187,9 @@ export function traceReportFields(
   files: readonly string[],
   trace: Trace,
 ): Pick<TraceReport, 'files' | 'spec' | 'order' | 'events' | 'leftOut'> {
-  const { header, leftOut = [] } = trace;
+  const { header, leftOut: skippedLines = [] } = trace;
   const base = { files, spec: header.spec ?? '', order: header.order, events: eventCount(trace) };
-  return leftOut.length === 0 ? base : { ...base, leftOut };
+  return skippedLines.length === 0 ? base : { ...base, leftOut: skippedLines };
 }
 
 /**
@@ -199,8 +205,8 @@ export function strictReason(
 }
 
 /** A message for each kind of skipped line, any of which prevents a pass with `strict`. */
-export function strictReasons({ leftOut = [] }: Pick<Trace, 'leftOut'>): readonly string[] {
-  return leftOut.map(({ file, count, lines, reason }) => {
+export function strictReasons({ leftOut: skippedLines = [] }: Pick<Trace, 'leftOut'>): readonly string[] {
+  return skippedLines.map(({ file, count, lines, reason }) => {
     const subject =
       count === 1 ? `line ${lines[0]} was` : `${count} lines, starting with line ${lines[0]}, were`;
     return `${file}: ${subject} skipped (${reason}), which --strict does not allow`;
@@ -213,12 +219,12 @@ export function strictReasons({ leftOut = [] }: Pick<Trace, 'leftOut'>): readonl
  * @param warn called if a requested search reaches its limit
  */
 export function divergenceOf(
-  { validation, guards, constants }: Judgement,
+  { validation, guards, constants }: ModelValidation,
   { suggestHidden: suggest, shrink, ...search }: ReportOptions,
   warn: (warning: string) => void,
 ): NonNullable<TraceReport['divergence']> {
   // The divergence is already established, so a search that reaches its limit is only omitted.
-  const unlessLimited = <T>(option: string, find: () => T): T | undefined => {
+  const unlessLimitReached = <T>(option: string, find: () => T): T | undefined => {
     try {
       return find();
     } catch (error) {
@@ -230,12 +236,14 @@ export function divergenceOf(
   const onGiveUp = (attempt: string): void => warn(`--suggest-hidden gave up on ${attempt}: too many states`);
   const suggestions =
     suggest === true
-      ? unlessLimited('--suggest-hidden', () => suggestHidden(validation, search, onGiveUp))
+      ? unlessLimitReached('--suggest-hidden', () => suggestHidden(validation, search, onGiveUp))
       : undefined;
   const shrunk =
-    shrink === true ? unlessLimited('--shrink', () => shrinkTrace(validation, guards, search)) : undefined;
+    shrink === true
+      ? unlessLimitReached('--shrink', () => shrinkTrace(validation, guards, search))
+      : undefined;
   const explained = explainTrace(validation, guards, search);
-  const bound = nearBound(explained, constants);
+  const bound = boundHint(explained, constants);
   const repeated = repeatedStepAdvice(validation);
   return {
     ...explained,

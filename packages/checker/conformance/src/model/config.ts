@@ -10,7 +10,7 @@ import {
   TlaSet,
   type TlaValue,
 } from '@synod/tla';
-import { didYouMean } from '../spelling.js';
+import { didYouMean } from '../did-you-mean.js';
 import { untypedKey } from '../trace/pattern/pattern.js';
 import type { Trace } from '../trace/trace.js';
 
@@ -81,20 +81,20 @@ function decodeConstant(json: Json, field: string, location: Trace['header']['pl
 /**
  * Rejects a trace whose constants differ from the model's.
  *
- * @param against the model's name, for the message
+ * @param modelName the model's name, for the message
  * @param advice what the message tells the user to do
  */
-export function refuseOtherConstants(
+export function assertConstantsMatch(
   trace: Pick<Trace, 'header'>,
   constants: Constants,
-  against: string,
+  modelName: string,
   advice: string = 'Use the model that the trace was recorded for, or --engine model, which takes the constants from the trace',
 ): void {
   for (const [name, value] of Object.entries(headerConstants(trace, Object.keys(constants)))) {
     const expected = constants[name] as TlaValue;
     if (key(value) === key(expected)) continue;
     if (trace.header.format === 'itf' && untypedKey(value) === untypedKey(expected)) continue;
-    const message = `constants.${name}: the trace has ${key(value)}, but ${against} has ${key(expected)}. ${advice}.`;
+    const message = `constants.${name}: the trace has ${key(value)}, but ${modelName} has ${key(expected)}. ${advice}.`;
     throw new InputError('other-constants', message, trace.header.place);
   }
 }

@@ -6,14 +6,14 @@ import { readManifest, verifySources } from '@synod/tla/node';
 import { openModule } from '../engine/open.js';
 import type { ExportedGraph } from '../graph/exported-graph.js';
 import { memoize } from '../memoize.js';
-import { named } from '../state-values.js';
+import { namedValues } from '../state-values.js';
 import { graphSpace } from '../trace/space/graph.js';
 import type { StateSpace } from '../trace/space/state-space.js';
 import type { Trace } from '../trace/trace.js';
 import type { FileReference } from './files.js';
 import { pathOf } from './files.js';
-import type { Keep, Model } from './model.js';
-import { admitted, moduleGuards, type OpenedModule } from './module.js';
+import type { Model, ResultCache } from './model.js';
+import { checkHeader, moduleGuards, type OpenedModule } from './module.js';
 import { exportDirectory, openGraph } from './open-graph.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
@@ -37,7 +37,7 @@ export interface OpenModelOptions {
   /** The model's name in reports. Default: the path of the graph. */
   readonly name?: string | undefined;
   /** A cache for the export's graph and the analysis of the module. */
-  readonly keep?: Keep | undefined;
+  readonly keep?: ResultCache | undefined;
 }
 
 /**
@@ -51,11 +51,11 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
   options: OpenModelOptions,
 ): Promise<Model<V>> {
   const file = pathOf(options.graph);
-  const { name = file, keep, variables } = options;
+  const { name = file, keep: cache, variables } = options;
   const [specFile, cfg, log] = [options.spec, options.cfg, options.log].map((path) => path && pathOf(path));
   const exportCfg = specFile === undefined ? undefined : await assertUpToDate(file, specFile);
   const sharedCfg = specFile !== undefined;
-  const exported = await openGraph(file, { cfg, sharedCfg, log, variables, keep });
+  const exported = await openGraph(file, { cfg, sharedCfg, log, variables, keep: cache });
   assertUsableGraph(exported, file);
   const spec = specFile === undefined ? undefined : await openSpec(specFile, cfg, exportCfg, options);
   if (spec !== undefined) assertSameVariables(exported, spec, file);
@@ -72,7 +72,7 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
     ...(operators === undefined ? {} : { operators }),
     invariants: spec?.constants && invariantsOf(spec, graph),
   });
-  const unusedCfg = spec !== undefined && cfg !== undefined && spec.constants === undefined;
+  const isCfgUnused = spec !== undefined && cfg !== undefined && spec.constants === undefined;
   return {
     spec: spec?.root ?? graph.name,
     name,
@@ -83,9 +83,9 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
     warnings: [
       ...exported.warnings,
       ...(known.complete ? [] : [incompleteWarning]),
-      ...(unusedCfg ? [otherModuleWarning(cfg, spec.root)] : []),
+      ...(isCfgUnused ? [otherModuleWarning(cfg, spec.root)] : []),
     ],
-    admit: (trace) => (cfg === undefined ? admitLeniently : admitted)(trace, spec, name),
+    admit: (trace) => (cfg === undefined ? checkHeaderLeniently : checkHeader)(trace, spec, name),
   };
 }
 
@@ -94,18 +94,18 @@ async function openSpec(
   specFile: string,
   cfg: string | undefined,
   exportCfg: string | undefined,
-  { library, keep }: OpenModelOptions,
+  { library, keep: cache }: OpenModelOptions,
 ): Promise<OpenedModule> {
   if (cfg === undefined && exportCfg !== undefined && existsSync(exportCfg)) {
     try {
-      const spec = await openModule(specFile, exportCfg, library, keep);
+      const spec = await openModule(specFile, exportCfg, library, cache);
       if (spec.constants !== undefined) return spec;
     } catch (error) {
       // It may be the cfg file of a module that extends this one.
       if (!(error instanceof InputError)) throw error;
     }
   }
-  return openModule(specFile, cfg, library, keep);
+  return openModule(specFile, cfg, library, cache);
 }
 
 const incompleteWarning =
@@ -123,13 +123,13 @@ async function assertUpToDate(file: string, specFile: string): Promise<string | 
   const dir = exportDirectory(file);
   if (dir === undefined) return undefined;
   const manifest = await readManifest(dir);
-  const specs = dirname(specFile);
-  const existing = Object.entries(manifest.sources).filter(([name]) => existsSync(join(specs, name)));
+  const specDirectory = dirname(specFile);
+  const existing = Object.entries(manifest.sources).filter(([name]) => existsSync(join(specDirectory, name)));
   const cfg = Object.keys(manifest.sources).find((name) => name.endsWith('.cfg')) ?? `${manifest.model}.cfg`;
-  const withCfg = cfg === `${manifest.model}.cfg` ? '' : ` --cfg ${join(specs, cfg)}`;
-  const command = `synod export --spec ${join(specs, `${manifest.model}.tla`)}${withCfg} --out ${dir}`;
-  await verifySources({ ...manifest, sources: Object.fromEntries(existing) }, specs, command);
-  return join(specs, cfg);
+  const withCfg = cfg === `${manifest.model}.cfg` ? '' : ` --cfg ${join(specDirectory, cfg)}`;
+  const command = `synod export --spec ${join(specDirectory, `${manifest.model}.tla`)}${withCfg} --out ${dir}`;
+  await verifySources({ ...manifest, sources: Object.fromEntries(existing) }, specDirectory, command);
+  return join(specDirectory, cfg);
 }
 
 /** Rejects constants that differ from those of the export, because they describe a different state space. */
@@ -204,13 +204,13 @@ function assertSameVariables({ graph }: ExportedGraph, { root, formulas }: Opene
 /**
  * Rejects a trace of another module, but only warns about other constants, which may differ if no cfg file was named.
  */
-function admitLeniently(
+function checkHeaderLeniently(
   trace: Pick<Trace, 'header'>,
   spec: OpenedModule | undefined,
   name: string,
 ): readonly string[] {
   try {
-    return admitted(trace, spec, name);
+    return checkHeader(trace, spec, name);
   } catch (error) {
     if (!(error instanceof InputError) || error.code === 'other-spec') throw error;
     return [error.message];
@@ -222,7 +222,8 @@ function invariantsOf(spec: OpenedModule, graph: StateGraph): StateSpace['invari
   return spec.config?.invariants.map((name) => ({
     name,
     holds: memoize(
-      (state: number) => spec.text?.evaluate(name, named(graph.variables, graph.values(state))) === true,
+      (state: number) =>
+        spec.text?.evaluate(name, namedValues(graph.variables, graph.values(state))) === true,
     ),
   }));
 }
@@ -235,7 +236,10 @@ function operatorsOf(
 ): ReadonlyMap<string, (state: number) => TlaValue> {
   const evaluate = (name: string, state: number): TlaValue => {
     try {
-      return (spec.text as NonNullable<typeof spec.text>).evaluate(name, named(variables, values(state)));
+      return (spec.text as NonNullable<typeof spec.text>).evaluate(
+        name,
+        namedValues(variables, values(state)),
+      );
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
       throw new InputError('derived', `cannot evaluate derived.${name}: ${error.message}`, error.place, {

@@ -8,9 +8,9 @@ import { engineInvariants, engineSpace } from '../trace/space/compiled.js';
 import { graphSpace } from '../trace/space/graph.js';
 import type { StateSpace } from '../trace/space/state-space.js';
 import { operatorNames, operatorOf, systemInvariants } from '../trace/space/typescript.js';
-import { modelValuesOf, refuseOtherConstants } from './config.js';
+import { assertConstantsMatch, modelValuesOf } from './config.js';
 import type { Model } from './model.js';
-import { admitted, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './module.js';
+import { checkHeader, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './module.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
 /**
@@ -37,10 +37,12 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
   const explored = once(() => {
     const { graph, states, expanded } = exploreGraph(opened, limit);
     if (expanded < states.size) throw stateLimitError(displayName, limit);
-    const operators = spec.formulas.operators.flatMap((defined) => {
-      const operator = engine.operator(defined);
+    const operators = spec.formulas.operators.flatMap((operatorName) => {
+      const operator = engine.operator(operatorName);
       if (operator === undefined || operator.formals.length > 0) return [];
-      return [[defined, (state: number): TlaValue => operator.value(states.words(state), 0, [])] as const];
+      return [
+        [operatorName, (state: number): TlaValue => operator.value(states.words(state), 0, [])] as const,
+      ];
     });
     const space = graphSpace(
       { ...graph, name: '' },
@@ -55,7 +57,7 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
   });
   // The name is empty because `admit` checks the trace's module name more accurately.
   const space = lazySpace({ name: '', variables: engine.variables }, () => explored().space);
-  const searched = once(() => {
+  const onDemandModel = once(() => {
     const onDemand = specSpace(opened);
     return { space: onDemand, guards: moduleGuards(spec, onDemand) };
   });
@@ -66,11 +68,11 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     graph: () => explored().graph,
     guards: moduleGuards(spec, space),
     get searched() {
-      return searched();
+      return onDemandModel();
     },
     constants: spec.constants,
     warnings: [],
-    admit: (trace) => admitted(trace, spec, displayName),
+    admit: (trace) => checkHeader(trace, spec, displayName),
   };
 }
 
@@ -85,23 +87,23 @@ function exploreGraph({ engine, file }: OpenedEngine, limit: number): StepGraph 
 }
 
 /** The state space of a compiled specification, explored on demand. */
-export function specSpace({ engine, spec, config, asked }: OpenedEngine): StateSpace {
+export function specSpace({ engine, spec, config, asked: isGoalDirected }: OpenedEngine): StateSpace {
   const modelValues = modelValuesOf(config);
   const space = engineSpace(engine, {
     operators: spec.formulas.operators,
-    asked,
+    asked: isGoalDirected,
     modelValue: (name) => (modelValues.has(name) ? modelValue(name) : undefined),
   });
-  const { unfound } = space;
+  const { unfound: explainNoStep } = space;
   return {
     ...space,
     // The name is empty because `admit` checks the trace's module name more accurately.
     name: '',
     called: spec.root,
     unfound:
-      unfound &&
+      explainNoStep &&
       ((state, query) => {
-        const reason = unfound(state, query);
+        const reason = explainNoStep(state, query);
         return { ...reason, outside: reason.outside.map(withRelativePath) };
       }),
   };
@@ -151,7 +153,7 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
     guards: undefined,
     warnings: [],
     admit(trace) {
-      refuseOtherConstants(trace, constants, name);
+      assertConstantsMatch(trace, constants, name);
       return [];
     },
   };
@@ -163,10 +165,10 @@ export function stateLimitError(name: string, limit: number): InputError {
 }
 
 /** A state space that is created on first use. */
-function lazySpace(known: Pick<StateSpace, 'name' | 'variables'>, space: () => StateSpace): StateSpace {
+function lazySpace(metadata: Pick<StateSpace, 'name' | 'variables'>, space: () => StateSpace): StateSpace {
   return {
-    name: known.name,
-    variables: known.variables,
+    name: metadata.name,
+    variables: metadata.variables,
     get actions() {
       return space().actions;
     },

@@ -1,6 +1,6 @@
 import type { StateGraph } from '@synod/spec';
 import { type Json, type TlaValue, toJson } from '@synod/tla';
-import type { ActionVocabulary, StateSpace } from '../trace/space/state-space.js';
+import type { ActionSignature, StateSpace } from '../trace/space/state-space.js';
 import type { Model } from './model.js';
 import { addValue, emptyShape, shapeType } from './state-types.js';
 import { literal, primitiveType, propertyName } from './type-text.js';
@@ -24,8 +24,8 @@ export function generateTypes(model: Pick<Model, 'space' | 'graph'>, name: strin
   const usedActions = new Set(graph.labels.map(({ action }) => action));
   const actions = [...space.actions]
     .filter(([action]) => usedActions.has(action))
-    .map(([action, vocabulary]) => {
-      return `    readonly ${propertyName(action)}: ${parametersType(graph, action, vocabulary)};\n`;
+    .map(([action, signature]) => {
+      return `    readonly ${propertyName(action)}: ${parametersType(graph, action, signature)};\n`;
     });
   const variables = space.variables.map(literal).join(' | ') || 'never';
   const body = `export interface ${name} {\n  readonly actions: {\n${actions.join('')}  };\n  readonly variables: ${variables};\n  readonly state: {\n${stateFields(space, graph.size)}  };\n}\n`;
@@ -35,7 +35,7 @@ export function generateTypes(model: Pick<Model, 'space' | 'graph'>, name: strin
   return `${json}${body}`;
 }
 
-function parametersType(graph: StateGraph, action: string, { formals, arity }: ActionVocabulary): string {
+function parametersType(graph: StateGraph, action: string, { formals, arity }: ActionSignature): string {
   if (formals === undefined) return arity === 0 ? emptyObjectType : '{ readonly [parameter: string]: Json }';
   if (formals.length === 0) return emptyObjectType;
   const labels = graph.labels.filter((label) => label.action === action);

@@ -11,7 +11,7 @@ export {
   /** @deprecated Use `openSpecification` with `model` and `constants`. */
   modelOf,
 } from './from-spec.js';
-export type { Keep, Model } from './model.js';
+export type { Model, ResultCache as Keep } from './model.js';
 export {
   openSpecification,
   type SpecificationSource,

@@ -27,7 +27,7 @@ export interface Model<V extends Vocabulary = AnyVocabulary> {
   readonly searched?: Pick<Model, 'space' | 'guards'> | undefined;
   /** The values of the constants, if known. */
   readonly constants?: Constants | undefined;
-  /** A message for each thing that is not known about the model. */
+  /** Warnings about the model, such as that its graph may be incomplete. */
   readonly warnings: readonly string[];
   /**
    * Rejects a trace of another specification or, if the constants are known, with other constants. Call it before
@@ -42,7 +42,10 @@ export interface Model<V extends Vocabulary = AnyVocabulary> {
 }
 
 /**
- * A cache: returns the plain data that `make` produces, possibly stored by an earlier run of the same program with the
- * same `inputs`. The data must depend only on `inputs`.
+ * A cache: returns the plain data that `compute` produces, possibly stored by an earlier run of the same program with
+ * the same `inputs`. The data must depend only on `inputs`.
  */
-export type Keep = <T>(inputs: readonly (string | Uint8Array)[], make: () => T | Promise<T>) => Promise<T>;
+export type ResultCache = <T>(
+  inputs: readonly (string | Uint8Array)[],
+  compute: () => T | Promise<T>,
+) => Promise<T>;

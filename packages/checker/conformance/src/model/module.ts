@@ -16,7 +16,7 @@ import { once } from '../memoize.js';
 import { type ExplainGuards, guardsOf } from '../trace/explain/mismatch.js';
 import type { StateSpace } from '../trace/space/state-space.js';
 import type { Trace } from '../trace/trace.js';
-import { refuseOtherConstants } from './config.js';
+import { assertConstantsMatch } from './config.js';
 
 /** A loaded TLA+ specification: its modules and, given a cfg file, its constants. */
 export interface OpenedModule {
@@ -41,8 +41,8 @@ export interface OpenedModule {
  */
 export function openedModule(root: string, modules: Modules, config: Config | undefined): OpenedModule {
   const formulas = stepFormulas(modules, root, config);
-  const known = config && evaluateConstants(modules, root, config, formulas.constants);
-  return { root, modules, config, formulas, constants: known?.constants, text: known?.text };
+  const evaluated = config && evaluateConstants(modules, root, config, formulas.constants);
+  return { root, modules, config, formulas, constants: evaluated?.constants, text: evaluated?.text };
 }
 
 /**
@@ -57,12 +57,15 @@ function evaluateConstants(
   declared: readonly string[],
 ): { readonly text: Evaluator; readonly constants: Constants } | undefined {
   try {
-    const text = evaluator(modules, root, config.constants, config);
+    const specEvaluator = evaluator(modules, root, config.constants, config);
     const values = declared.map((name): readonly [string, TlaValue] => [
       name,
-      text.evaluate(name, undefined),
+      specEvaluator.evaluate(name, undefined),
     ]);
-    return { text, constants: Object.fromEntries([...replacedSets(text, config), ...values]) };
+    return {
+      text: specEvaluator,
+      constants: Object.fromEntries([...replacedSets(specEvaluator, config), ...values]),
+    };
   } catch (error) {
     if (error instanceof EvaluationError || error instanceof InputError) return undefined;
     throw error;
@@ -70,11 +73,14 @@ function evaluateConstants(
 }
 
 /** Sets that the cfg file overrides although they are not constants, because `Nat <- MCNat` also bounds a model. */
-function replacedSets(text: Evaluator, { substitutions }: Config): readonly (readonly [string, TlaValue])[] {
+function replacedSets(
+  specEvaluator: Evaluator,
+  { substitutions }: Config,
+): readonly (readonly [string, TlaValue])[] {
   return substitutions.flatMap(({ constant, operator, module }) => {
     if (module !== undefined) return [];
     try {
-      const value = text.evaluate(operator, undefined);
+      const value = specEvaluator.evaluate(operator, undefined);
       return value instanceof TlaSet ? [[constant, value] as const] : [];
     } catch (error) {
       // The operator has parameters or depends on the state.
@@ -84,7 +90,7 @@ function replacedSets(text: Evaluator, { substitutions }: Config): readonly (rea
   });
 }
 
-/** The modules that a trace may claim to follow: the root and those that it extends. */
+/** The modules that a trace header may name: the root and those that it extends. */
 export function extendedModules(modules: Modules, root: string): readonly string[] {
   const module = modules.get(root);
   return module === undefined
@@ -122,7 +128,7 @@ export interface OpenedEngine {
 export function compiledEngine(
   spec: OpenedModule,
   file: string,
-  asked: boolean,
+  isGoalDirected: boolean,
 ): OpenedEngine & Pick<CompiledModel, 'programs'> {
   const { modules, root, config, formulas } = spec;
   if (config === undefined) throw new InputError('no-cfg', 'cannot read the cfg file', { file });
@@ -131,25 +137,25 @@ export function compiledEngine(
     root,
     config,
     labels: true,
-    asked: asked ? formulas.actions : undefined,
+    asked: isGoalDirected ? formulas.actions : undefined,
   });
-  return { spec, config, file, asked, engine, lowered, programs };
+  return { spec, config, file, asked: isGoalDirected, engine, lowered, programs };
 }
 
 const constantsAdvice =
   'Validate the trace with the constants that it was recorded with (--cfg, or a different --model)';
 
-const uncomparedConstantsWarning = (isNamed: boolean): string =>
-  `the trace's constants are not compared; pass ${isNamed ? "the module's cfg file" : 'the module with --spec and its cfg file'} with --cfg.`;
+const uncomparedConstantsWarning = (hasModule: boolean): string =>
+  `the trace's constants are not compared; pass ${hasModule ? "the module's cfg file" : 'the module with --spec and its cfg file'} with --cfg.`;
 
 /** Rejects a trace of another module or with other constants, and returns warnings about what was not compared. */
-export function admitted(
+export function checkHeader(
   trace: Pick<Trace, 'header'>,
   spec: OpenedModule | undefined,
   name: string,
 ): readonly string[] {
   if (spec !== undefined) assertSameModule(trace, spec);
-  if (spec?.constants !== undefined) refuseOtherConstants(trace, spec.constants, name, constantsAdvice);
+  if (spec?.constants !== undefined) assertConstantsMatch(trace, spec.constants, name, constantsAdvice);
   return trace.header.constants.size > 0 && spec?.constants === undefined
     ? [uncomparedConstantsWarning(spec !== undefined)]
     : [];

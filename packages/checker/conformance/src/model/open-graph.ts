@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import {
+  assertExactExport,
   type Chunks,
   type Config,
-  exactExport,
   InputError,
   isComplete,
   outcomeReader,
@@ -17,7 +17,7 @@ import { readPrintedTraces } from '../graph/read/error-traces.js';
 import { exportSource } from '../graph/read/export-directory.js';
 import { assertNoAlias, isConstrained, modelValuesOf } from './config.js';
 import { graphBytes, readConfig, standardInput } from './files.js';
-import type { Keep } from './model.js';
+import type { ResultCache } from './model.js';
 
 /** Information about a graph file that its content does not provide. */
 export interface OpenGraphOptions {
@@ -30,7 +30,7 @@ export interface OpenGraphOptions {
   /** The variables, in order. */
   readonly variables?: readonly string[] | undefined;
   /** A cache for the graph of a `synod export` directory. */
-  readonly keep?: Keep | undefined;
+  readonly keep?: ResultCache | undefined;
 }
 
 /**
@@ -48,7 +48,7 @@ export async function openGraph(path: string, options: OpenGraphOptions = {}): P
   const { kind, chunks } = await recogniseGraph(graphBytes(path), file);
   if (kind === 'output') return openOutput(chunks, file, options, config);
   const counts = options.log === undefined ? undefined : await readRunLog(options.log);
-  if (config !== undefined && kind !== 'json') exactExport(config);
+  if (config !== undefined && kind !== 'json') assertExactExport(config);
   const source: GraphSource = {
     chunks,
     file,
@@ -87,7 +87,7 @@ async function openExport(
   config: Config | undefined,
 ): Promise<ExportedGraph> {
   const source = await exportSource(dir);
-  if (config !== undefined) exactExport(config);
+  if (config !== undefined) assertExactExport(config);
   rejectOption('--tlc-output', options.log, "the export's manifest already has TLC's counts", path);
   const variables = options.variables ?? source.variables;
   const read = (): Promise<ExportedGraph> => readGraphAs('dot', { ...source, ...source.steps, variables });

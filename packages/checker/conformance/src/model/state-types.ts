@@ -6,7 +6,7 @@ import { literal, maxLiterals, primitiveType, propertyName } from './type-text.j
 export interface Shape {
   /** At most `maxLiterals + 1` values of each primitive type. */
   readonly primitives: Map<string, Set<Json>>;
-  /** The types that have no parts: `bigint`, and `unknown` for values that are nested too deeply. */
+  /** The types without further structure: `bigint`, and `unknown` for values that are nested too deeply. */
   readonly opaque: Set<string>;
   elements?: Shape;
   map?: { readonly keys: Shape; readonly values: Shape };
@@ -92,7 +92,7 @@ export function shapeType(shapes: readonly Shape[]): string {
     ...sequenceTypes(shapes, functions.length > 0),
     ...functions,
   ];
-  // The model never puts a value here, as in a set that stays empty, so any type may be right.
+  // No value occurs at this position (for example, the set is always empty), so the type cannot be inferred.
   return types.join(' | ') || 'unknown';
 }
 
@@ -104,13 +104,13 @@ function sequenceTypes(shapes: readonly Shape[], hasFunctions: boolean): readonl
   if (otherLengths.length === 0 && length === 0 && hasFunctions) return ['readonly []'];
   if (otherLengths.length === 0 && length <= maxTupleLength) {
     const columns = Array.from({ length }, (_, i) => sequences.map(([, positions]) => positions[i] as Shape));
-    // A program keeps values of one kind in an array, which TypeScript does not accept as a tuple.
+    // Infer a tuple only for mixed kinds: programs store uniform values in arrays, which are not assignable to tuple types.
     if (new Set(columns.map(kinds)).size > 1) return [`readonly [${columns.map(shapeType).join(', ')}]`];
   }
   return [`ReadonlyArray<${shapeType(sequences.flatMap(([, positions]) => positions))}>`];
 }
 
-/** The kinds of values in these shapes, without regard to their parts. */
+/** The top-level kinds of the values in these shapes. */
 function kinds(shapes: readonly Shape[]): string {
   const all = shapes.flatMap(({ primitives, elements, map, sequences, records }) => [
     ...primitives.keys(),
@@ -131,7 +131,7 @@ function recordTypes(shapes: readonly Shape[]): readonly string[] {
   const all = [...variants.values()];
   const fields = all.flatMap((variant) => [...variant]);
   const names = [...new Set(fields.map(([name]) => name))];
-  // A function that grows key by key has a variant with a single key, and values of one kind.
+  // A function whose domain grows one key at a time has a single-key variant, and all its values are of one kind.
   const isGrowing =
     all.length > 1 &&
     all.some(({ size }) => size === 1) &&

@@ -3,7 +3,7 @@ import type { Json } from '@synod/tla';
 /** More distinct values than this get primitive types instead of literals. */
 export const maxLiterals = 20;
 
-/** The type of some numbers, strings and Booleans. */
+/** The union type of the given numbers, strings and Booleans. */
 export function primitiveType(values: readonly Json[]): string {
   const types = new Set(values.map((value) => typeof value));
   const literals = new Set(

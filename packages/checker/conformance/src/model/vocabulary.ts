@@ -22,7 +22,9 @@ export type Observed<V extends Vocabulary> = {
   readonly [Name in V['variables']]?: Encoded<VariableType<V, Name>>;
 };
 
-/** The values of all or some variables, as a program has them: with Sets, Maps and bigints, or in the trace format. */
+/**
+ * The values of all or some variables, as a program stores them: with Sets, Maps and bigints, or in the trace format.
+ */
 export type ObservedState<V extends Vocabulary> =
   | { readonly [Name in V['variables']]?: Observable<VariableType<V, Name>> }
   | Observed<V>;
@@ -39,8 +41,8 @@ type Encoded<T> = unknown extends T
         : { readonly [Key in keyof T]: Encoded<T[Key]> };
 
 /**
- * Every way to write a value of a generated type. Literals are widened, because a program has a `Set<string>` where
- * the model has two names. The test compares the values themselves.
+ * All accepted representations of a value of a generated type. Literals are widened, because a program has a
+ * `Set<string>` where the model has two names. The test compares the values themselves.
  */
 type Observable<T> = unknown extends T
   ? TraceValue

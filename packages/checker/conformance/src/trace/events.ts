@@ -1,5 +1,5 @@
 import { formatError, InputError, type Json, type Place } from '@synod/tla';
-import type { EventParameters, Observation, Said, Trace, TraceEvent } from './trace.js';
+import type { EventParameters, EventPayload, Observation, Trace, TraceEvent } from './trace.js';
 
 /** Returns an event by index. Events of a long trace are materialized on demand. */
 export function eventAt(trace: Trace, index: number): TraceEvent | undefined {
@@ -14,7 +14,7 @@ export function eventCount(trace: Trace): number {
 }
 
 /** Whether any event observes a derived operator. */
-export function asksForOperators(trace: Trace): boolean {
+export function observesOperators(trace: Trace): boolean {
   return (trace.log?.said ?? trace.events).some(({ derived }) => derived.size > 0);
 }
 
@@ -45,7 +45,7 @@ function eventText(event: TraceEvent): string {
 }
 
 /** Serializes the payload of an event. */
-export function payloadJson({ action, parameters, state, derived }: Said): {
+export function payloadJson({ action, parameters, state, derived }: EventPayload): {
   readonly action?: string;
   readonly params?: Json;
   readonly state?: ObservationJson;
@@ -73,7 +73,7 @@ function observationJson(observation: Observation): ObservationJson {
   return Object.fromEntries(Array.from(observation, ([name, { json }]) => [name, json]));
 }
 
-/** Whether the `meta` of a header or an event says that earlier steps were not traced. */
+/** Whether the `meta` of a header or an event indicates that earlier steps were not traced. */
 export function isMidRun(meta: unknown): boolean {
   return typeof meta === 'object' && meta !== null && 'midRun' in meta && meta.midRun === true;
 }

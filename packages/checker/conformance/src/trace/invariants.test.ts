@@ -12,7 +12,7 @@ describe.each([
   ['spec', model],
   ['graph', { ...model, searched: undefined }],
 ])('invariants with the engine %s', (_, target) => {
-  it.each(invariantCases)('$title', ({ header: headerFields, events, verdict, says: message = '' }) => {
+  it.each(invariantCases)('$title', ({ header: headerFields, events, verdict, reason: message = '' }) => {
     const trace = traceOfLines({ ...header, ...headerFields }, events);
     const enforced = reportTrace(trace, target, ['run'], { invariants: true });
     expect([enforced.verdict, enforced.reason ?? '']).toEqual([verdict, expect.stringContaining(message)]);

@@ -33,7 +33,7 @@ export function checkInvariants(
   }
   if (invariants.length === 0) return [];
   try {
-    return findProblems(validation, new Evaluations(invariants), options, place);
+    return findProblems(validation, new InvariantEvaluator(invariants), options, place);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return [
@@ -48,9 +48,9 @@ export function checkInvariants(
 
 function findProblems(
   validation: Validation,
-  evaluations: Evaluations,
+  evaluator: InvariantEvaluator,
   options: SearchOptions,
-  file: Place,
+  filePlace: Place,
 ): readonly InvariantReport[] {
   const { trace, space, search } = validation;
   const rematchWithin = (allows: (state: number) => boolean): MatchFailure | undefined =>
@@ -61,34 +61,34 @@ function findProblems(
       options,
     );
   const placeOf = ({ event }: MatchFailure): Place => (event ?? trace.header).place;
-  const failure = rematchWithin((state) => evaluations.of(state).length === 0);
-  if (evaluations.failed.size === 0) return [];
-  if (failure === undefined) return openStateProblems(validation, evaluations, file);
-  const violated = violations([...evaluations.failed], (names) => {
+  const failure = rematchWithin((state) => evaluator.failuresIn(state).length === 0);
+  if (evaluator.failedNames.size === 0) return [];
+  if (failure === undefined) return ambiguousStateProblems(validation, evaluator, filePlace);
+  const violated = violations([...evaluator.failedNames], (names) => {
     const mismatch = rematchWithin(
       (state) =>
-        !evaluations.of(state).some(({ name, error }) => error === undefined && names.includes(name)),
+        !evaluator.failuresIn(state).some(({ name, error }) => error === undefined && names.includes(name)),
     );
     return mismatch && { place: placeOf(mismatch), isInitial: mismatch.event === undefined };
   });
-  return violated.length > 0 ? violated : [undecided(evaluations.errors.slice(-1), placeOf(failure))];
+  return violated.length > 0 ? violated : [undecidedReport(evaluator.errors.slice(-1), placeOf(failure))];
 }
 
 /**
  * Called when some behaviour satisfies the invariants. Searches for another that takes the events in the same order but
  * passes through a violating state.
  */
-function openStateProblems(
+function ambiguousStateProblems(
   validation: Validation,
-  evaluations: Evaluations,
-  file: Place,
+  evaluator: InvariantEvaluator,
+  filePlace: Place,
 ): readonly InvariantReport[] {
   const { trace, search } = validation;
   const events = linearization(validation);
-  if (events === undefined) return [possibleViolation([...evaluations.failed], file)];
+  if (events === undefined) return [possibleViolation([...evaluator.failedNames], filePlace)];
   type Suspect = { readonly state: number; readonly position: number } | undefined;
   const suspect = (state: number, position: number): Suspect =>
-    evaluations.of(state).length > 0 ? { state, position } : undefined;
+    evaluator.failuresIn(state).length > 0 ? { state, position } : undefined;
   // Each possible state, with a failing state on some path to it.
   let frontier = new Map(search.starts.map((state) => [state, suspect(state, -1)]));
   for (let position = 0; position < events.kinds.length; position++) {
@@ -102,10 +102,10 @@ function openStateProblems(
   const violating = [...frontier.values()].find((entry) => entry !== undefined);
   if (violating === undefined) return [];
   const event = violating.position < 0 ? undefined : events.event(violating.position);
-  return [undecided(evaluations.of(violating.state), (event ?? trace.header).place)];
+  return [undecidedReport(evaluator.failuresIn(violating.state), (event ?? trace.header).place)];
 }
 
-function undecided(failures: readonly Failure[], place: Place): InvariantReport {
+function undecidedReport(failures: readonly Failure[], place: Place): InvariantReport {
   const errored = failures.find(({ error }) => error !== undefined);
   if (errored?.error !== undefined) return uncheckedInvariants([errored.name], errored.error, place);
   return possibleViolation(
@@ -123,9 +123,9 @@ interface Failure {
 const noFailures: readonly Failure[] = [];
 
 /** Evaluates the invariants once per state. */
-class Evaluations {
+class InvariantEvaluator {
   /** The invariants that have failed in some state. */
-  readonly failed = new Set<string>();
+  readonly failedNames = new Set<string>();
   readonly errors: Failure[] = [];
   readonly #invariants: readonly StateInvariant[];
   readonly #byState: (readonly Failure[] | undefined)[] = [];
@@ -134,7 +134,7 @@ class Evaluations {
     this.#invariants = invariants;
   }
 
-  of(state: number): readonly Failure[] {
+  failuresIn(state: number): readonly Failure[] {
     return (this.#byState[state] ??= this.#evaluate(state));
   }
 
@@ -144,7 +144,7 @@ class Evaluations {
       const failure = evaluate(invariant, state);
       if (failure === undefined) continue;
       failures.push(failure);
-      this.failed.add(failure.name);
+      this.failedNames.add(failure.name);
       if (failure.error !== undefined) this.errors.push(failure);
     }
     return failures.length === 0 ? noFailures : failures;
@@ -162,8 +162,9 @@ function evaluate({ name, holds }: StateInvariant, state: number): Failure | und
 
 /** The space without the states in which an invariant is false. */
 export function withoutViolations(space: StateSpace): StateSpace {
-  const evaluations = new Evaluations(space.invariants ?? []);
-  const allows = (state: number): boolean => evaluations.of(state).every(({ error }) => error !== undefined);
+  const evaluator = new InvariantEvaluator(space.invariants ?? []);
+  const allows = (state: number): boolean =>
+    evaluator.failuresIn(state).every(({ error }) => error !== undefined);
   return { ...restrict(space, allows), initial: space.initial.filter(allows) };
 }
 

@@ -1,6 +1,6 @@
 import { InputError } from '@synod/tla';
+import { didYouMean } from '../did-you-mean.js';
 import { getOrCreate } from '../memoize.js';
-import { didYouMean } from '../spelling.js';
 import { eventAt, eventCount } from './events.js';
 import { describeValue, printable } from './read/field-errors.js';
 import type { Cut } from './search/search.js';
@@ -17,7 +17,10 @@ export interface EventOrder {
   readonly counts: readonly number[];
   /** Returns one event, materializing it if necessary. For a long trace this is cheaper than `logs`. */
   readonly event: (process: number, index: number) => TraceEvent | undefined;
-  /** Returns the number of events of each process that precede an event. All earlier events of its own process do. */
+  /**
+   * Returns the number of events of each process that precede an event. These include all earlier events of its own
+   * process.
+   */
   readonly needs: (process: number, index: number) => Cut;
 }
 
@@ -51,30 +54,32 @@ export function orderEvents(trace: Trace): EventOrder {
     ),
   );
   if (order === 'clock') assertNoMissingEvents(trace.events, processes, logs);
-  const before =
-    order === 'clock' ? clockNeeds(processes, logs) : intervalNeeds(logs, comparableTimes(trace.events));
+  const countBefore =
+    order === 'clock'
+      ? clockPredecessors(processes, logs)
+      : intervalPredecessors(logs, comparableTimes(trace.events));
   if (order === 'interval')
-    logs.forEach((log, process) => assertTimesFollowSeq(log, (event) => before(event, process)));
+    logs.forEach((log, process) => assertTimesFollowSeq(log, (event) => countBefore(event, process)));
   const cached: (Cut | undefined)[][] = logs.map(() => []);
-  const needs = (process: number, index: number): Cut => {
-    const known = cached[process]?.[index];
-    if (known !== undefined) return known;
+  const predecessorsOf = (process: number, index: number): Cut => {
+    const existing = cached[process]?.[index];
+    if (existing !== undefined) return existing;
     const event = logs[process]?.[index] as TraceEvent;
-    const cut = logs.map((_, other) => (other === process ? index : before(event, other)));
+    const cut = logs.map((_, other) => (other === process ? index : countBefore(event, other)));
     (cached[process] as Cut[])[index] = cut;
     return cut;
   };
-  assertAcyclic({ logs, needs });
+  assertAcyclic({ logs, needs: predecessorsOf });
   return {
     processes,
     logs,
     counts: logs.map((log) => log.length),
     event: (process, index) => logs[process]?.[index],
-    needs,
+    needs: predecessorsOf,
   };
 }
 
-/** Without the events that a clock refers to, no verdict would cover the entire execution. */
+/** Rejects a clock that refers to a missing event, because no verdict would then cover the entire execution. */
 function assertNoMissingEvents(
   events: readonly TraceEvent[],
   processes: readonly string[],
@@ -86,10 +91,10 @@ function assertNoMissingEvents(
       const last = latest.get(process);
       if (count <= (last ?? 0)) continue;
       // Process names are often short and similar, so only a difference in case is a likely typo.
-      const respelled = processes.filter((name) => name.toLowerCase() === process.toLowerCase());
+      const sameIgnoringCase = processes.filter((name) => name.toLowerCase() === process.toLowerCase());
       const hint = didYouMean(
         process,
-        respelled.map((name) => printable(name)),
+        sameIgnoringCase.map((name) => printable(name)),
       );
       const problem =
         last === undefined
@@ -104,19 +109,22 @@ function assertNoMissingEvents(
 /** Returns the number of events of a process that precede an event of another process. */
 type CountBefore = (event: TraceEvent, process: number) => number;
 
-/** An event follows those whose own clock entry it has reached. Own entries increase, so those events form a prefix. */
-function clockNeeds(processes: readonly string[], logs: EventOrder['logs']): CountBefore {
+/**
+ * An event e of process p precedes f if `f.clock[p] >= e.clock[p]`. The entry for p increases with every event of p, so
+ * these events form a prefix.
+ */
+function clockPredecessors(processes: readonly string[], logs: EventOrder['logs']): CountBefore {
   const entries = logs.map((log, process) =>
     log.map(({ clock }) => clock?.get(processes[process] as string) ?? 0),
   );
   return ({ clock }, process) => {
-    const cached = clock?.get(processes[process] as string) ?? 0;
-    return partitionPoint(entries[process] as readonly number[], cached);
+    const entry = clock?.get(processes[process] as string) ?? 0;
+    return partitionPoint(entries[process] as readonly number[], entry);
   };
 }
 
 /** An event follows everything up to the last event that ended before it started, because `seq` orders each process. */
-function intervalNeeds(logs: EventOrder['logs'], times: (event: TraceEvent) => Times): CountBefore {
+function intervalPredecessors(logs: EventOrder['logs'], times: (event: TraceEvent) => Times): CountBefore {
   // Suffix minima of the end times. They are sorted, and an event that ended late does not hide its successors.
   const ends = logs.map((log) => {
     const earliest = log.map((event) => times(event).end as number);
@@ -132,8 +140,8 @@ function intervalNeeds(logs: EventOrder['logs'], times: (event: TraceEvent) => T
 }
 
 /** Rejects a process in which an event ended before an earlier one started. */
-function assertTimesFollowSeq(log: readonly TraceEvent[], before: (event: TraceEvent) => number): void {
-  const index = log.findIndex((event, i) => before(event) > i + 1);
+function assertTimesFollowSeq(log: readonly TraceEvent[], countBefore: (event: TraceEvent) => number): void {
+  const index = log.findIndex((event, i) => countBefore(event) > i + 1);
   const event = log[index];
   if (event === undefined) return;
   const message = `start: this event, ${describeEvent(event)}, started after a later event of the same process had ended. Correct seq or the timestamps.`;
@@ -157,10 +165,10 @@ export function partitionPoint(
 }
 
 /** Sorts the events topologically. Any that remain are part of a cycle. */
-function assertAcyclic({ logs, needs }: Pick<EventOrder, 'logs' | 'needs'>): void {
+function assertAcyclic({ logs, needs: predecessorsOf }: Pick<EventOrder, 'logs' | 'needs'>): void {
   const cut = logs.map(() => 0);
   const isBlocked = (process: number): boolean =>
-    needs(process, cut[process] as number).some((count, other) => count > (cut[other] as number));
+    predecessorsOf(process, cut[process] as number).some((count, other) => count > (cut[other] as number));
   for (let moved = true; moved; ) {
     moved = false;
     for (let process = 0; process < logs.length; process++) {
@@ -173,8 +181,8 @@ function assertAcyclic({ logs, needs }: Pick<EventOrder, 'logs' | 'needs'>): voi
       }
     }
   }
-  const stuck = logs.flatMap((log, process) => log.slice(cut[process], (cut[process] as number) + 1));
-  const [first, second] = stuck;
+  const blocked = logs.flatMap((log, process) => log.slice(cut[process], (cut[process] as number) + 1));
+  const [first, second] = blocked;
   if (first === undefined) return;
   const other = second === undefined ? 'a later event of the same process' : describeEvent(second);
   const message = `this event and ${other} each precede the other according to ${first.clock === undefined ? 'start, end and seq' : 'clock and seq'}. Correct these fields.`;

@@ -1,7 +1,7 @@
 import type { Json } from '@synod/tla';
 import type { Conjunct } from '../conjunct.js';
 import type { Difference } from './pattern/pattern.js';
-import type { LeftOut } from './trace.js';
+import type { SkippedLines } from './trace.js';
 
 /** The result of validating one trace, as plain data for `--json`. TLA+ values are given as text. */
 export interface TraceReport {
@@ -22,7 +22,7 @@ export interface TraceReport {
   readonly matched: number;
   readonly warnings: readonly string[];
   /** Skipped lines that may have been meant as events. The verdict does not cover them. */
-  readonly leftOut?: readonly LeftOut[];
+  readonly leftOut?: readonly SkippedLines[];
   readonly divergence?: DivergenceReport;
   /** Invariants that are violated along the trace, or that could not be decided. */
   readonly invariants?: readonly InvariantReport[];
@@ -37,7 +37,10 @@ export interface CoveredRange {
   readonly members: readonly string[];
   /** The slots for which every step of every member was checked. Absent if there are none. */
   readonly slots?: { readonly from: number; readonly to: number };
-  /** The members whose traces start from a checkpoint, with its ballot and last executed slot. */
+  /**
+   * The members whose traces start from a checkpoint, which is assumed to be correct, with its ballot and last executed
+   * slot.
+   */
   readonly trusted: readonly {
     readonly member: string;
     readonly file: string;
@@ -81,7 +84,7 @@ export interface DivergenceReport {
   readonly lanes: readonly LaneReport[];
   /** A message that names a model bound that may be the cause, rather than a bug. */
   readonly bound?: string;
-  /** A message that says how to allow an unmatched event that repeats an earlier one. */
+  /** Advice on how to allow an unmatched event that repeats an earlier one. */
   readonly repeated?: string;
   readonly suggestions?: readonly SuggestionReport[];
   readonly shrunk?: ShrunkReport;

@@ -17,7 +17,7 @@ export type Observation = ReadonlyMap<string, Pattern>;
 export interface TraceHeader {
   /** The source format. A TLC trace names actions less precisely and has less exact values. */
   readonly format: 'synod' | 'itf' | 'tlc';
-  /** The module that the trace claims to follow; undefined if the format does not record it. */
+  /** The module that the trace should conform to; undefined if the format does not record it. */
   readonly spec: string | undefined;
   /** The trace's constants, by name. Those that are absent have the model's values. */
   readonly constants: ReadonlyMap<string, Json>;
@@ -64,7 +64,7 @@ export interface TraceEvent {
 }
 
 /** Skipped lines of a file that may have been meant as events. No verdict covers them. */
-export interface LeftOut {
+export interface SkippedLines {
   readonly file: string;
   /** The number of skipped lines. */
   readonly count: number;
@@ -86,17 +86,17 @@ export interface Trace {
   /** Warnings about what was skipped while reading. */
   readonly warnings: readonly string[];
   /** The skipped lines that may have been meant as events. */
-  readonly leftOut?: readonly LeftOut[] | undefined;
+  readonly leftOut?: readonly SkippedLines[] | undefined;
 }
 
 /** The payload of an event. Events with equal payloads share one object. */
-export type Said = Pick<TraceEvent, 'action' | 'parameters' | 'state' | 'derived'>;
+export type EventPayload = Pick<TraceEvent, 'action' | 'parameters' | 'state' | 'derived'>;
 
 /** The events of a trace in line order, stored in a few bytes each. */
 export interface EventLog {
   readonly length: number;
   /** The distinct event payloads, in order of first occurrence. */
-  readonly said: readonly Said[];
+  readonly said: readonly EventPayload[];
   /** Returns the index in `said` of an event's payload. */
   saidBy(index: number): number;
   place(index: number): Place;

@@ -1,7 +1,13 @@
 import { InputError } from '@synod/tla';
 import { type EventOrder, orderEvents } from './order.js';
 import { exactChecks, exactKind, hasWildcard, wildcardWarning } from './pattern/empty-objects.js';
-import { Binder, describeUnlabelled, isAsObserved, labelledExportAdvice, spaceName } from './search/bind.js';
+import {
+  Binder,
+  describeUnlabelled,
+  labelledExportAdvice,
+  satisfiesChecks,
+  spaceName,
+} from './search/bind.js';
 import { Matcher } from './search/matcher.js';
 import type { PartialEvents } from './search/partial-moves.js';
 import { maximalCuts, searchPartial } from './search/partial-order.js';
@@ -15,7 +21,7 @@ import {
 } from './search/search.js';
 import { TotalSearch } from './search/total-order.js';
 import type { StateSpace } from './space/state-space.js';
-import type { EventLog, Said, Trace, TraceEvent, TraceHeader } from './trace.js';
+import type { EventLog, EventPayload, Trace, TraceEvent, TraceHeader } from './trace.js';
 
 /** The result of validating a trace against a state space, with the data needed to explain it. */
 export interface Validation {
@@ -57,7 +63,9 @@ export function validateTrace(trace: Trace, space: StateSpace, options: SearchOp
   const order = orderEvents(trace);
   const exact = runValidation(trace, order, space, options);
   const { coarse } = space;
-  const namesActions = exact.search.binder.kinds.some(({ question }) => question?.action !== undefined);
+  const namesActions = exact.search.binder.kinds.some(
+    ({ question: eventQuery }) => eventQuery?.action !== undefined,
+  );
   if (exact.outcome.conforms)
     return { ...exact, warnings: [...exact.warnings, ...wildcardWarnings(exact, options)] };
   if (coarse === undefined || !namesActions) return exact;
@@ -77,7 +85,7 @@ function wildcardWarnings(validation: Validation, options: SearchOptions): reado
   if (kinds.every((kind, i) => kind === search.binder.kinds[i]) && ![...init.values()].some(hasWildcard))
     return [];
   const initial = exactChecks(search.binder.observation(init, place, 'init'));
-  const starts = search.starts.filter((state) => isAsObserved(initial, state));
+  const starts = search.starts.filter((state) => satisfiesChecks(initial, state));
   try {
     const failure = rematch(validation, search.matcher.restricted(space, kinds), starts, options);
     return failure === undefined ? [] : [wildcardWarning(trace, failure.event)];
@@ -87,7 +95,7 @@ function wildcardWarnings(validation: Validation, options: SearchOptions): reado
   }
 }
 
-/** The point that no behaviour of a restricted search gets past. */
+/** The first event that no behaviour matches in a restricted search. */
 export interface MatchFailure {
   /** Undefined if there is no initial state. */
   readonly event: TraceEvent | undefined;
@@ -148,30 +156,30 @@ export function linearization({ trace, order, outcome, search }: Validation): Li
   );
 }
 
-/** @param or labels that match any action */
+/** @param wildcardLabels labels that match any action */
 function runValidation(
   trace: Trace,
   order: EventOrder,
   space: StateSpace,
   options: SearchOptions,
-  or?: ReadonlySet<string>,
+  wildcardLabels?: ReadonlySet<string>,
 ): Validation {
-  const { binder, matcher, starts } = bindHeader(trace.header, space, options, or);
-  const bound =
+  const { binder, matcher, starts } = bindHeader(trace.header, space, options, wildcardLabels);
+  const eventKinds =
     trace.header.order === 'total' && trace.log !== undefined
       ? [kindsOf(trace.log, binder, binder.markRepeats(trace.header))]
       : order.logs.map((log) => {
-          const marked = binder.markRepeats(trace.header);
-          return log.map((event) => marked(binder.kind(event), () => event));
+          const markRepeat = binder.markRepeats(trace.header);
+          return log.map((event) => markRepeat(binder.kind(event), () => event));
         });
   const result =
     trace.header.order === 'total'
-      ? matchTotal(trace, bound[0] ?? [], matcher, starts, options)
-      : matchPartial({ matcher, order, kinds: bound as readonly number[][] }, starts, options);
+      ? matchTotal(trace, eventKinds[0] ?? [], matcher, starts, options)
+      : matchPartial({ matcher, order, kinds: eventKinds as readonly number[][] }, starts, options);
   const { matched, visited, maximal, walk } = result;
   const first = maximal && firstUnmatched(order, maximal);
   const outcome = { conforms: maximal === undefined, matched, maximal: maximal ?? [], first, visited };
-  const search = { binder, matcher, kinds: bound, starts, walk };
+  const search = { binder, matcher, kinds: eventKinds, starts, walk };
   return { trace, space, order, outcome, warnings: binder.warnings, search };
 }
 
@@ -180,16 +188,16 @@ function bindHeader(
   header: Trace['header'],
   space: StateSpace,
   options: SearchOptions = {},
-  or?: ReadonlySet<string>,
+  wildcardLabels?: ReadonlySet<string>,
 ): Pick<SearchContext, 'binder' | 'matcher' | 'starts'> {
-  const binder = new Binder(space, header, or);
+  const binder = new Binder(space, header, wildcardLabels);
   const hidden = header.hidden.map((name, i) => binder.action(name, `hidden[${i}]`, header.place));
   const init = binder.observation(header.init, header.place, 'init');
-  const starts = space.initial.filter((state) => isAsObserved(init, state));
+  const starts = space.initial.filter((state) => satisfiesChecks(init, state));
   return { binder, matcher: new Matcher(space, binder.kinds, hidden, options), starts };
 }
 
-/** Rejects a trace that claims to follow another module. */
+/** Rejects a trace whose header names another module. */
 function assertSameSpec({ header }: Pick<Trace, 'header'>, { name }: StateSpace): void {
   if (header.spec === undefined || name === '' || header.spec === name) return;
   const message = `spec: the trace is for ${header.spec}, but is being validated against ${name}. Pass a model or a graph of ${header.spec}.`;
@@ -197,14 +205,17 @@ function assertSameSpec({ header }: Pick<Trace, 'header'>, { name }: StateSpace)
 }
 
 /** Binds each distinct payload once, at its first occurrence, and returns the kind of each event. */
-function kindsOf(log: EventLog, binder: Binder, marked: ReturnType<Binder['markRepeats']>): Int32Array {
+function kindsOf(log: EventLog, binder: Binder, markRepeat: ReturnType<Binder['markRepeats']>): Int32Array {
   const kinds = new Int32Array(log.length);
-  const known = new Int32Array(log.said.length).fill(-1);
+  const kindByPayload = new Int32Array(log.said.length).fill(-1);
   for (let i = 0; i < log.length; i++) {
     const payloadId = log.saidBy(i);
-    if (known[payloadId] === -1)
-      known[payloadId] = binder.kind({ ...(log.said[payloadId] as Said), place: log.place(i) });
-    kinds[i] = marked(known[payloadId] as number, () => log.event(i));
+    if (kindByPayload[payloadId] === -1)
+      kindByPayload[payloadId] = binder.kind({
+        ...(log.said[payloadId] as EventPayload),
+        place: log.place(i),
+      });
+    kinds[i] = markRepeat(kindByPayload[payloadId] as number, () => log.event(i));
   }
   return kinds;
 }
@@ -248,16 +259,16 @@ function matchPartial(
   starts: readonly number[],
   options: SearchOptions,
 ): SearchResult {
-  const { end, stuck, visited } = searchPartial(events, starts, options);
+  const { end, deadEnds, visited } = searchPartial(events, starts, options);
   const emptyCut = { cut: events.kinds.map(() => 0), states: [] };
-  const maximal = end ? undefined : starts.length === 0 ? [emptyCut] : maximalCuts(stuck, options);
+  const maximal = end ? undefined : starts.length === 0 ? [emptyCut] : maximalCuts(deadEnds, options);
   return {
     matched: cutSize((end ?? maximal?.[0] ?? emptyCut).cut),
     visited,
     maximal,
     walk(cut, maxSteps) {
-      const name = cut.join(' ');
-      return (end ?? stuck.find((candidate) => candidate.cut.join(' ') === name))?.walk(maxSteps);
+      const cutKey = cut.join(' ');
+      return (end ?? deadEnds.find((candidate) => candidate.cut.join(' ') === cutKey))?.walk(maxSteps);
     },
   };
 }
@@ -283,7 +294,7 @@ export function firstUnmatched(order: EventOrder, maximal: readonly MaximalCut[]
 }
 
 /** An incremental validator for a trace that is still being written. */
-export interface Following {
+export interface IncrementalValidator {
   /** Matches one more event. Returns false if no behaviour does, and for every later event. */
   push(event: TraceEvent): boolean;
   /** A message for each part that could not be compared so far. */
@@ -295,16 +306,20 @@ export interface Following {
  *
  * @throws InputError as {@link validateTrace} does, from `push` too
  */
-export function followTrace(header: TraceHeader, space: StateSpace, options: SearchOptions = {}): Following {
+export function followTrace(
+  header: TraceHeader,
+  space: StateSpace,
+  options: SearchOptions = {},
+): IncrementalValidator {
   assertSameSpec({ header }, space);
   const { binder, matcher, starts } = bindHeader(header, space, options);
   const search = new TotalSearch(matcher, starts, options);
-  const marked = binder.markRepeats(header);
+  const markRepeat = binder.markRepeats(header);
   let isMatching = starts.length > 0;
   return {
     push(event) {
       isMatching &&= search.push(
-        marked(binder.kind(event), () => event),
+        markRepeat(binder.kind(event), () => event),
         event,
       );
       return isMatching;

@@ -22,7 +22,10 @@ import type { Trace } from '../trace/trace.js';
 
 /** The options of `toConformTo`. */
 export interface ConformOptions {
-  /** `true`: a violated invariant fails the assertion. `false`: invariants are not evaluated. By default, a violation is a warning. */
+  /**
+   * `true`: a violated invariant fails the assertion. `false`: invariants are not evaluated. By default, a violation is
+   * a warning.
+   */
   readonly invariants?: boolean | undefined;
 }
 
@@ -45,10 +48,10 @@ export function toConformTo(
   assertModel(model, 'toConformTo');
   const { report } = validateInput(received, model, 'the trace', options);
   const { verdict, events, against, files } = report;
-  const conforms = `expected ${files.join(', ')} not to conform to ${against}, but a behaviour matches all ${thousands(events)} events`;
+  const negatedMessage = `expected ${files.join(', ')} not to conform to ${against}, but a behaviour matches all ${thousands(events)} events`;
   return {
     pass: verdict === 'conforms',
-    message: () => divergenceText(report) ?? conforms,
+    message: () => divergenceText(report) ?? negatedMessage,
   };
 }
 
@@ -84,15 +87,15 @@ function measureCoverage(traces: readonly TraceInput[], model: Model<Vocabulary>
 
 function assertCoverArguments(traces: readonly TraceInput[], thresholds: Thresholds | undefined): void {
   if (!Array.isArray(traces) || traces.length === 0) {
-    const what = Array.isArray(traces) ? 'an empty array' : typeof traces;
-    throw new InputError('no-traces', `toCover expects a non-empty array of traces, got ${what}.`);
+    const actual = Array.isArray(traces) ? 'an empty array' : typeof traces;
+    throw new InputError('no-traces', `toCover expects a non-empty array of traces, got ${actual}.`);
   }
   if (Object.values(thresholds ?? {}).some((threshold) => threshold !== undefined)) return;
   const message = 'toCover needs at least one threshold, in percent, such as { steps: 95 }.';
   throw new InputError('threshold', message);
 }
 
-/** Forgetting to await the model is a common error. */
+/** Rejects an argument that is not a model. A common cause is a missing `await`. */
 function assertModel(model: Model<Vocabulary>, matcher: string): void {
   if (typeof (model as Partial<Model> | undefined)?.graph === 'function') return;
   const message = `${matcher} expects a model from openSpecification. Did you forget to await it?`;
@@ -107,9 +110,9 @@ function coverageMessage(report: CoverageReport, missed: readonly string[]): str
   const { actions, steps, states, against, byAction, missing, traces } = report;
   const isSingle = traces.length === 1;
   const suite = isSingle ? 'the trace' : `the ${thousands(traces.length)} traces`;
-  const enough = isSingle ? 'covers' : 'cover';
-  const tooLittle = isSingle ? 'does not cover enough of' : 'do not cover enough of';
-  const title = `${suite} ${missed.length === 0 ? enough : tooLittle}`;
+  const passVerb = isSingle ? 'covers' : 'cover';
+  const failVerb = isSingle ? 'does not cover enough of' : 'do not cover enough of';
+  const title = `${suite} ${missed.length === 0 ? passVerb : failVerb}`;
   const uncovered = byAction.filter(({ taken }) => !taken).map(({ action }) => action);
   const lines = missing.slice(0, maxBehaviours).map((step) => `  ${behaviourText(step)}`);
   const rest = missing.length - lines.length;
@@ -117,9 +120,9 @@ function coverageMessage(report: CoverageReport, missed: readonly string[]): str
     `${title} ${against}`,
     ...missed.map((message) => `  ${message}`),
     '',
-    rates('actions', actions),
-    rates('transitions', steps),
-    rates('states', states),
+    rateLine('actions', actions),
+    rateLine('transitions', steps),
+    rateLine('states', states),
     ...(uncovered.length === 0 ? [] : [`actions not definitely covered: ${uncovered.join(', ')}`]),
     ...(lines.length === 0 ? [] : ['', 'shortest behaviour to an uncovered transition of each action:']),
     ...lines,
@@ -127,13 +130,13 @@ function coverageMessage(report: CoverageReport, missed: readonly string[]): str
   ].join('\n');
 }
 
-function rates(what: string, count: CoverageCount): string {
-  const perhaps = count.perhaps > 0 ? `, possibly ${thousands(count.perhaps)} more` : '';
-  return `${what}: ${thousands(count.taken)} of ${thousands(count.total)} (${rateText(count)})${perhaps}`;
+function rateLine(noun: string, count: CoverageCount): string {
+  const possiblyText = count.perhaps > 0 ? `, possibly ${thousands(count.perhaps)} more` : '';
+  return `${noun}: ${thousands(count.taken)} of ${thousands(count.total)} (${rateText(count)})${possiblyText}`;
 }
 
-function behaviourText({ behaviour, perhaps }: MissingStep): string {
-  return `${shorten(behaviour.join(' → '), maxBehaviourLength)}${perhaps ? ' (possibly covered)' : ''}`;
+function behaviourText({ behaviour, perhaps: isPossiblyCovered }: MissingStep): string {
+  return `${shorten(behaviour.join(' → '), maxBehaviourLength)}${isPossiblyCovered ? ' (possibly covered)' : ''}`;
 }
 
 /**
@@ -232,8 +235,8 @@ function readLines(lines: readonly TraceLine[], spec: string, fallbackName: stri
     };
   } catch (error) {
     if (!(error instanceof InputError) || error.place.line === undefined) throw error;
-    const where = `${fallbackName}[${error.place.line - (hasHeader ? 1 : 2)}]`;
-    throw new InputError(error.code, error.message, { file: where }, { cause: error });
+    const location = `${fallbackName}[${error.place.line - (hasHeader ? 1 : 2)}]`;
+    throw new InputError(error.code, error.message, { file: location }, { cause: error });
   }
 }
 

@@ -1,5 +1,5 @@
 ------------------------------- MODULE Loans -------------------------------
-(* Readers ask for a book of which there are some copies.                 *)
+(* Readers request and borrow a book with a limited number of copies.     *)
 EXTENDS Naturals, FiniteSets
 CONSTANTS Reader, Copies
 VARIABLES asked, lent
@@ -19,8 +19,8 @@ Return(r) == r \in lent /\ lent' = lent \ {r} /\ UNCHANGED asked
 Next == \E r \in Reader : Ask(r) \/ Lend(r) \/ Return(r)
 Spec == Init /\ [][Next]_vars /\ WF_vars(Next)
 
-Must(r) == r \in asked /\ Free = 0
-Place(r) == IF r \in lent THEN 2 ELSE IF r \in asked THEN 1 ELSE 0
-Enough == Cardinality(lent) <= Copies
-S == INSTANCE Shelf WITH there <- Free
+MustWait(r) == r \in asked /\ Free = 0
+Status(r) == IF r \in lent THEN 2 ELSE IF r \in asked THEN 1 ELSE 0
+WithinCopies == Cardinality(lent) <= Copies
+S == INSTANCE Shelf WITH available <- Free
 =============================================================================

@@ -1,6 +1,6 @@
 ------------------------------- MODULE MCLoans -------------------------------
 EXTENDS Loans
 TwoCopies == 2
-FewAsked == Cardinality(asked) < 2
-NoReturnAtOnce == Cardinality(lent') >= Cardinality(lent) \/ asked = {}
+AtMostOneRequest == Cardinality(asked) < 2
+NoReturnWhileRequested == Cardinality(lent') >= Cardinality(lent) \/ asked = {}
 =============================================================================

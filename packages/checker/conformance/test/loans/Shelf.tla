@@ -1,10 +1,10 @@
 ------------------------------- MODULE Shelf -------------------------------
-(* Books that stand on a shelf, of which one at a time comes or goes.     *)
+(* Books on a shelf, which are added or removed one at a time.            *)
 EXTENDS Naturals
 CONSTANT Copies
-VARIABLE there
+VARIABLE available
 
-Init == there = Copies
-Next == there' \in {there - 1, there + 1} \cap (0..Copies)
-Empty == there = 0
+Init == available = Copies
+Next == available' \in {available - 1, available + 1} \cap (0..Copies)
+Empty == available = 0
 =============================================================================

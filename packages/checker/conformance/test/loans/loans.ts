@@ -6,20 +6,20 @@ type Constants = { readonly Reader: Readers; readonly Copies: number };
 type State = { readonly asked: Readers; readonly lent: Readers };
 
 /** The module Shelf. */
-const Shelf: Specification<{ readonly Copies: number }, { readonly there: number }> = {
+const Shelf: Specification<{ readonly Copies: number }, { readonly available: number }> = {
   name: 'Shelf',
   constantNames: ['Copies'],
-  variables: ['there'],
+  variables: ['available'],
   constants: (assignment) => assignment as Constants,
   *Init(k) {
-    yield { there: k.Copies };
+    yield { available: k.Copies };
   },
-  *Next(k, { there }) {
-    for (const next of [there - 1, there + 1])
-      if (next >= 0 && next <= k.Copies) yield { action: 'Next', parameters: [], state: { there: next } };
+  *Next(k, { available }) {
+    for (const next of [available - 1, available + 1])
+      if (next >= 0 && next <= k.Copies) yield { action: 'Next', parameters: [], state: { available: next } };
   },
   actions: {},
-  operators: { Empty: { formals: {}, value: (_, s) => s.there === 0 } },
+  operators: { Empty: { formals: {}, value: (_, s) => s.available === 0 } },
   invariants: [],
   refinements: [],
 };
@@ -29,10 +29,10 @@ export interface SeededBug {
   /** An action that Next omits. */
   readonly without?: string;
   readonly lend?: (k: Constants, s: State, r: ModelValue) => Iterable<State>;
-  readonly must?: (k: Constants, s: State, r: ModelValue) => TlaValue;
-  readonly place?: (s: State, r: ModelValue) => TlaValue;
-  readonly enough?: (k: Constants, s: State) => TlaValue;
-  readonly there?: (k: Constants, s: State) => number;
+  readonly mustWait?: (k: Constants, s: State, r: ModelValue) => TlaValue;
+  readonly status?: (s: State, r: ModelValue) => TlaValue;
+  readonly withinCopies?: (k: Constants, s: State) => TlaValue;
+  readonly available?: (k: Constants, s: State) => number;
   readonly specification?: Partial<Specification<Constants, State>>;
 }
 
@@ -61,7 +61,7 @@ export function loans(bug: SeededBug = {}): Specification<Constants, State> {
       },
     },
   };
-  const place = (s: State, r: ModelValue): TlaValue => (s.lent.has(r) ? 2 : s.asked.has(r) ? 1 : 0);
+  const status = (s: State, r: ModelValue): TlaValue => (s.lent.has(r) ? 2 : s.asked.has(r) ? 1 : 0);
   return {
     name: 'Loans',
     constantNames: ['Reader', 'Copies'],
@@ -77,20 +77,20 @@ export function loans(bug: SeededBug = {}): Specification<Constants, State> {
     actions,
     operators: {
       Free: { formals: {}, value: free },
-      Must: {
+      MustWait: {
         formals: { r: 'Reader' },
-        value: bug.must ?? ((k, s, r: ModelValue) => s.asked.has(r) && free(k, s) === 0),
+        value: bug.mustWait ?? ((k, s, r: ModelValue) => s.asked.has(r) && free(k, s) === 0),
       },
-      Place: { formals: { r: 'Reader' }, value: (_, s, r: ModelValue) => (bug.place ?? place)(s, r) },
-      Enough: { formals: {}, value: bug.enough ?? ((k, s) => s.lent.size <= k.Copies) },
+      Status: { formals: { r: 'Reader' }, value: (_, s, r: ModelValue) => (bug.status ?? status)(s, r) },
+      WithinCopies: { formals: {}, value: bug.withinCopies ?? ((k, s) => s.lent.size <= k.Copies) },
     },
-    invariants: ['Enough'],
+    invariants: ['WithinCopies'],
     refinements: [
       {
         name: 'S',
         above: Shelf,
         constants: (k: Constants) => k,
-        mapping: (k: Constants, s: State) => ({ there: (bug.there ?? free)(k, s) }),
+        mapping: (k: Constants, s: State) => ({ available: (bug.available ?? free)(k, s) }),
       },
     ],
     ...bug.specification,

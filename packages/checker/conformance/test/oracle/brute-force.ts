@@ -3,7 +3,7 @@ import { byProcessAndSeq, predecessors } from './predecessors.js';
 import { initialStates, type OracleSpace, stepper } from './steps.js';
 
 /** The oracle's verdict on a trace. */
-export interface Answer {
+export interface OracleVerdict {
   readonly conforms: boolean;
   /** The maximum number of events that some behaviour matches. */
   readonly matched: number;
@@ -32,14 +32,14 @@ type Cut = string;
  *
  * @param files the traces that form one execution
  */
-export function bruteForce(files: readonly TraceLines[], space: OracleSpace): Answer {
+export function bruteForce(files: readonly TraceLines[], space: OracleSpace): OracleVerdict {
   const events = files.flatMap((file) => file.events);
   const before = predecessors(files, events);
   const { withHidden, after } = stepper(files, events, space);
   const reached = new Map<Cut, ReadonlySet<number>>();
   let level = new Map<Cut, Set<number>>([['.'.repeat(events.length), initialStates(files, space)]]);
   while (level.size > 0) {
-    const following = new Map<Cut, Set<number>>();
+    const nextLevel = new Map<Cut, Set<number>>();
     for (const [cut, states] of level) {
       reached.set(cut, states);
       const current = withHidden(states);
@@ -47,12 +47,12 @@ export function bruteForce(files: readonly TraceLines[], space: OracleSpace): An
         const successors = after(current, next);
         if (successors.size === 0) continue;
         const larger = cut.slice(0, next) + 'x' + cut.slice(next + 1);
-        const known = following.get(larger) ?? new Set<number>();
-        following.set(larger, known);
+        const known = nextLevel.get(larger) ?? new Set<number>();
+        nextLevel.set(larger, known);
         for (const state of successors) known.add(state);
       }
     }
-    level = following;
+    level = nextLevel;
   }
   return toVerdict(reached, events, before);
 }
@@ -61,7 +61,7 @@ function toVerdict(
   reached: ReadonlyMap<Cut, ReadonlySet<number>>,
   events: readonly EventLine[],
   before: readonly (readonly number[])[],
-): Answer {
+): OracleVerdict {
   const cuts = [...reached.keys()];
   const matched = Math.max(...cuts.map(size));
   const visited = [...reached.values()].reduce((sum, states) => sum + states.size, 0);

@@ -8,12 +8,12 @@ import { validateTrace } from '../../src/trace/validate.js';
 import { everyBehaviour } from './coverage.js';
 import { type Draft, linesOfDraft } from './draft.js';
 import { textOf } from './lines.js';
-import { type Material, material } from './material.js';
 import { chance } from './random.js';
 import { randomTrace } from './random-trace.js';
+import { type SampledSpec, sampleSpec } from './sampled-spec.js';
 
 /** A small random graph, in which some states agree on some variables. */
-function randomGraph(random: Random): Material {
+function randomGraph(random: Random): SampledSpec {
   const builder = new GraphBuilder('Chance', ['x', 'y']);
   const size = 2 + random.below(4);
   for (let state = 0; state < size; state++) builder.state([state % 2, Math.floor(state / 2)]);
@@ -32,7 +32,7 @@ function randomGraph(random: Random): Material {
   // Give every action at least one transition.
   for (const label of labels) builder.step(random.below(size), label, random.below(size));
   const graph = builder.build();
-  return material({
+  return sampleSpec({
     graph,
     formals: new Map([
       ['A', ['n']],

@@ -46,17 +46,17 @@ export function everyBehaviour(
     for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
       const { action, parameters } = labelOf(graph, step);
       const to = graph.targets[step] as number;
-      const now = [...marks, `step ${step}`, `action ${action}`];
-      if (hidden.has(action)) reach(cut, to, now);
+      const nextMarks = [...marks, `step ${step}`, `action ${action}`];
+      if (hidden.has(action)) reach(cut, to, nextMarks);
       for (const next of nextEvents(cut, before)) {
         const event = events[next] as EventLine;
-        const isMatch = event.action === undefined || isLabelled(event, action, parameters, space);
-        if (isMatch && isObserved(event, to, space)) reach(withEvent(cut, next), to, now);
+        const isMatch = event.action === undefined || matchesLabel(event, action, parameters, space);
+        if (isMatch && matchesObservation(event, to, space)) reach(withEvent(cut, next), to, nextMarks);
       }
     }
     for (const next of nextEvents(cut, before)) {
       const event = events[next] as EventLine;
-      if (event.action === undefined && isObserved(event, state, space)) {
+      if (event.action === undefined && matchesObservation(event, state, space)) {
         reach(withEvent(cut, next), state, [...marks]);
       }
     }
@@ -85,7 +85,7 @@ function withEvent(cut: string, event: number): string {
   return `${cut.slice(0, event)}x${cut.slice(event + 1)}`;
 }
 
-function isLabelled(
+function matchesLabel(
   { action: eventAction, params = {} }: EventLine,
   action: string,
   parameters: readonly TlaValue[],
@@ -98,7 +98,11 @@ function isLabelled(
   });
 }
 
-function isObserved({ state = {}, derived = {} }: EventLine, after: number, space: OracleSpace): boolean {
+function matchesObservation(
+  { state = {}, derived = {} }: EventLine,
+  after: number,
+  space: OracleSpace,
+): boolean {
   const { graph, operators } = space;
   const values = graph.values(after);
   return (

@@ -11,15 +11,15 @@ export interface Draft {
   readonly order: 'total' | 'clock' | 'interval';
   readonly events: readonly DraftEvent[];
   /** In a total order, whether events name their process. */
-  readonly named: boolean;
+  readonly namesProcesses: boolean;
   /** Whether clocks are merged transitively. If not, a clock gets only the own entries of its direct dependencies. */
-  readonly merged: boolean;
+  readonly mergesClocks: boolean;
   /** The number of events that share a timestamp. */
-  readonly ties: number;
+  readonly eventsPerTimestamp: number;
   /** The line order of a partially ordered trace. */
-  readonly lines: 'as they happened' | 'process by process' | { readonly shuffledBy: number };
+  readonly lines: 'chronological' | 'grouped by process' | { readonly shuffledBy: number };
   /** The mutations applied, for messages. */
-  readonly damages: readonly string[];
+  readonly mutations: readonly string[];
 }
 
 /** An event and its ordering data. */
@@ -46,9 +46,9 @@ export function linesOfDraft(draft: Draft): TraceLines {
     const { payload, process } = event;
     const seq = seqs.get(process) ?? 0;
     seqs.set(process, seq + 1);
-    if (order === 'total') return draft.named ? { process, seq, ...payload } : payload;
+    if (order === 'total') return draft.namesProcesses ? { process, seq, ...payload } : payload;
     if (order === 'interval') {
-      const time = Math.floor(index / draft.ties) * 10;
+      const time = Math.floor(index / draft.eventsPerTimestamp) * 10;
       const [early, late] = event.slack;
       return { process, seq, start: time - early / 2, end: time + late / 2, ...payload };
     }
@@ -63,29 +63,29 @@ export function linesOfDraft(draft: Draft): TraceLines {
 
 function clockOf(
   { id, process, dependsOn, tick }: DraftEvent,
-  { events, merged }: Draft,
+  { events, mergesClocks }: Draft,
   clocks: ReadonlyMap<number, ReadonlyMap<string, number>>,
   latest: ReadonlyMap<string, ReadonlyMap<string, number>>,
 ): ReadonlyMap<string, number> {
   const clock = new Map<string, number>();
-  const learn = (name: string, entry: number): void => {
+  const mergeEntry = (name: string, entry: number): void => {
     clock.set(name, Math.max(entry, clock.get(name) ?? 0));
   };
   const previous = latest.get(process);
-  for (const [name, entry] of previous ?? []) if (merged || name === process) learn(name, entry);
+  for (const [name, entry] of previous ?? []) if (mergesClocks || name === process) mergeEntry(name, entry);
   for (const other of events) {
     if (other.id === id) break;
     if (!dependsOn.includes(other.id)) continue;
     for (const [name, entry] of clocks.get(other.id) ?? []) {
-      if (merged || name === other.process) learn(name, entry);
+      if (mergesClocks || name === other.process) mergeEntry(name, entry);
     }
   }
   return clock.set(process, (previous?.get(process) ?? 0) + tick);
 }
 
 function inLineOrder({ lines: layout }: Draft, lines: readonly EventLine[]): readonly EventLine[] {
-  if (layout === 'as they happened') return lines;
-  if (layout === 'process by process') {
+  if (layout === 'chronological') return lines;
+  if (layout === 'grouped by process') {
     const names = [...new Set(lines.map(({ process }) => process))];
     return names.flatMap((name) => lines.filter(({ process }) => process === name));
   }

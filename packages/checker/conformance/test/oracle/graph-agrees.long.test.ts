@@ -50,7 +50,9 @@ it.each<Kind>([
         };
       }),
     };
-    expect(inOrder(actual), `run ${run} (${draft.damages.join(', ')}):\n${text}`).toEqual(inOrder(expected));
+    expect(inOrder(actual), `run ${run} (${draft.mutations.join(', ')}):\n${text}`).toEqual(
+      inOrder(expected),
+    );
     if (!actual.conforms) diverging++;
   }
   expect(diverging).toBeGreaterThan(runs(kind.runs) / 5);

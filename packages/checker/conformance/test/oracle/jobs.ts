@@ -1,6 +1,6 @@
 import { GraphBuilder } from '@synod/spec';
 import { key, modelValue, set, type TlaSet, type TlaValue } from '@synod/tla';
-import { type Material, material } from './material.js';
+import { type SampledSpec, sampleSpec } from './sampled-spec.js';
 
 interface Jobs {
   readonly queue: readonly TlaValue[];
@@ -14,7 +14,7 @@ const [x, y] = [modelValue('x'), modelValue('y')];
  * A small specification with values of every type, unrelated to Paxos. Two jobs are each queued once and taken by one
  * of two workers, and a worker may look at the last job done.
  */
-export function jobs(): Material {
+export function jobs(): SampledSpec {
   const builder = new GraphBuilder('Jobs', ['queue', 'done', 'last']);
   const seen = new Map<string, number>();
   const open: Jobs[] = [];
@@ -27,8 +27,7 @@ export function jobs(): Material {
     open.push(state);
     return id;
   };
-  for (const last of [{ by: 'nobody' }, { by: 1 }])
-    builder.initial(number({ queue: [], done: set([]), last }));
+  for (const last of [{ by: 'none' }, { by: 1 }]) builder.initial(number({ queue: [], done: set([]), last }));
   for (const from of open) {
     for (const [action, parameters, to] of steps(from)) {
       builder.step(number(from), builder.label(action, parameters), number(to));
@@ -36,7 +35,7 @@ export function jobs(): Material {
   }
   const graph = builder.build();
   const doneOf = (state: number): TlaSet => graph.values(state)[1] as TlaSet;
-  return material({
+  return sampleSpec({
     graph,
     formals: new Map([
       ['Put', ['j']],
@@ -59,7 +58,7 @@ function* steps({ queue, done, last }: Jobs): Iterable<readonly [string, readonl
     yield ['Look', [w], { queue, done, last }];
     const [j, ...rest] = queue;
     if (j === undefined) continue;
-    const now = { queue: rest, done: set([...done.elements, [w, j]]), last: { by: w, job: j } };
-    yield ['Take', [w, j], now];
+    const next = { queue: rest, done: set([...done.elements, [w, j]]), last: { by: w, job: j } };
+    yield ['Take', [w, j], next];
   }
 }

@@ -8,10 +8,10 @@ export const orderMutations = [
   'swap neighbours',
   'swap the payloads of two events',
   'duplicate',
-  'another process',
-  'known before',
-  'unknown before',
-  'after another',
+  'change the process',
+  'add a dependency',
+  'remove the dependencies',
+  'move after a later event',
 ] as const;
 
 /** Mutates the order of a trace's events. Returns undefined if the mutation does not apply. */
@@ -42,22 +42,22 @@ export function mutateOrder(
       const to = index + 1 + random.below(events.length - index);
       return { ...draft, events: events.toSpliced(to, 0, { ...event, id }) };
     }
-    case 'another process': {
+    case 'change the process': {
       const process = random.pick([...events.map((item) => item.process), 'new']);
       if (order === 'total' || process === event.process) return undefined;
       return { ...draft, events: events.with(index, { ...event, process }) };
     }
-    case 'known before':
-    case 'unknown before': {
+    case 'add a dependency':
+    case 'remove the dependencies': {
       if (order === 'total' || index === 0) return undefined;
-      const known = events.slice(0, index).map(({ id }) => id);
+      const earlierIds = events.slice(0, index).map(({ id }) => id);
       const changed: Partial<DraftEvent> =
-        type === 'known before'
-          ? { dependsOn: [...event.dependsOn, random.pick(known)], slack: [0, event.slack[1]] }
+        type === 'add a dependency'
+          ? { dependsOn: [...event.dependsOn, random.pick(earlierIds)], slack: [0, event.slack[1]] }
           : { dependsOn: [], slack: [event.slack[0] + 30, event.slack[1] + 30] };
       return { ...draft, events: events.with(index, { ...event, ...changed }) };
     }
-    case 'after another': {
+    case 'move after a later event': {
       const to = index + 1 + random.below(events.length - index);
       const other = events[to];
       if (order === 'total' || other === undefined) return undefined;

@@ -1,49 +1,49 @@
 import { key } from '@synod/tla';
 import type { Random } from '../../../tla/fuzz/random.js';
 import type { JsonObject, Payload } from './lines.js';
-import { labelled, type Material, observation } from './material.js';
 import { mutateValue } from './mutate-value.js';
 import { observe } from './observe.js';
 import { chance } from './random.js';
+import { labelled, observation, type SampledSpec } from './sampled-spec.js';
 
 /** Mutations of an event's payload. */
 export const payloadMutations = [
-  'another parameter',
-  'another label of its action',
-  'another action',
-  'another value',
-  'another state',
-  'an operator in another state',
+  'change a parameter',
+  'change the label within its action',
+  'change the action',
+  'change a value',
+  'observe a different state',
+  'observe an operator in a different state',
 ] as const;
 
 /** Mutates an event's payload. Returns undefined if the mutation does not apply. */
 export function mutatePayload(
   type: (typeof payloadMutations)[number],
   payload: Payload,
-  material: Material,
+  sampled: SampledSpec,
   random: Random,
 ): Payload | undefined {
-  const { graph, operators } = material;
+  const { graph, operators } = sampled;
   const { action } = payload;
   switch (type) {
-    case 'another parameter':
-      return otherParameter(payload, material, random);
-    case 'another label of its action':
-      return action === undefined ? undefined : relabelled(payload, action, material, random);
-    case 'another action': {
-      const others = [...material.labelsOf.keys()].filter((name) => name !== action);
-      return others.length === 0 ? undefined : relabelled(payload, random.pick(others), material, random);
+    case 'change a parameter':
+      return otherParameter(payload, sampled, random);
+    case 'change the label within its action':
+      return action === undefined ? undefined : relabelled(payload, action, sampled, random);
+    case 'change the action': {
+      const others = [...sampled.labelsOf.keys()].filter((name) => name !== action);
+      return others.length === 0 ? undefined : relabelled(payload, random.pick(others), sampled, random);
     }
-    case 'another value': {
+    case 'change a value': {
       const { state = {} } = payload;
-      const changed = mutateField(random, state, (name) => material.leaves.get(name) ?? []);
+      const changed = mutateField(random, state, (name) => sampled.leaves.get(name) ?? []);
       return changed && { ...payload, state: changed };
     }
-    case 'another state': {
-      const state = observation(material, random.below(graph.size), random);
+    case 'observe a different state': {
+      const state = observation(sampled, random.below(graph.size), random);
       return { ...payload, state: chance(random, 50) ? state : { ...payload.state, ...state } };
     }
-    case 'an operator in another state': {
+    case 'observe an operator in a different state': {
       const state = random.below(graph.size);
       const [initial = 0] = graph.initial;
       const varied = [...operators].filter(([, value]) => key(value(state)) !== key(value(initial)));
@@ -58,20 +58,20 @@ export function mutatePayload(
 function relabelled(
   { action: _, params: __, ...payload }: Payload,
   action: string,
-  material: Material,
+  sampled: SampledSpec,
   random: Random,
 ): Payload {
-  const labels = material.labelsOf.get(action) ?? [];
-  return { ...labelled(material, random.pick(labels), random), ...payload };
+  const labels = sampled.labelsOf.get(action) ?? [];
+  return { ...labelled(sampled, random.pick(labels), random), ...payload };
 }
 
 /** Changes one parameter, usually to a value that the model has. */
-function otherParameter(payload: Payload, material: Material, random: Random): Payload | undefined {
+function otherParameter(payload: Payload, sampled: SampledSpec, random: Random): Payload | undefined {
   const { action, params } = payload;
   if (action === undefined || params === undefined) return undefined;
-  const { graph, formals } = material;
+  const { graph, formals } = sampled;
   const valuesAt = (position: number): JsonObject[string][] =>
-    (material.labelsOf.get(action) ?? []).map((label) =>
+    (sampled.labelsOf.get(action) ?? []).map((label) =>
       observe(random, graph.labels[label]?.parameters[position] ?? 0),
     );
   if (Array.isArray(params)) {

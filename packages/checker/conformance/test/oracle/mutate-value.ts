@@ -7,12 +7,12 @@ import { chance } from './random.js';
  * as inconclusive.
  */
 const foreignValues: readonly Json[] = [
-  'nobody',
+  'foreign',
   -7,
   true,
-  { '#set': ['nobody'] },
-  [0, 'nobody'],
-  { nobody: 1 },
+  { '#set': ['foreign'] },
+  [0, 'foreign'],
+  { foreign: 1 },
 ];
 
 /** Replaces one scalar in an observation. Returns undefined if it has none. */

@@ -1,7 +1,7 @@
 import { GraphBuilder } from '@synod/spec';
 import { type Json, mapping, modelValue, set, type TlaValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { type Answer, bruteForce } from './brute-force.js';
+import { bruteForce, type OracleVerdict } from './brute-force.js';
 import type { EventLine, HeaderLine } from './lines.js';
 import { matchesJson } from './matches.js';
 import type { OracleSpace } from './steps.js';
@@ -25,12 +25,12 @@ function numbers(
   return { graph, formals, operators: new Map([['Even', even]]) };
 }
 
-function runOracle(space: OracleSpace, header: Partial<HeaderLine>, ...events: EventLine[]): Answer {
+function runOracle(space: OracleSpace, header: Partial<HeaderLine>, ...events: EventLine[]): OracleVerdict {
   return bruteForce([{ header: { trace: 1, spec: 'Numbers', ...header }, events }], space);
 }
 
 /** The values of `n` after each maximal cut. */
-function statesOf({ maximal }: Answer, { graph }: OracleSpace): readonly TlaValue[][] {
+function statesOf({ maximal }: OracleVerdict, { graph }: OracleSpace): readonly TlaValue[][] {
   return maximal.map(({ states }) => states.map((state) => graph.values(state)[0] as TlaValue));
 }
 
@@ -188,7 +188,7 @@ describe('in a partial order', () => {
     });
   });
 
-  it('nor if the larger cut has two more events and no cut in between is reached', () => {
+  it('a dead-end cut is not maximal even if the larger cut has two more events and no cut in between is reached', () => {
     const space = numbers(
       [0],
       [
@@ -227,7 +227,7 @@ describe('in a partial order', () => {
       end,
     });
     const interval = { order: 'interval' } as const;
-    const runWithEnd = (end: number): Answer =>
+    const runWithEnd = (end: number): OracleVerdict =>
       runOracle(fork, interval, timed('p', 0, 'C', 0, end), timed('q', 0, 'B', 5, 6));
     expect(runWithEnd(5).conforms).toBe(true);
     expect(runWithEnd(4)).toMatchObject({ conforms: false, matched: 0, maximal: [{ events: [] }], first: 0 });

@@ -67,7 +67,7 @@ describe('a random trace', () => {
     for (const run of runs) {
       const { good, bad } = drafts(run);
       expect(wellFormed(linesOfDraft(good)), `run ${run}`).toBeUndefined();
-      expect(wellFormed(linesOfDraft(bad)), `run ${run}: ${bad.damages.join()}`).toBeUndefined();
+      expect(wellFormed(linesOfDraft(bad)), `run ${run}: ${bad.mutations.join()}`).toBeUndefined();
     }
   });
 

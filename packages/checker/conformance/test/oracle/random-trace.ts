@@ -2,9 +2,9 @@ import type { StateGraph } from '@synod/spec';
 import type { Random } from '../../../tla/fuzz/random.js';
 import { type Draft, type DraftEvent, seedFrom } from './draft.js';
 import type { Payload } from './lines.js';
-import { labelled, type Material, observation, stepsOf } from './material.js';
 import { observe } from './observe.js';
 import { chance, shuffled } from './random.js';
+import { labelled, observation, type SampledSpec, stepsOf } from './sampled-spec.js';
 
 /** Options for random traces. Everything else is random. */
 export interface TraceOptions {
@@ -22,19 +22,19 @@ interface WalkStep {
 }
 
 /** Generates a conforming trace from a random behaviour. */
-export function randomTrace(material: Material, random: Random, options: TraceOptions = {}): Draft {
-  const { graph, spec, model, constants } = material;
+export function randomTrace(sampled: SampledSpec, random: Random, options: TraceOptions = {}): Draft {
+  const { graph, spec, model, constants } = sampled;
   const initial = random.pick(graph.initial);
   const steps = 3 + random.below((options.steps ?? 20) - 2);
   const walked = walk(graph, initial, steps, random);
-  const actions = [...material.labelsOf.keys()];
+  const actions = [...sampled.labelsOf.keys()];
   const hidden = chance(random, 45)
     ? shuffled(random, actions).slice(0, 1 + random.below(options.hidden ?? 2))
     : [];
   const logged = walked.filter(
     ({ label }) => label === undefined || !hidden.includes(actionOf(graph, label)) || chance(random, 40),
   );
-  const init = chance(random, 30) ? observation(material, initial, random) : undefined;
+  const init = chance(random, 30) ? observation(sampled, initial, random) : undefined;
   // A trace without events is invalid.
   const taken = logged.length > 0 ? logged : [{ label: undefined, to: initial }];
   const order = options.order ?? random.pick(['total', 'clock', 'interval'] as const);
@@ -50,15 +50,15 @@ export function randomTrace(material: Material, random: Random, options: TraceOp
     },
     order,
     events: assignProcesses(
-      taken.map((step) => payloadOf(material, step, random)),
+      taken.map((step) => payloadOf(sampled, step, random)),
       order,
       random,
     ),
-    named: chance(random, 30),
-    merged: chance(random, 80),
-    ties: 1 + random.below(3),
-    lines: random.pick(['as they happened', 'process by process', { shuffledBy: seedFrom(random) }] as const),
-    damages: [],
+    namesProcesses: chance(random, 30),
+    mergesClocks: chance(random, 80),
+    eventsPerTimestamp: 1 + random.below(3),
+    lines: random.pick(['chronological', 'grouped by process', { shuffledBy: seedFrom(random) }] as const),
+    mutations: [],
   };
 }
 
@@ -85,18 +85,18 @@ function actionOf(graph: StateGraph, label: number): string {
 }
 
 /** Generates the payload of a step's event. */
-function payloadOf(material: Material, { label, to }: WalkStep, random: Random): Payload {
-  const isSilent = label === undefined || chance(random, 10);
-  const state = isSilent || chance(random, 50) ? observation(material, to, random) : undefined;
-  const known = [...material.operators];
+function payloadOf(sampled: SampledSpec, { label, to }: WalkStep, random: Random): Payload {
+  const omitsAction = label === undefined || chance(random, 10);
+  const state = omitsAction || chance(random, 50) ? observation(sampled, to, random) : undefined;
+  const operators = [...sampled.operators];
   const derived =
-    known.length > 0 && chance(random, 12)
+    operators.length > 0 && chance(random, 12)
       ? Object.fromEntries(
-          [random.pick(known)].map(([name, value]) => [name, observe(random, value(to))] as const),
+          [random.pick(operators)].map(([name, value]) => [name, observe(random, value(to))] as const),
         )
       : undefined;
   return {
-    ...(!isSilent && labelled(material, label, random)),
+    ...(!omitsAction && labelled(sampled, label, random)),
     ...(state && { state }),
     ...(derived && { derived }),
     ...(chance(random, 5) && { meta: 'x' }),

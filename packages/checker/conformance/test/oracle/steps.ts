@@ -24,7 +24,7 @@ export function initialStates(files: readonly TraceLines[], { graph }: OracleSpa
 
 function variable(graph: StateGraph, state: number, name: string): TlaValue {
   const index = graph.variables.indexOf(name);
-  if (index < 0) throw new Error(`the oracle knows no variable ${name}`);
+  if (index < 0) throw new Error(`unknown variable ${name}`);
   return graph.values(state)[index] as TlaValue;
 }
 
@@ -86,13 +86,13 @@ export function stepper(
 
 function operator(operators: OracleSpace['operators'], name: string): (state: number) => TlaValue {
   const evaluate = operators.get(name);
-  if (evaluate === undefined) throw new Error(`the oracle knows no operator ${name}`);
+  if (evaluate === undefined) throw new Error(`unknown operator ${name}`);
   return evaluate;
 }
 
 function formal(formals: OracleSpace['formals'], action: string, name: string): number {
   const position = formals.get(action)?.indexOf(name) ?? -1;
-  if (position < 0) throw new Error(`the oracle knows no parameter ${name} of ${action}`);
+  if (position < 0) throw new Error(`unknown parameter ${name} of ${action}`);
   return position;
 }
 

@@ -196,7 +196,9 @@ Next == UNCHANGED <<n, x>>
 
 const cfg = 'CONSTANTS m1 = m1 m2 = m2 T_1 = T_1\nINIT Init\nNEXT Next\n';
 
-/** The first event of each trace observes x with a pattern. Returns the indices of the values that TLC matches with it. */
+/**
+ * The first event of each trace observes x with a pattern. Returns the indices of the values that TLC matches with it.
+ */
 async function matchingIndices(traces: readonly Trace[]): Promise<readonly (readonly number[])[]> {
   const model = modelOf('Values', { 'Values.tla': spec, 'Values.cfg': cfg });
   const outcomes = await validateWithTlc({ ...model, traces, tlc: tlc as TlcRunner });

@@ -120,7 +120,7 @@ const interval = (process: string, seq: number, start: number, end: number, even
 
 const partial: typeof cases = [
   [
-    'clocks that leave the order open',
+    'clocks that allow several orders',
     'conforms',
     { ...opened, order: 'clock' },
     [clock('p', 0, {}, { action: 'Forget', params: ['b'] }), clock('q', 0, {}, write('b', 3))],
@@ -132,7 +132,7 @@ const partial: typeof cases = [
     [clock('p', 0, {}, { action: 'Forget', params: ['b'] }), clock('q', 0, { p: 1 }, write('b', 3))],
   ],
   [
-    'times that leave the order open',
+    'times that allow several orders',
     'conforms',
     { ...opened, order: 'interval' },
     [interval('p', 0, 5, 9, { action: 'Forget', params: ['b'] }), interval('q', 0, 6, 7, write('b', 3))],

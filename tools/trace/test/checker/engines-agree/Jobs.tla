@@ -1,21 +1,21 @@
 -------------------------------- MODULE Jobs --------------------------------
-(* Two jobs are put into a queue and taken from it by two workers, each     *)
-(* once; a worker may look at what was done last. Values of every kind, and *)
-(* two initial states.                                                      *)
+(* Two jobs are each enqueued once, and dequeued by one of two workers.     *)
+(* A worker may read the last result. The model has values of every kind,   *)
+(* and two initial states.                                                  *)
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS x, y
 
-VARIABLES queue,        \* the jobs that wait
-          done,         \* <<worker, job>> for those that are done
-          last          \* what was done last, a record
+VARIABLES queue,        \* the pending jobs
+          done,         \* <<worker, job>> for the completed jobs
+          last          \* the last result, a record
 
 count == Cardinality(done)
 doneOnce == {job[2] : job \in done}
 
 Init == /\ queue = <<>>
         /\ done = {}
-        /\ \/ last = [by |-> "nobody"]
+        /\ \/ last = [by |-> "none"]
            \/ last = [by |-> 1]
 
 Put(j) ==

@@ -10,7 +10,7 @@ function deduplicate(lines: readonly Step[], window: number, scattered: Readonly
   const steps = new TransitionDeduplicator({
     window,
     scattered,
-    step: (...step) => void emitted.push(step.join(' ')),
+    onTransition: (...step) => void emitted.push(step.join(' ')),
   });
   for (const [from, label, to] of lines) steps.add(from, label, to);
   steps.finish();

@@ -6,7 +6,7 @@ export interface DeduplicatorOptions {
   /** States that stay open until the end of the input. */
   readonly scattered: ReadonlySet<number>;
   /** Called once per distinct transition. */
-  readonly step: (from: number, label: number, to: number) => void;
+  readonly onTransition: (from: number, label: number, to: number) => void;
 }
 
 const active = 1;
@@ -42,7 +42,7 @@ export class TransitionDeduplicator {
       return;
     }
     const { window, scattered } = this.#options;
-    const tuple = this.#set(from, label, to);
+    const tuple = this.#tupleOf(from, label, to);
     if (scattered.has(from)) {
       this.#scattered.add(tuple);
       return;
@@ -65,7 +65,7 @@ export class TransitionDeduplicator {
     for (let row = 0; row < old.size; row++) {
       const from = old.at(row, 0);
       if (((this.#flags[from] as number) & active) !== 0) {
-        young.add(this.#set(from, old.at(row, 1), old.at(row, 2)));
+        young.add(this.#tupleOf(from, old.at(row, 1), old.at(row, 2)));
       } else {
         this.#flags[from] = closed;
         this.#emit(old, row);
@@ -79,10 +79,10 @@ export class TransitionDeduplicator {
   }
 
   #emit(steps: TupleTable, row: number): void {
-    this.#options.step(steps.at(row, 0), steps.at(row, 1), steps.at(row, 2));
+    this.#options.onTransition(steps.at(row, 0), steps.at(row, 1), steps.at(row, 2));
   }
 
-  #set(from: number, label: number, to: number): Int32Array {
+  #tupleOf(from: number, label: number, to: number): Int32Array {
     this.#tuple[0] = from;
     this.#tuple[1] = label;
     this.#tuple[2] = to;

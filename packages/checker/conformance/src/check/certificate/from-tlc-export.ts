@@ -54,22 +54,22 @@ async function readOnce(
   const texts: string[] = [];
   const numberOf = (text: string | undefined): number => {
     const number = reader.number(text);
-    const { action, parameters } = reader.meaning(text);
+    const { action, parameters } = reader.parsed(text);
     texts[number] ??= labelKey(action, parameters);
     return number;
   };
   const labelOf = (number: number): string => texts[number] as string;
   // Transitions that are emitted before their target states have been read.
-  const [from, by, to] = [new IntList(), new IntList(), new IntList()];
+  const [from, pendingLabels, to] = [new IntList(), new IntList(), new IntList()];
   const steps = new TransitionDeduplicator({
     ...pass,
-    step(source, label, target) {
+    onTransition(source, label, target) {
       if (certifier.has(source) && certifier.has(target)) {
         certifier.step(source, labelOf(label), target);
         return;
       }
       from.push(source);
-      by.push(label);
+      pendingLabels.push(label);
       to.push(target);
     },
   });
@@ -84,6 +84,6 @@ async function readOnce(
     { file, counts, variables },
   );
   steps.finish();
-  for (let i = 0; i < from.length; i++) certifier.step(from.at(i), labelOf(by.at(i)), to.at(i));
+  for (let i = 0; i < from.length; i++) certifier.step(from.at(i), labelOf(pendingLabels.at(i)), to.at(i));
   return { certificate: certifier.certificate(), reopened: steps.reopened };
 }

@@ -27,11 +27,11 @@ export function differenceText(
   colours: Colours,
   names: SideNames = defaultNames,
 ): string {
-  const { title, path, sides } = sections(explained.divergence, names);
+  const { title, path, details } = sections(explained.divergence, names);
   return [
     colours.bold(title),
     ...pathText(path),
-    ...sides,
+    ...details,
     ...explained.conjuncts.map((conjunct) => `  ${colours.bold('caused by:')} ${conjunctText(conjunct)}`),
   ].join('\n');
 }
@@ -39,7 +39,7 @@ export function differenceText(
 interface Sections {
   readonly title: string;
   readonly path: Path | undefined;
-  readonly sides: readonly string[];
+  readonly details: readonly string[];
 }
 
 /** The first line of {@link differenceText}. */
@@ -54,7 +54,7 @@ function sections(divergence: Divergence, names: SideNames): Sections {
       return {
         title,
         path: undefined,
-        sides: [
+        details: [
           '  state:',
           ...stateText(divergence.state),
           ...outlierHint(sidesHaving(divergence), sidesLacking(divergence)),
@@ -69,7 +69,7 @@ function sections(divergence: Divergence, names: SideNames): Sections {
       return {
         title: `invariant ${divergence.invariant} is violated in ${names[divergence.side ?? 'actual'][0]} (${counted(divergence.count, 'state')})`,
         path: divergence.path,
-        sides: [],
+        details: [],
       };
     case 'refinement':
       return refinementSections(divergence);
@@ -87,7 +87,7 @@ function sidesLacking({ onlyIn, sides }: { readonly onlyIn: Side; readonly sides
   return sides?.lacks ?? [onlyIn === 'expected' ? 'actual' : 'expected'];
 }
 
-/** `TLC and the compiled specification` */
+/** Joins the names of sides, as in `TLC and the compiled specification`. */
 function joinNames(sides: readonly Side[], names: SideNames): string {
   return sides.map((side) => names[side][0]).join(' and ');
 }
@@ -122,7 +122,7 @@ function operatorSections(divergence: Extract<Divergence, { type: 'operator' }>,
   return {
     title: `${operator} has a different value in ${joinNames(differing, names)} than in ${joinNames(agreeing, names)} (${counted(count, 'state')})`,
     path,
-    sides: [
+    details: [
       `  ${names.expected[1]} ${expected}`,
       ...(compiled === undefined ? [] : [`  ${names.compiled[1]} ${compiled}`]),
       `  ${names.actual[1]} ${actual}`,
@@ -141,8 +141,8 @@ function stepSections(divergence: Extract<Divergence, { type: 'step' }>, names: 
       targets.length === 0
         ? [`${label.key} is disabled`]
         : targets.flatMap((target) => [`${label.key} leads to`, ...changesText(from, target)]);
-    const same = printed.get(lines.join('\n'));
-    if (same !== undefined) return [`  ${names[name][1]} same as ${names[same][0]}`];
+    const identicalSide = printed.get(lines.join('\n'));
+    if (identicalSide !== undefined) return [`  ${names[name][1]} same as ${names[identicalSide][0]}`];
     printed.set(lines.join('\n'), name);
     const [first, ...rest] = lines;
     return [
@@ -153,7 +153,7 @@ function stepSections(divergence: Extract<Divergence, { type: 'step' }>, names: 
   return {
     title: `${joinNames(has, names)} ${verb(has, 'allows', 'allow')} the step ${label.key}, but ${joinNames(lacks, names)} ${verb(lacks, 'does', 'do')} not (${counted(count, 'such transition')} of ${label.action})`,
     path,
-    sides: [
+    details: [
       ...side('expected', expectedTargets),
       ...(compiledTargets === undefined ? [] : side('compiled', compiledTargets)),
       ...side('actual', actualTargets),
@@ -171,7 +171,7 @@ function propertySections(
   return {
     title: `property ${property} is violated by ${subject} in ${names.compiled[0]} (${counted(count, 'violation')})`,
     path,
-    sides: target === undefined ? [] : ['  leads to', ...changesText(from, target)],
+    details: target === undefined ? [] : ['  leads to', ...changesText(from, target)],
   };
 }
 
@@ -179,12 +179,12 @@ function refinementSections(divergence: Extract<Divergence, { type: 'refinement'
   const { above, refinement, label, count, mappedFrom, mappedTo } = divergence;
   if (label === undefined || mappedTo === undefined) {
     const title = `under the refinement mapping ${refinement}, an initial state is not an initial state of ${above}`;
-    return { title, path: divergence.path, sides: [`  in ${above}:`, ...stateText(mappedFrom)] };
+    return { title, path: divergence.path, details: [`  in ${above}:`, ...stateText(mappedFrom)] };
   }
   return {
     title: `under the refinement mapping ${refinement}, ${label.key} is not a step of ${above} (${counted(count, 'such transition')})`,
     path: divergence.path,
-    sides: [`  in ${above}, from`, ...stateText(mappedFrom), '  to', ...changesText(mappedFrom, mappedTo)],
+    details: [`  in ${above}, from`, ...stateText(mappedFrom), '  to', ...changesText(mappedFrom, mappedTo)],
   };
 }
 

@@ -29,32 +29,40 @@ export function compiledColumns(
   { words, width, size }: PackedStates,
 ): readonly OperatorColumn[] {
   const bound = requests.map(({ operator, tuples }) => ({
-    ...(operator.bind?.(tuples) ?? oneByOne(operator, tuples)),
+    ...(operator.bind?.(tuples) ?? bindPerTuple(operator, tuples)),
     count: tuples.length,
     valueIds: new Int32Array(size * tuples.length),
   }));
-  for (let state = 0; state < size; state++) evaluateIn(bound, words, state * width, state);
+  for (let state = 0; state < size; state++) evaluateInState(bound, words, state * width, state);
   return requests.map(({ operator, tuples }, i) => {
     const { value, valueIds } = bound[i] as (typeof bound)[number];
     const decode = memoize(value);
     return operator.formals.length === 0
-      ? numberedByKey(valueIds, decode)
-      : byTuple(valueIds, tuples, size, decode);
+      ? valueColumn(valueIds, decode)
+      : truthSetColumn(valueIds, tuples, size, decode);
   });
 }
 
 /** A bound operator, with `count` value IDs for each state. */
 type Evaluation = BoundOperator & { readonly count: number; readonly valueIds: Int32Array };
 
-function evaluateIn(all: readonly Evaluation[], words: Int32Array, offset: number, state: number): void {
-  for (let i = 0; i < all.length; i++) {
-    const { evaluate, count, valueIds } = all[i] as Evaluation;
+function evaluateInState(
+  evaluations: readonly Evaluation[],
+  words: Int32Array,
+  offset: number,
+  state: number,
+): void {
+  for (let i = 0; i < evaluations.length; i++) {
+    const { evaluate, count, valueIds } = evaluations[i] as Evaluation;
     evaluate(words, offset, valueIds, state * count);
   }
 }
 
-/** Few states differ in their row of value IDs, so each distinct row is decoded once. */
-function byTuple(
+/**
+ * Builds the column of an operator with parameters. States share few distinct rows of value IDs, so each row is decoded
+ * once.
+ */
+function truthSetColumn(
   valueIds: Int32Array,
   tuples: readonly (readonly TlaValue[])[],
   size: number,
@@ -73,7 +81,7 @@ function byTuple(
   return { texts, numbers: lookUpAll(numbers, rowIds) };
 }
 
-function numberedByKey(valueIds: Int32Array, decode: (number: number) => TlaValue): OperatorColumn {
+function valueColumn(valueIds: Int32Array, decode: (number: number) => TlaValue): OperatorColumn {
   const rows = new TupleTable(1);
   const rowIds = internRows(valueIds, valueIds.length, rows);
   const keys = new Map<string, number>();
@@ -102,7 +110,7 @@ function internRows(cells: Int32Array, count: number, table: TupleTable): Int32A
 }
 
 /** The fallback for engines that evaluate one argument tuple at a time. */
-function oneByOne(operator: EngineOperator, tuples: OperatorRequest['tuples']): BoundOperator {
+function bindPerTuple(operator: EngineOperator, tuples: OperatorRequest['tuples']): BoundOperator {
   const values: TlaValue[] = [];
   const numbers = new Map<string, number>();
   return {
@@ -131,7 +139,7 @@ export function operatorColumn(
 ): OperatorColumn {
   const variable = engine.variables.indexOf(name);
   if (variable >= 0) return variableColumn(states, variable);
-  const operator = findApplied(name, (known) => engine.operator(known));
+  const operator = findApplied(name, (baseName) => engine.operator(baseName));
   if (operator === undefined || operator.formals.length > 0) {
     const message = `${engine.name} has no variable or parameterless definition named ${name}`;
     throw new InputError('operator', message);
@@ -141,14 +149,14 @@ export function operatorColumn(
 
 function variableColumn(states: EngineStates, variable: number): OperatorColumn {
   const numbers = new Int32Array(states.size);
-  const known = new Map<string, number>();
+  const idsByText = new Map<string, number>();
   for (let state = 0; state < states.size; state++) {
     const text = key(states.values(state)[variable] as TlaValue);
-    const number = known.get(text) ?? known.size;
-    known.set(text, number);
+    const number = idsByText.get(text) ?? idsByText.size;
+    idsByText.set(text, number);
     numbers[state] = number;
   }
-  return { texts: [...known.keys()], numbers };
+  return { texts: [...idsByText.keys()], numbers };
 }
 
 /** Copies all states into one contiguous array. */

@@ -1,7 +1,7 @@
 import type { Operator, TransitionSystem } from '@synod/spec';
 import { key, product } from '@synod/tla';
 import { type ForAllStates, memoizeByReads } from '../read-tracking/memoize-by-reads.js';
-import { type View, viewsOf } from '../refinement.js';
+import { type RefinementView, refinementViews } from '../refinement.js';
 import {
   createTruthSetBuilder,
   lookUpAll,
@@ -18,7 +18,9 @@ export function signatures(system: TransitionSystem, prefix = ''): readonly Sign
       name: prefix + name,
       formals: formals.map((formal) => ({ name: formal.name, constant: formal.constant })),
     })),
-    ...system.refinements.flatMap(({ name, above }) => signatures(above, `${prefix}${name}!`)),
+    ...system.refinements.flatMap(({ name, above: abstractSystem }) =>
+      signatures(abstractSystem, `${prefix}${name}!`),
+    ),
   ];
 }
 
@@ -32,13 +34,13 @@ export function signatures(system: TransitionSystem, prefix = ''): readonly Sign
 export function evaluateOperators<S>(
   system: TransitionSystem<S>,
   states: readonly S[],
-  views?: readonly View<S>[],
+  views?: readonly RefinementView<S>[],
   forAllStates: ForAllStates<S> = memoizeByReads(system, states),
 ): OperatorTable {
   const concrete = system.operators.map((operator) => evaluateColumn(operator, states.length, forAllStates));
-  const above = (views ?? viewsOf(system, states, forAllStates)).map(
-    ({ refinement, numbers, distinct, forAllStates: forAllAbstract, further }) => {
-      const table = evaluateOperators(refinement.above, distinct, further, forAllAbstract);
+  const abstractTables = (views ?? refinementViews(system, states, forAllStates)).map(
+    ({ refinement, numbers, distinct, forAllStates: forAllAbstract, further: nestedViews }) => {
+      const table = evaluateOperators(refinement.above, distinct, nestedViews, forAllAbstract);
       const columns = table.columns.map(({ texts, numbers: values }) => ({
         texts,
         numbers: lookUpAll(values, numbers),
@@ -51,8 +53,8 @@ export function evaluateOperators<S>(
   );
   return operatorTable(
     signatures(system),
-    [...counts, ...above.flatMap((table) => table.counts)],
-    [...concrete, ...above.flatMap(({ columns }) => columns)],
+    [...counts, ...abstractTables.flatMap((table) => table.counts)],
+    [...concrete, ...abstractTables.flatMap(({ columns }) => columns)],
   );
 }
 

@@ -53,15 +53,15 @@ export function identityIds(count: number): Int32Array {
 
 /** Returns `table[index]` for each index. The loop is several times faster than `Int32Array.map`. */
 export function lookUpAll(table: Int32Array, indices: Int32Array): Int32Array {
-  const found = new Int32Array(indices.length);
-  for (let i = 0; i < found.length; i++) found[i] = table[indices[i] as number] as number;
-  return found;
+  const result = new Int32Array(indices.length);
+  for (let i = 0; i < result.length; i++) result[i] = table[indices[i] as number] as number;
+  return result;
 }
 
 /** Builds, one argument tuple at a time, the set of tuples for which an operator is TRUE in each state. */
 export interface TruthSetBuilder {
-  /** Adds the next tuple. The operator is TRUE for it in a state if `truths[numbers[state]]` is 1. */
-  add(numbers: Int32Array, truths: Uint8Array): void;
+  /** Adds the next tuple. The operator is TRUE for it in a state if `truthValues[numbers[state]]` is 1. */
+  add(numbers: Int32Array, truthValues: Uint8Array): void;
   /** Returns, for each state, the set of tuples for which the operator is TRUE. */
   column(tuples: readonly (readonly TlaValue[])[]): OperatorColumn;
 }
@@ -69,26 +69,26 @@ export interface TruthSetBuilder {
 /** Uses partition refinement: each tuple splits the classes of states that have agreed so far. */
 export function createTruthSetBuilder(stateCount: number): TruthSetBuilder {
   const sets = new Int32Array(stateCount);
-  let members: readonly (readonly boolean[])[] = [[]];
-  const add = (numbers: Int32Array, truths: Uint8Array): void => {
+  let memberships: readonly (readonly boolean[])[] = [[]];
+  const add = (numbers: Int32Array, truthValues: Uint8Array): void => {
     const refined: (readonly boolean[])[] = [];
-    const splitIds = new Int32Array(members.length * 2).fill(-1);
+    const splitIds = new Int32Array(memberships.length * 2).fill(-1);
     for (let state = 0; state < stateCount; state++) {
       const before = sets[state] as number;
-      const truth = truths[numbers[state] as number] as number;
-      let number = splitIds[before * 2 + truth] as number;
+      const truthValue = truthValues[numbers[state] as number] as number;
+      let number = splitIds[before * 2 + truthValue] as number;
       if (number < 0) {
-        number = refined.push([...(members[before] ?? []), truth === 1]) - 1;
-        splitIds[before * 2 + truth] = number;
+        number = refined.push([...(memberships[before] ?? []), truthValue === 1]) - 1;
+        splitIds[before * 2 + truthValue] = number;
       }
       sets[state] = number;
     }
-    members = refined;
+    memberships = refined;
   };
   return {
     add,
     column(tuples) {
-      const texts = members.map((isIn) => key(set(tuples.filter((_, index) => isIn[index]))));
+      const texts = memberships.map((isIn) => key(set(tuples.filter((_, index) => isIn[index]))));
       return { numbers: sets, texts };
     },
   };

@@ -1,11 +1,11 @@
-import type { Truth } from '@synod/spec';
+import type { PurePredicate } from '@synod/spec';
 import { TlaFunction, TlaSet } from '@synod/tla';
 import { isTracked } from './tracker.js';
 
 /** A cache keyed by operator application: an operator, its constants and its arguments. */
 export interface ApplicationCache<T> {
   /** Returns the entry for an application, or undefined if its arguments cannot be used as a key. */
-  readonly find: (operator: Truth, k: unknown, formals: readonly unknown[]) => T | undefined;
+  readonly find: (operator: PurePredicate, constants: unknown, args: readonly unknown[]) => T | undefined;
 }
 
 /** Bounds the cache, because an operator that is always applied to fresh objects would fill it with useless entries. */
@@ -13,19 +13,19 @@ const maxEntries = 10_000;
 
 /** @param create creates the entry for an application on first use */
 export function createApplicationCache<T>(
-  create: (operator: Truth, k: unknown, formals: readonly unknown[]) => T,
+  create: (operator: PurePredicate, constants: unknown, args: readonly unknown[]) => T,
 ): ApplicationCache<T> {
   const root: TrieNode<T> = { next: new Map() };
   let count = 0;
   return {
-    find(operator, k, formals) {
-      let node = childOf(childOf(root, operator), k);
-      for (const formal of formals) {
-        if (!isStateIndependent(formal)) return undefined;
-        node = childOf(node, formal);
+    find(operator, constants, args) {
+      let node = childOf(childOf(root, operator), constants);
+      for (const argument of args) {
+        if (!isStateIndependent(argument)) return undefined;
+        node = childOf(node, argument);
       }
       if (node.entry === undefined && count < maxEntries) {
-        node.entry = create(operator, k, formals);
+        node.entry = create(operator, constants, args);
         count++;
       }
       return node.entry;
@@ -45,7 +45,7 @@ function childOf<T>(node: TrieNode<T>, key: unknown): TrieNode<T> {
 }
 
 /** Whether an argument is the same in all states. Anything that is or may contain part of a state is not. */
-function isStateIndependent(formal: unknown): boolean {
-  if (typeof formal !== 'object' || formal === null) return typeof formal !== 'function';
-  return (formal instanceof TlaSet || formal instanceof TlaFunction) && !isTracked(formal);
+function isStateIndependent(argument: unknown): boolean {
+  if (typeof argument !== 'object' || argument === null) return typeof argument !== 'function';
+  return (argument instanceof TlaSet || argument instanceof TlaFunction) && !isTracked(argument);
 }

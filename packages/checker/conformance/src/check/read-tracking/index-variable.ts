@@ -12,12 +12,12 @@ import {
 export function indexVariable(valuesInStates: readonly TlaValue[]): Variable {
   const { numbers, distinct } = intern(valuesInStates);
   const identity = identityIds(distinct.length);
-  const all = createComponent(numbers, identity, distinct, undefined);
+  const component = createComponent(numbers, identity, distinct, undefined);
   const entries: Component[] = [];
   return {
-    ...all,
+    ...component,
     isFunction: haveSameDomain(distinct),
-    at(index) {
+    entryAt(index) {
       return (entries[index] ??= indexEntry(index));
     },
     value: (state) => distinct[numbers[state] as number] as TlaValue,
@@ -26,7 +26,7 @@ export function indexVariable(valuesInStates: readonly TlaValue[]): Variable {
   function indexEntry(index: number): Component {
     const images = distinct.map((f) => (f as TlaFunction).values[index] as TlaValue);
     const image = intern(images);
-    return createComponent(numbers, image.numbers, image.distinct, all.whole);
+    return createComponent(numbers, image.numbers, image.distinct, component.fullRead);
   }
 }
 
@@ -38,7 +38,7 @@ function createComponent(
   impliedBy: StateRead | undefined,
 ): Component {
   const valueCount = results.length;
-  const whole = {
+  const fullRead = {
     values,
     valueCount,
     results,
@@ -47,14 +47,15 @@ function createComponent(
     impliedBy,
     lastEvaluation: 0,
   };
-  const applications = createApplicationCache((operator, k, formals) => {
-    const truths = new Int32Array(distinct.length).fill(-1);
+  const applications = createApplicationCache((operator, constants, args) => {
+    const truthValues = new Int32Array(distinct.length).fill(-1);
     const operatorResults = new Int32Array(valueCount).fill(-1);
     const compute = (state: number): number => {
       const number = values[state] as number;
       const value = results[number] as number;
-      if (truths[value] === -1) truths[value] = operator(k, distinct[value], ...formals) ? 1 : 0;
-      return (operatorResults[number] = truths[value] as number);
+      if (truthValues[value] === -1)
+        truthValues[value] = operator(constants, distinct[value], ...args) ? 1 : 0;
+      return (operatorResults[number] = truthValues[value] as number);
     };
     return {
       values,
@@ -62,15 +63,15 @@ function createComponent(
       results: operatorResults,
       compute,
       resultCount: 2,
-      impliedBy: whole,
+      impliedBy: fullRead,
       lastEvaluation: 0,
     };
   });
   return {
-    whole,
+    fullRead,
     isSet: distinct.every((value) => value instanceof TlaSet),
-    ...setReads(whole, distinct as readonly TlaSet[]),
-    is: applications.find,
+    ...setReads(fullRead, distinct as readonly TlaSet[]),
+    operatorRead: applications.find,
   };
 }
 
@@ -122,31 +123,36 @@ const [maxMembershipReads, maxElements, maxSets] = [100, 1000, 10_000];
 /**
  * The partial reads of a set-valued component.
  *
- * @param whole the read of the entire set, whose results index `sets`
+ * @param fullRead the read of the entire set, whose results index `sets`
  */
-function setReads(whole: StateRead, sets: readonly TlaSet[]): Pick<Component, 'has' | 'where'> {
+function setReads(
+  fullRead: StateRead,
+  sets: readonly TlaSet[],
+): Pick<Component, 'membershipRead' | 'predicateRead'> {
   const membershipReads = new Map<string, StateRead>();
   /** The reads for atoms and flat tuples, which can be found without computing a key. */
   const simpleReads: { readonly element: TlaValue; readonly read: StateRead }[] = [];
   const cache = new Map<string, StateRead>();
-  let listed: ElementIndex | undefined;
-  const members = (): ElementIndex => (listed ??= indexElements(sets));
+  let elementIndex: ElementIndex | undefined;
+  const getElementIndex = (): ElementIndex => (elementIndex ??= indexElements(sets));
 
-  /** The read of which of these elements the set contains or, with `isAny`, of whether it contains any. */
+  /** Returns the read that tests which of these elements the set contains or, with `isAny`, whether it contains any. */
   const subsetRead = (selected: readonly number[], isAny: boolean, beforeFirst?: () => void): StateRead => {
     const text = `${isAny} ${selected.join()}`;
     let read = cache.get(text);
     if (read === undefined) {
       beforeFirst?.();
-      const { numbers, count } = isAny ? members().any(selected) : members().shared(selected);
-      const results = lookUpAll(numbers, whole.results);
+      const { numbers, count } = isAny
+        ? getElementIndex().classifyByOverlap(selected)
+        : getElementIndex().classifyBySubset(selected);
+      const results = lookUpAll(numbers, fullRead.results);
       read = {
-        values: whole.values,
-        valueCount: whole.valueCount,
+        values: fullRead.values,
+        valueCount: fullRead.valueCount,
         results,
         compute: undefined,
         resultCount: count,
-        impliedBy: whole,
+        impliedBy: fullRead,
         lastEvaluation: 0,
       };
       cache.set(text, read);
@@ -155,28 +161,28 @@ function setReads(whole: StateRead, sets: readonly TlaSet[]): Pick<Component, 'h
   };
 
   return {
-    has(element) {
+    membershipRead(element) {
       const isSimple = isAtom(element) || (isTuple(element) && element.every(isAtom));
-      const simple = isSimple ? simpleReads.find((before) => isSame(before.element, element)) : undefined;
+      const simple = isSimple ? simpleReads.find((entry) => isSame(entry.element, element)) : undefined;
       if (simple !== undefined) return simple.read;
-      if (sets.length > maxSets) return whole;
+      if (sets.length > maxSets) return fullRead;
       // An element must keep its read once the limit is reached, or the operator would appear to be nondeterministic.
       const text = key(element);
-      const known = membershipReads.get(text);
-      if (known !== undefined || membershipReads.size >= maxMembershipReads) return known ?? whole;
-      const number = members().numberOf(text);
+      const existing = membershipReads.get(text);
+      if (existing !== undefined || membershipReads.size >= maxMembershipReads) return existing ?? fullRead;
+      const number = getElementIndex().numberOf(text);
       const read = subsetRead(number === undefined ? [] : [number], true);
       membershipReads.set(text, read);
       if (isSimple) simpleReads.push({ element, read });
       return read;
     },
-    where(condition, isAny) {
-      if (sets.length > maxSets || members().elements.length > maxElements) return whole;
-      const { selected, isKnown } = selectElements(members().elements, condition);
+    predicateRead(condition, isAny) {
+      if (sets.length > maxSets || getElementIndex().elements.length > maxElements) return fullRead;
+      const { selected, isCertain } = selectElements(getElementIndex().elements, condition);
       if (selected.length === 0) return undefined;
-      return subsetRead(selected, isAny && isKnown, () => {
+      return subsetRead(selected, isAny && isCertain, () => {
         // A stateful predicate selects different elements the second time.
-        if (selectElements(members().elements, condition).selected.join() !== selected.join())
+        if (selectElements(getElementIndex().elements, condition).selected.join() !== selected.join())
           throw new NondeterministicOperatorError();
       });
     },
@@ -199,15 +205,15 @@ function isSame(left: TlaValue, right: TlaValue): boolean {
 function selectElements(
   elements: readonly TlaValue[],
   condition: (element: TlaValue) => boolean | undefined,
-): { readonly selected: readonly number[]; readonly isKnown: boolean } {
+): { readonly selected: readonly number[]; readonly isCertain: boolean } {
   const selected: number[] = [];
-  let isKnown = true;
+  let isCertain = true;
   for (let i = 0; i < elements.length; i++) {
-    const truth = condition(elements[i] as TlaValue);
-    if (truth !== false) selected.push(i);
-    if (truth === undefined) isKnown = false;
+    const result = condition(elements[i] as TlaValue);
+    if (result !== false) selected.push(i);
+    if (result === undefined) isCertain = false;
   }
-  return { selected, isKnown };
+  return { selected, isCertain };
 }
 
 /** An inverted index from elements to the sets that contain them. */
@@ -217,9 +223,9 @@ interface ElementIndex {
   /** Returns the index of an element by its canonical text, or undefined if no set contains it. */
   numberOf(text: string): number | undefined;
   /** Classifies the sets: two get the same ID exactly if they contain the same subset of these elements. */
-  shared(elements: readonly number[]): Classification;
+  classifyBySubset(elements: readonly number[]): Classification;
   /** Returns 1 for each set that contains one of these elements, and 0 for the others. */
-  any(elements: readonly number[]): Classification;
+  classifyByOverlap(elements: readonly number[]): Classification;
 }
 
 /** IDs in the range `[0, count)`. */
@@ -232,7 +238,7 @@ function indexElements(sets: readonly TlaSet[]): ElementIndex {
   const elements: TlaValue[] = [];
   const numbers = new Map<string, number>();
   /** For each element, the indices of the sets that contain it. */
-  const holders: number[][] = [];
+  const containingSets: number[][] = [];
   for (let i = 0; i < sets.length; i++) {
     const { keys, elements: setElements } = sets[i] as TlaSet;
     for (let j = 0; j < keys.length; j++) {
@@ -240,32 +246,32 @@ function indexElements(sets: readonly TlaSet[]): ElementIndex {
       if (number === undefined) {
         number = elements.push(setElements[j] as TlaValue) - 1;
         numbers.set(keys[j] as string, number);
-        holders.push([]);
+        containingSets.push([]);
       }
-      holders[number]?.push(i);
+      containingSets[number]?.push(i);
     }
   }
   return {
     elements,
     numberOf: (text) => numbers.get(text),
-    shared(selected) {
-      const shared = new Int32Array(sets.length);
+    classifyBySubset(selected) {
+      const classes = new Int32Array(sets.length);
       let count = 1;
       for (const element of selected) {
         // Each element splits the classes of sets that have agreed so far.
         const splitIds = new Map<number, number>();
-        for (const set of holders[element] ?? []) {
-          const before = shared[set] as number;
-          if (!splitIds.has(before)) splitIds.set(before, count++);
-          shared[set] = splitIds.get(before) as number;
+        for (const set of containingSets[element] ?? []) {
+          const oldClass = classes[set] as number;
+          if (!splitIds.has(oldClass)) splitIds.set(oldClass, count++);
+          classes[set] = splitIds.get(oldClass) as number;
         }
       }
-      return { numbers: shared, count };
+      return { numbers: classes, count };
     },
-    any(selected) {
-      const hasOne = new Int32Array(sets.length);
-      for (const element of selected) for (const set of holders[element] ?? []) hasOne[set] = 1;
-      return { numbers: hasOne, count: 2 };
+    classifyByOverlap(selected) {
+      const overlaps = new Int32Array(sets.length);
+      for (const element of selected) for (const set of containingSets[element] ?? []) overlaps[set] = 1;
+      return { numbers: overlaps, count: 2 };
     },
   };
 }

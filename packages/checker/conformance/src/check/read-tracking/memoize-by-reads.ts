@@ -1,11 +1,11 @@
-import type { PickStates, TransitionSystem } from '@synod/spec';
+import type { StateFilter, TransitionSystem } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 import { identityIds } from '../operators/table.js';
 import { type ApplicationCache, createApplicationCache } from './application-cache.js';
 import { DecisionTree } from './decision-tree.js';
 import { indexVariable } from './index-variable.js';
 import { NondeterministicOperatorError } from './state-read.js';
-import { createReadTracker, type OperatorTruths, type ReadTracker } from './tracker.js';
+import { createReadTracker, type ReadTracker, type TruthValues } from './tracker.js';
 
 /** The results of a state function: `numbers[state]` is an index into `outcomes`. */
 export interface Outcomes<T> {
@@ -37,32 +37,35 @@ function createMemoizer<S>(
   { encode, decode, variables: names }: Pick<TransitionSystem<S>, 'encode' | 'decode' | 'variables'>,
   states: readonly S[],
 ): ForAllStates<S> {
-  if (states.length === 0 || encode === undefined) return oneByOne;
+  if (states.length === 0 || encode === undefined) return evaluateEach;
   const fields = Object.keys(encode(decode(states[0] as S)) as object);
-  if (!names.every((name) => fields.includes(name))) return oneByOne;
+  if (!names.every((name) => fields.includes(name))) return evaluateEach;
   const variables = columnsOf(states, decode, names.length).map(indexVariable);
   const stateIds = identityIds(states.length);
   const tracker: ReadTracker<S> = createReadTracker<S>(names, variables, (...application) =>
-    truths.find(...application),
+    operatorCache.find(...application),
   );
-  const truths: ApplicationCache<OperatorTruths> = createApplicationCache((operator, k, formals) =>
-    lazyTruths(stateIds, new Memoized((state: S) => operator(k, state, ...formals), states, tracker)),
+  const operatorCache: ApplicationCache<TruthValues> = createApplicationCache((operator, constants, args) =>
+    lazyTruthValues(
+      stateIds,
+      new MemoizedFunction((state: S) => operator(constants, state, ...args), states, tracker),
+    ),
   );
   let isNondeterministic = false;
 
   return (evaluate) => {
-    if (isNondeterministic) return oneByOne(evaluate);
+    if (isNondeterministic) return evaluateEach(evaluate);
     try {
-      const memoized = new Memoized(evaluate, states, tracker);
+      const memoized = new MemoizedFunction(evaluate, states, tracker);
       return { numbers: memoized.all(), outcomes: memoized.outcomes };
     } catch (error) {
       if (!(error instanceof NondeterministicOperatorError)) throw error;
       isNondeterministic = true;
-      return oneByOne(evaluate);
+      return evaluateEach(evaluate);
     }
   };
 
-  function oneByOne<T>(evaluate: (state: S) => T): Outcomes<T> {
+  function evaluateEach<T>(evaluate: (state: S) => T): Outcomes<T> {
     return { numbers: identityIds(states.length), outcomes: states.map(evaluate) };
   }
 }
@@ -82,14 +85,14 @@ function columnsOf<S>(
 }
 
 /** Returns the states that satisfy a predicate, memoizing the predicate by read set. */
-export const pickByReads: PickStates = (system, states, condition) => {
-  const listed = [...states];
-  const { numbers, outcomes } = memoizeByReads(system, listed)(condition);
-  return listed.filter((_, state) => outcomes[numbers[state] as number] === true);
+export const filterMemoized: StateFilter = (system, states, condition) => {
+  const stateList = [...states];
+  const { numbers, outcomes } = memoizeByReads(system, stateList)(condition);
+  return stateList.filter((_, state) => outcomes[numbers[state] as number] === true);
 };
 
 /** An operator's truth value in each state, computed on demand. */
-function lazyTruths<S>(states: Int32Array, memoized: Memoized<S, boolean>): OperatorTruths {
+function lazyTruthValues<S>(states: Int32Array, memoized: MemoizedFunction<S, boolean>): TruthValues {
   const results = new Int32Array(states.length).fill(-1);
   const compute = (state: number): number =>
     (results[state] = memoized.outcomes[memoized.outcome(state)] === true ? 1 : 0);
@@ -103,7 +106,7 @@ function lazyTruths<S>(states: Int32Array, memoized: Memoized<S, boolean>): Oper
       impliedBy: undefined,
       lastEvaluation: 0,
     },
-    in: (state) => (results[state] === -1 ? compute(state) : results[state]) === 1,
+    holdsIn: (state) => (results[state] === -1 ? compute(state) : results[state]) === 1,
   };
 }
 
@@ -114,16 +117,16 @@ function lazyTruths<S>(states: Int32Array, memoized: Memoized<S, boolean>): Oper
 const [sampleSize, maxInitialMisses] = [1000, 50];
 
 /** A state function that is memoized by read set. It is a class so that V8 can inline its methods for all functions. */
-class Memoized<S, T> {
+class MemoizedFunction<S, T> {
   /** The results computed so far. */
   readonly outcomes: T[] = [];
   readonly #evaluate: (state: S) => T;
   readonly #states: readonly S[];
   readonly #tracker: ReadTracker<S>;
   readonly #tree: DecisionTree;
-  #leftInSample = 0;
+  #remainingInSample = 0;
   #missesBeforeSample = 0;
-  #fullReads = 0;
+  #fullReadCount = 0;
   #isSuspended = false;
 
   /** @param states the untracked states, used while memoization does not pay off */
@@ -143,7 +146,7 @@ class Memoized<S, T> {
 
   /** Returns the index in `outcomes` of the result for a state. */
   outcome(state: number): number {
-    if (this.#leftInSample-- === 0) this.#reassess();
+    if (this.#remainingInSample-- === 0) this.#reassess();
     const cached = this.#isSuspended ? -1 : this.#tree.find(state);
     return cached >= 0 ? cached : this.#add(state);
   }
@@ -152,7 +155,7 @@ class Memoized<S, T> {
     // With a low hit rate, tracking costs more than it saves.
     this.#isSuspended = this.outcomes.length - this.#missesBeforeSample > sampleSize / 2;
     this.#missesBeforeSample = this.outcomes.length;
-    this.#leftInSample = sampleSize - 1;
+    this.#remainingInSample = sampleSize - 1;
   }
 
   #add(state: number): number {
@@ -162,9 +165,10 @@ class Memoized<S, T> {
     const { value, reads, readsAll } = this.#tracker.evaluate(state, evaluate);
     const outcome = outcomes.push(value) - 1;
     if (!this.#tree.add(state, reads, outcome)) throw new NondeterministicOperatorError();
-    // A function that reads the entire state never hits, which can be detected sooner.
+    // A function that reads the entire state never gets a cache hit, so there is no need to wait for a full sample.
     if (readsAll)
-      this.#isSuspended = ++this.#fullReads === maxInitialMisses && outcomes.length === this.#fullReads;
+      this.#isSuspended =
+        ++this.#fullReadCount === maxInitialMisses && outcomes.length === this.#fullReadCount;
     return outcome;
   }
 }

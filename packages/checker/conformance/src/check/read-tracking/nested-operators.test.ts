@@ -10,7 +10,7 @@ import {
   type TlaSet,
 } from '@synod/tla';
 import { expect, it } from 'vitest';
-import { memoizeByReads, pickByReads } from './memoize-by-reads.js';
+import { filterMemoized, memoizeByReads } from './memoize-by-reads.js';
 
 interface State {
   readonly votes: TlaFunction<string, TlaSet<number>>;
@@ -124,9 +124,9 @@ it('a nondeterministic operator is evaluated in every state', () => {
   expect(apply((s) => nondeterministic(k, s)).calls).toBeGreaterThanOrEqual(states.length);
 });
 
-it('pickByReads filters states by a predicate', () => {
-  const fullSystem = system as unknown as Parameters<typeof pickByReads<State>>[0];
-  const picked = [...pickByReads(fullSystem, states, (s) => votesSafe(k, s))];
+it('filterMemoized filters states by a predicate', () => {
+  const fullSystem = system as unknown as Parameters<typeof filterMemoized<State>>[0];
+  const picked = [...filterMemoized(fullSystem, states, (s) => votesSafe(k, s))];
   expect(picked).toEqual(states.filter((s) => votesSafe(k, s)));
-  expect([...pickByReads(fullSystem, [], () => true)]).toEqual([]);
+  expect([...filterMemoized(fullSystem, [], () => true)]).toEqual([]);
 });

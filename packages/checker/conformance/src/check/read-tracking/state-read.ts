@@ -1,4 +1,4 @@
-import type { Truth } from '@synod/spec';
+import type { PurePredicate } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 
 /**
@@ -24,20 +24,20 @@ export interface StateRead {
 
 /** A part of a state: a variable, or one entry of a function-valued variable. */
 export interface Component {
-  readonly whole: StateRead;
+  readonly fullRead: StateRead;
   /** Whether it is a set in every state. */
   readonly isSet: boolean;
   /** The read for a membership test. It may fall back to reading the entire set. */
-  has(element: TlaValue): StateRead;
+  membershipRead(element: TlaValue): StateRead;
   /**
-   * The read of those elements that may satisfy a predicate, or undefined if no state has any. The predicate returns
-   * undefined for an element that it cannot decide.
+   * The read that selects the elements that may satisfy a predicate, or undefined if no state has such an element. The
+   * predicate returns undefined for an element that it cannot decide.
    *
    * @param isAny whether only the existence of such an element matters
    */
-  where(condition: (element: TlaValue) => boolean | undefined, isAny: boolean): StateRead | undefined;
-  /** The read of an operator's truth value on this component, or undefined if the application cannot be cached. */
-  is(operator: Truth, k: unknown, formals: readonly unknown[]): StateRead | undefined;
+  predicateRead(condition: (element: TlaValue) => boolean | undefined, isAny: boolean): StateRead | undefined;
+  /** The read that evaluates a Boolean operator on this component, or undefined if the application cannot be cached. */
+  operatorRead(operator: PurePredicate, constants: unknown, args: readonly unknown[]): StateRead | undefined;
 }
 
 /** A variable and the reads that are possible on it. */
@@ -45,7 +45,7 @@ export interface Variable extends Component {
   /** Whether it is a function with the same domain in every state. */
   readonly isFunction: boolean;
   /** The entry for the domain element at this index. */
-  at(index: number): Component;
+  entryAt(index: number): Component;
   /** Its value in a state. */
   value(state: number): TlaValue;
 }

@@ -1,4 +1,4 @@
-import { type Answering, answer, type Truth } from '@synod/spec';
+import { evaluateMemoized, type PredicateMemoizer, type PurePredicate } from '@synod/spec';
 import { key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import type { Component, StateRead, Variable } from './state-read.js';
 
@@ -12,13 +12,13 @@ export interface TrackedResult<T> {
 
 /** Evaluates functions in states and records their reads. */
 export interface ReadTracker<S> {
-  evaluate<T>(number: number, evaluate: (state: S) => T): TrackedResult<T>;
+  evaluate<T>(stateId: number, evaluate: (state: S) => T): TrackedResult<T>;
 }
 
 /** An operator's truth value in each state, and the read that represents it. */
-export interface OperatorTruths {
+export interface TruthValues {
   readonly read: StateRead;
-  in(state: number): boolean;
+  holdsIn(state: number): boolean;
 }
 
 /**
@@ -29,35 +29,35 @@ export interface OperatorTruths {
 export function createReadTracker<S>(
   names: readonly string[],
   variables: readonly Variable[],
-  lookUp: (operator: Truth, k: unknown, formals: readonly unknown[]) => OperatorTruths | undefined,
+  lookUp: (operator: PurePredicate, constants: unknown, args: readonly unknown[]) => TruthValues | undefined,
 ): ReadTracker<S> {
   const recorder = createReadRecorder();
 
   /** A tracked state. Its ID is private, so that a modified copy is not mistaken for it. */
-  class TrackedState implements Answering {
-    readonly #number: number;
+  class TrackedState implements PredicateMemoizer {
+    readonly #stateId: number;
 
-    constructor(number: number) {
-      this.#number = number;
+    constructor(stateId: number) {
+      this.#stateId = stateId;
     }
 
-    [answer](operator: Truth, k: unknown, formals: readonly unknown[]): boolean {
-      const truth = lookUp(operator, k, formals);
-      if (truth === undefined) return operator(k, this, ...formals);
-      recorder.record(truth.read);
-      return truth.in(this.#number);
+    [evaluateMemoized](operator: PurePredicate, constants: unknown, args: readonly unknown[]): boolean {
+      const truthValues = lookUp(operator, constants, args);
+      if (truthValues === undefined) return operator(constants, this, ...args);
+      recorder.record(truthValues.read);
+      return truthValues.holdsIn(this.#stateId);
     }
   }
 
-  const stateOf = (number: number): S => {
-    const state = new TrackedState(number) as unknown as Record<string, TlaValue>;
+  const stateOf = (stateId: number): S => {
+    const state = new TrackedState(stateId) as unknown as Record<string, TlaValue>;
     for (let i = 0; i < names.length; i++) {
       const name = names[i] as string;
       const variable = variables[i] as Variable;
-      const value = variable.value(number);
+      const value = variable.value(stateId);
       const proxy = track(variable, value, recorder);
       const get = (): TlaValue => {
-        recorder.record(variable.whole);
+        recorder.record(variable.fullRead);
         return value;
       };
       if (proxy === undefined) Object.defineProperty(state, name, { enumerable: true, get });
@@ -67,11 +67,11 @@ export function createReadTracker<S>(
   };
 
   return {
-    evaluate: (number, evaluate) =>
-      recorder.during((reads) => ({
-        value: evaluate(stateOf(number)),
+    evaluate: (stateId, evaluate) =>
+      recorder.withEvaluation((reads) => ({
+        value: evaluate(stateOf(stateId)),
         reads,
-        readsAll: variables.every(({ whole }) => recorder.hasRead(whole)),
+        readsAll: variables.every(({ fullRead }) => recorder.hasRead(fullRead)),
       })),
   };
 }
@@ -79,7 +79,7 @@ export function createReadTracker<S>(
 /** Records the reads of evaluations, which may be nested. */
 interface ReadRecorder extends ReadListener {
   /** Runs an evaluation. It receives the list to which its reads are added. */
-  during<T>(evaluate: (reads: readonly StateRead[]) => T): T;
+  withEvaluation<T>(evaluate: (reads: readonly StateRead[]) => T): T;
   /** Whether the current evaluation has performed this read. */
   hasRead(read: StateRead): boolean;
 }
@@ -99,20 +99,20 @@ function createReadRecorder(): ReadRecorder {
       read.lastEvaluation = evaluationId;
       reads.push(read);
     },
-    tryWithoutReads(condition, element) {
+    evaluateWithoutReads(condition, element) {
       const outer = mayRead;
       const before = forbiddenReads;
       mayRead = false;
       try {
-        const truth = condition(element);
-        return forbiddenReads === before ? truth : undefined;
+        const result = condition(element);
+        return forbiddenReads === before ? result : undefined;
       } catch {
         return undefined;
       } finally {
         mayRead = outer;
       }
     },
-    during(evaluate) {
+    withEvaluation(evaluate) {
       const outer = { reads, evaluationId, mayRead };
       reads = [];
       evaluationId = ++lastEvaluationId;
@@ -139,7 +139,7 @@ let lastEvaluationId = 0;
 export interface ReadListener {
   record(read: StateRead): void;
   /** Evaluates a predicate on an element. Returns undefined if that needs a new read or throws. */
-  tryWithoutReads(condition: (element: TlaValue) => boolean, element: TlaValue): boolean | undefined;
+  evaluateWithoutReads(condition: (element: TlaValue) => boolean, element: TlaValue): boolean | undefined;
 }
 
 /**
@@ -158,12 +158,12 @@ class TrackedSet {
   }
 
   has(element: TlaValue): boolean {
-    this.listener.record(this.component.has(element));
+    this.listener.record(this.component.membershipRead(element));
     return this.actual.has(element);
   }
 
   some(condition: (element: TlaValue) => boolean): boolean {
-    return this.#where(condition, true).some(condition);
+    return this.#recordPredicateRead(condition, true).some(condition);
   }
 
   every(condition: (element: TlaValue) => boolean): boolean {
@@ -171,49 +171,52 @@ class TrackedSet {
   }
 
   filter(condition: (element: TlaValue) => boolean): TlaSet {
-    return this.#where(condition, false).filter(condition);
+    return this.#recordPredicateRead(condition, false).filter(condition);
   }
 
   /** Records the read that determines which elements satisfy a predicate or, with `isAny`, whether any does. */
-  #where(condition: (element: TlaValue) => boolean, isAny: boolean): TlaSet {
-    const read = this.component.where((element) => this.listener.tryWithoutReads(condition, element), isAny);
+  #recordPredicateRead(condition: (element: TlaValue) => boolean, isAny: boolean): TlaSet {
+    const read = this.component.predicateRead(
+      (element) => this.listener.evaluateWithoutReads(condition, element),
+      isAny,
+    );
     if (read !== undefined) this.listener.record(read);
     return this.actual;
   }
 
-  [answer](operator: Truth, k: unknown, formals: readonly unknown[]): boolean {
-    const read = this.component.is(operator, k, formals);
+  [evaluateMemoized](operator: PurePredicate, constants: unknown, args: readonly unknown[]): boolean {
+    const read = this.component.operatorRead(operator, constants, args);
     if (read !== undefined) this.listener.record(read);
-    return operator(k, read === undefined ? this.all() : this.actual, ...formals);
+    return operator(constants, read === undefined ? this.readAll() : this.actual, ...args);
   }
 
-  all(): TlaSet {
-    this.listener.record(this.component.whole);
+  readAll(): TlaSet {
+    this.listener.record(this.component.fullRead);
     return this.actual;
   }
 
   get elements(): readonly TlaValue[] {
-    return this.all().elements;
+    return this.readAll().elements;
   }
 
   get keys(): readonly string[] {
-    return this.all().keys;
+    return this.readAll().keys;
   }
 
   get hash(): number {
-    return this.all().hash;
+    return this.readAll().hash;
   }
 
   get key(): string {
-    return this.all().key;
+    return this.readAll().key;
   }
 
   get size(): number {
-    return this.all().size;
+    return this.readAll().size;
   }
 
   [Symbol.iterator](): Iterator<TlaValue> {
-    return this.all()[Symbol.iterator]();
+    return this.readAll()[Symbol.iterator]();
   }
 }
 
@@ -233,23 +236,23 @@ class TrackedFunction {
 
   valueAt(index: number): TlaValue {
     const value = this.actual.values[index] as TlaValue;
-    const component = this.variable.at(index);
+    const component = this.variable.entryAt(index);
     if (component.isSet) return trackSet(value as TlaSet, component, this.listener);
-    this.listener.record(component.whole);
+    this.listener.record(component.fullRead);
     return value;
   }
 
-  all(): TlaFunction {
-    this.listener.record(this.variable.whole);
+  readAll(): TlaFunction {
+    this.listener.record(this.variable.fullRead);
     return this.actual;
   }
 
   get values(): readonly TlaValue[] {
-    return this.all().values;
+    return this.readAll().values;
   }
 
   get key(): string {
-    return this.all().key;
+    return this.readAll().key;
   }
 }
 
@@ -277,7 +280,7 @@ export function isTracked(value: object): boolean {
 /** Unwraps a proxy, and records a full read of the value and of any proxies nested in it. */
 export function untrack(value: TlaValue): TlaValue {
   if (typeof value !== 'object') return value;
-  if (value instanceof TrackedSet || value instanceof TrackedFunction) return value.all();
+  if (value instanceof TrackedSet || value instanceof TrackedFunction) return value.readAll();
   key(value);
   return value;
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { openEngine } from '../../engine/open.js';
-import { lookAtText } from './compiled.js';
+import { exploreCompiled } from './compiled.js';
 
 const text = `---- MODULE Up ----
 EXTENDS Integers
@@ -30,7 +30,7 @@ afterAll(() => rm(dir, { recursive: true }));
 
 it('each violation in a compiled specification is reported once, with a count', async () => {
   const { engine } = await openEngine({ spec: join(dir, 'Up.tla') });
-  const { broken } = lookAtText(engine, { expected: 5, operators: [], domain: () => [] });
+  const { broken } = exploreCompiled(engine, { expected: 5, operators: [], domain: () => [] });
   const reported = broken.map(({ path, ...violation }) => ({
     ...violation,
     through: [path.initial, ...path.steps.map(({ state }) => state)].map(({ n }) => n),

@@ -6,8 +6,8 @@ import { key, product, set, type TlaValue } from '@synod/tla';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openEngine } from '../../engine/open.js';
 import type { Signature } from '../operators/table.js';
-import { lookAtText } from './compiled.js';
-import type { FoundInText } from './result.js';
+import { exploreCompiled } from './compiled.js';
+import type { CompiledResult } from './result.js';
 
 const text = `---- MODULE Steps ----
 EXTENDS Integers
@@ -50,9 +50,11 @@ afterAll(() => rm(dir, { recursive: true }));
 
 const domain = (): readonly number[] => [1, 2];
 
-async function exploreWith(requested: readonly Signature[]): Promise<{ found: FoundInText; engine: Engine }> {
+async function exploreWith(
+  requested: readonly Signature[],
+): Promise<{ found: CompiledResult; engine: Engine }> {
   const { engine } = await openEngine({ spec: join(dir, 'Steps.tla') });
-  return { found: lookAtText(engine, { expected: 1000, operators: requested, domain }), engine };
+  return { found: exploreCompiled(engine, { expected: 1000, operators: requested, domain }), engine };
 }
 
 describe('exploring a compiled specification', () => {

@@ -3,7 +3,7 @@ import {
   type Engine,
   type EngineOperator,
   type StatePredicate,
-  searching,
+  withSearchEngine,
 } from '@synod/compiler';
 import { type Label, shortestPaths } from '@synod/spec';
 import { InputError, product, type TlaValue } from '@synod/tla';
@@ -13,10 +13,10 @@ import { type PropertyDivergence, pathTo } from '../divergence.js';
 import { findApplied } from '../operators/applied-name.js';
 import { compiledColumns, type OperatorRequest, packStates } from '../operators/evaluate-compiled.js';
 import { operatorTable, type Signature } from '../operators/table.js';
-import { type FoundInText, invariantViolations, maxStates } from './result.js';
+import { type CompiledResult, invariantViolations, maxStates } from './result.js';
 
 /** Options for exploring the compiled TLA+ specification. */
-export interface LookAtTextOptions {
+export interface ExploreCompiledOptions {
   /** The expected number of states. */
   readonly expected: number;
   /** The operators to evaluate. */
@@ -31,25 +31,25 @@ export interface LookAtTextOptions {
   readonly asked?: readonly AskedOperator[];
   /** Looks up an operator. Default: the engine's own lookup. */
   readonly find?: (operator: string) => EngineOperator | undefined;
-  readonly onProgress?: ((doing: string) => void) | undefined;
+  readonly onProgress?: ((phase: string) => void) | undefined;
 }
 
 /** Explores a compiled specification, evaluates operators, and checks the invariants and properties in its cfg file. */
-export function lookAtText(engine: Engine, options: LookAtTextOptions): FoundInText {
+export function exploreCompiled(engine: Engine, options: ExploreCompiledOptions): CompiledResult {
   // Operators from a custom lookup are bound to this engine's state layout, so the engine cannot be replaced.
   return options.find
     ? exploreWith(engine, options)
-    : searching(engine, (faster) => exploreWith(faster, options));
+    : withSearchEngine(engine, (searchEngine) => exploreWith(searchEngine, options));
 }
 
-function exploreWith(engine: Engine, options: LookAtTextOptions): FoundInText {
+function exploreWith(engine: Engine, options: ExploreCompiledOptions): CompiledResult {
   const { expected, operators, domain, onProgress } = options;
-  const { limit = maxStates(expected), asked = askedOperators(operators, domain) } = options;
+  const { limit = maxStates(expected), asked: requested = withArgumentTuples(operators, domain) } = options;
   onProgress?.('exploring the compiled specification');
   const explored = stepGraphOf(engine, { limit });
   onProgress?.('evaluating the compiled operators');
   const requests = [
-    ...asked.map(({ name, parameters }, i): NamedRequest => {
+    ...requested.map(({ name, parameters }, i): NamedRequest => {
       return {
         name,
         operator: requireOperator(options, engine, operators[i] as Signature),
@@ -57,7 +57,7 @@ function exploreWith(engine: Engine, options: LookAtTextOptions): FoundInText {
       };
     }),
     ...engine.invariants
-      .filter(({ name }) => !asked.some((entry) => entry.name === name))
+      .filter(({ name }) => !requested.some((entry) => entry.name === name))
       .map(
         (entry): NamedRequest => ({
           name: entry.name,
@@ -74,8 +74,8 @@ function exploreWith(engine: Engine, options: LookAtTextOptions): FoundInText {
     graph,
     operators: operatorTable(
       operators,
-      asked.map(({ parameters }) => parameters.length),
-      columns.slice(0, asked.length),
+      requested.map(({ parameters }) => parameters.length),
+      columns.slice(0, requested.length),
     ),
     expanded,
     broken: [
@@ -89,9 +89,9 @@ function exploreWith(engine: Engine, options: LookAtTextOptions): FoundInText {
 }
 
 /** Pairs each operator with all of its argument tuples. */
-export function askedOperators(
+export function withArgumentTuples(
   operators: readonly Signature[],
-  domain: LookAtTextOptions['domain'],
+  domain: ExploreCompiledOptions['domain'],
 ): readonly AskedOperator[] {
   return operators.map(({ name, formals }) => ({
     name,
@@ -106,7 +106,7 @@ interface NamedRequest extends OperatorRequest {
 
 /** @throws InputError if the compiled specification lacks the operator */
 function requireOperator(
-  { find = (name) => findApplied(name, (known) => engine.operator(known)) }: LookAtTextOptions,
+  { find = (name) => findApplied(name, (baseName) => engine.operator(baseName)) }: ExploreCompiledOptions,
   engine: Engine,
   { name, formals }: Signature,
 ): EngineOperator {

@@ -1,45 +1,45 @@
 import { key, parseValue, TlaFunction, TlaSet } from '@synod/tla';
 import { type PackedGraph, packGraph, unpackGraph } from '../../graph/pack.js';
 import { type OperatorTable, operatorTable } from '../operators/table.js';
-import type { Found, FoundInCode, FoundInText } from './result.js';
+import type { CompiledResult, SideResult, TypeScriptResult } from './result.js';
 
 /** One side's exploration result as plain data. */
-export interface PackedFound {
+export interface PackedSideResult {
   readonly graph: PackedGraph;
   readonly operators: Omit<OperatorTable, 'value'>;
 }
 
-export interface PackedText extends PackedFound {
+export interface PackedCompiledResult extends PackedSideResult {
   readonly expanded: number;
   readonly broken: readonly unknown[];
 }
 
-export interface PackedCode extends PackedFound {
+export interface PackedTypeScriptResult extends PackedSideResult {
   readonly expanded: number;
   readonly invariants: readonly unknown[];
   readonly refinements: readonly unknown[];
 }
 
-function pack({ graph, operators, ...rest }: Found): unknown {
+function pack({ graph, operators, ...rest }: SideResult): unknown {
   const { signatures, arguments: counts, columns } = operators;
   const table = { signatures, arguments: counts, columns };
   return { graph: packGraph(graph), operators: table, ...(toPlain(rest) as object) };
 }
 
-function unpack({ graph, operators, ...rest }: PackedFound): unknown {
+function unpack({ graph, operators, ...rest }: PackedSideResult): unknown {
   const { signatures, arguments: counts, columns } = operators;
   const table = operatorTable(signatures, counts, columns);
   return { graph: unpackGraph(graph), operators: table, ...(fromPlain(rest) as object) };
 }
 
-export const packFound = pack as (side: Found) => PackedFound;
-export const packCode = pack as (side: FoundInCode) => PackedCode;
-export const packText = pack as (side: FoundInText) => PackedText;
-export const unpackFound = unpack as (packed: PackedFound) => Found;
-export const unpackCode = unpack as (packed: PackedCode) => FoundInCode;
-export const unpackText = unpack as (packed: PackedText) => FoundInText;
+export const packSideResult = pack as (side: SideResult) => PackedSideResult;
+export const packTypeScriptResult = pack as (side: TypeScriptResult) => PackedTypeScriptResult;
+export const packCompiledResult = pack as (side: CompiledResult) => PackedCompiledResult;
+export const unpackSideResult = unpack as (packed: PackedSideResult) => SideResult;
+export const unpackTypeScriptResult = unpack as (packed: PackedTypeScriptResult) => TypeScriptResult;
+export const unpackCompiledResult = unpack as (packed: PackedCompiledResult) => CompiledResult;
 
-/** Not a valid field name in a TLA+ record. */
+/** Marks a serialized value. It cannot collide with a record field, because it is not a valid TLA+ name. */
 const tag = '#value';
 
 /** Replaces sets, functions and model values with tagged text. Everything else can be cloned as it is. */
@@ -54,14 +54,14 @@ function fromPlain(part: unknown): unknown {
   return isTagged ? parseValue(part[tag] as string) : mapChildren(part, fromPlain);
 }
 
-function mapChildren(value: unknown, change: (part: unknown) => unknown): unknown {
+function mapChildren(value: unknown, transform: (part: unknown) => unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map(change);
-  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, change(part)]));
+  if (Array.isArray(value)) return value.map(transform);
+  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, transform(part)]));
 }
 
 /** The buffers of a packed result, to be transferred to another thread. */
-export function buffersOf({ graph, operators }: PackedFound): readonly ArrayBuffer[] {
+export function buffersOf({ graph, operators }: PackedSideResult): readonly ArrayBuffer[] {
   const { tuples, offsets, stepLabels, targets } = graph;
   const columns = operators.columns.map(({ numbers }) => numbers);
   const arrays = [tuples, offsets, stepLabels, targets, ...columns];

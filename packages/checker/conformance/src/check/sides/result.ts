@@ -19,8 +19,8 @@ export function invariantViolations(
   paths: Paths,
   side?: InvariantDivergence['side'],
 ): readonly InvariantDivergence[] {
-  const truth = texts.indexOf('TRUE');
-  const violating = paths.order.filter((state) => truth < 0 || numbers[state] !== truth);
+  const trueId = texts.indexOf('TRUE');
+  const violating = paths.order.filter((state) => trueId < 0 || numbers[state] !== trueId);
   const [first] = violating;
   if (first === undefined) return [];
   const path = pathTo(graph, paths, first);
@@ -28,13 +28,13 @@ export function invariantViolations(
 }
 
 /** The result of exploring one side: its state graph, and the value of each operator in each state. */
-export interface Found {
+export interface SideResult {
   readonly graph: StateGraph;
   readonly operators: OperatorTable;
 }
 
 /** The result of exploring the TypeScript specification. */
-export interface FoundInCode extends Found {
+export interface TypeScriptResult extends SideResult {
   /** The number of leading states whose transitions were fully explored. */
   readonly expanded: number;
   readonly invariants: readonly InvariantDivergence[];
@@ -42,7 +42,7 @@ export interface FoundInCode extends Found {
 }
 
 /** The result of exploring the compiled TLA+ specification. */
-export interface FoundInText extends Found {
+export interface CompiledResult extends SideResult {
   readonly expanded: number;
   /** Violations of the invariants and properties in the cfg file. */
   readonly broken: readonly (InvariantDivergence | PropertyDivergence)[];

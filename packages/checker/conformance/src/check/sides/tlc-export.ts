@@ -38,14 +38,14 @@ async function readOperators(
     states,
     states.variables.map((_, i) => (text, place) => {
       // TLC usually prints values in canonical form, so parsing can be skipped.
-      const known = states.componentOfKey(i, text);
-      return known < 0 ? states.component(i, parseValue(text, place)) : known;
+      const id = states.componentOfKey(i, text);
+      return id < 0 ? states.component(i, parseValue(text, place)) : id;
     }),
     columns.map(({ number }) => number),
     file,
   );
-  const done = new Uint8Array(states.size);
-  let seen = 0;
+  const hasValues = new Uint8Array(states.size);
+  let statesWithValues = 0;
   await readPrintedBytes(
     chunks,
     (block, start, end, line) => {
@@ -53,13 +53,13 @@ async function readOperators(
       for (let i = 0; i < numbers.length; i++) {
         (numbers[i] as Int32Array)[state] = lines.operators[i] as number;
       }
-      seen += done[state] === 1 ? 0 : 1;
-      done[state] = 1;
+      statesWithValues += hasValues[state] === 1 ? 0 : 1;
+      hasValues[state] = 1;
     },
     { file },
   );
-  if (seen !== states.size) {
-    const message = `has operator values for ${seen} states, but the graph has ${states.size}; export the model again`;
+  if (statesWithValues !== states.size) {
+    const message = `has operator values for ${statesWithValues} states, but the graph has ${states.size}; export the model again`;
     throw new InputError('incomplete-export', message, { file });
   }
   return operatorTable(
@@ -72,13 +72,13 @@ async function readOperators(
 /** Interns values by canonical text, in order of first occurrence. */
 function createValueInterner(): { readonly texts: string[]; readonly number: ValueInterner } {
   const texts: string[] = [];
-  const known = new Map<string, number>();
+  const idsByText = new Map<string, number>();
   return {
     texts,
     number(text, place) {
       const value = key(parseValue(text, place));
-      const number = known.get(value) ?? texts.push(value) - 1;
-      known.set(value, number);
+      const number = idsByText.get(value) ?? texts.push(value) - 1;
+      idsByText.set(value, number);
       return number;
     },
   };

@@ -72,12 +72,14 @@ export class StateLines {
     let i = 0;
     while (i < count) {
       if (block === this.#block) {
-        const before = starts[i] as number;
-        const same =
-          before + commonPrefixLength(this.#view, before, offset, (starts[count] as number) - before);
-        const moved = offset - before;
-        for (; i < count && (starts[i + 1] as number) <= same; i++) starts[i] = (starts[i] as number) + moved;
-        offset = (starts[i] as number) + moved;
+        const previousStart = starts[i] as number;
+        const unchangedEnd =
+          previousStart +
+          commonPrefixLength(this.#view, previousStart, offset, (starts[count] as number) - previousStart);
+        const shift = offset - previousStart;
+        for (; i < count && (starts[i + 1] as number) <= unchangedEnd; i++)
+          starts[i] = (starts[i] as number) + shift;
+        offset = (starts[i] as number) + shift;
         if (i === count) break;
       }
       starts[i] = offset;

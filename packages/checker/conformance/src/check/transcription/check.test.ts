@@ -17,7 +17,7 @@ async function reportText(bug: SeededBug, options?: TranscriptionOptions, module
 describe('checkTranscription', () => {
   it('reports conformance and how much was compared', async () => {
     expect(await reportText({})).toBe(
-      'conforms: Loans in TypeScript conforms to Loans.tla: 26 states, 75 transitions, 8 operators with 260 values, invariants Enough, refinement mappings S',
+      'conforms: Loans in TypeScript conforms to Loans.tla: 26 states, 75 transitions, 8 operators with 260 values, invariants WithinCopies, refinement mappings S',
     );
   });
 
@@ -47,23 +47,23 @@ describe('checkTranscription', () => {
     ],
     [
       'a wrong operator with arguments',
-      { must: (_, s, r) => s.asked.has(r) },
-      { type: 'operator', operator: 'Must', expected: '{}', actual: '{<<ann>>}', count: 16 },
+      { mustWait: (_, s, r) => s.asked.has(r) },
+      { type: 'operator', operator: 'MustWait', expected: '{}', actual: '{<<ann>>}', count: 16 },
     ],
     [
       'a wrong non-Boolean operator',
-      { place: (s, r) => (s.lent.has(r) ? 2 : 0) },
-      { type: 'operator', operator: 'Place(ann)', expected: '1', actual: '0', count: 9 },
+      { status: (s, r) => (s.lent.has(r) ? 2 : 0) },
+      { type: 'operator', operator: 'Status(ann)', expected: '1', actual: '0', count: 9 },
     ],
     [
       'a wrong invariant',
-      { enough: (k, s) => s.lent.size < k.Copies },
-      { type: 'operator', operator: 'Enough', expected: 'TRUE', actual: 'FALSE', count: 6 },
+      { withinCopies: (k, s) => s.lent.size < k.Copies },
+      { type: 'operator', operator: 'WithinCopies', expected: 'TRUE', actual: 'FALSE', count: 6 },
     ],
     [
       'a wrong refinement mapping',
-      { there: (k, s) => Math.min(1, k.Copies - s.lent.size) },
-      { type: 'operator', operator: 'S!there', expected: '2', actual: '1', count: 8 },
+      { available: (k, s) => Math.min(1, k.Copies - s.lent.size) },
+      { type: 'operator', operator: 'S!available', expected: '2', actual: '1', count: 8 },
     ],
   ])('detects %s and reports it first', async (_, bug, first) => {
     const { verdict, differences, text } = await checkTranscription(loans(bug), file('loans/Loans.tla'));
@@ -85,7 +85,7 @@ describe('checkTranscription', () => {
     expect(text.split('\n')[0]).toMatch(/differs from Loans\.tla: .*Lend\(cem\)/);
     expect(text).toMatch(/after 5 steps:\n( {4}\d\. (Ask|Lend)\(\w+\)\n){5}/);
     expect(text).toMatch(/: Free > 0 .*at Loans\.tla:14\n {6}r: cem\n/);
-    expect(text).toMatch(/other differences:\n.* Enough /);
+    expect(text).toMatch(/other differences:\n.* WithinCopies /);
   });
 
   it('applies the constraints and constants of the cfg file', async () => {
@@ -103,16 +103,18 @@ describe('parts that were not compared', () => {
       /^could not tell: .* matches .*26 states, 75 transitions\), but the comparison is incomplete/,
     );
     expect(text.match(/(?<=^ {2})(operator \w+|instance S of Shelf)/gm)).toEqual([
-      'operator Must',
-      'operator Place',
-      'operator Enough',
+      'operator MustWait',
+      'operator Status',
+      'operator WithinCopies',
       'instance S of Shelf',
     ]);
   });
 
   it('can be excluded by name, and an unknown name is rejected', async () => {
-    expect(await reportText(bare, { except: ['Must', 'Place', 'Enough', 'S'] })).toMatch(/^conforms: /);
-    expect(await reportText({}, { except: ['Plaec'] })).toMatch(/^could not tell: .*did you mean Place\?/);
+    expect(await reportText(bare, { except: ['MustWait', 'Status', 'WithinCopies', 'S'] })).toMatch(
+      /^conforms: /,
+    );
+    expect(await reportText({}, { except: ['Stauts'] })).toMatch(/^could not tell: .*did you mean Status\?/);
   });
 
   it.each<[string, SeededBug, TranscriptionOptions, RegExp]>([
@@ -123,9 +125,9 @@ describe('parts that were not compared', () => {
     ['no cfg file', {}, { cfg: 'nowhere.cfg' }, /nowhere\.cfg: No such file/],
     [
       'a predicate with a non-Boolean result',
-      { must: (_, s, r) => s.asked.has(r) && 5 },
+      { mustWait: (_, s, r) => s.asked.has(r) && 5 },
       {},
-      /cannot compare Must: it is Boolean/,
+      /cannot compare MustWait: it is Boolean/,
     ],
   ])('nothing is compared given %s', async (_, bug, options, reason) => {
     const text = await reportText(bug, options);

@@ -1,17 +1,17 @@
-import { type EngineOperator, searching } from '@synod/compiler';
+import { type EngineOperator, withSearchEngine } from '@synod/compiler';
 import type { Specification, TransitionSystem, Vocabulary } from '@synod/spec';
 import { formatError, InputError, SynodError, TlaSet, type TlaValue } from '@synod/tla';
+import { didYouMean } from '../../did-you-mean.js';
 import type { FileReference } from '../../model/files.js';
 import { pathOf } from '../../model/files.js';
 import { openModel } from '../../model/from-graph.js';
 import { stateLimitError } from '../../model/from-spec.js';
-import { didYouMean } from '../../spelling.js';
-import { compareFound, compareWithTlc } from '../compare-with-tlc.js';
+import { compareResults, compareWithTlc } from '../compare-with-tlc.js';
 import { explainDivergences } from '../explain/failing-conjuncts.js';
 import { signatures } from '../operators/evaluate-typescript.js';
-import { lookAtText } from '../sides/compiled.js';
-import { type FoundInText } from '../sides/result.js';
-import { lookAtCode } from '../sides/typescript.js';
+import { exploreCompiled } from '../sides/compiled.js';
+import { type CompiledResult } from '../sides/result.js';
+import { exploreTypeScript } from '../sides/typescript.js';
 import { type CommonOperators, commonOperators, notTranscribed } from './common-operators.js';
 import { applyConstraints, type OpenedSides, openSides } from './open-sides.js';
 import {
@@ -54,28 +54,28 @@ async function compare(
   const { graph, tlc, except = [], source, onProgress, file, cfg } = options;
   onProgress?.('compiling the specification');
   // A TLC export has no values for refinement mappings.
-  const sides = await openSides(specification, options, { isMapped: tlc === undefined, source });
+  const sides = await openSides(specification, options, { exposesMappings: tlc === undefined, source });
   const { variables } = sides.system;
   if (tlc !== undefined && tlc.graph.variables.join() !== variables.join()) {
     const message = `the export has the variables ${tlc.graph.variables.join(', ')}, but the module has ${variables.join(', ')}; export the model again`;
     throw new InputError('other-variables', message, { file });
   }
   // With an export, every operator that TLC evaluated must be compared.
-  const common = tlc ? undefined : commonOperators(sides.system, sides.text.lowered, new Set(except));
+  const common = tlc ? undefined : commonOperators(sides.system, sides.parsed.lowered, new Set(except));
   const system = withInvariants(applyConstraints(common?.system ?? sides.system, sides), sides);
-  const exploreCompiled = (): FoundInText => exploreModule(sides, common, system, options);
-  const compiled = await (options.keep?.(system, exploreCompiled) ?? exploreCompiled());
+  const computeCompiled = (): CompiledResult => exploreModule(sides, common, system, options);
+  const compiled = await (options.keep?.(system, computeCompiled) ?? computeCompiled());
   const expected = tlc ?? compiled;
   const { size } = expected.graph;
   const transcribed = attributeToTypeScript(() =>
-    lookAtCode(system, { expected: size, startsAnywhere: sides.startsAnywhere, onProgress }),
+    exploreTypeScript(system, { expected: size, startsAnywhere: sides.startsAnywhere, onProgress }),
   );
   onProgress?.('comparing');
   const {
     divergences,
     conforms: _,
     ...compared
-  } = compareFound(system, expected, transcribed, tlc && compiled);
+  } = compareResults(system, expected, transcribed, tlc && compiled);
   const violations = tlc === undefined ? compiled.broken : [];
   return {
     compared,
@@ -94,19 +94,25 @@ function exploreModule(
   common: CommonOperators<unknown> | undefined,
   system: TransitionSystem,
   { file, tlc, limit = 1_000_000, onProgress }: TranscriptionOptions & { readonly file: string },
-): FoundInText {
+): CompiledResult {
   const request = { expected: tlc?.graph.size ?? 0, operators: signatures(system), onProgress };
   if (common === undefined) {
     const domain = (name: string): readonly TlaValue[] => {
       const constant = constants[name];
       return constant instanceof TlaSet ? constant.elements : [];
     };
-    return lookAtText(engine, { ...request, domain });
+    return exploreCompiled(engine, { ...request, domain });
   }
-  const result = searching(engine, (faster) => {
+  const result = withSearchEngine(engine, (searchEngine) => {
     const find = (name: string): EngineOperator | undefined =>
-      common.find(name, (known) => faster.operator(known));
-    return lookAtText(faster, { ...request, asked: common.asked, domain: () => [], find, limit });
+      common.find(name, (baseName) => searchEngine.operator(baseName));
+    return exploreCompiled(searchEngine, {
+      ...request,
+      asked: common.requests,
+      domain: () => [],
+      find,
+      limit,
+    });
   });
   if (result.expanded < result.graph.size) throw stateLimitError(file, limit);
   return result;
@@ -129,15 +135,17 @@ function attributeToTypeScript<T>(work: () => T): T {
  */
 function withInvariants<S>(
   system: TransitionSystem<S>,
-  { startsAnywhere, text }: OpenedSides,
+  { startsAnywhere, parsed }: OpenedSides,
 ): TransitionSystem<S> {
-  const known = new Set(
+  const parameterless = new Set(
     system.operators.flatMap(({ name, formals }) => (formals.length === 0 ? [name] : [])),
   );
   // A cfg file cannot name a theorem, so the model module defines an operator with the suffix `Holds` for it.
-  const fromCfg = text.config.invariants.map((name) => (known.has(name) ? name : name.replace(/Holds$/, '')));
+  const fromCfg = parsed.config.invariants.map((name) =>
+    parameterless.has(name) ? name : name.replace(/Holds$/, ''),
+  );
   const all = new Set([...fromCfg, ...(startsAnywhere ? [] : system.invariants)]);
-  return { ...system, invariants: [...all].filter((name) => known.has(name)) };
+  return { ...system, invariants: [...all].filter((name) => parameterless.has(name)) };
 }
 
 /**
@@ -146,32 +154,32 @@ function withInvariants<S>(
  * @throws InputError if `except` lists an unknown name, which would only appear to exclude something
  */
 function listNotCompared(
-  { text, system }: OpenedSides,
+  { parsed, system }: OpenedSides,
   { missing }: Pick<CommonOperators<unknown>, 'missing'>,
   except: readonly string[],
 ): readonly string[] {
   const operatorNames = new Set(system.operators.map(({ name }) => name));
-  const actions = new Set(text.lowered.actions.map(({ name }) => name));
+  const actions = new Set(parsed.lowered.actions.map(({ name }) => name));
   const messages = new Map([
     ...missing.map(
       (name) => [name, `operator ${name}: defined in the TypeScript, but not in the module`] as const,
     ),
-    ...notTranscribed(text, system),
+    ...notTranscribed(parsed, system),
     ...system.invariants
       .filter((name) => !operatorNames.has(name))
       .map((name) => [name, `invariant ${name}: not an operator of the TypeScript specification`] as const),
     ...system.actions
       .filter(({ name }) => !actions.has(name))
       .map(({ name }) => [name, `action ${name}: defined in the TypeScript, but not in the module`] as const),
-    ...text.lowered.unchecked.map(
+    ...parsed.lowered.unchecked.map(
       ({ name }) =>
         [name, `property ${name}: applies to whole behaviours, but only steps are compared`] as const,
     ),
   ]);
-  const known = [...messages.keys(), ...signatures(system).map(({ name }) => name)];
-  const unknown = except.find((name) => !known.includes(name));
+  const validNames = [...messages.keys(), ...signatures(system).map(({ name }) => name)];
+  const unknown = except.find((name) => !validNames.includes(name));
   if (unknown !== undefined) {
-    const message = `"except" lists an unknown name, ${unknown}${didYouMean(unknown, known)}.`;
+    const message = `"except" lists an unknown name, ${unknown}${didYouMean(unknown, validNames)}.`;
     throw new InputError('except', message);
   }
   return [...messages].filter(([name]) => !except.includes(name)).map(([, message]) => message);

@@ -17,7 +17,7 @@ import { implementedBy, type ParsedModule } from './open-sides.js';
 export interface CommonOperators<S> {
   /** The system, restricted to these operators. */
   readonly system: TransitionSystem<S>;
-  readonly asked: readonly AskedOperator[];
+  readonly requests: readonly AskedOperator[];
   /** Resolves one of these operators in the compiled module, given the module's own lookup. */
   readonly find: (
     name: string,
@@ -37,13 +37,13 @@ export function commonOperators<S>(
   lowered: Lowered,
   except: ReadonlySet<string>,
 ): CommonOperators<S> {
-  const asked: AskedOperator[] = [];
+  const requests: AskedOperator[] = [];
   const missing: string[] = [];
   const [first] = system.init();
   const common = restrict(system, '', first);
   return {
     system: common,
-    asked,
+    requests,
     find(name, lookUp) {
       const operator = findApplied(name, lookUp);
       return operator && operator.formals.length > 0 ? booleanOperator(name, operator) : operator;
@@ -52,19 +52,19 @@ export function commonOperators<S>(
   };
 
   function restrict<T>(
-    level: TransitionSystem<T>,
+    subsystem: TransitionSystem<T>,
     prefix: string,
     sample: T | undefined,
   ): TransitionSystem<T> {
     // Keep the order of `signatures`.
-    const operators = level.operators.flatMap((operator) =>
+    const operators = subsystem.operators.flatMap((operator) =>
       pairOperator(operator, prefix + operator.name, sample),
     );
-    const refinements = level.refinements.map((refinement): Refinement<T> => {
+    const refinements = subsystem.refinements.map((refinement): Refinement<T> => {
       const mapped = sample === undefined ? undefined : refinement.map(sample);
       return { ...refinement, above: restrict(refinement.above, `${prefix}${refinement.name}!`, mapped) };
     });
-    return { ...level, operators, refinements };
+    return { ...subsystem, operators, refinements };
   }
 
   function pairOperator<T>(
@@ -81,7 +81,7 @@ export function commonOperators<S>(
     const parameters = [...product(operator.formals.map(({ domain }) => domain))];
     const [firstTuple] = parameters;
     if (operator.formals.length === 0) {
-      asked.push({ name, parameters });
+      requests.push({ name, parameters });
       return [operator];
     }
     if (
@@ -89,13 +89,13 @@ export function commonOperators<S>(
       firstTuple === undefined ||
       typeof operator.value(sample, firstTuple) === 'boolean'
     ) {
-      asked.push({ name, parameters });
+      requests.push({ name, parameters });
       return [{ ...operator, value: booleanValued(name, operator) }];
     }
     // A set of argument tuples cannot represent non-Boolean values, so each tuple becomes a separate operator.
     return parameters.map((fixed) => {
       const qualifiedName = `${name}(${fixed.map(key).join(', ')})`;
-      asked.push({ name: qualifiedName, parameters: [[]] });
+      requests.push({ name: qualifiedName, parameters: [[]] });
       const localName = qualifiedName.slice(name.length - operator.name.length);
       return { name: localName, formals: [], value: (state: T) => operator.value(state, fixed) };
     });

@@ -15,20 +15,20 @@ import {
   type Refinement,
   type Specification,
   type Step,
-  startWhere,
   type TransitionSystem,
   type Vocabulary,
+  withInitialPredicate,
 } from '@synod/spec';
 import { type Config, InputError, type TlaValue } from '@synod/tla';
+import { didYouMean } from '../../did-you-mean.js';
 import { openModule } from '../../engine/open.js';
 import { satisfiesConstraints } from '../../engine/state-graph.js';
 import { once } from '../../memoize.js';
 import { extendedModules, type OpenedModule } from '../../model/module.js';
-import { didYouMean } from '../../spelling.js';
 import { type ExplainContext, explainContext } from '../explain/failing-conjuncts.js';
 import { parseAppliedName } from '../operators/applied-name.js';
 import { signatures } from '../operators/evaluate-typescript.js';
-import { pickByReads } from '../read-tracking/memoize-by-reads.js';
+import { filterMemoized } from '../read-tracking/memoize-by-reads.js';
 
 /** A parsed TLA+ module with its cfg file. */
 export interface ParsedModule {
@@ -40,8 +40,8 @@ export interface ParsedModule {
 
 /** A TLA+ module and its TypeScript specification, with the same constants and bounds. */
 export interface OpenedSides {
-  readonly text: ParsedModule;
-  /** Compiled lazily, as is `text.lowered`, so that a cached result avoids compilation. */
+  readonly parsed: ParsedModule;
+  /** Compiled lazily, as is `parsed.lowered`, so that a cached result avoids compilation. */
   readonly engine: Engine;
   readonly constants: Constants;
   readonly context: ExplainContext;
@@ -53,35 +53,35 @@ export interface OpenedSides {
 /**
  * Opens a module, and applies the constants and bounds of its cfg file to the TypeScript specification.
  *
- * @param isMapped whether both sides expose refinement mappings as operators
+ * @param exposesMappings whether both sides expose refinement mappings as operators
  * @param source the URL of the TypeScript module
  * @throws InputError if a file cannot be read or compiled, or the TypeScript transcribes another module
  */
 export async function openSides(
   specification: Specification<unknown, unknown, Vocabulary>,
   { file, cfg }: { readonly file: string; readonly cfg: string },
-  { isMapped, source }: { readonly isMapped: boolean; readonly source: string | undefined },
+  { exposesMappings, source }: { readonly exposesMappings: boolean; readonly source: string | undefined },
 ): Promise<OpenedSides> {
   const spec = await openModule(file, cfg);
   const { root, config } = spec;
   if (config === undefined) throw new InputError('no-cfg', 'cannot read the cfg file', { file: cfg });
   assertSameModule(specification, spec, file);
-  const modules = isMapped ? withMappings(spec.modules) : spec.modules;
+  const modules = exposesMappings ? withMappings(spec.modules) : spec.modules;
   if (spec.constants === undefined || spec.text === undefined) {
     const message = `cannot evaluate the constants of ${root}`;
     throw new InputError('constants', message, { file: cfg });
   }
   const constants = constantsFor(specification, spec.constants, file);
   const system = instantiate({ ...specification, variables: spec.formulas.variables }, constants);
-  const { startsAnywhere, started } = applyInit(system, config);
-  const compared = isMapped ? withMappedVariables(started) : started;
+  const { startsAnywhere, initialized } = applyInit(system, config);
+  const compared = exposesMappings ? withMappedVariables(initialized) : initialized;
   const compiled = once(() => {
     const names = signatures(compared).map(({ name }) => parseAppliedName(name).name);
     const operatorNames = new Set([...names, ...config.invariants]);
     return compileModel({ modules, root, config, labels: true, operatorNames });
   });
   return {
-    text: {
+    parsed: {
       modules: spec.modules,
       root,
       config,
@@ -134,20 +134,20 @@ function constantsFor(
 function applyInit<S>(
   system: TransitionSystem<S>,
   { init = 'Init', next = 'Next' }: Config,
-): { readonly started: TransitionSystem<S>; readonly startsAnywhere: boolean } {
+): { readonly initialized: TransitionSystem<S>; readonly startsAnywhere: boolean } {
   const startsAnywhere = init !== 'Init' && system.operators.some(({ name }) => name === init);
-  if (!startsAnywhere) return { started: system, startsAnywhere };
-  return { started: startWhere(system, init, next === 'Next', pickByReads), startsAnywhere };
+  if (!startsAnywhere) return { initialized: system, startsAnywhere };
+  return { initialized: withInitialPredicate(system, init, next === 'Next', filterMemoized), startsAnywhere };
 }
 
 /** Applies the state and action constraints of the cfg file to a system. */
 export function applyConstraints<S>(system: TransitionSystem<S>, sides: OpenedSides): TransitionSystem<S> {
-  const { config } = sides.text;
+  const { config } = sides.parsed;
   if (config.constraints.length + config.actionConstraints.length === 0) return system;
   const { engine } = sides;
   const { actionConstraints, width, successor } = engine;
   // Keep a state that the compiled module cannot represent, so that it is reported as a difference.
-  const isKept = (state: S): boolean =>
+  const isWithinConstraints = (state: S): boolean =>
     !engine.encode(system.decode(state)) || satisfiesConstraints(engine, successor.subarray(0, width));
   const isAllowed = (from: Int32Array, state: S): boolean =>
     !engine.encode(system.decode(state)) ||
@@ -155,12 +155,13 @@ export function applyConstraints<S>(system: TransitionSystem<S>, sides: OpenedSi
   return {
     ...system,
     *init() {
-      for (const state of system.init()) if (isKept(state)) yield state;
+      for (const state of system.init()) if (isWithinConstraints(state)) yield state;
     },
     *next(state): Iterable<Step<S>> {
       const from = engine.encode(system.decode(state)) ? successor.slice(0, width) : undefined;
       for (const step of system.next(state))
-        if (isKept(step.state) && (from === undefined || isAllowed(from, step.state))) yield step;
+        if (isWithinConstraints(step.state) && (from === undefined || isAllowed(from, step.state)))
+          yield step;
     },
   };
 }
@@ -198,7 +199,7 @@ function withMappings(modules: Modules): Modules {
 }
 
 function mappedVariable({ name, span, parameters, substitutions }: Instance, variable: string): Unit {
-  const same: Expression = {
+  const sameName: Expression = {
     type: 'apply',
     form: 'name',
     path: [],
@@ -210,7 +211,7 @@ function mappedVariable({ name, span, parameters, substitutions }: Instance, var
     type: 'definition',
     name: `${name}!${variable}`,
     parameters,
-    body: substitutions.find((substitution) => substitution.name === variable)?.value ?? same,
+    body: substitutions.find((substitution) => substitution.name === variable)?.value ?? sameName,
     span,
     recursive: false,
     local: false,

@@ -9,7 +9,7 @@ import {
   type ExplainedDivergence,
   type SideNames,
 } from '../explain/format.js';
-import type { FoundInText } from '../sides/result.js';
+import type { CompiledResult } from '../sides/result.js';
 import type { TlcExport } from '../sides/tlc-export.js';
 
 /** The raw result of comparing a module with its transcription. */
@@ -38,9 +38,9 @@ const tlcSideNames: SideNames = {
  */
 export function createReport(name: string, file: string, result: ComparisonResult): TranscriptionReport {
   const { tlc, notCompared } = result;
-  const differences = [...unexplained(tlc), ...result.differences];
+  const differences = [...tlcDifferences(tlc), ...result.differences];
   const compared = countsOf(result);
-  const counted = { compared, figures: result.compared };
+  const statistics = { compared, figures: result.compared };
   const counts = `${countsText(compared)}${tlcText(tlc)}`;
   const notComparedLines = notCompared.map((message) => `  ${message}`);
   const [first, ...rest] = differences;
@@ -49,15 +49,15 @@ export function createReport(name: string, file: string, result: ComparisonResul
     const twoSideNames = result.compared.sides.length === 3 ? undefined : names;
     const sides = ({ divergence }: ExplainedDivergence): SideNames | undefined =>
       tlc?.divergences.includes(divergence) === true ? tlcSideNames : twoSideNames;
-    const more = rest.map((other) => `  ${differenceTitle(other.divergence, sides(other))}`);
+    const otherTitles = rest.map((other) => `  ${differenceTitle(other.divergence, sides(other))}`);
     const subject =
       sides(first) === tlcSideNames ? 'the TLC export differs from' : `${name} in TypeScript differs from`;
     const text = [
       `${subject} ${file}: ${differenceText(first, noColours, sides(first))}`,
-      ...(more.length === 0 ? [] : ['', 'other differences:', ...more]),
+      ...(otherTitles.length === 0 ? [] : ['', 'other differences:', ...otherTitles]),
       ...(notComparedLines.length === 0 ? [] : ['', 'not compared:', ...notComparedLines]),
     ].join('\n');
-    return { verdict: 'diverges', text, ...counted, differences, notCompared };
+    return { verdict: 'diverges', text, ...statistics, differences, notCompared };
   }
   if (notCompared.length > 0) {
     const text = [
@@ -65,10 +65,10 @@ export function createReport(name: string, file: string, result: ComparisonResul
       ...notComparedLines,
       'Add the missing definitions to the TypeScript, or list them in "except" to skip them.',
     ].join('\n');
-    return { verdict: 'could not tell', text, ...counted, differences, notCompared };
+    return { verdict: 'could not tell', text, ...statistics, differences, notCompared };
   }
   const text = `${name} in TypeScript conforms to ${file}: ${counts}`;
-  return { verdict: 'conforms', text, ...counted, differences, notCompared };
+  return { verdict: 'conforms', text, ...statistics, differences, notCompared };
 }
 
 export function inconclusiveReport(name: string, file: string, reason: string): TranscriptionReport {
@@ -76,7 +76,7 @@ export function inconclusiveReport(name: string, file: string, reason: string): 
   return { verdict: 'could not tell', text, differences: [], notCompared: [reason] };
 }
 
-function unexplained(tlc: TlcComparison | undefined): readonly ExplainedDivergence[] {
+function tlcDifferences(tlc: TlcComparison | undefined): readonly ExplainedDivergence[] {
   return (tlc?.divergences ?? []).map((divergence) => ({ divergence, conjuncts: [] }));
 }
 
@@ -112,7 +112,10 @@ function countsText({
 
 function tlcText(tlc: TlcComparison | undefined): string {
   if (tlc === undefined) return '';
-  const ignoredNote = tlc.bare.length === 0 ? '' : `, ignoring the parameters of ${tlc.bare.join(', ')}`;
+  const ignoredNote =
+    tlc.unparameterizedActions.length === 0
+      ? ''
+      : `, ignoring the parameters of ${tlc.unparameterizedActions.join(', ')}`;
   return `; states and transitions match TLC's${ignoredNote}`;
 }
 
@@ -138,13 +141,13 @@ export interface TranscriptionOptions {
   readonly tlc?: TlcExport | undefined;
   /** A cache for the exploration of the compiled module: returns a stored result, or calls `compute`. */
   readonly keep?:
-    | ((system: TransitionSystem, compute: () => FoundInText) => Promise<FoundInText>)
+    | ((system: TransitionSystem, compute: () => CompiledResult) => Promise<CompiledResult>)
     | undefined;
   /** Called periodically with a description of the current phase. */
-  readonly onProgress?: ((doing: string) => void) | undefined;
+  readonly onProgress?: ((phase: string) => void) | undefined;
 }
 
-/** How much was compared. */
+/** The size of a comparison. */
 export interface TranscriptionCounts {
   readonly states: number;
   readonly steps: number;

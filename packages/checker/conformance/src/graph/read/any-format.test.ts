@@ -4,9 +4,9 @@ import {
   dotFile,
   dotState,
   dotStep,
+  fixtureText,
   read,
-  readSpecimen,
-  specimen,
+  readFixture,
   stepTexts,
 } from '../../../test/graph-files.js';
 import type { ExportedGraph } from '../exported-graph.js';
@@ -30,7 +30,7 @@ describe('the format is detected from the content', () => {
     ['ConST-tlc173.out', 'transitions'],
     ['BadL.json', 'json'],
   ])('%s: %s', async (name, kind) => {
-    expect((await recogniseGraph([specimen(name)])).kind).toBe(kind);
+    expect((await recogniseGraph([fixtureText(name)])).kind).toBe(kind);
   });
 
   it.each([
@@ -62,7 +62,7 @@ describe('the format is detected from the content', () => {
 
 describe('a DOT graph', () => {
   it('has actions without parameters if TLC prints none', async () => {
-    const exported = await readSpecimen('ConL-tlc174.dot');
+    const exported = await readFixture('ConL-tlc174.dot');
     expect(exported.known).toEqual({
       initial: true,
       steps: true,
@@ -78,17 +78,17 @@ describe('a DOT graph', () => {
   });
 
   it('has parameters if TLC prints them', async () => {
-    const exported = await readSpecimen('ConL-tlchead.dot');
+    const exported = await readFixture('ConL-tlchead.dot');
     expect(exported.known.parameters).toBe(true);
     expect(steps(exported)).toContain('o={} x=0 Add(p2) o={p2} x=0');
-    const lab = await readSpecimen('Lab-tlchead.dot');
+    const lab = await readFixture('Lab-tlchead.dot');
     expect(lab.graph.labels.map((label) => label.key)).toContain('R([a |-> 1, b |-> {"x", "y"}])');
     expect(lab.warnings).toEqual([]);
   });
 
   it('omits what a constraint excludes, with a warning', async () => {
-    const exported = await readSpecimen('ConL-constrained.dot');
-    const reference = await readSpecimen('ConL-tlchead.dot');
+    const exported = await readFixture('ConL-constrained.dot');
+    const reference = await readFixture('ConL-tlchead.dot');
     expect(steps(exported).toSorted()).toEqual(steps(reference).toSorted());
     expect(exported.graph.size).toBe(reference.graph.size);
     expect(exported.warnings).toEqual([expect.stringMatching(/^omitted 3 states .* 3 transitions/)]);
@@ -101,7 +101,7 @@ describe('a DOT graph', () => {
     expect(exported.known.parameters).toBe(false);
   });
 
-  it('may have generated labels with separate meanings', async () => {
+  it('may have generated labels that map to actions and arguments', async () => {
     const labels = new Map([['A_1', { action: 'A', parameters: [parseValue('1')] }]]);
     const lines = [dotState(1, 'x = 0', true), dotStep(1, 'A_1', 1)];
     const exported = await read(dotFile(lines), {
@@ -126,10 +126,10 @@ describe('a DOT graph', () => {
   });
 
   it('has its variables in the requested order', async () => {
-    const exported = await read(specimen('ConL-tlc174.dot'), { variables: ['x', 'o'] });
+    const exported = await read(fixtureText('ConL-tlc174.dot'), { variables: ['x', 'o'] });
     expect(exported.graph.variables).toEqual(['x', 'o']);
     expect(steps(exported)).toContain('x=0 o={} Add x=0 o={p2}');
-    await expect(read(specimen('ConL-tlc174.dot'), { variables: ['x', 'y'] })).rejects.toThrow(
+    await expect(read(fixtureText('ConL-tlc174.dot'), { variables: ['x', 'y'] })).rejects.toThrow(
       /with the variables x, y/,
     );
   });
@@ -137,24 +137,24 @@ describe('a DOT graph', () => {
 
 describe('a plain dump', () => {
   it('has initial states only if their number is known', async () => {
-    const plain = await readSpecimen('Val-tlc174.dump');
+    const plain = await readFixture('Val-tlc174.dump');
     expect(plain.known).toMatchObject({ initial: false, steps: false, complete: false });
     expect(plain.graph.size).toBe(77);
     expect(plain.warnings).toHaveLength(2);
-    const counted = await read(specimen('Val-tlc174.dump'), { counts: { distinct: 77, initial: 2 } });
+    const counted = await read(fixtureText('Val-tlc174.dump'), { counts: { distinct: 77, initial: 2 } });
     expect(counted.graph.initial).toEqual([0, 1]);
     expect(counted.known).toMatchObject({ initial: true, steps: false, complete: true });
   });
 
   it("is rejected if TLC's counts differ", async () => {
-    await expect(read(specimen('Val-tlc174.dump'), { counts: { distinct: 78 } })).rejects.toThrow(
+    await expect(read(fixtureText('Val-tlc174.dump'), { counts: { distinct: 78 } })).rejects.toThrow(
       /77 states, but TLC counted 78/,
     );
   });
 });
 
 describe('printed states and transitions', () => {
-  const text = specimen('ConST-tlc173.out');
+  const text = fixtureText('ConST-tlc173.out');
 
   it('list every action that explains a transition', async () => {
     const exported = await read(text, {
@@ -194,7 +194,7 @@ describe('printed states and transitions', () => {
 
 describe('a JSON error trace', () => {
   it('is a behaviour, with parameter names and model values where known', async () => {
-    const exported = await read(specimen('BadL.json'), { modelValues: new Set(['p2']) });
+    const exported = await read(fixtureText('BadL.json'), { modelValues: new Set(['p2']) });
     expect(steps(exported)).toContain('o=<<>> x=0 Add(p2) o=<<p2>> x=0');
     expect(exported.known).toMatchObject({ initial: true, steps: true, parameters: true, values: false });
     expect([...exported.formals]).toEqual([['Add', ['p']]]);
@@ -204,9 +204,9 @@ describe('a JSON error trace', () => {
   });
 
   it('may use the older format', async () => {
-    const { counterexample } = JSON.parse(specimen('BadA.json')) as { counterexample: object };
+    const { counterexample } = JSON.parse(fixtureText('BadA.json')) as { counterexample: object };
     const older = await read(JSON.stringify(counterexample));
-    expect(steps(older)).toEqual(steps(await readSpecimen('BadA.json')));
+    expect(steps(older)).toEqual(steps(await readFixture('BadA.json')));
   });
 });
 

@@ -39,7 +39,7 @@ export async function readGraphAs(kind: GraphKind, source: GraphSource): Promise
 }
 
 /** A file's detected format, and its complete content. */
-export interface Recognised {
+export interface RecognisedGraph {
   readonly kind: GraphKind;
   readonly chunks: Chunks;
 }
@@ -49,9 +49,9 @@ export interface Recognised {
  *
  * @throws InputError `empty` or `unknown-format`
  */
-export async function recogniseGraph(chunks: Chunks, file?: string): Promise<Recognised> {
-  const { head, whole } = await lookAhead(chunks);
-  return { kind: detectKind(head, { file }), chunks: whole };
+export async function recogniseGraph(chunks: Chunks, file?: string): Promise<RecognisedGraph> {
+  const { head, allChunks } = await lookAhead(chunks);
+  return { kind: detectKind(head, { file }), chunks: allChunks };
 }
 
 /** Markers of TLC's console output. Output from Java or wrapper scripts may precede them. */

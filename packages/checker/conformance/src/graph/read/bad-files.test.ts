@@ -4,11 +4,11 @@ import {
   dotFile,
   dotState,
   dotStep,
+  fixtureText,
   json,
   ndjson,
   read,
-  readSpecimen,
-  specimen,
+  readFixture,
 } from '../../../test/graph-files.js';
 
 /** Returns the line and message of the error that reading the text throws. */
@@ -17,7 +17,7 @@ async function errorFor(text: string): Promise<string> {
     () => undefined,
     (reason: unknown) => reason,
   );
-  if (!(error instanceof InputError)) throw new Error(`not refused: ${String(error)}`);
+  if (!(error instanceof InputError)) throw new Error(`not rejected: ${String(error)}`);
   expect(error.place.file).toBe('file');
   expect(error.message).not.toContain('\n');
   return `${error.place.line ?? '-'}: ${error.message}`;
@@ -30,13 +30,13 @@ describe('a file that is not a complete graph is rejected', () => {
     ['blanks', ' \n\n', /^-: The file is empty/],
     ['prose', 'Dear reader,\n', /^-: This is not a state graph or an error trace/],
     ['DOT from another tool', 'digraph G { a -> b }\n', /^-: This DOT graph was not written by TLC/],
-    ['truncated DOT', specimen('ConL-tlc174.dot').slice(0, 500), /^\d+: /],
+    ['truncated DOT', fixtureText('ConL-tlc174.dot').slice(0, 500), /^\d+: /],
     [
       'a step with an unknown state',
       dotFile([state, dotStep(1, 'A', 2)]),
       /^6: A transition refers to state 2, which is not in the graph/,
     ],
-    ['the option strict', specimen('ConL-strict.dot'), /^-: .*"strict"/],
+    ['the option strict', fixtureText('ConL-strict.dot'), /^-: .*"strict"/],
     [
       'one state with two IDs',
       dotFile([state, dotState(2, 'x = 0')]),
@@ -45,12 +45,12 @@ describe('a file that is not a complete graph is rejected', () => {
     ['states with different variables', dotFile([state, dotState(2, 'y = 0')]), /^6: .*variables x, got y/],
     [
       'a truncated dump',
-      specimen('Val-tlc174.dump').slice(0, 200),
+      fixtureText('Val-tlc174.dump').slice(0, 200),
       /^\d+: The dump ends in the middle of state/,
     ],
     ['no S or T', '<<"X", <<1>>>>\n', /^1: Expected a state, <<"S"/],
     ['another JSON', '{"a": 1}', /^-: This JSON is neither/],
-    ['truncated JSON', specimen('BadL.json').slice(0, 300), /^-: This is not JSON, or it is truncated/],
+    ['truncated JSON', fixtureText('BadL.json').slice(0, 300), /^-: This is not JSON, or it is truncated/],
     [
       'ITF',
       '{"#meta":{"format":"ITF"},"vars":["x"],"states":[]}',
@@ -58,7 +58,7 @@ describe('a file that is not a complete graph is rejected', () => {
     ],
     [
       'an error trace with null',
-      specimen('BadA.json').replaceAll('"odd":true', '"odd":null'),
+      fixtureText('BadA.json').replaceAll('"odd":true', '"odd":null'),
       /null is not a value/,
     ],
   ])('%s', async (_, text, message) => {
@@ -67,7 +67,7 @@ describe('a file that is not a complete graph is rejected', () => {
 });
 
 describe('an invalid state graph is rejected with its line and field', async () => {
-  const valid = ndjson(await readSpecimen('ConL-tlchead.dot'));
+  const valid = ndjson(await readFixture('ConL-tlchead.dot'));
   const [header = '', first = '', second = ''] = valid.split('\n');
   const change = (from: string | RegExp, to: string): string => {
     const text = valid.replace(from, to);
@@ -180,7 +180,7 @@ describe('an invalid state graph is rejected with its line and field', async () 
     ['an invalid header', '{"header":{', '{"header":1,"x":{', /A state graph has an unknown field "x"/],
     ['another version', '"graph":1', '"graph":"1"', /"graph": "1", but only version 1/],
   ])('as one JSON document: %s', async (_, from, to, message) => {
-    const document = json(await readSpecimen('ConL-tlchead.dot'));
+    const document = json(await readFixture('ConL-tlchead.dot'));
     expect(document).toContain(from);
     expect(await errorFor(document.replace(from, to))).toMatch(message);
   });

@@ -37,8 +37,8 @@ export async function readDotGraph(
   if (summary.nodes === summary.outside || builder === undefined) {
     throw new InputError('dot-empty', 'A constraint excludes every state of the graph.', { file });
   }
-  steps.into(builder, labels.into(builder));
-  const { named, parameters } = labels.seen();
+  steps.addTo(builder, labels.addTo(builder));
+  const { hasActions, hasParameters } = labels.summary();
   return {
     builder,
     kind: 'dot',
@@ -46,7 +46,7 @@ export async function readDotGraph(
     known: {
       initial: true,
       steps: true,
-      parameters: source.labels !== undefined || parameters || (named && summary.writer === 'head'),
+      parameters: source.labels !== undefined || hasParameters || (hasActions && summary.writer === 'head'),
       values: true,
       complete: counts?.generated !== undefined,
     },
@@ -60,7 +60,7 @@ export async function readDotGraph(
 function createEdgeBuffer(): {
   node(node: number, state: number): void;
   step(from: number, label: number, to: number): void;
-  into(builder: GraphBuilder, labels: readonly number[]): void;
+  addTo(builder: GraphBuilder, labels: readonly number[]): void;
 } {
   const states: (number | undefined)[] = [];
   const [froms, labels, tos] = [new IntList(), new IntList(), new IntList()];
@@ -73,7 +73,7 @@ function createEdgeBuffer(): {
       labels.push(label);
       tos.push(to);
     },
-    into(builder, numbers) {
+    addTo(builder, numbers) {
       for (let i = 0; i < froms.length; i++) {
         const [from, to] = [states[froms.at(i)], states[tos.at(i)]];
         // Either end may be a state that a constraint excludes.

@@ -1,6 +1,6 @@
 import { GraphBuilder } from '@synod/spec';
 import { InputError, type Place, parseState, stateReader, type TlaValue } from '@synod/tla';
-import type { Behaviour, ExportedGraph, GraphSource, LabelMeaning } from '../exported-graph.js';
+import type { Behaviour, ExportedGraph, GraphSource, ParsedLabel } from '../exported-graph.js';
 import { createLabelReader } from './labels.js';
 
 /** `1: <Initial predicate>`, `2: <Add(p1) line 8, …>`, `5: Stuttering`, `3: Back to state: <Reset line 9, …>`. */
@@ -25,38 +25,39 @@ export function readPrintedTraces(
   if (first === undefined) throw new InputError('no-trace', "TLC's output has no error trace.", { file });
   const variables = source.variables ?? variablesIn(split(first).state, { file });
   const read = stateReader(variables);
-  const draft = createBehaviourGraphBuilder(source.module, variables);
+  const builder = createBehaviourGraphBuilder(source.module, variables);
   const labels = createLabelReader(undefined, file);
-  const label = (action: string): LabelMeaning => labels.meaning(action.replace(positionPattern, ''));
-  let last = 0;
+  const label = (action: string): ParsedLabel => labels.parsed(action.replace(positionPattern, ''));
+  let lastNumber = 0;
   for (const text of printed) {
     const { heading, state } = split(text);
     const parts = headingPattern.exec(heading);
     if (parts === null) throw brokenTrace(`"${heading}" is not a state header`, file);
-    const [, digits, stuttering, back, action = ''] = parts;
+    const [, digits, stuttering, backToState, action = ''] = parts;
     const number = Number(digits);
-    if (last === 0 && (stuttering ?? back) !== undefined) throw brokenTrace('its states are missing', file);
-    if (stuttering !== undefined) draft.loop(last - 1, undefined);
-    else if (back !== undefined) {
-      if (number < 1 || number > last)
+    if (lastNumber === 0 && (stuttering ?? backToState) !== undefined)
+      throw brokenTrace('its states are missing', file);
+    if (stuttering !== undefined) builder.loop(lastNumber - 1, undefined);
+    else if (backToState !== undefined) {
+      if (number < 1 || number > lastNumber)
         throw brokenTrace(`it loops back to state ${number}, which does not exist`, file);
-      draft.loop(number - 1, label(action));
+      builder.loop(number - 1, label(action));
     } else {
-      if (number !== 1 && number !== last + 1)
-        throw brokenTrace(`state ${number} follows state ${last}`, file);
+      if (number !== 1 && number !== lastNumber + 1)
+        throw brokenTrace(`state ${number} follows state ${lastNumber}`, file);
       const values: readonly TlaValue[] = read(state, { file });
-      if (number === 1) draft.begin(values);
-      else draft.step(label(action), values);
-      last = number;
+      if (number === 1) builder.begin(values);
+      else builder.step(label(action), values);
+      lastNumber = number;
     }
   }
   return {
     kind: 'output',
-    ...draft.finish(),
+    ...builder.finish(),
     known: {
       initial: true,
       steps: true,
-      parameters: labels.seen().parameters,
+      parameters: labels.summary().hasParameters,
       values: true,
       complete: false,
     },
@@ -87,9 +88,9 @@ export interface BehaviourGraphBuilder {
   /** Starts a behaviour in its initial state. */
   begin(values: readonly TlaValue[]): void;
   /** Appends a step to the state with these values. */
-  step(label: LabelMeaning, values: readonly TlaValue[]): void;
+  step(label: ParsedLabel, values: readonly TlaValue[]): void;
   /** Closes a lasso by returning to the state at this index, with a labelled step or by stuttering. */
-  loop(index: number, label: LabelMeaning | undefined): void;
+  loop(index: number, label: ParsedLabel | undefined): void;
   finish(): { readonly graph: ExportedGraph['graph']; readonly behaviours: readonly Behaviour[] };
 }
 
@@ -101,7 +102,7 @@ export function createBehaviourGraphBuilder(
   const behaviours: { states: number[]; loop: number | undefined }[] = [];
   const current = (): { states: number[]; loop: number | undefined } =>
     behaviours.at(-1) ?? { states: [], loop: undefined };
-  const add = ({ action, parameters }: LabelMeaning, from: number, to: number): void => {
+  const add = ({ action, parameters }: ParsedLabel, from: number, to: number): void => {
     builder.step(from, builder.label(action, parameters), to);
   };
   return {

@@ -2,15 +2,15 @@ import { join } from 'node:path';
 import { type Chunks, parseValue } from '@synod/tla';
 import { readExportFile, readManifest } from '@synod/tla/node';
 import type { Signature } from '../../check/operators/table.js';
-import type { LabelMeaning } from '../exported-graph.js';
+import type { ParsedLabel } from '../exported-graph.js';
 
 /** The content of a TLC export, with its two files decompressed. */
 export interface TlcExportSource {
   /** The name of the module. */
   readonly module: string;
   readonly variables: readonly string[];
-  /** The meaning of each label in the graph. */
-  readonly labels: ReadonlyMap<string, LabelMeaning>;
+  /** The action and arguments of each label in the graph. */
+  readonly labels: ReadonlyMap<string, ParsedLabel>;
   /** The operators, in the order of their values on each line of `states`. */
   readonly operators: readonly Signature[];
   readonly counts: { readonly distinct: number; readonly generated: number };

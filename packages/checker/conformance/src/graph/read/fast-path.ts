@@ -7,14 +7,14 @@ export interface GraphLineReader {
     text: string,
     expected: number,
   ): { readonly values: readonly TlaValue[]; readonly initial: boolean } | undefined;
-  /** Reads a transition whose label has been learned. Returns undefined if the line needs a full parse. */
+  /** Reads a transition whose label is cached. Returns undefined if the line needs a full parse. */
   step(text: string): { readonly from: number; readonly label: number; readonly to: number } | undefined;
-  /** Supplies the label of the transition that `step` last declined, once it has been parsed. */
-  learn(label: number): void;
+  /** Caches the label of the last transition that needed a full parse. */
+  cacheLabel(label: number): void;
 }
 
 const stepLine = /^\{"from":(0|[1-9]\d{0,8}),(.*)"to":(0|[1-9]\d{0,8})\}$/;
-/** A line with any of these between its two IDs may redefine them. */
+/** Text between `from` and `to` that could be a duplicate key, which would override one of the two IDs. */
 const ambiguous = /\\|"from"|"to"/;
 
 const initialMark = '"initial":true,';
@@ -29,7 +29,7 @@ export function createGraphLineReader(
   const names = variables.map((name, i) => `${i === 0 ? '' : ','}${JSON.stringify(name)}:`);
   let last: readonly Slice[] = [];
   const labels = new Map<string, number>();
-  let unknown: string | undefined;
+  let pendingLabelText: string | undefined;
   return {
     state(text, expected) {
       const start = `{"state":${expected},`;
@@ -51,18 +51,18 @@ export function createGraphLineReader(
       return { values: valueSlices.map(({ value }) => value), initial };
     },
     step(text) {
-      unknown = undefined;
+      pendingLabelText = undefined;
       if (!text.startsWith('{"from":')) return undefined;
       const [, from, middle, to] = stepLine.exec(text) ?? [];
       if (middle === undefined) return undefined;
       const label = labels.get(middle);
       if (label !== undefined) return { from: Number(from), label, to: Number(to) };
-      if (!ambiguous.test(middle)) unknown = middle;
+      if (!ambiguous.test(middle)) pendingLabelText = middle;
       return undefined;
     },
-    learn(label) {
-      if (unknown !== undefined) labels.set(detach(unknown), label);
-      unknown = undefined;
+    cacheLabel(label) {
+      if (pendingLabelText !== undefined) labels.set(detach(pendingLabelText), label);
+      pendingLabelText = undefined;
     },
   };
 }

@@ -10,7 +10,7 @@ import {
   type TlaValue,
   type TraceStep,
 } from '@synod/tla';
-import type { ExportedGraph, GraphSource, LabelMeaning } from '../exported-graph.js';
+import type { ExportedGraph, GraphSource, ParsedLabel } from '../exported-graph.js';
 import { createBehaviourGraphBuilder } from './error-traces.js';
 import {
   createStateGraphReader,
@@ -88,19 +88,19 @@ function readErrorTraceGraph(text: string, source: GraphSource): ExportedGraph {
   const value = (json: unknown): TlaValue => fromJson(json, { modelValues, place: { file } });
   const variables = source.variables ?? trace.variables.toSorted();
   const states = trace.states.map(({ values }) => variables.map((name) => value(values[name])));
-  const label = (step: TraceStep): LabelMeaning => ({
+  const label = (step: TraceStep): ParsedLabel => ({
     action: step.action,
     parameters: hasArguments(step) ? step.parameters.map((name) => value(step.arguments[name])) : [],
   });
-  const draft = createBehaviourGraphBuilder(source.module, variables);
-  draft.begin(states[0] as readonly TlaValue[]);
+  const builder = createBehaviourGraphBuilder(source.module, variables);
+  builder.begin(states[0] as readonly TlaValue[]);
   trace.steps.forEach((step) => {
-    if (step.to > step.from) draft.step(label(step), states[step.to - 1] as readonly TlaValue[]);
-    else draft.loop(step.to - 1, label(step));
+    if (step.to > step.from) builder.step(label(step), states[step.to - 1] as readonly TlaValue[]);
+    else builder.loop(step.to - 1, label(step));
   });
   return {
     kind: 'error-trace',
-    ...draft.finish(),
+    ...builder.finish(),
     known: {
       initial: true,
       steps: true,
@@ -121,8 +121,8 @@ function hasArguments(step: TraceStep): boolean {
 }
 
 function formalsOf({ steps }: ErrorTrace): ReadonlyMap<string, readonly string[]> {
-  const named = steps.filter(({ parameters }) => parameters.length > 0);
-  return new Map(named.map(({ action, parameters }) => [action, parameters]));
+  const withParameters = steps.filter(({ parameters }) => parameters.length > 0);
+  return new Map(withParameters.map(({ action, parameters }) => [action, parameters]));
 }
 
 /** Reads Synod's state graph format as NDJSON, with one line per state and per transition. */

@@ -1,67 +1,67 @@
 import type { GraphBuilder } from '@synod/spec';
 import { InputError, parseActionLabel } from '@synod/tla';
-import type { LabelMeaning } from '../exported-graph.js';
+import type { ParsedLabel } from '../exported-graph.js';
 
 /** Parses and interns the labels of one file, which has few distinct ones. */
 export interface LabelReader {
   /** Returns the ID of a label. A missing label has an ID too. */
   number(text: string | undefined): number;
   /** Returns a label's action and arguments. A missing label has an empty action name. */
-  meaning(text: string | undefined): LabelMeaning;
+  parsed(text: string | undefined): ParsedLabel;
   /** Registers all labels with a builder, and returns the builder's ID for each. */
-  into(builder: GraphBuilder): readonly number[];
+  addTo(builder: GraphBuilder): readonly number[];
   /** Whether any label named an action, and whether any had parameters. */
-  seen(): { readonly named: boolean; readonly parameters: boolean };
+  summary(): { readonly hasActions: boolean; readonly hasParameters: boolean };
   /** The first label that could not be parsed and was used verbatim as an action name. */
   unparsed(): string | undefined;
 }
 
 /**
- * @param meanings the meaning of each label, if the labels were generated for the export
+ * @param generatedLabels the action and arguments of each label, if the labels were generated for the export
  * @param file the file name, for messages
  */
 export function createLabelReader(
-  meanings: ReadonlyMap<string, LabelMeaning> | undefined,
+  generatedLabels: ReadonlyMap<string, ParsedLabel> | undefined,
   file: string | undefined,
 ): LabelReader {
   const numbers = new Map<string, number>();
-  const labels: LabelMeaning[] = [];
-  let [named, parameters] = [false, false];
+  const labels: ParsedLabel[] = [];
+  let [hasActions, hasParameters] = [false, false];
   let unparsed: string | undefined;
-  const meaning = (text: string): LabelMeaning => {
-    if (meanings !== undefined) return lookUp(text, meanings, file);
+  const resolve = (text: string): ParsedLabel => {
+    if (generatedLabels !== undefined) return lookUp(text, generatedLabels, file);
     if (text === '') return { action: '', parameters: [] };
-    named = true;
+    hasActions = true;
     const label = parse(text);
     if (label === undefined) {
       unparsed ??= text;
       return { action: text, parameters: [] };
     }
-    if (label.parameters !== undefined) parameters = true;
+    if (label.parameters !== undefined) hasParameters = true;
     return { action: label.name, parameters: label.parameters ?? [] };
   };
   const number = (text = ''): number => {
-    const known = numbers.get(text);
-    if (known !== undefined) return known;
+    const existing = numbers.get(text);
+    if (existing !== undefined) return existing;
     numbers.set(text, labels.length);
-    return labels.push(meaning(text)) - 1;
+    return labels.push(resolve(text)) - 1;
   };
   return {
     number,
-    meaning: (text) => labels[number(text)] as LabelMeaning,
-    into: (builder) => labels.map((label) => builder.label(label.action, label.parameters)),
-    seen: () => ({ named, parameters }),
+    parsed: (text) => labels[number(text)] as ParsedLabel,
+    addTo: (builder) => labels.map((label) => builder.label(label.action, label.parameters)),
+    summary: () => ({ hasActions, hasParameters }),
     unparsed: () => unparsed,
   };
 }
 
 function lookUp(
   text: string,
-  meanings: ReadonlyMap<string, LabelMeaning>,
+  generatedLabels: ReadonlyMap<string, ParsedLabel>,
   file: string | undefined,
-): LabelMeaning {
-  const meaning = meanings.get(text);
-  if (meaning !== undefined) return meaning;
+): ParsedLabel {
+  const label = generatedLabels.get(text);
+  if (label !== undefined) return label;
   const problem = text === '' ? 'has no label' : `has the label ${text}, which is not in the manifest`;
   throw new InputError('unknown-label', `A transition ${problem}. Export the model again.`, { file });
 }

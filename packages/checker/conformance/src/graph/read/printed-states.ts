@@ -30,13 +30,13 @@ export async function readTransitionsGraph(source: GraphSource): Promise<Exporte
     return lazyBuilder.state(state.map(({ value }) => value));
   };
   /** The number of states before the first transition, which include the initial ones. */
-  let first: number | undefined;
+  let statesBeforeFirstStep: number | undefined;
   const lineCounts = await readTransitions(
     source.chunks,
     {
       state: (state, _, place) => void numberOf(state, place),
       step(from, actions, to, place) {
-        first ??= lazyBuilder?.size ?? 0;
+        statesBeforeFirstStep ??= lazyBuilder?.size ?? 0;
         const [sourceState, target] = [numberOf(from, place), numberOf(to, place)];
         const builder = lazyBuilder as GraphBuilder;
         if (actions.length === 0) builder.step(sourceState, builder.label('', []), target);
@@ -52,18 +52,18 @@ export async function readTransitionsGraph(source: GraphSource): Promise<Exporte
     throw new InputError('empty', 'The file has no states or transitions.', { file });
   checkCount('states', builder.size, counts?.distinct, file);
   const { initial, generated } = counts ?? {};
-  const steps = lineCounts.steps > 0;
-  if (steps && initial !== undefined && generated !== undefined) {
+  const hasSteps = lineCounts.steps > 0;
+  if (hasSteps && initial !== undefined && generated !== undefined) {
     checkCount('transitions', lineCounts.steps, generated - initial, file);
   }
-  const initialKnown = initial !== undefined && initial <= (first ?? builder.size);
-  if (initialKnown) for (let state = 0; state < initial; state++) builder.initial(state);
+  const isInitialKnown = initial !== undefined && initial <= (statesBeforeFirstStep ?? builder.size);
+  if (isInitialKnown) for (let state = 0; state < initial; state++) builder.initial(state);
   return {
     kind: 'transitions',
     graph: builder.build(),
     known: {
-      initial: initialKnown,
-      steps,
+      initial: isInitialKnown,
+      steps: hasSteps,
       parameters: true,
       values: true,
       complete: generated !== undefined,
@@ -71,8 +71,8 @@ export async function readTransitionsGraph(source: GraphSource): Promise<Exporte
     formals: new Map(),
     behaviours: [],
     warnings: [
-      ...(steps ? [] : ['the file has states, but no transitions (<<"T", …>> lines)']),
-      ...(initialKnown ? [] : ["the file does not identify the initial states; TLC's console output does"]),
+      ...(hasSteps ? [] : ['the file has states, but no transitions (<<"T", …>> lines)']),
+      ...(isInitialKnown ? [] : ["the file does not identify the initial states; TLC's console output does"]),
       ...(source.variables ? [] : ['the file does not name the variables; using v1, v2 and so on']),
     ],
   };

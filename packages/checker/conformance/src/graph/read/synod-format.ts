@@ -81,7 +81,7 @@ export function createStateGraphReader(
       const { from, action, params, to } = stepFields(part, builder.size, location);
       const parameters = params.map((argument) => parameter(argument, location));
       const label = builder.label(action, parameters);
-      lines.learn(label);
+      lines.cacheLabel(label);
       builder.step(from, label, to);
       steps++;
     },
@@ -183,8 +183,8 @@ function createFastPathParser({ modelValues }: GraphHeader): (text: string) => T
 
 function elementsOf(json: unknown): readonly unknown[] | undefined {
   if (typeof json !== 'object' || json === null || !('#set' in json)) return undefined;
-  const { '#set': elements, ...more } = json;
-  return Array.isArray(elements) && Object.keys(more).length === 0 ? elements : undefined;
+  const { '#set': elements, ...otherFields } = json;
+  return Array.isArray(elements) && Object.keys(otherFields).length === 0 ? elements : undefined;
 }
 
 function isDeeper(json: unknown, levels: number): boolean {
@@ -265,8 +265,8 @@ function readHeader(json: unknown, location: Place): GraphHeader {
     );
   }
   const fields = fieldsOf(json, 'The header', headerFields, location);
-  const check = (field: keyof GraphHeader, fits: boolean, description: string): void => {
-    if (!fits) throw invalidGraph(`The header's "${field}" must be ${description}`, location);
+  const check = (field: keyof GraphHeader, isValid: boolean, description: string): void => {
+    if (!isValid) throw invalidGraph(`The header's "${field}" must be ${description}`, location);
   };
   const { module, variables, states, initial, steps, modelValues, formals, behaviours } = fields;
   check('module', module === undefined || typeof module === 'string', 'a string');

@@ -5,7 +5,7 @@ import { ticks } from '../../../test/ticks.js';
 import { readMappedLog } from '../mapping/read-log.js';
 import { graphSpace } from '../space/graph.js';
 import { validateTrace } from '../validate.js';
-import { damagedBefore } from './inconclusive.js';
+import { corruptLineReason } from './inconclusive.js';
 
 const space = graphSpace(explore(ticks(['a'], 3)).graph, { parameters: true });
 
@@ -29,6 +29,6 @@ it.each([
   const rule = { action: 'Tick', params: ['a'], state: { hands: { a: '$.hour' } } };
   const ticking = mapping({ spec: 'Ticks', lines: [rule] });
   const trace = await readMappedLog(ticking, { chunks: [`${lines.join('\n')}\n`], file: 'log' });
-  const reason = damagedBefore(validateTrace(trace, space), trace);
+  const reason = corruptLineReason(validateTrace(trace, space), trace);
   expect(reason ?? 'wrong').toContain(expected);
 });

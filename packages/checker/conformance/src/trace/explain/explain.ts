@@ -12,14 +12,14 @@ import type {
   PrefixReport,
   StateReport,
 } from '../report.js';
-import { type EventKind, isAsObserved, mayStutter } from '../search/bind.js';
+import { type EventKind, mayStutter, satisfiesChecks } from '../search/bind.js';
 import { sampleStep } from '../search/matcher.js';
 import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
-import type { StateSpace, StepQuestion } from '../space/state-space.js';
+import type { StateSpace, StepQuery } from '../space/state-space.js';
 import { type TraceEvent } from '../trace.js';
 import { nextEvents, type SearchContext, type Validation } from '../validate.js';
 import { type ExplainGuards, explainMismatch, isTruncated, labelsOf } from './mismatch.js';
-import { mistypedInit, spelledType } from './type-mismatch.js';
+import { literalType, mistypedInit } from './type-mismatch.js';
 
 /** The maximum number of states shown per prefix, and of prefixes explained. */
 const maxStates = 10;
@@ -128,7 +128,7 @@ function behaviourTo(
   report: EventReporter,
 ): Pick<PrefixReport, 'behaviour' | 'earlier'> {
   const { search, space, trace } = validation;
-  const walk = withinLimits(() => search.walk(cut, listedBefore(validation)));
+  const walk = withinLimits(() => search.walk(cut, contextLimit(validation)));
   if (walk === undefined) return {};
   const hidden = trace.header.hidden.map((action) => ({ action, parameters: [] }));
   const cursor = [...cut];
@@ -148,22 +148,22 @@ function behaviourTo(
 }
 
 /**
- * The labels of a shortest path between two states: hidden steps, then the event's own step. `own` is undefined if the
- * event matches by stuttering.
+ * The labels of a shortest path between two states: hidden steps, then the event's own step. `eventLabel` is undefined
+ * if the event matches by stuttering.
  */
 function stepsBetween(
   space: StateSpace,
-  hidden: readonly StepQuestion[],
+  hidden: readonly StepQuery[],
   kind: EventKind,
   from: number,
   to: number,
 ): { readonly hidden: readonly string[]; readonly eventLabel: string | undefined } {
-  const { steps, checks } = kind;
+  const { steps: stepQuery, checks } = kind;
   const labels = new Map<number, readonly string[]>([[from, []]]);
   for (const [state, path] of labels) {
-    if (mayStutter(kind) && state === to && isAsObserved(checks, to))
+    if (mayStutter(kind) && state === to && satisfiesChecks(checks, to))
       return { hidden: path, eventLabel: undefined };
-    for (const step of space.steps(state, steps)) {
+    for (const step of space.steps(state, stepQuery)) {
       if (step.to === to) return { hidden: path, eventLabel: step.label.key };
     }
     for (const query of hidden) {
@@ -194,7 +194,7 @@ function nearestInitial({ trace, space }: Validation): { readonly nearest?: Near
 const [maxListedEvents, contextEvents] = [10_000, 1000];
 
 /** The number of events to report before a cut. */
-function listedBefore({ order }: Pick<Validation, 'order'>): number {
+function contextLimit({ order }: Pick<Validation, 'order'>): number {
   const events = order.counts.reduce((sum, count) => sum + count, 0);
   return events > maxListedEvents ? contextEvents : Number.POSITIVE_INFINITY;
 }
@@ -223,11 +223,11 @@ function laneReports(
   report: EventReporter,
 ): readonly LaneReport[] {
   const { order, trace } = validation;
-  const around = listedBefore(validation);
+  const contextSize = contextLimit(validation);
   return order.counts.map((count, process): LaneReport => {
     const ends = cuts.map((cut) => cut[process] as number);
-    const from = Math.max(0, Math.min(...ends) - around);
-    const to = Math.min(count, Math.max(...ends) + around);
+    const from = Math.max(0, Math.min(...ends) - contextSize);
+    const to = Math.min(count, Math.max(...ends) + contextSize);
     return {
       ...(trace.header.order === 'total' ? {} : { process: order.processes[process] as string }),
       ...(from === 0 ? {} : { earlier: from }),
@@ -280,5 +280,5 @@ function call(action: string, values: readonly string[]): string {
 function patternText(pattern: Pattern): string {
   if (pattern.type !== 'whole') return JSON.stringify(pattern.json);
   const { value } = pattern;
-  return typeof value === 'string' && spelledType(value) === undefined ? value : key(value);
+  return typeof value === 'string' && literalType(value) === undefined ? value : key(value);
 }

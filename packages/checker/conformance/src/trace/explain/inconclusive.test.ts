@@ -6,7 +6,7 @@ import { tick, ticksTrace } from '../../../test/ticks-trace.js';
 import { graphSpace } from '../space/graph.js';
 import { validateTrace } from '../validate.js';
 import { explainTrace } from './explain.js';
-import { beyondModel, nearBound } from './inconclusive.js';
+import { boundHint, outOfBoundsReason } from './inconclusive.js';
 
 const system = ticks(['a', 'b'], 3);
 const space = graphSpace(explore(system).graph, {
@@ -15,8 +15,8 @@ const space = graphSpace(explore(system).graph, {
 });
 const constants = { Name: set(['a', 'b']), Other: set([modelValue('a'), 'b', 'z', 'x']), Hours: 3 };
 
-const outOfBoundsReason = async (events: readonly object[], header: object = {}) =>
-  beyondModel(validateTrace(await ticksTrace(events, header), space), constants);
+const reasonFor = async (events: readonly object[], header: object = {}) =>
+  outOfBoundsReason(validateTrace(await ticksTrace(events, header), space), constants);
 
 const logged = (process: string, seq: number, clock: object, event: object) => ({
   process,
@@ -27,14 +27,14 @@ const logged = (process: string, seq: number, clock: object, event: object) => (
 
 describe('a diverging trace', () => {
   it('is inconclusive if it leaves the bounds of the model, and the bound is named', async () => {
-    expect(await outOfBoundsReason([tick('a', 1), tick('z', 1), tick('a', 2)])).toBe(
+    expect(await reasonFor([tick('a', 1), tick('z', 1), tick('a', 2)])).toBe(
       'the trace exceeds the model\'s bounds at run.ndjson:3: Tick has p = z, but Name is {"a", "b"} in the model. It conforms up to that point. Validate it against a model with a larger Name or, for a bundled specification, use --engine model.',
     );
   });
 
   it('diverges if it fails within the bounds, whatever follows', async () => {
-    expect(await outOfBoundsReason([tick('a', 2), tick('z', 1)])).toBeUndefined();
-    expect(await outOfBoundsReason([tick('a', 1), tick('a', 1)])).toBeUndefined();
+    expect(await reasonFor([tick('a', 2), tick('z', 1)])).toBeUndefined();
+    expect(await reasonFor([tick('a', 1), tick('a', 1)])).toBeUndefined();
   });
 
   it('of several processes is checked on all events that do not follow an out-of-bounds one', async () => {
@@ -42,11 +42,9 @@ describe('a diverging trace', () => {
     const follower = logged('q', 1, { p: 1 }, tick('a', 2));
     const order = { order: 'clock' };
     const valid = logged('q', 0, {}, tick('a', 1));
-    expect(await outOfBoundsReason([outOfBounds, valid, follower], order)).toContain(
-      'run.ndjson:2: Tick has p = z',
-    );
+    expect(await reasonFor([outOfBounds, valid, follower], order)).toContain('run.ndjson:2: Tick has p = z');
     const wrong = logged('q', 0, {}, tick('a', 2));
-    expect(await outOfBoundsReason([outOfBounds, wrong, follower], order)).toBeUndefined();
+    expect(await reasonFor([outOfBounds, wrong, follower], order)).toBeUndefined();
   });
 });
 
@@ -56,7 +54,7 @@ it('a numeric constant in the failing conjunct is suggested as the cause', async
     space,
   );
   const withReason = (text: string) =>
-    nearBound(
+    boundHint(
       explainTrace(validation, () => ({
         holds: false,
         satisfied: 0,

@@ -10,11 +10,11 @@ import { nextEvents, type Validation } from '../validate.js';
 import {
   entriesOf,
   firstOf,
+  literalType,
   mistypedInit,
   mistypedParameter,
   mistypedState,
   rangeOf,
-  spelledType,
   typeMismatch,
 } from './type-mismatch.js';
 
@@ -35,7 +35,7 @@ interface OutOfBoundsValue {
  * @param advice formats the advice for a constant that lacks a value
  * @returns the message
  */
-export function beyondModel(
+export function outOfBoundsReason(
   validation: Validation,
   constants: Constants | undefined,
   advice: (constant: string, value: TlaValue) => string = largerModelAdvice,
@@ -60,8 +60,10 @@ export function beyondModel(
   if (outside === undefined) return undefined;
   const { place } = order.event(firstOutside, inBounds[firstOutside] as number) ?? {};
   excludeDependants(inBounds, order.needs);
-  const matchesUpTo = outcome.maximal.some(({ cut }) => cut.every((count, i) => count === inBounds[i]));
-  if (!matchesUpTo) return undefined;
+  const matchesWithinBounds = outcome.maximal.some(({ cut }) =>
+    cut.every((count, i) => count === inBounds[i]),
+  );
+  if (!matchesWithinBounds) return undefined;
   return `the trace exceeds the model's bounds${formatLocation(place)}: ${outside.text}. It conforms up to that point. ${advice(outside.constant, outside.value)}`;
 }
 
@@ -75,12 +77,12 @@ function largerModelAdvice(constant: string): string {
 }
 
 /** Shrinks a cut to exclude every event that depends on an excluded one. */
-function excludeDependants(inBounds: number[], needs: Validation['order']['needs']): void {
+function excludeDependants(inBounds: number[], predecessorsOf: Validation['order']['needs']): void {
   for (let changed = true; changed; ) {
     changed = false;
     for (let process = 0; process < inBounds.length; process++) {
       const hasExcludedDependency = (): boolean =>
-        needs(process, (inBounds[process] as number) - 1).some(
+        predecessorsOf(process, (inBounds[process] as number) - 1).some(
           (count, other) => count > (inBounds[other] as number),
         );
       while ((inBounds[process] as number) > 0 && hasExcludedDependency()) {
@@ -95,59 +97,62 @@ function excludeDependants(inBounds: number[], needs: Validation['order']['needs
 function createDomainLookup(
   space: StateSpace,
 ): (action: string, parameter: number) => ReadonlyMap<string, TlaValue> {
-  const known = new Map<string, ReadonlyMap<string, TlaValue>>();
+  const cache = new Map<string, ReadonlyMap<string, TlaValue>>();
   return (action, parameter) =>
-    getOrCreate(known, `${action} ${parameter}`, () => {
+    getOrCreate(cache, `${action} ${parameter}`, () => {
       return new Map(rangeOf(space, action, parameter).map((value) => [looseKey(value), value]));
     });
 }
 
 function outOfBoundsParameter(
-  { question }: EventKind,
+  { question: eventQuery }: EventKind,
   space: StateSpace,
   constants: Constants,
   domainOf: ReturnType<typeof createDomainLookup>,
 ): OutOfBoundsValue | undefined {
-  if (question?.action === undefined) return undefined;
-  const { action, parameters } = question;
+  if (eventQuery?.action === undefined) return undefined;
+  const { action, parameters } = eventQuery;
   for (const [i, pattern] of parameters.entries()) {
     if (pattern?.type !== 'whole') continue;
     const values = domainOf(action, i);
     if (values.size === 0 || values.has(pattern.key)) continue;
     // No larger model would have a value of the wrong type.
-    const fits = (value: TlaValue): boolean =>
+    const matchesOrIsMistyped = (value: TlaValue): boolean =>
       matches(pattern, value) || typeMismatch(pattern, value, '') !== undefined;
-    if ([...values.values()].some(fits)) continue;
+    if ([...values.values()].some(matchesOrIsMistyped)) continue;
     const domain = new Set(values.keys());
-    const from =
+    const bound =
       boundingSet(domain, pattern.key, constants) ?? exceededBound(domain, pattern.value, constants);
-    if (from === undefined) continue;
+    if (bound === undefined) continue;
     const formal = space.actions.get(action)?.formals?.[i] ?? `parameter ${i + 1}`;
-    const text = `${action} has ${formal} = ${key(pattern.value).replaceAll('"', '')}, but ${from[0]} is ${key(from[1])} in the model`;
-    return { constant: from[0], value: pattern.value, text };
+    const text = `${action} has ${formal} = ${key(pattern.value).replaceAll('"', '')}, but ${bound[0]} is ${key(bound[1])} in the model`;
+    return { constant: bound[0], value: pattern.value, text };
   }
   return undefined;
 }
 
-/** A name that the logged state uses as an argument of a function on a constant set, and that no constant contains. */
+/**
+ * Finds an out-of-bounds key in the logged state: the function's domain is a constant set, and no constant contains the
+ * key.
+ */
 function unknownKey(
-  { steps }: EventKind,
+  { steps: stepQuery }: EventKind,
   space: StateSpace,
   constants: Constants,
 ): OutOfBoundsValue | undefined {
   const [initial] = space.initial;
   if (initial === undefined) return undefined;
-  for (const [index, pattern] of (steps.after ?? []).entries()) {
+  for (const [index, pattern] of (stepQuery.after ?? []).entries()) {
     if (pattern?.type !== 'at') continue;
     const entries = entriesOf(space.values(initial)[index] as TlaValue);
     const domain = new Set(entries.map(([argument]) => looseKey(argument)));
     for (const { argument, key: name } of pattern.entries) {
-      if (domain.has(name) || typeof argument !== 'string' || spelledType(argument) !== undefined) continue;
-      const from = boundingSet(domain, name, constants);
-      if (from === undefined || from[1].elements.length !== domain.size) continue;
+      if (domain.has(name) || typeof argument !== 'string' || literalType(argument) !== undefined) continue;
+      const bound = boundingSet(domain, name, constants);
+      if (bound === undefined || bound[1].elements.length !== domain.size) continue;
       if (Object.values(constants).some((value) => looseKey(value).includes(name))) continue;
-      const text = `${space.variables[index]} has the key ${argument}, but ${from[0]} is ${key(from[1])} in the model`;
-      return { constant: from[0], value: argument, text };
+      const text = `${space.variables[index]} has the key ${argument}, but ${bound[0]} is ${key(bound[1])} in the model`;
+      return { constant: bound[0], value: argument, text };
     }
   }
   return undefined;
@@ -209,7 +214,7 @@ function exceededBound(
 }
 
 /** Suggests a model bound as the cause of a divergence, if the failing conjunct mentions a numeric constant. */
-export function nearBound(
+export function boundHint(
   { first, prefixes }: Pick<DivergenceReport, 'first' | 'prefixes'>,
   constants: Constants = {},
 ): string | undefined {
@@ -233,15 +238,16 @@ export function nearBound(
  *
  * @returns the message
  */
-export function damagedBefore(
+export function corruptLineReason(
   { outcome: { first } }: Pick<Validation, 'outcome'>,
-  { leftOut = [] }: Pick<Trace, 'leftOut'>,
+  { leftOut: skippedLines = [] }: Pick<Trace, 'leftOut'>,
 ): string | undefined {
   if (first === undefined) return undefined;
   const { file, line = 0 } = first.place;
-  const missing = leftOut.find(
-    ({ damaged, file: skippedFile }) => damaged !== undefined && (skippedFile !== file || damaged <= line),
+  const corrupt = skippedLines.find(
+    ({ damaged: corruptLine, file: skippedFile }) =>
+      corruptLine !== undefined && (skippedFile !== file || corruptLine <= line),
   );
-  if (missing === undefined) return undefined;
-  return `the trace matches up to ${file}:${line}, but ${missing.file}:${missing.damaged} was skipped as corrupt${missing.reason === 'not JSON' ? ' JSON' : ''} and may be the missing step. Repair that line, or remove it if it is not an event.`;
+  if (corrupt === undefined) return undefined;
+  return `the trace matches up to ${file}:${line}, but ${corrupt.file}:${corrupt.damaged} was skipped as corrupt${corrupt.reason === 'not JSON' ? ' JSON' : ''} and may be the missing step. Repair that line, or remove it if it is not an event.`;
 }

@@ -1,11 +1,11 @@
 import type { Evaluator } from '@synod/compiler';
 import { EvaluationError, InputError, type TlaValue } from '@synod/tla';
 import { type Conjunct, shownConjuncts } from '../../conjunct.js';
-import { named } from '../../state-values.js';
+import { namedValues } from '../../state-values.js';
 import { differences } from '../pattern/pattern.js';
 import type { EventReport, MismatchReport, NearestReport } from '../report.js';
-import { type EventKind, isAsObserved } from '../search/bind.js';
-import type { StateSpace, StepQuestion } from '../space/state-space.js';
+import { type EventKind, satisfiesChecks } from '../search/bind.js';
+import type { StateSpace, StepQuery } from '../space/state-space.js';
 import { mistypedParameter, mistypedState } from './type-mismatch.js';
 
 /** The result of evaluating an action's guards in a state: how many conjuncts hold, and which are false. */
@@ -26,7 +26,7 @@ export type ExplainGuards = (
   action: string,
   parameters: readonly TlaValue[],
   state: number,
-  logged?: StepQuestion['after'],
+  logged?: StepQuery['after'],
 ) => Guards | undefined;
 
 /** The maximum number of transitions examined for the closest step, and of guard evaluations. */
@@ -46,12 +46,15 @@ export function explainMismatch(
   guards: ExplainGuards | undefined,
 ): MismatchReport {
   const report = stepMismatch(space, states, kind, event, guards);
-  const inParameters = report.kind === 'observation' ? undefined : mistypedParameter(space, states, kind);
+  const parameterMismatch =
+    report.kind === 'observation' ? undefined : mistypedParameter(space, states, kind);
   // A comparison of values of different types is an error in TLA+, so there is no false condition to show.
-  if (inParameters !== undefined)
-    return { ...report, message: `${report.message}: ${inParameters.message}`, conjuncts: [] };
-  const inState = report.kind === 'observation' ? mistypedState(space, states, kind) : undefined;
-  return inState === undefined ? report : { ...report, message: `${report.message}: ${inState.message}` };
+  if (parameterMismatch !== undefined)
+    return { ...report, message: `${report.message}: ${parameterMismatch.message}`, conjuncts: [] };
+  const stateMismatch = report.kind === 'observation' ? mistypedState(space, states, kind) : undefined;
+  return stateMismatch === undefined
+    ? report
+    : { ...report, message: `${report.message}: ${stateMismatch.message}` };
 }
 
 function stepMismatch(
@@ -61,12 +64,12 @@ function stepMismatch(
   event: EventReport,
   guards: ExplainGuards | undefined,
 ): MismatchReport {
-  const { question, steps } = kind;
+  const { question: eventQuery, steps: stepQuery } = kind;
   if (states.length === 0) {
     const message = 'no initial state matches the values in "init"';
     return { event, kind: 'init', message, conjuncts: [], possible: [] };
   }
-  if (question === undefined) {
+  if (eventQuery === undefined) {
     const message = `the logged values do not match ${describeStates(states)} or any successor state`;
     return {
       event,
@@ -74,48 +77,48 @@ function stepMismatch(
       message,
       conjuncts: [],
       possible: [],
-      ...nearest(space, states, kind),
+      ...closestStep(space, states, kind),
     };
   }
-  const exactQuery: StepQuestion = { ...question, after: undefined, some: true };
-  const actionQuery: StepQuestion = { ...exactQuery, parameters: [] };
-  const possible = labelsOf(space, states, actionQuery);
-  const leftOut = isTruncated(space, states, actionQuery);
+  const exactQuery: StepQuery = { ...eventQuery, after: undefined, some: true };
+  const actionQuery: StepQuery = { ...exactQuery, parameters: [] };
+  const enabledLabels = labelsOf(space, states, actionQuery);
+  const hasMoreSteps = isTruncated(space, states, actionQuery);
   const failingConjuncts = (): readonly Conjunct[] => [
-    ...membershipViolations(space, states, steps),
-    ...(nearestGuards(space, states, steps, guards, ({ holds }) => !holds)?.conjuncts ?? []),
+    ...membershipViolations(space, states, stepQuery),
+    ...(nearestGuards(space, states, stepQuery, guards, ({ holds }) => !holds)?.conjuncts ?? []),
   ];
-  const action = question.action ?? 'a step';
-  if (possible.length === 0 && !leftOut) {
+  const action = eventQuery.action ?? 'a step';
+  if (enabledLabels.length === 0 && !hasMoreSteps) {
     const message = `${action} is not enabled in ${describeStates(states)}`;
-    return { event, kind: 'action', message, conjuncts: failingConjuncts(), possible };
+    return { event, kind: 'action', message, conjuncts: failingConjuncts(), possible: enabledLabels };
   }
   if (labelsOf(space, states, exactQuery).length === 0) {
-    if (leftOut && !hasAllParameters(space, question)) {
+    if (hasMoreSteps && !hasAllParameters(space, eventQuery)) {
       const message = `${action} does not lead from ${describeStates(states)} to the logged state with any parameters`;
-      return { event, kind: 'observation', message, conjuncts: failingConjuncts(), possible };
+      return { event, kind: 'observation', message, conjuncts: failingConjuncts(), possible: enabledLabels };
     }
     const message =
-      possible.length > 0
+      enabledLabels.length > 0
         ? `${action} is enabled in ${describeStates(states, 'at least one')}, but not with these parameters`
         : `${action} is not enabled in ${describeStates(states)} with these parameters; there are too many other values to try`;
-    return { event, kind: 'parameters', message, conjuncts: failingConjuncts(), possible };
+    return { event, kind: 'parameters', message, conjuncts: failingConjuncts(), possible: enabledLabels };
   }
   const message = `${event.text} is enabled in ${describeStates(states, 'at least one')}, but does not lead to the logged state`;
   // The program may have taken the action with a witness that a guard rules out, while other witnesses are allowed.
-  const exact = nearestGuards(space, states, steps, guards, ({ mismatches }) => mismatches === 0);
+  const exact = nearestGuards(space, states, stepQuery, guards, ({ mismatches }) => mismatches === 0);
   return {
     event,
     kind: 'observation',
     message,
     conjuncts: exact?.conjuncts ?? [],
-    possible,
-    ...nearest(space, states, kind),
+    possible: enabledLabels,
+    ...closestStep(space, states, kind),
   };
 }
 
 /** Whether the event gives every parameter. */
-function hasAllParameters({ actions }: StateSpace, { action = '', parameters }: StepQuestion): boolean {
+function hasAllParameters({ actions }: StateSpace, { action = '', parameters }: StepQuery): boolean {
   return parameters.filter((pattern) => pattern !== undefined).length === actions.get(action)?.arity;
 }
 
@@ -123,7 +126,7 @@ function hasAllParameters({ actions }: StateSpace, { action = '', parameters }: 
 function membershipViolations(
   space: StateSpace,
   states: readonly number[],
-  query: StepQuestion,
+  query: StepQuery,
 ): readonly Conjunct[] {
   const [state] = states;
   return state === undefined ? [] : (space.unfound?.(state, query).outside ?? []);
@@ -134,16 +137,12 @@ function describeStates(states: readonly number[], quantifier = 'any'): string {
 }
 
 /** Whether a query has too many transitions to enumerate. */
-export function isTruncated(space: StateSpace, states: readonly number[], query: StepQuestion): boolean {
+export function isTruncated(space: StateSpace, states: readonly number[], query: StepQuery): boolean {
   return states.some((state) => space.unfound?.(state, query).leftOut === true);
 }
 
 /** The distinct, sorted labels of the transitions that match a query. */
-export function labelsOf(
-  space: StateSpace,
-  states: readonly number[],
-  query: StepQuestion,
-): readonly string[] {
+export function labelsOf(space: StateSpace, states: readonly number[], query: StepQuery): readonly string[] {
   const labels = new Set<string>();
   let examined = 0;
   for (const state of states) {
@@ -162,7 +161,7 @@ export function labelsOf(
 function nearestGuards(
   space: StateSpace,
   states: readonly number[],
-  query: StepQuestion,
+  query: StepQuery,
   guards: ExplainGuards | undefined,
   isCandidate: (result: Guards) => boolean,
 ): Guards | undefined {
@@ -185,22 +184,22 @@ function nearestGuards(
 }
 
 /** Finds the successor, or the state itself, with the fewest differences from the observation. */
-function nearest(
+function closestStep(
   space: StateSpace,
   states: readonly number[],
-  { question, steps, checks }: EventKind,
+  { question: eventQuery, steps: stepQuery, checks }: EventKind,
 ): { readonly nearest?: NearestReport } {
-  const sampleQuery: StepQuestion = { ...steps, after: undefined, some: true };
+  const sampleQuery: StepQuery = { ...stepQuery, after: undefined, some: true };
   let best: NearestReport | undefined;
   let examined = 0;
   const consider = (state: number, label: string | undefined): void => {
-    if (isAsObserved(checks, state)) return;
+    if (satisfiesChecks(checks, state)) return;
     const candidate = checks.flatMap(({ name, pattern, read }) => differences(pattern, read(state), name));
     if (best !== undefined && candidate.length >= best.differences.length) return;
     best = { ...(label === undefined ? {} : { label }), differences: candidate };
   };
   for (const state of states) {
-    if (question === undefined) consider(state, undefined);
+    if (eventQuery === undefined) consider(state, undefined);
     for (const { label, to } of space.steps(state, sampleQuery)) {
       if (++examined > maxSteps) break;
       consider(to, label.key);
@@ -213,18 +212,18 @@ function nearest(
  * Creates a guard explainer from a module's evaluator. It returns undefined for anything that it cannot evaluate, such
  * as an unknown action.
  */
-export function guardsOf(text: Evaluator, space: StateSpace): ExplainGuards {
+export function guardsOf(specEvaluator: Evaluator, space: StateSpace): ExplainGuards {
   return (action, parameters, state, logged = []) => {
     // A variable that the step leaves unassigned cannot confirm the event's observation.
     const count = (next: readonly (TlaValue | undefined)[]): number =>
       logged.reduce((sum, pattern, index) => {
         if (pattern === undefined) return sum;
-        const value = next[text.variables.indexOf(space.variables[index] as string)];
+        const value = next[specEvaluator.variables.indexOf(space.variables[index] as string)];
         return sum + (value === undefined ? 1 : differences(pattern, value, '').length);
       }, 0);
     try {
-      const values = named(space.variables, space.values(state));
-      const { holds, satisfied, conjuncts, mismatches } = text.explainEvent(
+      const values = namedValues(space.variables, space.values(state));
+      const { holds, satisfied, conjuncts, mismatches } = specEvaluator.explainEvent(
         action,
         parameters,
         values,

@@ -1,4 +1,4 @@
-import { type EventKind, isAsObserved } from '../search/bind.js';
+import { type EventKind, satisfiesChecks } from '../search/bind.js';
 import type { TraceEvent } from '../trace.js';
 import { nextEvents, type Validation } from '../validate.js';
 
@@ -7,7 +7,7 @@ const maxPrefixes = 20;
 /** The number of earlier events to search for the original. Each candidate has to be materialized. */
 const maxDistance = 100_000;
 
-/** If an unmatched event would match as a repetition of an earlier one, says how to allow that. */
+/** If an unmatched event would match as a repetition of an earlier one, returns advice on how to allow it. */
 export function repeatedStepAdvice({ outcome, order, search }: Validation): string | undefined {
   const { kinds } = search.binder;
   for (const { cut, states } of outcome.maximal.slice(0, maxPrefixes)) {
@@ -15,7 +15,7 @@ export function repeatedStepAdvice({ outcome, order, search }: Validation): stri
       const ids = Array.from(search.kinds[process] ?? []);
       const kind = kinds[ids[index] as number] as EventKind;
       const action = kind.question?.action;
-      if (action === undefined || !states.some((state) => isAsObserved(kind.checks, state))) continue;
+      if (action === undefined || !states.some((state) => satisfiesChecks(kind.checks, state))) continue;
       const stepAt = (i: number): string | undefined =>
         search.binder.stepKey(order.event(process, i) as TraceEvent);
       const step = stepAt(index);
@@ -26,9 +26,9 @@ export function repeatedStepAdvice({ outcome, order, search }: Validation): stri
           (id, i) => kinds[id]?.question?.action === action && i >= index - maxDistance && stepAt(i) === step,
         );
       if (earlier < 0) continue;
-      const [now, before] = [index, earlier].map((i) => order.event(process, i)?.place);
-      const location = (place: typeof now): string => `${place?.file ?? 'line'}:${place?.line}`;
-      return `${location(now)} has the same action and parameters as ${location(before)}. If it is a retransmission, add "repeatable": ["${action}"] to the header or mapping`;
+      const [current, original] = [index, earlier].map((i) => order.event(process, i)?.place);
+      const location = (place: typeof current): string => `${place?.file ?? 'line'}:${place?.line}`;
+      return `${location(current)} has the same action and parameters as ${location(original)}. If it is a retransmission, add "repeatable": ["${action}"] to the header or mapping`;
     }
   }
   return undefined;

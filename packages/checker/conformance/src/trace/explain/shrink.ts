@@ -94,12 +94,12 @@ function deltaDebug(
     order.logs.flatMap((processEvents, process) => processEvents.slice(0, matchedCut?.[process])),
   );
   let retained = trace.events.filter((event) => prefix.has(event) && event !== first);
-  const all = retained.length;
+  const originalCount = retained.length;
   for (let size = Math.ceil(retained.length / 2); size >= 1; ) {
     let removed = false;
     for (let start = retained.length - size; start > -size; start -= size) {
       if (options.expired?.() === true) {
-        if (retained.length === all) throw timeoutError(outcome.matched, first.place);
+        if (retained.length === originalCount) throw timeoutError(outcome.matched, first.place);
         return [...retained, first];
       }
       const candidate = [...retained.slice(0, Math.max(0, start)), ...retained.slice(start + size)];
@@ -155,7 +155,7 @@ interface Subsequence {
   readonly states: readonly number[];
   /** The index after the last event taken; 0 if none was taken. */
   readonly next: number;
-  readonly before: Subsequence | undefined;
+  readonly parent: Subsequence | undefined;
 }
 
 /**
@@ -189,26 +189,26 @@ function shortestSubsequence(
   const nextOfEach = nextOfKinds(kinds, failing);
   const earliest = new Map<string, number>();
   let examined = 0;
-  let choices: Subsequence[] = [{ states: search.starts, next: 0, before: undefined }];
+  let frontier: Subsequence[] = [{ states: search.starts, next: 0, parent: undefined }];
   if (fails(search.starts)) return [failing];
-  while (choices.length > 0) {
+  while (frontier.length > 0) {
     const longer: Subsequence[] = [];
-    for (const choice of choices) {
+    for (const subsequence of frontier) {
       if (options.expired?.() === true) throw timeoutError(failing, first.place);
-      for (const i of nextOfEach(choice.next)) {
+      for (const i of nextOfEach(subsequence.next)) {
         if (++examined > maxSubsequences) return undefined;
-        const states = successors(search.matcher, kinds[i] as number, choice.states);
+        const states = successors(search.matcher, kinds[i] as number, subsequence.states);
         if (states.length === 0) continue;
-        const name = states.join(' ');
-        const known = earliest.get(name);
-        if (known !== undefined && known <= i) continue;
-        const extended = { states, next: i + 1, before: choice };
-        if (known === undefined && fails(states)) return [...eventsOf(extended), failing];
-        earliest.set(name, i);
+        const statesKey = states.join(' ');
+        const earliestIndex = earliest.get(statesKey);
+        if (earliestIndex !== undefined && earliestIndex <= i) continue;
+        const extended = { states, next: i + 1, parent: subsequence };
+        if (earliestIndex === undefined && fails(states)) return [...eventsOf(extended), failing];
+        earliest.set(statesKey, i);
         longer.push(extended);
       }
     }
-    choices = longer;
+    frontier = longer;
   }
   return undefined;
 }
@@ -223,9 +223,9 @@ function successors(
   return [...reached].toSorted((a, b) => a - b);
 }
 
-function eventsOf(choice: Subsequence): readonly number[] {
+function eventsOf(subsequence: Subsequence): readonly number[] {
   const events: number[] = [];
-  for (let current = choice; current.before !== undefined; current = current.before)
+  for (let current = subsequence; current.parent !== undefined; current = current.parent)
     events.push(current.next - 1);
   return events.toReversed();
 }

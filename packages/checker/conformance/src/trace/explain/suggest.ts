@@ -80,7 +80,7 @@ function missingStepSuggestions(validation: Validation, options: SearchOptions):
   return [...best.values()];
 }
 
-/** Tries making an action hidden. */
+/** Computes how many events would match if an action were hidden. */
 function hiddenAction(validation: Validation, action: string, options: SearchOptions): SuggestionReport {
   const { search, space, trace, order } = validation;
   const queries = [...trace.header.hidden, action].map((name) => ({
@@ -121,8 +121,8 @@ function maxMatched(
     return first + searchTotal(trace, search.kinds[0] ?? [], matcher, states, options, first).matched;
   }
   const kinds = search.kinds.map((processKinds) => Array.from(processKinds));
-  const { end, stuck } = searchPartial({ matcher, order, kinds }, states, options, cut);
+  const { end, deadEnds } = searchPartial({ matcher, order, kinds }, states, options, cut);
   return end === undefined
-    ? stuck.reduce((max, node) => Math.max(max, cutSize(node.cut)), 0)
+    ? deadEnds.reduce((max, node) => Math.max(max, cutSize(node.cut)), 0)
     : eventCount(trace);
 }

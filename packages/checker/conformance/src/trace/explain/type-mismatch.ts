@@ -1,7 +1,7 @@
 import { isTuple, key, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import { integerKey, looseKey, matches, type Pattern } from '../pattern/pattern.js';
 import type { EventKind } from '../search/bind.js';
-import type { SpaceStep, StateSpace, StepQuestion } from '../space/state-space.js';
+import type { SpaceStep, StateSpace, StepQuery } from '../space/state-space.js';
 import type { Validation } from '../validate.js';
 
 /** A value of the wrong type in a trace, which no step can match. */
@@ -72,15 +72,15 @@ function compareScalars(logged: TlaValue, value: TlaValue, path: string): TypeMi
   const [actual, expected] = [logged, value].map((side) =>
     typeof side === 'bigint' ? 'number' : typeof side,
   );
-  if (actual === expected || spelledType(logged) === undefined) return undefined;
-  if (spelledType(logged) !== spelledType(value)) return undefined;
+  if (actual === expected || literalType(logged) === undefined) return undefined;
+  if (literalType(logged) !== literalType(value)) return undefined;
   const text = typeof logged === 'bigint' ? String(logged) : JSON.stringify(logged);
   const message = `${path} is the ${actual} ${text} in the trace, but a ${expected} is expected`;
   return { kind: 'scalar', message };
 }
 
-/** The type of a number or boolean, or of the one that a string spells. */
-export function spelledType(value: TlaValue): 'number' | 'boolean' | undefined {
+/** The type of a number or boolean, or of the one that a string represents, such as `"1"`. */
+export function literalType(value: TlaValue): 'number' | 'boolean' | undefined {
   if (typeof value === 'object' || typeof value === 'symbol') return undefined;
   if (/^-?\d+$/.test(String(value))) return 'number';
   return /^(?:true|false)$/i.test(String(value)) ? 'boolean' : undefined;
@@ -94,17 +94,17 @@ function compareEntry(
 ): TypeMismatch | undefined {
   const entries = entriesOf(value);
   const argumentKey = looseKey(argument);
-  const same =
+  const entry =
     entries.find(([candidate]) => looseKey(candidate) === argumentKey) ??
     entries.find(([candidate]) => candidate === integerKey(argument));
-  if (same === undefined && integerKey(argument) !== undefined) return undefined;
-  if (same !== undefined) return compareValues(same[1], `${path}[${textOf(same[0])}]`);
+  if (entry === undefined && integerKey(argument) !== undefined) return undefined;
+  if (entry !== undefined) return compareValues(entry[1], `${path}[${textOf(entry[0])}]`);
   if (typeof argument !== 'string') {
     return firstOf(entries, ([candidate]) => compareScalars(argument, candidate, `a key of ${path}`));
   }
-  const type = spelledType(argument);
+  const type = literalType(argument);
   if (type === undefined || !entries.some(([candidate]) => typeof candidate === type)) return undefined;
-  if (entries.some(([candidate]) => typeof candidate === 'string' && spelledType(candidate) === type))
+  if (entries.some(([candidate]) => typeof candidate === 'string' && literalType(candidate) === type))
     return undefined;
   const message = `the keys of ${path} are strings in the trace (${key(argument)}), as in every JSON object, but ${type}s are expected; write {"#map": [[${argument.toLowerCase()}, ...], ...]}`;
   return { kind: 'keys', message };
@@ -112,7 +112,7 @@ function compareEntry(
 
 function textOf(argument: TlaValue): string {
   if (typeof argument === 'symbol') return nameOf(argument);
-  return typeof argument === 'string' && spelledType(argument) === undefined ? argument : key(argument);
+  return typeof argument === 'string' && literalType(argument) === undefined ? argument : key(argument);
 }
 
 /** The entries of a function, tuple or record; none for any other value. */
@@ -125,11 +125,7 @@ export function entriesOf(value: TlaValue): readonly (readonly [TlaValue, TlaVal
 /** The maximum number of transitions whose types are compared with an event. */
 const maxTypedSteps = 200;
 
-function* sampleSteps(
-  space: StateSpace,
-  states: readonly number[],
-  query: StepQuestion,
-): Iterable<SpaceStep> {
+function* sampleSteps(space: StateSpace, states: readonly number[], query: StepQuery): Iterable<SpaceStep> {
   let count = 0;
   for (const state of states) {
     for (const step of space.steps(state, { ...query, after: undefined, some: true })) {
@@ -139,15 +135,15 @@ function* sampleSteps(
   }
 }
 
-/** A logged parameter that matches none of the values that it can take, because it has another type. */
+/** Finds a logged parameter that matches no value in its range because it has the wrong type. */
 export function mistypedParameter(
   space: StateSpace,
   states: readonly number[],
-  { question }: EventKind,
+  { question: eventQuery }: EventKind,
 ): TypeMismatch | undefined {
-  if (question?.action === undefined) return undefined;
-  const { action, parameters } = question;
-  const actionQuery: StepQuestion = { action, parameters: [] };
+  if (eventQuery?.action === undefined) return undefined;
+  const { action, parameters } = eventQuery;
+  const actionQuery: StepQuery = { action, parameters: [] };
   const labels = Array.from(sampleSteps(space, states, actionQuery), ({ label }) => label);
   return firstOf(parameters.entries(), ([index, pattern]) => {
     if (pattern === undefined) return undefined;
@@ -171,10 +167,10 @@ export function rangeOf(space: StateSpace, action: string, parameter: number): r
 export function mistypedState(
   space: StateSpace,
   states: readonly number[],
-  { question, steps, checks }: EventKind,
+  { question: eventQuery, steps: stepQuery, checks }: EventKind,
 ): TypeMismatch | undefined {
-  const targets = Array.from(sampleSteps(space, states, steps), ({ to }) => to);
-  const candidates = question === undefined ? [...states.slice(0, maxTypedSteps), ...targets] : targets;
+  const targets = Array.from(sampleSteps(space, states, stepQuery), ({ to }) => to);
+  const candidates = eventQuery === undefined ? [...states.slice(0, maxTypedSteps), ...targets] : targets;
   return firstOf(checks, ({ name, pattern, read }) => mistyped(pattern, candidates.map(read), name));
 }
 

@@ -1,9 +1,9 @@
 import { type Json, parseJson } from '@synod/tla';
 import * as z from 'zod';
-import { didYouMean } from '../../spelling.js';
+import { didYouMean } from '../../did-you-mean.js';
 import { createPatternReader } from '../pattern/read.js';
 import { parseExactly } from '../read/exact-numbers.js';
-import { describeValue, fieldText, firstFault } from '../read/field-errors.js';
+import { describeValue, fieldText, firstViolation } from '../read/field-errors.js';
 import { readHeader } from '../read/parse-line.js';
 import type { TraceHeader } from '../trace.js';
 import { createFail, type Fail } from './errors.js';
@@ -28,7 +28,7 @@ export interface Mapping {
   readonly header: TraceHeader;
   /** How lines that are not in the log's format are handled. */
   readonly otherLines: 'count' | 'refuse' | 'ignore';
-  /** Whether any rule indexes into a line that is an array. */
+  /** Whether a line that is an array is one record, because a rule indexes into it. */
   readonly takesArrays: boolean;
   /** How lines become records. Default: each JSON value is one. */
   readonly layout?: LogLayout;
@@ -47,7 +47,7 @@ export function readMapping(text: string, file: string): Mapping {
   const fail = createFail(content, file);
   parseJson(content, { file });
   const mapping = checkMapping(parseExactly(content), fail);
-  const { tables = {}, let: values = {}, every = {}, lines, otherLines = 'count' } = mapping;
+  const { tables = {}, let: values = {}, every: defaults = {}, lines, otherLines = 'count' } = mapping;
   const { spec, constants, model, init, hidden, repeatable, order } = mapping;
   const headerEntries = Object.entries({ spec, constants, model, init, hidden, repeatable, order });
   const headerLine = {
@@ -57,20 +57,20 @@ export function readMapping(text: string, file: string): Mapping {
     readonly [field: string]: Json;
   };
   const header = readHeader(headerLine, createPatternReader(), { file });
-  const known = new Set<string>();
+  const definedNames = new Set<string>();
   const allTables = Object.entries(tables).map(
     ([name, table]) => [name, readTable(table, fieldText(['tables', name]), fail)] as const,
   );
   const timeZone = readZoneField(mapping.timeZone, fail);
-  const scope: Scope = { names: known, tables: new Map(allTables), inEach: false, timeZone, fail };
+  const scope: Scope = { names: definedNames, tables: new Map(allTables), inEach: false, timeZone, fail };
   const names = new Map<string, Template>();
   for (const [name, value] of Object.entries(values)) {
     if (!/^[A-Za-z_]\w*$/.test(name))
       fail(`let[${JSON.stringify(name)}]`, 'a name may contain only letters, digits and _.');
     names.set(name, compileTemplate(value, `let.${name}`, scope));
-    known.add(name);
+    definedNames.add(name);
   }
-  const rules = lines.map((rule, index) => compileRule(rule, every, index + 1, scope));
+  const rules = lines.map((rule, index) => compileRule(rule, defaults, index + 1, scope));
   if (rules.every(({ ignore }) => ignore))
     fail('lines', 'every rule has "ignore"; at least one must produce an event.');
   const catchAll = rules.findIndex(({ conditions }) => conditions.length === 0) + 1;
@@ -81,10 +81,20 @@ export function readMapping(text: string, file: string): Mapping {
     );
   }
   // A line that is an array is one record if any rule indexes into it, and otherwise a list of records.
-  const takesArrays = /"\$(?:"|\[\d)/.test(content);
+  const arraysAreRecords = /"\$(?:"|\[\d)/.test(content);
   const layout = readLayout(mapping, fail);
   const usesFileName = content.includes('#file');
-  return { file, rules, names, headerLine, header, otherLines, takesArrays, layout, usesFileName };
+  return {
+    file,
+    rules,
+    names,
+    headerLine,
+    header,
+    otherLines,
+    takesArrays: arraysAreRecords,
+    layout,
+    usesFileName,
+  };
 }
 
 function readZoneField(name: string | undefined, fail: Fail): TimeZone | undefined {
@@ -99,22 +109,22 @@ const eventFields = ['action', 'params', ...commonNames] as const;
 /**
  * Compiles a rule.
  *
- * @param every the defaults for fields that the rule omits
+ * @param defaults the defaults for fields that the rule omits
  * @param number the rule's number, from 1
  * @throws the error of `scope.fail`
  */
-function compileRule(rule: RuleFile, every: CommonFields, number: number, scope: Scope): Rule {
-  const where = `rule ${number}`;
+function compileRule(rule: RuleFile, defaults: CommonFields, number: number, scope: Scope): Rule {
+  const ruleName = `rule ${number}`;
   const conditions = Object.entries(rule.when ?? {}).map(([field, expected]) =>
     readCondition(field, expected, (message) =>
-      scope.fail(`${where}: when[${JSON.stringify(field)}]`, message),
+      scope.fail(`${ruleName}: when[${JSON.stringify(field)}]`, message),
     ),
   );
   const groups = conditions.flatMap(({ names }) => names);
   const duplicate = groups.find((name, index) => groups.indexOf(name) < index || scope.names.has(name));
   if (duplicate !== undefined) {
     scope.fail(
-      where,
+      ruleName,
       `the name ${duplicate} is defined twice, by two capture groups or by "let" and a group.`,
     );
   }
@@ -122,24 +132,24 @@ function compileRule(rule: RuleFile, every: CommonFields, number: number, scope:
   if (rule.ignore === true) {
     if (ownFields.length > 0)
       scope.fail(
-        where,
+        ruleName,
         `"ignore" cannot be combined with ${ownFields.join(', ')}: an ignored line produces no event.`,
       );
-    return { title: `${where} (ignore)`, conditions, ignore: true, fields: new Map(), counted: false };
+    return { title: `${ruleName} (ignore)`, conditions, ignore: true, fields: new Map(), counted: false };
   }
-  const merged: RuleFile = { ...every, ...rule };
+  const merged: RuleFile = { ...defaults, ...rule };
   if (merged.action === undefined && merged.state === undefined && merged.derived === undefined) {
-    scope.fail(where, 'needs at least one of "action", "state", "derived" and "ignore".');
+    scope.fail(ruleName, 'needs at least one of "action", "state", "derived" and "ignore".');
   }
   const inner = { ...scope, names: new Set([...scope.names, ...groups]) };
-  const counted = merged.seq === 'count';
+  const isSeqCounted = merged.seq === 'count';
   const fields = new Map<string, Template>();
   for (const field of eventFields) {
-    if (merged[field] === undefined || (counted && field === 'seq')) continue;
-    fields.set(field, compileTemplate(merged[field], `${where}: ${field}`, inner));
+    if (merged[field] === undefined || (isSeqCounted && field === 'seq')) continue;
+    fields.set(field, compileTemplate(merged[field], `${ruleName}: ${field}`, inner));
   }
   const name = typeof merged.action === 'string' && /^\w+$/.test(merged.action) ? ` (${merged.action})` : '';
-  return { title: `${where}${name}`, conditions, ignore: false, fields, counted };
+  return { title: `${ruleName}${name}`, conditions, ignore: false, fields, counted: isSeqCounted };
 }
 
 /** Templates and conditions are validated when they are compiled. */
@@ -164,16 +174,16 @@ function checkMapping(json: Json, fail: Fail): MappingFile {
     return fail('the mapping', 'expected an object with "map": 1, "spec" and "lines".');
   }
   if (isDeeper(json, maxDepth)) return fail('the mapping', `nested more than ${maxDepth} levels deep.`);
-  const fault = firstFault(json, mappingSchema(parts));
+  const violation = firstViolation(json, mappingSchema(parts));
   // Return the original, because zod returns a copy.
-  if (fault === undefined) return json as unknown as MappingFile;
-  const { issue, actual } = fault;
+  if (violation === undefined) return json as unknown as MappingFile;
+  const { issue, actual } = violation;
   if (issue.code !== 'unrecognized_keys')
     return fail(formatPath(issue.path), `${issue.message}, but is ${actual}.`);
   const [key = ''] = issue.keys;
-  const known =
+  const knownFields =
     issue.path.length === 0 ? mappingFields : issue.path[0] === 'every' ? commonNames : ruleFields;
-  const advice = didYouMean(key, known) || `; expected one of ${known.join(', ')}`;
+  const advice = didYouMean(key, knownFields) || `; expected one of ${knownFields.join(', ')}`;
   return fail(formatPath([...issue.path, key]), `unknown field${advice}.`);
 }
 

@@ -35,8 +35,8 @@ export class Absent {
 }
 
 /** Converts a value, or returns why it cannot be converted. */
-export function convert(json: Json, as: Conversion, zone?: TimeZone): Json | Absent {
-  switch (as) {
+export function convert(json: Json, conversion: Conversion, zone?: TimeZone): Json | Absent {
+  switch (conversion) {
     case 'int':
       return toInt(json);
     case 'string':
@@ -93,8 +93,8 @@ function integer(digits: string): Json {
 
 /** Encodes pairs as a function: an object if all arguments are distinct plain strings, otherwise a `#map`. */
 export function functionOf(pairs: readonly (readonly [Json, Json])[]): Json {
-  const named = pairs.every(([argument]) => typeof argument === 'string' && !argument.startsWith('#'));
-  if (!named || pairs.length === 0) return { '#map': pairs };
+  const hasPlainKeys = pairs.every(([argument]) => typeof argument === 'string' && !argument.startsWith('#'));
+  if (!hasPlainKeys || pairs.length === 0) return { '#map': pairs };
   return new Set(pairs.map(([argument]) => argument)).size < pairs.length
     ? { '#map': pairs }
     : (Object.fromEntries(pairs) as Json);
@@ -114,14 +114,14 @@ function isPair(json: Json): json is readonly [Json, Json] {
  *
  * @throws the error of `fail`
  */
-export function readConstant(json: unknown, where: string, fail: Fail): Json {
+export function readConstant(json: unknown, mappingPath: string, fail: Fail): Json {
   try {
-    readPattern(json as Json, where, {});
+    readPattern(json as Json, mappingPath, {});
     return json as Json;
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     // The message starts with the constant's path, followed by the path within the value.
-    const end = error.message.indexOf(': ', where.length);
+    const end = error.message.indexOf(': ', mappingPath.length);
     return fail(error.message.slice(0, end), error.message.slice(end + 2));
   }
 }

@@ -18,7 +18,7 @@ function guessFormat(text: string): Guess {
 
 const patternExample = '{"pattern": "^(?<time>\\\\S+) (?<msg>.*)$"}';
 
-/** `looks like logfmt; set "format": "logfmt" in the mapping`. */
+/** Suggests a format for a line, as in `looks like logfmt; set "format": "logfmt" in the mapping`. */
 export function formatAdvice(text: string): string {
   const { description, format } = guessFormat(text);
   if (format === 'text')
@@ -37,7 +37,7 @@ export function hasTextAroundJson(text: string): boolean {
   return guessFormat(text).format === 'json-in-text';
 }
 
-/** Says how to read the fields inside a string. Undefined if it has none. */
+/** Returns advice on how to decode the fields inside a string, or undefined if it has none. */
 export function decodeAdvice(path: string, text: string): string | undefined {
   const { description, format } = guessFormat(text);
   if (format === 'text') return undefined;

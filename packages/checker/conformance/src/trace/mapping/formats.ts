@@ -1,5 +1,5 @@
 import { type Json, JsonScanner } from '@synod/tla';
-import { didYouMean } from '../../spelling.js';
+import { didYouMean } from '../../did-you-mean.js';
 import { describeValue } from '../read/field-errors.js';
 import { looksLikeJson, tryParse } from '../read/json-values.js';
 import type { Fail } from './errors.js';
@@ -9,12 +9,12 @@ import { maxRegexInputLength, readRegex } from './regex.js';
 /** The result of parsing a line, or a string inside one. */
 export type Parsed =
   | { readonly json: Json }
-  /** `damage` is set if the text is in the format but cannot be read, so it may have been meant as an event. */
-  | { readonly json?: undefined; readonly damage?: string };
+  /** `corruption` is set if the text is in the format but cannot be read, so it may have been meant as an event. */
+  | { readonly json?: undefined; readonly corruption?: string };
 
 /** A way to parse text into a record. */
 export interface LineFormat {
-  /** Completes "this line is not …". */
+  /** The name in messages, where it follows "this line is not". */
   readonly name: string;
   parse(text: string): Parsed;
 }
@@ -28,7 +28,7 @@ export const namedFormats: { readonly [name in (typeof formatNames)[number]]: Li
     parse(text) {
       const json = tryParse(text);
       if (typeof json === 'object' && json !== null) return { json };
-      return looksLikeJson(text) ? { damage: 'invalid JSON' } : {};
+      return looksLikeJson(text) ? { corruption: 'invalid JSON' } : {};
     },
   },
   'json-in-text': { name: 'JSON in text', parse: parseJsonInText },
@@ -36,8 +36,8 @@ export const namedFormats: { readonly [name in (typeof formatNames)[number]]: Li
     name: 'logfmt',
     parse(text) {
       const json = parseLogfmt(text);
-      if (json === 'unterminated') return { damage: 'unterminated quoted value' };
-      if (json === 'conflict') return { damage: 'conflicting values for msg or the first key' };
+      if (json === 'unterminated') return { corruption: 'unterminated quoted value' };
+      if (json === 'conflict') return { corruption: 'conflicting values for msg or the first key' };
       return json === undefined ? {} : { json };
     },
   },
@@ -52,9 +52,9 @@ const colourCodes = /\u001b\[[\d;]*m/g; // oxlint-disable-line no-control-regex
  *
  * @throws the error of `fail`
  */
-export function readFormat(json: unknown, where: string, fail: Fail): LineFormat {
+export function readFormat(json: unknown, mappingPath: string, fail: Fail): LineFormat {
   const entries: readonly unknown[] = Array.isArray(json) && json.length > 0 ? json : [json];
-  const formats = entries.map((entry) => readAlternative(entry, where, fail));
+  const formats = entries.map((entry) => readAlternative(entry, mappingPath, fail));
   return {
     name: [...new Set(formats.map(({ name }) => name))].join(' or '),
     parse(text) {
@@ -63,11 +63,11 @@ export function readFormat(json: unknown, where: string, fail: Fail): LineFormat
       let isCorrupt = false;
       for (const format of formats) {
         // A lenient format would hide a corrupt line.
-        if (format === namedFormats.text && 'damage' in failure) continue;
+        if (format === namedFormats.text && 'corruption' in failure) continue;
         if (isCorrupt && !validatesJson(format, plain)) continue;
         const parsed = format.parse(plain);
         if (parsed.json !== undefined) return parsed;
-        if (!('damage' in parsed)) continue;
+        if (!('corruption' in parsed)) continue;
         failure = parsed;
         // A line in another format may merely quote some JSON.
         isCorrupt ||= format !== namedFormats.json || /^\s*(?:\[\s*)?\{/.test(plain);
@@ -82,24 +82,24 @@ function validatesJson(format: LineFormat, text: string): boolean {
   return format === namedFormats.json || (format === namedFormats['json-in-text'] && /\{\s*"/.test(text));
 }
 
-function readAlternative(json: unknown, where: string, fail: Fail): LineFormat {
+function readAlternative(json: unknown, mappingPath: string, fail: Fail): LineFormat {
   const name = formatNames.find((candidate) => candidate === json);
   if (name !== undefined) return namedFormats[name];
   const { pattern, ...extra } = (typeof json === 'object' ? (json ?? {}) : {}) as { pattern?: unknown };
   if (typeof pattern !== 'string' || Object.keys(extra).length > 0) {
     const advice = typeof json === 'string' ? didYouMean(json, formatNames) : '';
     const expected = `${formatNames.map((known) => `"${known}"`).join(', ')} or {"pattern": …}`;
-    return fail(where, `expected ${expected}, got ${describeValue(json)}${advice}.`);
+    return fail(mappingPath, `expected ${expected}, got ${describeValue(json)}${advice}.`);
   }
   const regex = readRegex(pattern);
-  if (typeof regex === 'string') return fail(where, `invalid regular expression: ${regex}.`);
+  if (typeof regex === 'string') return fail(mappingPath, `invalid regular expression: ${regex}.`);
   if (regex.names.length === 0)
-    return fail(where, 'the pattern needs a named group for each field, such as (?<msg>.*).');
+    return fail(mappingPath, 'the pattern needs a named group for each field, such as (?<msg>.*).');
   return {
     name: 'matched by the pattern',
     parse(text) {
       if (text.length > maxRegexInputLength)
-        return { damage: `longer than ${maxRegexInputLength} characters` };
+        return { corruption: `longer than ${maxRegexInputLength} characters` };
       const groups = regex.expression.exec(text)?.groups;
       if (groups === undefined) return {};
       // A group that did not participate is undefined.
@@ -113,17 +113,18 @@ function readAlternative(json: unknown, where: string, fail: Fail): LineFormat {
 /** Parses the first JSON object with fields, and adds the text around it. A line may also have no object. */
 function parseJsonInText(text: string): Parsed {
   const start = text.search(/\{\s*"/);
-  if (start < 0) return looksLikeJson(text) ? { damage: 'invalid JSON' } : { json: around(text, '') };
+  if (start < 0)
+    return looksLikeJson(text) ? { corruption: 'invalid JSON' } : { json: surroundingText(text, '') };
   const scanned = new JsonScanner().scan(text, start);
   const json = scanned.type === 'end' ? tryParse(text.slice(start, scanned.at)) : undefined;
-  if (scanned.type !== 'end' || json === undefined) return { damage: 'invalid JSON' };
+  if (scanned.type !== 'end' || json === undefined) return { corruption: 'invalid JSON' };
   const [before, after] = [text.slice(0, start), text.slice(scanned.at)];
   // The object is the value of a field, so the start of the record is lost.
-  if (/"\s*:[\s[]*$/.test(before)) return { damage: 'invalid JSON' };
-  if (/\{\s*"/.test(after)) return { damage: 'more than one JSON object' };
-  return { json: { ...(json as object), ...around(before, after) } };
+  if (/"\s*:[\s[]*$/.test(before)) return { corruption: 'invalid JSON' };
+  if (/\{\s*"/.test(after)) return { corruption: 'more than one JSON object' };
+  return { json: { ...(json as object), ...surroundingText(before, after) } };
 }
 
-function around(before: string, after: string): { readonly [field: string]: string } {
+function surroundingText(before: string, after: string): { readonly [field: string]: string } {
   return { '#before': before.trim(), '#after': after.trim() };
 }

@@ -1,7 +1,7 @@
 import type { Json } from '@synod/tla';
 import { parseExactly } from '../read/exact-numbers.js';
 
-// The npm parsers accept any text, drop escapes and do not tell `1` from `"1"`, so a corrupt line would go unnoticed.
+// The npm parsers accept any text, drop escapes and do not distinguish `1` from `"1"`, so a corrupt line would go unnoticed.
 
 /** A key or a bare word, and optionally a value. Either may be quoted. */
 const token = /\s*("(?:[^"\\]|\\.)*"|[^\s="]*)(?:(=)("(?:[^"\\]|\\.)*"|(?!")\S*))?/y;
@@ -21,7 +21,7 @@ export function parseLogfmt(
     const [matched = '', key = '', equals, value = ''] = token.exec(text) ?? [];
     const isStuck = matched === '' || (key === '' && text[token.lastIndex] === '"');
     if (isStuck) return pairs.length > 0 || text[offset] === '=' ? 'unterminated' : undefined;
-    if (equals !== undefined && key !== '') pairs.push([unquote(key), typed(value)]);
+    if (equals !== undefined && key !== '') pairs.push([unquote(key), typedValue(value)]);
   }
   const [first] = pairs;
   if (first === undefined) return undefined;
@@ -31,7 +31,7 @@ export function parseLogfmt(
   return [first[0], 'msg'].some((key) => valuesOf(key).size > 1) ? 'conflict' : Object.fromEntries(pairs);
 }
 
-function typed(value: string): Json {
+function typedValue(value: string): Json {
   return /^(?:0|-?[1-9]\d{0,999}|true|false)$/.test(value) ? parseExactly(value) : unquote(value);
 }
 

@@ -2,7 +2,7 @@ import type { Json, Place } from '@synod/tla';
 import type { LogItem, LogValue } from '../read/json-values.js';
 import { type Line, rotatingLines } from '../read/split-lines.js';
 import type { TraceSource } from '../read/stream.js';
-import type { LeftOut } from '../trace.js';
+import type { SkippedLines } from '../trace.js';
 import type { Mapping } from './compile.js';
 import { Absent } from './convert.js';
 import { createRecordReader, withField } from './records.js';
@@ -14,7 +14,10 @@ import type { TemplateContext } from './template.js';
 export interface LogSource extends TraceSource {
   /** The number of events per process in earlier files of the same execution. Numbering continues from these counts. */
   readonly counts?: Map<string, number> | undefined;
-  /** Collects the titles of the rules that match. If it is given, the caller warns about unused rules, once for all files. */
+  /**
+   * Collects the titles of the rules that match. If it is given, the caller warns about unused rules, once for all
+   * files.
+   */
   readonly usedRules?: Set<string> | undefined;
   /** The files that were rotated out before this one, oldest first. */
   readonly archives?: readonly TraceSource[] | undefined;
@@ -35,7 +38,7 @@ export interface MappedLog {
   /** Warnings about skipped lines. Complete once all lines have been read. */
   readonly warnings: readonly string[];
   /** The skipped lines that may have been meant as events. Also complete only at the end. */
-  readonly leftOut: readonly LeftOut[];
+  readonly skippedLines: readonly SkippedLines[];
 }
 
 /**
@@ -45,7 +48,7 @@ export interface MappedLog {
  */
 export function mapLog(mapping: Mapping, source: LogSource): MappedLog {
   const warnings: string[] = [];
-  const leftOut: LeftOut[] = [];
+  const skippedLines: SkippedLines[] = [];
   const counts = source.counts ?? new Map<string, number>();
   async function* batches(): AsyncGenerator<Iterable<MappedLine>> {
     const tallies: LogTally[] = [];
@@ -57,11 +60,11 @@ export function mapLog(mapping: Mapping, source: LogSource): MappedLog {
       }
       warnings.push(...finishLog(mapping, tallies, source.usedRules));
     } finally {
-      // A reader that stops at a divergence must still learn of a corrupt line that may have caused it.
-      leftOut.push(...tallies.flatMap((tally) => tally.leftOut()));
+      // A reader that stops at a divergence still needs the corrupt lines, because one may have caused it.
+      skippedLines.push(...tallies.flatMap((tally) => tally.skippedLines()));
     }
   }
-  return { header: mapping.headerLine, batches: batches(), warnings, leftOut };
+  return { header: mapping.headerLine, batches: batches(), warnings, skippedLines };
 }
 
 /** @param source has the log's current name even for an archive, so that `#file` stays the same across rotations */
@@ -71,8 +74,12 @@ async function* mapFile(
   counts: Map<string, number>,
   tally: LogTally,
 ): AsyncGenerator<Iterable<MappedLine>> {
-  const { layout = { format: undefined, decode: [], split: [] }, takesArrays, usesFileName } = mapping;
-  const records = createRecordReader(layout, takesArrays);
+  const {
+    layout = { format: undefined, decode: [], split: [] },
+    takesArrays: arraysAreRecords,
+    usesFileName,
+  } = mapping;
+  const records = createRecordReader(layout, arraysAreRecords);
   const splitter = rotatingLines(tally.file);
   function* mapped(lines: Iterable<Line>): Generator<MappedLine> {
     for (const line of lines) yield* events(records.line(line), line.text);
@@ -80,7 +87,7 @@ async function* mapFile(
   function* events(items: readonly LogItem[], text: string): Generator<MappedLine> {
     for (const item of items) {
       if (item.json === undefined) {
-        tally.addUnreadable(isSelected(mapping.rules, item.record) ? { ...item, damaged: true } : item);
+        tally.addUnreadable(isSelected(mapping.rules, item.record) ? { ...item, isCorrupt: true } : item);
         continue;
       }
       const { json, place } = item;
@@ -98,10 +105,12 @@ async function* mapFile(
   yield events(records.end(), '');
 }
 
-/** Whether a rule selects a record by its other fields, which shows that it is an event although it cannot be decoded. */
+/**
+ * Whether a rule selects a record by its other fields, which shows that it is an event although it cannot be decoded.
+ */
 function isSelected(rules: readonly Rule[], record: Json | undefined): boolean {
   if (record === undefined) return false;
-  const rule = rules.find((candidate) => matchRule(candidate, record).type === 'fits');
+  const rule = rules.find((candidate) => matchRule(candidate, record).type === 'match');
   return rule !== undefined && !rule.ignore && rule.conditions.length > 0;
 }
 
@@ -112,8 +121,8 @@ function firstMatchingRule(
 ): { readonly rule: Rule; readonly groups: Groups } | undefined {
   for (const rule of rules) {
     const match = matchRule(rule, json);
-    if (match.type === 'fits') return { rule, groups: match.groups };
-    if (match.tooLong) tally.tooLong(place);
+    if (match.type === 'match') return { rule, groups: match.groups };
+    if (match.tooLong) tally.addTooLong(place);
   }
   return undefined;
 }

@@ -85,23 +85,23 @@ function stepInto(json: Json, key: PathStep): Json | undefined {
 
 /** Explains why a path selects nothing: `$.event.msg is missing ($.event has name, nid, state)`. */
 export function describeMissing(json: Json, path: FieldPath): string {
-  const { text, value, next } = deepest(json, path);
+  const { text, value, next } = longestPrefix(json, path);
   if (next === undefined) return `${path.text} is missing`;
   const reason =
     typeof next === 'object' && isArray(value)
       ? `${text} has no element whose ${next.field} is ${describeValue(next.equals)}`
-      : `${text} ${description(value)}`;
+      : `${text} ${describeContents(value)}`;
   return `${path.text} is missing (${undecodedAdvice(json, path) ?? reason})`;
 }
 
-/** If a path leads into a string that has fields, says how to decode it. */
+/** If a path leads into a string that has fields, returns advice on how to decode it. */
 export function undecodedAdvice(json: Json, path: FieldPath): string | undefined {
-  const { text, value, next } = deepest(json, path);
+  const { text, value, next } = longestPrefix(json, path);
   return next !== undefined && typeof value === 'string' ? decodeAdvice(text, value) : undefined;
 }
 
 /** The longest prefix of a path that selects a value, and the step that fails after it. */
-function deepest(json: Json, path: FieldPath): { text: string; value: Json; next?: PathStep } {
+function longestPrefix(json: Json, path: FieldPath): { text: string; value: Json; next?: PathStep } {
   let value: Json = json;
   let text: string = path.root;
   for (const next of path.steps) {
@@ -124,7 +124,7 @@ export function wildcardAdvice(text: string): string {
   return text.includes('[*]') ? ' To make an event of each element, put the path with [*] in "split".' : '';
 }
 
-function description(json: Json): string {
+function describeContents(json: Json): string {
   if (Array.isArray(json)) return `is an array of length ${json.length}`;
   return typeof json === 'object' && json !== null ? `has ${fieldNames(json)}` : `is ${describeValue(json)}`;
 }

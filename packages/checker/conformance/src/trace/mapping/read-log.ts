@@ -2,7 +2,7 @@ import { InputError } from '@synod/tla';
 import { checkOrder } from '../order.js';
 import { createPatternReader } from '../pattern/read.js';
 import { readEvent } from '../read/parse-line.js';
-import { logPositions } from '../read/sequence-numbers.js';
+import { createSequenceChecker } from '../read/sequence-numbers.js';
 import type { TraceStream } from '../read/stream.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import type { Mapping } from './compile.js';
@@ -15,31 +15,31 @@ import { type LogSource, type MappedLine, mapLog } from './map-log.js';
  * valid trace
  */
 export async function readMappedLog(mapping: Mapping, source: LogSource): Promise<Trace> {
-  const { batches, warnings, leftOut } = mapLog(mapping, source);
+  const { batches, warnings, skippedLines } = mapLog(mapping, source);
   const reader = createEventReader(mapping, source);
   const events: TraceEvent[] = [];
   for await (const batch of batches) for (const line of batch) events.push(reader.read(line));
   reader.finish();
-  return { header: mapping.header, events, warnings, leftOut };
+  return { header: mapping.header, events, warnings, leftOut: skippedLines };
 }
 
 /**
  * Like `readMappedLog`, but yields each event as soon as its line is complete. Skipped lines are known only at the end.
  */
 export function streamMappedLog(mapping: Mapping, source: LogSource): TraceStream {
-  const { batches, warnings, leftOut } = mapLog(mapping, source);
+  const { batches, warnings, skippedLines } = mapLog(mapping, source);
   const reader = createEventReader(mapping, source);
   async function* events(): AsyncGenerator<TraceEvent> {
     for await (const batch of batches) for (const line of batch) yield reader.read(line);
     reader.finish();
   }
-  return { header: mapping.header, warnings, leftOut, events: events() };
+  return { header: mapping.header, warnings, leftOut: skippedLines, events: events() };
 }
 
 /** Parses mapped events and checks their sequence numbers. */
-function createEventReader({ header, file }: Mapping, { part }: LogSource) {
+function createEventReader({ header, file }: Mapping, { part: isPart }: LogSource) {
   const values = createPatternReader();
-  const positions = part === true ? undefined : logPositions(header.order);
+  const sequenceChecker = isPart === true ? undefined : createSequenceChecker(header.order);
   return {
     read({ json, place, rule }: MappedLine): TraceEvent {
       let event: TraceEvent;
@@ -54,10 +54,10 @@ function createEventReader({ header, file }: Mapping, { part }: LogSource) {
         throw new InputError(error.code, message, error.place, { cause: error });
       }
       checkOrder(event, header.order);
-      positions?.add(event);
+      sequenceChecker?.add(event);
       return event;
     },
     /** Call after the last event. */
-    finish: (): void => positions?.finish(),
+    finish: (): void => sequenceChecker?.finish(),
   };
 }

@@ -27,10 +27,10 @@ export function readLayout({ format = 'json', decode = {}, split }: MappingFile,
   return {
     format: format === 'json' ? undefined : readFormat(format, 'format', fail),
     decode: Object.entries(decode).map(([text, inner]) => {
-      const where = `decode[${JSON.stringify(text)}]`;
+      const mappingPath = `decode[${JSON.stringify(text)}]`;
       const path = parsePath(text);
-      if (path?.root !== '$') return fail(where, 'the key must be a path like $.log.');
-      return { path, format: readFormat(inner, where, fail) };
+      if (path?.root !== '$') return fail(mappingPath, 'the key must be a path like $.log.');
+      return { path, format: readFormat(inner, mappingPath, fail) };
     }),
     split: arrays.map((text, index) => {
       const path = parsePath(index === 0 ? text : `$${text}`);
@@ -45,18 +45,21 @@ export interface RecordReader {
   end(): readonly LogItem[];
 }
 
-/** @param takesArrays whether a line that is an array is one record rather than a list of them */
-export function createRecordReader(layout: LogLayout, takesArrays: boolean): RecordReader {
+/** @param arraysAreRecords whether a line that is an array is one record rather than a list of them */
+export function createRecordReader(layout: LogLayout, arraysAreRecords: boolean): RecordReader {
   const { format, decode, split } = layout;
   const outer: RecordReader =
     format === undefined
-      ? new JsonValueScanner({ spread: !takesArrays && split[0]?.steps.length !== 0 })
-      : { line: ({ text, place, open }) => [parse(format, text, place, open)], end: () => [] };
+      ? new JsonValueScanner({ flattenArrays: !arraysAreRecords && split[0]?.steps.length !== 0 })
+      : {
+          line: ({ text, place, isUnterminated }) => [parse(format, text, place, isUnterminated)],
+          end: () => [],
+        };
   if (decode.length + split.length === 0) return outer;
   const records = (item: LogItem): readonly LogItem[] => {
-    const line = decoded(item, layout);
+    const line = decodeFields(item, layout);
     if (line.json === undefined || split.length === 0) return [line];
-    return elements(line.json, split).map((json) => decoded({ json, place: line.place }, layout));
+    return elements(line.json, split).map((json) => decodeFields({ json, place: line.place }, layout));
   };
   return { line: (line) => outer.line(line).flatMap(records), end: () => outer.end().flatMap(records) };
 }
@@ -64,11 +67,11 @@ export function createRecordReader(layout: LogLayout, takesArrays: boolean): Rec
 function parse(format: LineFormat, text: string, place: Place, isLast: boolean): LogItem {
   const parsed = format.parse(text);
   if (parsed.json !== undefined) return { json: parsed.json, place };
-  const damaged = parsed.damage !== undefined;
-  return { place, text, damaged, cut: damaged && isLast, cause: parsed.damage };
+  const isCorrupt = parsed.corruption !== undefined;
+  return { place, text, isCorrupt, isTruncated: isCorrupt && isLast, cause: parsed.corruption };
 }
 
-function decoded(item: LogItem, { decode }: LogLayout): LogItem {
+function decodeFields(item: LogItem, { decode }: LogLayout): LogItem {
   if (item.json === undefined) return item;
   let { json } = item;
   for (const { path, format } of decode) {

@@ -1,5 +1,5 @@
 import { InputError, type Json, type Place } from '@synod/tla';
-import { didYouMean } from '../../spelling.js';
+import { didYouMean } from '../../did-you-mean.js';
 import { longNumberText } from '../read/exact-numbers.js';
 import { describeValue } from '../read/field-errors.js';
 import { Absent, toText } from './convert.js';
@@ -10,14 +10,14 @@ import type { Template, TemplateContext } from './template.js';
 
 /** A rule of a mapping. */
 export interface Rule {
-  /** `rule 3 (Vote)`. */
+  /** The name in messages, such as `rule 3 (Vote)`. */
   readonly title: string;
-  /** All of them must hold. */
+  /** The conditions that a line must all satisfy. */
   readonly conditions: readonly Condition[];
   readonly ignore: boolean;
-  /** The fields of the event that a line stands for. */
+  /** The templates for the fields of the resulting event. */
   readonly fields: ReadonlyMap<string, Template>;
-  /** Whether `seq` is counted. */
+  /** Whether `seq` is assigned automatically (`"seq": "count"`). */
   readonly counted: boolean;
 }
 
@@ -26,8 +26,8 @@ export type Groups = ReadonlyMap<string, string | undefined>;
 
 /** The result of matching a line against a rule. */
 export type Match =
-  | { readonly type: 'fits'; readonly groups: Groups }
-  | { readonly type: 'not'; readonly condition: Condition; readonly tooLong: boolean };
+  | { readonly type: 'match'; readonly groups: Groups }
+  | { readonly type: 'mismatch'; readonly condition: Condition; readonly tooLong: boolean };
 
 const noGroups: Groups = new Map();
 
@@ -36,10 +36,10 @@ export function matchRule({ conditions }: Rule, line: Json): Match {
   for (const condition of conditions) {
     const result = condition.holds(valueAt(line, condition.path));
     if (result === false || result === 'too long')
-      return { type: 'not', condition, tooLong: result !== false };
+      return { type: 'mismatch', condition, tooLong: result !== false };
     if (result !== true) groups = new Map([...groups, ...Object.entries(result)]);
   }
-  return { type: 'fits', groups };
+  return { type: 'match', groups };
 }
 
 /** Explains why a line does not match a rule: `rule 1 (Vote) expects "trace" at $.msg, but found "boot"`. */
@@ -48,7 +48,7 @@ export function describeNonMatch({ title }: Rule, { path, text }: Condition, lin
 }
 
 /**
- * Builds a line's event as trace JSON, without `seq` if that is counted.
+ * Builds a line's event as trace JSON, without `seq` if that is assigned automatically.
  *
  * @throws InputError at the line if it lacks a required value
  */

@@ -1,7 +1,7 @@
 import { InputError, type Json, type Place } from '@synod/tla';
 import { describeValue, printable } from '../read/field-errors.js';
 import type { LogValue, NonJsonLine } from '../read/json-values.js';
-import type { LeftOut } from '../trace.js';
+import type { SkippedLines } from '../trace.js';
 import type { Mapping } from './compile.js';
 import { oneLine } from './errors.js';
 import { decodeAdvice, formatAdvice, hasTextAroundJson, isStructured, otlpBatch } from './format-advice.js';
@@ -23,18 +23,18 @@ const maxListedLines = 5;
 /** Tracks how a mapping handled the lines of one file. */
 export class LogTally {
   readonly file: string;
-  readonly used: Set<Rule> = new Set();
+  readonly usedRules: Set<Rule> = new Set();
   /** The first record that produced no event, and the text of its line. */
-  record: { readonly json: Json; readonly text: string } | undefined;
+  firstUnmapped: { readonly json: Json; readonly text: string } | undefined;
   /** The most informative line that could not be read. */
   unreadable: NonJsonLine | undefined;
   readonly #mapping: Mapping;
   readonly #unreadableLines: LineGroup;
   readonly #unmatched: LineGroup;
-  readonly #long = group('too long for regular expressions');
+  readonly #tooLongLines = group('too long for regular expressions');
   readonly #batches = group('OTLP batch that is not split');
   #batchPath = '';
-  /** The example in the warning, which leaves out ignored lines. */
+  /** The example in the warning, which is never an ignored line. */
   #warningExample: NonJsonLine | undefined;
 
   constructor(mapping: Mapping, file: string) {
@@ -51,39 +51,39 @@ export class LogTally {
    */
   addUnreadable(line: NonJsonLine): void {
     const { otherLines, file } = this.#mapping;
-    if (otherLines === 'refuse' && !line.cut) {
+    if (otherLines === 'refuse' && !line.isTruncated) {
       const reason = line.cause === undefined ? '' : ` (${line.cause})`;
       const message = `this line is ${this.#unreadableLines.reason}${reason}, and ${file} sets "otherLines" to "refuse". Remove the line from the log, or change that setting${structureAdvice(line)}.`;
       throw new InputError('json', message, line.place);
     }
     this.unreadable = betterExample(this.unreadable, line);
     // A corrupt line that was meant as an event must not be ignored.
-    if (otherLines === 'ignore' && !line.damaged) return;
-    add(this.#unreadableLines, line.place);
-    if (line.damaged && line.place.line !== undefined) this.#unreadableLines.damaged ??= line.place.line;
+    if (otherLines === 'ignore' && !line.isCorrupt) return;
+    addLine(this.#unreadableLines, line.place);
+    if (line.isCorrupt && line.place.line !== undefined) this.#unreadableLines.damaged ??= line.place.line;
     this.#warningExample = betterExample(this.#warningExample, line);
   }
 
   /** Counts a record and its matching rule, if any. */
   add({ json, place }: LogValue, text: string, rule: Rule | undefined): void {
-    if (rule === undefined) add(this.#unmatched, place);
-    else this.used.add(rule);
-    if (rule?.ignore !== false) this.record ??= { json, text };
+    if (rule === undefined) addLine(this.#unmatched, place);
+    else this.usedRules.add(rule);
+    if (rule?.ignore !== false) this.firstUnmapped ??= { json, text };
     // A rule produces one event at most, so the other records of a batch would go unchecked.
     const batch = otlpBatch(json);
     if (batch === undefined || batch.size < 2) return;
-    add(this.#batches, place);
+    addLine(this.#batches, place);
     this.#batchPath = batch.path;
   }
 
   /** Records a line with a string that is too long for regular expressions. */
-  tooLong(place: Place): void {
-    add(this.#long, place);
+  addTooLong(place: Place): void {
+    addLine(this.#tooLongLines, place);
   }
 
   /** The skipped lines that may have been meant as events. */
-  leftOut(): readonly LeftOut[] {
-    return [this.#unreadableLines, this.#unmatched, this.#long, this.#batches]
+  skippedLines(): readonly SkippedLines[] {
+    return [this.#unreadableLines, this.#unmatched, this.#tooLongLines, this.#batches]
       .filter(({ count }) => count > 0)
       .map((lines) => ({ file: this.file, ...lines }));
   }
@@ -100,7 +100,7 @@ export class LogTally {
         `skipped (${this.#unmatched.reason}); if this is intended, add a final rule {"ignore": true}`,
       ],
       [
-        this.#long,
+        this.#tooLongLines,
         `treated as not matching any regular expression, because of a string longer than ${maxRegexInputLength} characters`,
       ],
       [
@@ -128,9 +128,11 @@ export function finishLog(
 ): readonly string[] {
   const { file } = tallies.at(-1) as LogTally;
   const rules = mapping.rules.filter((rule) => !rule.ignore);
-  const unused = rules.filter((rule) => !tallies.some(({ used }) => used.has(rule)));
+  const unused = rules.filter((rule) => !tallies.some((tally) => tally.usedRules.has(rule)));
   if (unused.length === rules.length) {
-    const first = tallies.find(({ record, unreadable }) => (record ?? unreadable) !== undefined);
+    const first = tallies.find(
+      ({ firstUnmapped, unreadable }) => (firstUnmapped ?? unreadable) !== undefined,
+    );
     if (first === undefined) {
       const expected = mapping.layout?.format === undefined ? 'JSON lines' : 'events';
       throw new InputError('empty', `the file is empty; expected a log of ${expected}.`, { file });
@@ -148,14 +150,14 @@ export function finishLog(
 }
 
 /** Explains why no line is an event, by comparing the first line with the first rule. */
-function noEventsReason(mapping: Mapping, { record, unreadable }: LogTally): string {
-  if (record === undefined) return unreadableReason(mapping, unreadable as NonJsonLine);
-  const { json, text } = record;
-  const has =
+function noEventsReason(mapping: Mapping, { firstUnmapped, unreadable }: LogTally): string {
+  if (firstUnmapped === undefined) return unreadableReason(mapping, unreadable as NonJsonLine);
+  const { json, text } = firstUnmapped;
+  const description =
     typeof json === 'object' && json !== null ? `has ${fieldNames(json)}` : `is ${describeValue(json)}`;
   const rule = mapping.rules.find(({ ignore }) => !ignore);
   const match = rule && matchRule(rule, json);
-  const failed = match?.type === 'not' ? match.condition : undefined;
+  const failed = match?.type === 'mismatch' ? match.condition : undefined;
   const reason =
     rule && failed ? describeNonMatch(rule, failed, json) : 'an earlier "ignore" rule matches it';
   const batch = otlpBatch(json);
@@ -165,10 +167,10 @@ function noEventsReason(mapping: Mapping, { record, unreadable }: LogTally): str
     (failed && undecodedAdvice(json, failed.path)) ??
     (batch && `The line looks like an OTLP batch; set "split": "${batch.path}" in the mapping`) ??
     `Check the paths and values in "when"${hint === undefined ? '' : `. ${hint}`}`;
-  return `its first line ${has}; ${reason}. ${advice}`;
+  return `its first line ${description}; ${reason}. ${advice}`;
 }
 
-/** Says how to decode the first field that is a string with fields of its own. */
+/** Returns advice on how to decode the first string field that contains structured data. */
 function nestedAdvice(json: Json): string | undefined {
   const strings = Object.entries(json ?? {}).filter(
     ([name, value]) => /^\w+$/.test(name) && typeof value === 'string',
@@ -182,7 +184,7 @@ function unreadableReason(mapping: Mapping, line: NonJsonLine): string {
     return `${cause} in line ${place.line}: ${decodeAdvice(field, text) ?? printable(text)}`;
   const isDefault = mapping.layout?.format === undefined;
   const detail =
-    isStructured(text) || (isDefault && !line.damaged)
+    isStructured(text) || (isDefault && !line.isCorrupt)
       ? ` ${formatAdvice(text)}`
       : `: ${cause ?? printable(text.trim())}`;
   return `no line is ${formatName(mapping)}. Line ${place.line}${detail}`;
@@ -193,8 +195,8 @@ function formatName({ layout }: Mapping): string {
 }
 
 /** Prefers the first line that has a known cause or a known format. */
-function betterExample(known: NonJsonLine | undefined, line: NonJsonLine): NonJsonLine {
-  return known === undefined || (!isInformative(known) && isInformative(line)) ? line : known;
+function betterExample(current: NonJsonLine | undefined, line: NonJsonLine): NonJsonLine {
+  return current === undefined || (!isInformative(current) && isInformative(line)) ? line : current;
 }
 
 function isInformative({ cause, text }: NonJsonLine): boolean {
@@ -210,20 +212,23 @@ function group(reason: string): LineGroup {
   return { reason, count: 0, lines: [] };
 }
 
-function add(to: LineGroup, { line }: Place): void {
-  to.count += 1;
-  if (to.lines.length < maxListedLines && line !== undefined) to.lines.push(line);
+function addLine(lineGroup: LineGroup, { line }: Place): void {
+  lineGroup.count += 1;
+  if (lineGroup.lines.length < maxListedLines && line !== undefined) lineGroup.lines.push(line);
 }
 
-/** `7 lines (17, 18, 20, 21, 30, …) were`. */
+/** The start of a warning, such as `7 lines (17, 18, 20, 21, 30, …) were`. */
 function linesText({ count, lines: listed }: LineGroup): string {
   if (count === 1) return `line ${listed[0]} was`;
   return `${count} lines (${listed.join(', ')}${count > listed.length ? ', …' : ''}) were`;
 }
 
-/** `; line 17: panic: oh`: why the line cannot be read, or else its start. A single line's number is not repeated. */
+/**
+ * Describes an unreadable line by its cause or its first characters, as in `; line 17: panic: oh`. Omits the number if
+ * it is the only line.
+ */
 function describeUnreadable(line: NonJsonLine, count: number): string {
-  const { place, cause, text, cut } = line;
-  const reason = cut ? 'truncated by an incomplete write' : (cause ?? printable(text.trim()));
+  const { place, cause, text, isTruncated } = line;
+  const reason = isTruncated ? 'truncated by an incomplete write' : (cause ?? printable(text.trim()));
   return `${count === 1 ? '' : `; line ${place.line}`}: ${reason}${structureAdvice(line)}`;
 }

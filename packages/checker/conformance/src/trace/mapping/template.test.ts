@@ -171,7 +171,7 @@ describe('a template', () => {
   });
 });
 
-describe('a line is rejected if its rule cannot get', () => {
+describe('a line is rejected if its rule cannot produce', () => {
   it.each([
     [
       'a field',

@@ -1,5 +1,5 @@
 import type { Json } from '@synod/tla';
-import { didYouMean } from '../../spelling.js';
+import { didYouMean } from '../../did-you-mean.js';
 import { longNumberText } from '../read/exact-numbers.js';
 import { describeValue, fieldStep } from '../read/field-errors.js';
 import { Absent, conversions, convert, functionOf, notTextReason, readConstant, toText } from './convert.js';
@@ -40,45 +40,49 @@ const tags = ['#from', '#constant', '#set', '#contains', '#tup', '#map', '#bigin
  * Compiles a template: trace JSON in which a path (`$.a.b`) or a name (`$<node>`) is replaced by the line's value, and
  * `{"#from": …}` by a value derived from it.
  *
- * @param where the template's path in the mapping, for messages
+ * @param mappingPath the template's path in the mapping, for messages
  * @throws the error of `scope.fail`
  */
-export function compileTemplate(json: unknown, where: string, scope: Scope): Template {
-  if (typeof json === 'string') return compileText(json, where, scope);
+export function compileTemplate(json: unknown, mappingPath: string, scope: Scope): Template {
+  if (typeof json === 'string') return compileText(json, mappingPath, scope);
   if (typeof json === 'number' || typeof json === 'boolean') return () => json;
   if (Array.isArray(json)) {
-    return arrayOf(json.map((element, index) => compileTemplate(element, `${where}[${index}]`, scope)));
+    return arrayOf(json.map((element, index) => compileTemplate(element, `${mappingPath}[${index}]`, scope)));
   }
   if (typeof json !== 'object' || json === null) {
-    return scope.fail(where, 'null is not a TLA+ value; omit the field.');
+    return scope.fail(mappingPath, 'null is not a TLA+ value; omit the field.');
   }
   const object = json as { readonly [name: string]: unknown };
   const tag = Object.keys(object).find((name) => name.startsWith('#'));
-  return tag === undefined ? compileObject(object, where, scope) : compileTagged(object, tag, where, scope);
+  return tag === undefined
+    ? compileObject(object, mappingPath, scope)
+    : compileTagged(object, tag, mappingPath, scope);
 }
 
 function compileTagged(
   object: { readonly [name: string]: unknown },
   tag: string,
-  where: string,
+  mappingPath: string,
   scope: Scope,
 ): Template {
   const content = object[tag];
-  if (tag === '#from') return compileFrom(object, where, scope);
+  if (tag === '#from') return compileFrom(object, mappingPath, scope);
   const known = tags.find((candidate) => candidate === tag);
   if (known === undefined)
-    return scope.fail(where, `unknown tag ${tag}; expected one of ${tags.join(', ')}.`);
+    return scope.fail(mappingPath, `unknown tag ${tag}; expected one of ${tags.join(', ')}.`);
   if (Object.keys(object).length > 1)
-    return scope.fail(where, `an object with ${tag} must have no other fields.`);
+    return scope.fail(mappingPath, `an object with ${tag} must have no other fields.`);
   if (tag === '#constant' || tag === '#bigint') {
-    const constant = readConstant(tag === '#constant' ? content : object, where, scope.fail);
+    const constant = readConstant(tag === '#constant' ? content : object, mappingPath, scope.fail);
     return () => constant;
   }
-  if (!Array.isArray(content)) return scope.fail(where, `${tag} must be an array.`);
-  const inner = content.map((element, index) => compileTemplate(element, `${where}.${tag}[${index}]`, scope));
+  if (!Array.isArray(content)) return scope.fail(mappingPath, `${tag} must be an array.`);
+  const inner = content.map((element, index) =>
+    compileTemplate(element, `${mappingPath}.${tag}[${index}]`, scope),
+  );
   if (tag === '#tup') return arrayOf(inner);
   return (context) => {
-    const elements = present(inner.map((template) => template(context)));
+    const elements = dropOptionalAbsent(inner.map((template) => template(context)));
     return elements instanceof Absent ? elements : { [tag]: elements };
   };
 }
@@ -97,7 +101,7 @@ function arrayOf(elements: readonly Template[]): Template {
 }
 
 /** Drops optional absent values. Returns the first required one that is absent, if any. */
-function present(values: readonly (Json | Absent)[]): readonly Json[] | Absent {
+function dropOptionalAbsent(values: readonly (Json | Absent)[]): readonly Json[] | Absent {
   const result: Json[] = [];
   for (const value of values) {
     if (!(value instanceof Absent)) result.push(value);
@@ -106,14 +110,23 @@ function present(values: readonly (Json | Absent)[]): readonly Json[] | Absent {
   return result;
 }
 
-/** An object whose fields were all optional and absent. The enclosing object omits it, because it is not a logged `{}`. */
+/**
+ * An object whose fields were all optional and absent. The enclosing object omits it, because it is not a logged `{}`.
+ */
 const allOmitted: Json = {};
 
 /** Compiles an object. If its field names come from the line, the result is a function. */
-function compileObject(object: { readonly [name: string]: unknown }, where: string, scope: Scope): Template {
+function compileObject(
+  object: { readonly [name: string]: unknown },
+  mappingPath: string,
+  scope: Scope,
+): Template {
   const fields = Object.entries(object).map(
     ([name, value]) =>
-      [compileText(name, where, scope), compileTemplate(value, `${where}.${name}`, scope)] as const,
+      [
+        compileText(name, mappingPath, scope),
+        compileTemplate(value, `${mappingPath}.${name}`, scope),
+      ] as const,
   );
   return (context) => {
     const pairs: (readonly [Json, Json])[] = [];
@@ -134,9 +147,9 @@ const reference = /^\$(?:$|[.[])/;
 const elementReference = /^@(?:$|[.[])/;
 const nameReference = /\$<(\w*)>/;
 
-function compileText(text: string, where: string, scope: Scope): Template {
+function compileText(text: string, mappingPath: string, scope: Scope): Template {
   if (reference.test(text) || (scope.inEach && elementReference.test(text)))
-    return compilePath(text, where, scope);
+    return compilePath(text, mappingPath, scope);
   const parts = text.split(nameReference);
   if (parts.length === 1) return () => text;
   // Names are at odd indices, and the surrounding text at even ones.
@@ -148,7 +161,7 @@ function compileText(text: string, where: string, scope: Scope): Template {
         ? 'no names are defined'
         : `the defined names are ${[...scope.names].join(', ')}`;
     const message = `$<${unknown}> is not defined earlier in "let" or by a capture group (?<${unknown}>…) of the rule; ${available}.`;
-    return scope.fail(where, message);
+    return scope.fail(mappingPath, message);
   }
   const [only = ''] = names;
   if (text === `$<${only}>`) return (context) => context.name(only);
@@ -166,11 +179,11 @@ function compileText(text: string, where: string, scope: Scope): Template {
   };
 }
 
-function compilePath(text: string, where: string, scope: Scope): Template {
+function compilePath(text: string, mappingPath: string, scope: Scope): Template {
   const path = parsePath(text);
   if (path === undefined) {
     const message = `${text} is not a valid path like $.a.b[0] or $["a.b"]. Correct it, or write {"#constant": …} for a literal string.${wildcardAdvice(text)}`;
-    return scope.fail(where, message);
+    return scope.fail(mappingPath, message);
   }
   return (context) => {
     const root = path.root === '$' ? context.line : context.element;
@@ -189,41 +202,48 @@ type Step = (json: Json, context: TemplateContext) => Json | Absent;
  *
  * @throws the error of `scope.fail`
  */
-function compileFrom(from: { readonly [name: string]: unknown }, where: string, scope: Scope): Template {
+function compileFrom(
+  from: { readonly [name: string]: unknown },
+  mappingPath: string,
+  scope: Scope,
+): Template {
   const unknown = Object.keys(from).find(
     (name) => name !== '#from' && !transformNames.some((step) => step === name),
   );
   if (unknown !== undefined) {
     const message = `unknown field ${JSON.stringify(unknown)} next to #from${didYouMean(unknown, transformNames)}; expected one of ${transformNames.join(', ')}.`;
-    return scope.fail(where, message);
+    return scope.fail(mappingPath, message);
   }
-  const part = <T>(name: string, read: (json: unknown, where: string, scope: Scope) => T): T | undefined =>
-    from[name] === undefined ? undefined : read(from[name], `${where}.${name}`, scope);
-  const source = compileTemplate(from['#from'], `${where}.#from`, scope);
+  const part = <T>(
+    name: string,
+    read: (json: unknown, mappingPath: string, scope: Scope) => T,
+  ): T | undefined =>
+    from[name] === undefined ? undefined : read(from[name], `${mappingPath}.${name}`, scope);
+  const source = compileTemplate(from['#from'], `${mappingPath}.#from`, scope);
   const pipeline = [
     part('match', matchStep),
     part('each', (json, path) => eachStep(compileTemplate(json, path, { ...scope, inEach: true }))),
     part('map', mapStep),
   ].filter((step) => step !== undefined);
-  const as = part('as', asStep);
-  const otherwise = part('else', compileTemplate);
-  const optional = part('optional', flag) === true;
-  if (optional && otherwise !== undefined)
-    return scope.fail(where, '"else" and "optional" are mutually exclusive.');
+  const conversion = part('as', asStep);
+  const fallback = part('else', compileTemplate);
+  const optional = part('optional', readTrue) === true;
+  if (optional && fallback !== undefined)
+    return scope.fail(mappingPath, '"else" and "optional" are mutually exclusive.');
   return (context) => {
     let value = source(context);
     for (const step of pipeline) if (!(value instanceof Absent)) value = step(value, context);
-    if (!(value instanceof Absent)) return as === undefined ? value : as(value, context);
-    if (otherwise !== undefined) return otherwise(context);
+    if (!(value instanceof Absent)) return conversion === undefined ? value : conversion(value, context);
+    if (fallback !== undefined) return fallback(context);
     return optional ? new Absent(value.reason, true) : value;
   };
 }
 
-function matchStep(json: unknown, where: string, scope: Scope): Step {
+function matchStep(json: unknown, mappingPath: string, scope: Scope): Step {
   if (typeof json !== 'string')
-    return scope.fail(where, `must be a regular expression, but is ${describeValue(json)}.`);
+    return scope.fail(mappingPath, `must be a regular expression, but is ${describeValue(json)}.`);
   const regex = readRegex(json);
-  if (typeof regex === 'string') return scope.fail(where, `invalid regular expression: ${regex}.`);
+  if (typeof regex === 'string') return scope.fail(mappingPath, `invalid regular expression: ${regex}.`);
   return (value) => {
     const text = toText(value);
     if (text === undefined)
@@ -261,11 +281,11 @@ function eachStep(element: Template): Step {
   };
 }
 
-function mapStep(json: unknown, where: string, scope: Scope): Step {
-  const table = typeof json === 'string' ? scope.tables.get(json) : readTable(json, where, scope.fail);
+function mapStep(json: unknown, mappingPath: string, scope: Scope): Step {
+  const table = typeof json === 'string' ? scope.tables.get(json) : readTable(json, mappingPath, scope.fail);
   if (table === undefined) {
     const advice = didYouMean(json as string, [...scope.tables.keys()]);
-    return scope.fail(where, `${describeValue(json)} is not defined in "tables"${advice}.`);
+    return scope.fail(mappingPath, `${describeValue(json)} is not defined in "tables"${advice}.`);
   }
   return (value) => {
     const text = value === null ? 'null' : toText(value);
@@ -274,8 +294,8 @@ function mapStep(json: unknown, where: string, scope: Scope): Step {
         `${describeValue(value)} ${notTextReason(value)}, so it cannot be mapped (use "each" to map elements)`,
       );
     }
-    const known = [...table.keys()].slice(0, 12).join(', ');
-    return table.get(text) ?? new Absent(`${describeValue(value)} is not a key of the table (${known})`);
+    const sampleKeys = [...table.keys()].slice(0, 12).join(', ');
+    return table.get(text) ?? new Absent(`${describeValue(value)} is not a key of the table (${sampleKeys})`);
   };
 }
 
@@ -284,24 +304,26 @@ function mapStep(json: unknown, where: string, scope: Scope): Step {
  *
  * @throws the error of `fail`
  */
-export function readTable(json: unknown, where: string, fail: Fail): ValueTable {
+export function readTable(json: unknown, mappingPath: string, fail: Fail): ValueTable {
   if (typeof json !== 'object' || json === null || Array.isArray(json)) {
     return fail(
-      where,
+      mappingPath,
       `a table must be an object that maps values to their replacements, but is ${describeValue(json)}.`,
     );
   }
   const entries = Object.entries(json as { readonly [name: string]: unknown });
-  return new Map(entries.map(([old, value]) => [old, readConstant(value, fieldStep(where, old), fail)]));
+  return new Map(
+    entries.map(([old, value]) => [old, readConstant(value, fieldStep(mappingPath, old), fail)]),
+  );
 }
 
-function asStep(json: unknown, where: string, scope: Scope): Step {
-  const as = conversions.find((name) => name === json);
-  if (as === undefined)
-    return scope.fail(where, `expected one of ${conversions.join(', ')}, got ${describeValue(json)}.`);
-  return (value) => convert(value, as, scope.timeZone);
+function asStep(json: unknown, mappingPath: string, scope: Scope): Step {
+  const conversion = conversions.find((name) => name === json);
+  if (conversion === undefined)
+    return scope.fail(mappingPath, `expected one of ${conversions.join(', ')}, got ${describeValue(json)}.`);
+  return (value) => convert(value, conversion, scope.timeZone);
 }
 
-function flag(json: unknown, where: string, scope: Scope): true {
-  return json === true ? true : scope.fail(where, `must be true, but is ${describeValue(json)}.`);
+function readTrue(json: unknown, mappingPath: string, scope: Scope): true {
+  return json === true ? true : scope.fail(mappingPath, `must be true, but is ${describeValue(json)}.`);
 }

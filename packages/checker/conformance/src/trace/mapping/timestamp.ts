@@ -35,7 +35,7 @@ const timestampPattern =
  * truncated, which never reverses the order of two times.
  *
  * @param defaultZone applies if the timestamp has no zone
- * @returns the number, or the end of a sentence that says why there is none
+ * @returns the number, or the rest of an error message, such as `is not a timestamp`
  */
 export function parseTimestamp(text: string, digits: number, defaultZone?: TimeZone): bigint | string {
   const invalid = 'is not a timestamp like "2024-05-01T12:00:00.123456Z"';

@@ -12,7 +12,7 @@ import {
   type TlaValue,
 } from '@synod/tla';
 import type { Check, EventKind } from '../search/bind.js';
-import type { Observation, Said, Trace, TraceEvent } from '../trace.js';
+import type { EventPayload, Observation, Trace, TraceEvent } from '../trace.js';
 import {
   countEmptyObjects,
   countIntegerKeyed,
@@ -90,7 +90,7 @@ function wildcardFields(
     .map(([name]) => (typeof name === 'number' ? `${field}[${name}]` : `${field}.${name}`));
 }
 
-function eventWildcards({ parameters, state, derived }: Said): readonly string[] {
+function eventWildcards({ parameters, state, derived }: EventPayload): readonly string[] {
   return [
     ...wildcardFields('params', parameters?.values.entries() ?? []),
     ...wildcardFields('state', state),
@@ -105,7 +105,7 @@ function eventWildcards({ parameters, state, derived }: Said): readonly string[]
  */
 export function wildcardWarning(trace: Trace, unmatched: TraceEvent | undefined): string {
   const hasAny = (event: TraceEvent): boolean => eventWildcards(event).length > 0;
-  // The event that fails may have no `{}` itself, if an earlier one left the state open.
+  // The event that fails may have no `{}` itself, if an earlier one left the state undetermined.
   const event = unmatched && (hasAny(unmatched) ? unmatched : trace.events.find(hasAny));
   return event === undefined
     ? wildcardText(wildcardFields('init', trace.header.init), trace.header.place)

@@ -3,8 +3,8 @@ import { matches, type Pattern, type PatternEntry, wholePattern } from './patter
 
 /** Returns a pattern that matches exactly when both patterns do, or undefined if they contradict each other. */
 export function mergePatterns(a: Pattern, b: Pattern): Pattern | undefined {
-  if (a.type === 'whole') return fits(b, a) ? a : undefined;
-  if (b.type === 'whole') return fits(a, b) ? b : undefined;
+  if (a.type === 'whole') return matchesExact(b, a) ? a : undefined;
+  if (b.type === 'whole') return matchesExact(a, b) ? b : undefined;
   if (a.type === 'at' && b.type === 'at') return mergeEntries(a.entries, b.entries);
   if (a.type === 'contains' && b.type === 'contains') {
     const elements = [...a.elements, ...b.elements];
@@ -12,18 +12,18 @@ export function mergePatterns(a: Pattern, b: Pattern): Pattern | undefined {
   }
   // The only value that can match both an object and `#contains` is the empty set.
   const emptySet = wholePattern(set([]), { '#set': [] });
-  return fits(a, emptySet) && fits(b, emptySet) ? emptySet : undefined;
+  return matchesExact(a, emptySet) && matchesExact(b, emptySet) ? emptySet : undefined;
 }
 
-function fits(pattern: Pattern, exact: Pattern & { readonly type: 'whole' }): boolean {
+function matchesExact(pattern: Pattern, exact: Pattern & { readonly type: 'whole' }): boolean {
   return matches(pattern, exact.value);
 }
 
 function mergeEntries(a: readonly PatternEntry[], b: readonly PatternEntry[]): Pattern | undefined {
   const entries = new Map(a.map((entry) => [entry.key, entry]));
   for (const entry of b) {
-    const before = entries.get(entry.key);
-    const pattern = before === undefined ? entry.pattern : mergePatterns(before.pattern, entry.pattern);
+    const existing = entries.get(entry.key);
+    const pattern = existing === undefined ? entry.pattern : mergePatterns(existing.pattern, entry.pattern);
     if (pattern === undefined) return undefined;
     entries.set(entry.key, { ...entry, pattern });
   }

@@ -83,13 +83,13 @@ export function matches(pattern: Pattern, value: TlaValue): boolean {
 /** Lists every point at which a value does not match a pattern. */
 export function differences(pattern: Pattern, value: TlaValue, path: string): readonly Difference[] {
   if (matches(pattern, value)) return [];
-  const different = [{ path, trace: pattern.json, specification: key(value) }];
+  const wholeValueDifference = [{ path, trace: pattern.json, specification: key(value) }];
   switch (pattern.type) {
     case 'whole':
     case 'resembles':
-      return different;
+      return wholeValueDifference;
     case 'at':
-      if (pattern.entries.length === 0) return different;
+      if (pattern.entries.length === 0) return wholeValueDifference;
       return pattern.entries.flatMap((entry) => {
         const inner = `${path}[${key(entry.argument).replaceAll('"', '')}]`;
         const entryValue = valueAt(value, entry);
@@ -97,7 +97,7 @@ export function differences(pattern: Pattern, value: TlaValue, path: string): re
         return [{ path: inner, trace: entry.pattern.json, specification: undefined }];
       });
     case 'contains': {
-      if (!(value instanceof TlaSet)) return different;
+      if (!(value instanceof TlaSet)) return wholeValueDifference;
       const missing = pattern.elements.filter(
         (element) => !value.elements.some((candidate) => matches(element, candidate)),
       );
@@ -158,7 +158,10 @@ function isEmpty(value: TlaValue): boolean {
   return (value instanceof TlaSet ? value.elements : entriesOf(value).domain).length === 0;
 }
 
-/** Structural equality in which each `{}` of the logged value equals the empty set and the empty function, and keys may be integers. */
+/**
+ * Structural equality in which each `{}` of the logged value equals the empty set and the empty function, and keys may
+ * be integers.
+ */
 function equalsLogged(logged: TlaValue, value: TlaValue): boolean {
   if (typeof logged !== 'object' || typeof value !== 'object') return looseKey(logged) === looseKey(value);
   if (isEmptyObject(logged)) return isEmpty(value);

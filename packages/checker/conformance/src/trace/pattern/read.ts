@@ -83,8 +83,8 @@ export function readWhole(json: Json, field: string, place: Place): TlaValue {
     if (!(error instanceof InputError)) throw error;
     // Move the path within the value from the end of the message to the field.
     const [, message = error.message, path = ''] = /^(.*?)(?: \(at \$(.*)\))?$/s.exec(error.message) ?? [];
-    const known = errorAdvice.find(([start]) => message.startsWith(start));
-    const problem = known?.[1] ?? abbreviate(message);
+    const advice = errorAdvice.find(([start]) => message.startsWith(start));
+    const problem = advice?.[1] ?? abbreviate(message);
     throw invalidValue(problem, `${field}${printable(path)}`, place, error);
   }
 }
@@ -128,7 +128,7 @@ interface Values {
   readonly [name: string]: unknown;
 }
 
-/** Longer values rarely repeat. */
+/** Longer values are not cached, because they rarely repeat. */
 const maxCachedLength = 1000;
 
 const maxCacheSize = 50_000;
@@ -144,7 +144,7 @@ export function createPatternReader(): PatternReader {
     if (cached !== undefined) return cached;
     const read = readPattern(json, fieldStep(field, step), place);
     if (text === undefined) return read;
-    // Frequent values soon return to the cleared cache.
+    // Frequent values are soon cached again.
     if (cache.size >= maxCacheSize) cache.clear();
     cache.set(text, read);
     return read;

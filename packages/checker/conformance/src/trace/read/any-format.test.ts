@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { specimen } from '../../../test/graph-files.js';
+import { fixtureText } from '../../../test/graph-files.js';
 import { inChunks, observedJson, rejectionOf } from '../../../test/traces.js';
 import type { Trace } from '../trace.js';
 import { readExecution } from './any-format.js';
@@ -27,7 +27,7 @@ describe('the trace format is detected from the content', () => {
     ['itf', `\ufeff${itf}`],
     ['itf', itf.replace('{', '{"#meta":{"trace":1,"counterexample":{}},')],
     ['itf', '{\n  "states": [\n {"x": 1}\n],\n "vars": ["x"]\n}\n'],
-    ['tlc', specimen('BadP.json')],
+    ['tlc', fixtureText('BadP.json')],
     ['tlc', '{"vars":["x"],"counterexample":{"state":[[1,{"x":1}]],"action":[]}}'],
     ['tlc', '{"state":[[1,{"x":1}]],"action":[]}'],
   ])('%s: %s', async (format, text) => {

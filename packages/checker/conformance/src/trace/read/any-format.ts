@@ -73,8 +73,8 @@ export interface RecognisedExecution {
  * @throws InputError `empty` or `unknown-format`
  */
 export async function recogniseExecution(chunks: Chunks, file: string): Promise<RecognisedExecution> {
-  const { head, whole } = await lookAhead(chunks);
-  return { kind: detectFormat(head, { file }), chunks: whole };
+  const { head, allChunks } = await lookAhead(chunks);
+  return { kind: detectFormat(head, { file }), chunks: allChunks };
 }
 
 /** The length of the start of a file that format detection examines. */
@@ -83,7 +83,7 @@ export const lookaheadLength = 65_536;
 /** Decodes the start of a file without consuming it. */
 export async function lookAhead(
   chunks: Chunks,
-): Promise<{ readonly head: string; readonly whole: AsyncGenerator<Uint8Array | string> }> {
+): Promise<{ readonly head: string; readonly allChunks: AsyncGenerator<Uint8Array | string> }> {
   const iterator = iterate(chunks);
   const seen: (Uint8Array | string)[] = [];
   const decoder = new TextDecoder();
@@ -103,7 +103,7 @@ export async function lookAhead(
     yield* seen.splice(0);
     yield* iterator;
   }
-  return { head, whole: replay() };
+  return { head, allChunks: replay() };
 }
 
 async function* iterate(chunks: Chunks): AsyncGenerator<Uint8Array | string> {

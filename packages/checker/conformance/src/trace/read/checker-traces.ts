@@ -1,4 +1,11 @@
-import { InputError, type Json, jsonFault, type Place, parseErrorTrace, type TraceStep } from '@synod/tla';
+import {
+  findJsonSyntaxError,
+  InputError,
+  type Json,
+  type Place,
+  parseErrorTrace,
+  type TraceStep,
+} from '@synod/tla';
 import * as z from 'zod';
 import { type Pattern, typedPattern } from '../pattern/pattern.js';
 import { readWhole } from '../pattern/read.js';
@@ -56,10 +63,11 @@ export function readItf(text: string, file: string): Trace {
  */
 function addedByTool(variables: readonly string[]): (name: string) => 'Quint' | 'Apalache' | undefined {
   const all = new Set(variables);
-  const isOwn = (name: string): boolean => all.has(`__saved_${name}`) && !name.startsWith('__temporal_');
+  const isSpecVariable = (name: string): boolean =>
+    all.has(`__saved_${name}`) && !name.startsWith('__temporal_');
   return (name) => {
     if (name.startsWith('mbt::')) return 'Quint';
-    return all.has('__InLoop') && name.startsWith('__') && !isOwn(name) ? 'Apalache' : undefined;
+    return all.has('__InLoop') && name.startsWith('__') && !isSpecVariable(name) ? 'Apalache' : undefined;
   };
 }
 
@@ -142,7 +150,7 @@ type ItfFile = z.infer<typeof schema>;
  * @throws InputError that names the invalid field
  */
 function readItfFile(text: string, place: Place): ItfFile {
-  const file = checkFields(parse(text, place), schema, { what: 'the trace', known: [], place });
+  const file = checkFields(parse(text, place), schema, { subject: 'the trace', knownFields: [], place });
   if (file.loop === undefined || file.loop < file.states.length) return file;
   const message = `loop must be a state index below ${file.states.length}, but is ${file.loop}.`;
   throw new InputError('trace-field', message, place);
@@ -152,7 +160,7 @@ function parse(text: string, place: Place): Json {
   try {
     return parseExactly(text);
   } catch (cause) {
-    const fault = jsonFault(text);
+    const fault = findJsonSyntaxError(text);
     const [line] = fault === undefined ? [] : linesOf(text, [fault.at]);
     const message =
       fault?.cause === undefined

@@ -1,6 +1,6 @@
 import { InputError, type Place } from '@synod/tla';
 import type * as z from 'zod';
-import { didYouMean } from '../../spelling.js';
+import { didYouMean } from '../../did-you-mean.js';
 import { longNumberText } from './exact-numbers.js';
 
 /**
@@ -11,22 +11,23 @@ import { longNumberText } from './exact-numbers.js';
 export function checkFields<T>(
   json: unknown,
   schema: z.ZodType<T>,
-  { what, known, place }: { what: string; known: readonly string[]; place: Place },
+  { subject, knownFields, place }: { subject: string; knownFields: readonly string[]; place: Place },
 ): T {
-  const fault = firstFault(json, schema);
+  const violation = firstViolation(json, schema);
   // Return the original, because zod returns a copy.
-  if (fault === undefined) return json as T;
-  const { issue, actual } = fault;
-  if (issue.code === 'unrecognized_keys') throw unknownField(issue.keys[0] ?? '', what, known, place);
+  if (violation === undefined) return json as T;
+  const { issue, actual } = violation;
+  if (issue.code === 'unrecognized_keys')
+    throw unknownField(issue.keys[0] ?? '', subject, knownFields, place);
   const message =
     issue.code === 'custom'
       ? issue.message
-      : `${fieldText(issue.path) || what} ${issue.message}, but is ${actual}.`;
+      : `${fieldText(issue.path) || subject} ${issue.message}, but is ${actual}.`;
   throw new InputError('trace-field', message, place);
 }
 
 /** Returns the first schema violation, and a short description of the value found there. */
-export function firstFault(
+export function firstViolation(
   json: unknown,
   schema: z.ZodType,
 ): { readonly issue: z.core.$ZodIssue; readonly actual: string } | undefined {
@@ -40,9 +41,14 @@ export function firstFault(
   return { issue, actual: describeValue(actual) };
 }
 
-function unknownField(name: string, what: string, known: readonly string[], place: Place): InputError {
+function unknownField(
+  name: string,
+  subject: string,
+  knownFields: readonly string[],
+  place: Place,
+): InputError {
   const short = truncate(name);
-  const message = `${what} has an unknown field ${JSON.stringify(short)}${didYouMean(short, known)}; put custom data in "meta".`;
+  const message = `${subject} has an unknown field ${JSON.stringify(short)}${didYouMean(short, knownFields)}; put custom data in "meta".`;
   return new InputError('trace-field', message, place);
 }
 

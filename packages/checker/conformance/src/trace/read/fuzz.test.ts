@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { runs } from '../../../../tla/fuzz/random.js';
 import { fuzzExecutions } from '../../../test/trace-fuzz.js';
 
-/** Enough to reach every reader. `npm run fuzz` runs more. */
+/** This many runs reach every reader. `npm run fuzz` runs more. */
 const count = runs(150);
 
 it('mutated traces are either read or rejected with a one-line InputError', async () => {
-  const { read, refused } = await fuzzExecutions(count, 13);
+  const { read, rejected } = await fuzzExecutions(count, 13);
   // The inputs are useful only if both outcomes occur.
-  expect(Math.min(read, refused)).toBeGreaterThan(count / 10);
+  expect(Math.min(read, rejected)).toBeGreaterThan(count / 10);
 });

@@ -1,6 +1,6 @@
 import { modelValue, set } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { readSpecimen } from '../../../test/graph-files.js';
+import { readFixture } from '../../../test/graph-files.js';
 import { observedJson, rejectionOf } from '../../../test/traces.js';
 import { readPrintedTraces } from '../../graph/read/error-traces.js';
 import { behaviourTo, itfText } from '../../graph/write.js';
@@ -227,7 +227,7 @@ describe('a trace in the Informal Trace Format', () => {
 
 describe('ITF written by synod graph', () => {
   it('reads back as the same behaviour', async () => {
-    const { graph } = await readSpecimen('Lab-tlchead.dot');
+    const { graph } = await readFixture('Lab-tlchead.dot');
     for (let state = 0; state < graph.size; state++) {
       const behaviour = behaviourTo(graph, state);
       if (behaviour === undefined) throw new Error('not reachable');

@@ -4,12 +4,12 @@ import type { Pattern } from '../pattern/pattern.js';
 import { readWhole } from '../pattern/read.js';
 import type { Observation, Trace, TraceHeader } from '../trace.js';
 import { fieldText, printable } from './field-errors.js';
-import { type FindPosition, logPositions } from './sequence-numbers.js';
+import { createSequenceChecker, type FindEvent } from './sequence-numbers.js';
 
 /**
  * Joins the traces of several files into one execution. Their headers must agree on `spec`, `constants` and `order`,
- * which must not be `"total"`. Hidden and repeatable actions are united, and the constraints on the initial state are conjoined. A
- * process may span several files; its events are joined by `seq`.
+ * which must not be `"total"`. The result has the union of their hidden and repeatable actions, and the conjunction of
+ * their constraints on the initial state. A process may span several files; its events are joined by `seq`.
  *
  * @param traces traces that were read with `part: true`
  * @throws InputError, naming both files, for incompatible headers, a missing or duplicate `seq`, or a clock that does
@@ -23,11 +23,11 @@ export function joinTraces(traces: readonly Trace[]): Trace {
     assertPartialOrder(first, part);
   }
   const events = traces.flatMap((trace) => trace.events);
-  const find: FindPosition = (process, seq) =>
+  const find: FindEvent = (process, seq) =>
     events.find((event) => event.process === process && event.seq === seq)?.place;
-  const positions = logPositions(first.header.order, find);
-  for (const event of events) positions.add(event);
-  positions.finish();
+  const sequenceChecker = createSequenceChecker(first.header.order, find);
+  for (const event of events) sequenceChecker.add(event);
+  sequenceChecker.finish();
   const gap = traces.find(({ header }) => header.gap !== undefined)?.header.gap;
   const models = new Set(traces.flatMap((trace) => trace.header.model ?? []));
   const repeatable = [...new Set(traces.flatMap((trace) => trace.header.repeatable ?? []))];

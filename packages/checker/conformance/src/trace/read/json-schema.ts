@@ -1,11 +1,11 @@
 import type { Json } from '@synod/tla';
 import * as z from 'zod';
 import { eventSchema, headerSchema } from './line-schema.js';
-import { observedValue, wholeValue } from './value-schema.js';
+import { completeValue, observedValue } from './value-schema.js';
 
 /** The JSON Schema for the lines of a trace, version 1, as published in `docs/trace.schema.json`. */
 export function traceSchema(): Json {
-  const values = { whole: wholeValue, observed: observedValue };
+  const values = { complete: completeValue, observed: observedValue };
   const line = z.union([headerSchema(z, values), eventSchema(z, values)]).meta({
     title: 'Synod execution trace, version 1',
     description:

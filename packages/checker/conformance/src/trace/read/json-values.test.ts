@@ -3,13 +3,19 @@ import { JsonValueScanner } from './json-values.js';
 import { splitLines } from './split-lines.js';
 
 /** Each value with its line number, and the lines without one: `!` corrupt, `…` truncated, `-` other. */
-function parsedValues(text: string, spread = true): readonly string[] {
+function parsedValues(text: string, flattenArrays = true): readonly string[] {
   const lines = splitLines('log');
-  const values = new JsonValueScanner({ spread });
+  const values = new JsonValueScanner({ flattenArrays });
   const all = [...lines.push(text), ...lines.end()].flatMap((line) => values.line(line));
   return [...all, ...values.end()].map((item) => {
     const summary =
-      item.json === undefined ? (item.cut ? '…' : item.damaged ? '!' : '-') : JSON.stringify(item.json);
+      item.json === undefined
+        ? item.isTruncated
+          ? '…'
+          : item.isCorrupt
+            ? '!'
+            : '-'
+        : JSON.stringify(item.json);
     return `${item.place.line} ${summary}`;
   });
 }

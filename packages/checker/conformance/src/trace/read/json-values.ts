@@ -1,4 +1,4 @@
-import { type Json, JsonScanner, jsonFault, type Place } from '@synod/tla';
+import { findJsonSyntaxError, type Json, JsonScanner, type Place } from '@synod/tla';
 import { parseExactly } from './exact-numbers.js';
 import { isArray } from './scan-json.js';
 import type { Line } from './split-lines.js';
@@ -15,9 +15,9 @@ export interface NonJsonLine {
   readonly place: Place;
   readonly text: string;
   /** Whether it looks like corrupt JSON rather than prose. */
-  readonly damaged: boolean;
+  readonly isCorrupt: boolean;
   /** Whether the file ends in the middle of the value, because its writer was stopped. */
-  readonly cut: boolean;
+  readonly isTruncated: boolean;
   /** Why it is not JSON, if the cause is recognized. */
   readonly cause: string | undefined;
   /** The path of the string that could not be decoded, if `text` is only that string. */
@@ -55,9 +55,9 @@ const maxRescans = 3;
  * elements, or after a prefix. Lines without a value are returned too, so that the caller can report them.
  */
 export class JsonValueScanner {
-  readonly #spread: boolean;
+  readonly #flattenArrays: boolean;
   /** The number of arrays that enclose the next value. */
-  #arrays = 0;
+  #arrayDepth = 0;
   #pending: PendingValue | undefined;
   /**
    * The indentation of an invalid value. More deeply indented lines belonged to it, and are not values of their own.
@@ -65,14 +65,14 @@ export class JsonValueScanner {
   #invalidValueIndent: { readonly prefix: string; readonly depth: number } | undefined;
   #last: Line | undefined;
 
-  /** @param spread whether a one-line array of objects is expanded to its elements */
-  constructor({ spread }: { readonly spread: boolean }) {
-    this.#spread = spread;
+  /** @param flattenArrays whether a one-line array of objects is expanded to its elements */
+  constructor({ flattenArrays }: { readonly flattenArrays: boolean }) {
+    this.#flattenArrays = flattenArrays;
   }
 
   /** Whether the next line may be part of a larger value, even if it looks complete. */
-  get inside(): boolean {
-    return this.#arrays > 0 || this.#pending !== undefined || this.#invalidValueIndent !== undefined;
+  get isInsideValue(): boolean {
+    return this.#arrayDepth > 0 || this.#pending !== undefined || this.#invalidValueIndent !== undefined;
   }
 
   /** Consumes a line. Returns the values that end in it, and the lines now known to have none. */
@@ -84,10 +84,10 @@ export class JsonValueScanner {
   /** Call after the last line. */
   end(): readonly LogItem[] {
     const [pending, last] = [this.#pending, this.#last];
-    if (pending !== undefined) return [invalidValueLine(pending, last?.open === true)];
-    if (this.#arrays === 0 || last === undefined) return [];
+    if (pending !== undefined) return [invalidValueLine(pending, last?.isUnterminated === true)];
+    if (this.#arrayDepth === 0 || last === undefined) return [];
     const cause = 'unterminated array';
-    return [{ place: last.place, text: last.text, damaged: true, cut: true, cause }];
+    return [{ place: last.place, text: last.text, isCorrupt: true, isTruncated: true, cause }];
   }
 
   #consume(line: Line, rescans: number): readonly LogItem[] {
@@ -97,7 +97,7 @@ export class JsonValueScanner {
       if (depth <= 0) this.#invalidValueIndent = undefined;
       if (depth > 0 || isEnd) return [nonJsonLine(line, false)];
     }
-    if (!this.inside) {
+    if (!this.isInsideValue) {
       const json = tryParse(line.text);
       if (json !== undefined) return this.#expand(json, line.place);
     }
@@ -106,7 +106,8 @@ export class JsonValueScanner {
 
   /** Returns a value or, for a possibly nested array of objects, the objects. */
   #expand(json: Json, place: Place): readonly LogItem[] {
-    const elements = this.#spread && isArray(json) ? (json as readonly unknown[]).flat(maxArrayDepth) : [];
+    const elements =
+      this.#flattenArrays && isArray(json) ? (json as readonly unknown[]).flat(maxArrayDepth) : [];
     const isList = elements.length > 0 && (elements as readonly Json[]).every(isObject);
     return isList
       ? (elements as readonly Json[]).map((element) => ({ json: element, place }))
@@ -120,7 +121,7 @@ export class JsonValueScanner {
       if (this.#pending === undefined) {
         offset = this.#skipSeparators(line, offset);
         if (offset >= text.length) return items;
-        const isNext = this.#arrays > 0 || (items.length > 0 && text[offset] === '{');
+        const isNext = this.#arrayDepth > 0 || (items.length > 0 && text[offset] === '{');
         const start = isNext ? offset : startAfterPrefix(text, offset);
         if (start === undefined) return [...items, this.#nonJson(line)];
         const prefix = start === offset ? '' : text.slice(0, start);
@@ -137,7 +138,7 @@ export class JsonValueScanner {
       pending.length += end - offset;
       if (scanned.type === 'more' && rescans < maxRescans && pending.length <= maxValueLength) return items;
       this.#pending = undefined;
-      if (scanned.type === 'cut' && line.open)
+      if (scanned.type === 'cut' && line.isUnterminated)
         return [...items, this.#endTruncated(invalidValueLine(pending, true))];
       if (scanned.type !== 'end') return [...items, ...this.#abandon(pending, rescans)];
       const json = tryParse(pending.parts.join('\n'));
@@ -148,16 +149,17 @@ export class JsonValueScanner {
   }
 
   /** Skips the separators between values. Returns the end of the text if nothing else follows. */
-  #skipSeparators({ text, open }: Line, start: number): number {
+  #skipSeparators({ text, isUnterminated }: Line, start: number): number {
     const continues = (offset: number): boolean => {
       const { type } = new JsonScanner().scan(text, offset);
-      return type === 'more' || (type === 'cut' && open);
+      return type === 'more' || (type === 'cut' && isUnterminated);
     };
     for (let offset = start; ; offset += 1) {
       offset = skipWhitespace(text, offset);
       const c = text[offset];
-      if (c === '[' && (this.#arrays === 0 || this.#spread) && continues(offset)) this.#arrays += 1;
-      else if (c === ']' && this.#arrays > 0) this.#arrays -= 1;
+      if (c === '[' && (this.#arrayDepth === 0 || this.#flattenArrays) && continues(offset))
+        this.#arrayDepth += 1;
+      else if (c === ']' && this.#arrayDepth > 0) this.#arrayDepth -= 1;
       else if (c !== ',') return offset;
     }
   }
@@ -171,14 +173,14 @@ export class JsonValueScanner {
 
   /** After a truncated last line, unclosed arrays are not reported separately. */
   #endTruncated(skipped: NonJsonLine): NonJsonLine {
-    this.#arrays = 0;
+    this.#arrayDepth = 0;
     return skipped;
   }
 
   #nonJson(line: Line): NonJsonLine {
-    const skipped = nonJsonLine(line, line.open);
-    if (skipped.cut) return this.#endTruncated(skipped);
-    if (skipped.damaged) this.#invalidValueIndent = { prefix: '', depth: indentation(line.text, '') };
+    const skipped = nonJsonLine(line, line.isUnterminated);
+    if (skipped.isTruncated) return this.#endTruncated(skipped);
+    if (skipped.isCorrupt) this.#invalidValueIndent = { prefix: '', depth: indentation(line.text, '') };
     return skipped;
   }
 }
@@ -201,21 +203,25 @@ function indentation(text: string, prefix: string): number {
 /** Reports an invalid value at the line of its error if the cause is recognized, or else at its first line. */
 function invalidValueLine({ lines, parts }: PendingValue, isEnd: boolean): NonJsonLine {
   const text = parts.join('\n');
-  const fault = jsonFault(text);
+  const fault = findJsonSyntaxError(text);
   const index = fault?.cause === undefined ? 0 : text.slice(0, fault.at).split('\n').length - 1;
   const line = (lines[index] ?? lines[0]) as Line;
-  const cut = isEnd && fault?.cut === true;
-  const damaged = looksLikeJson(text.slice(0, fault?.at));
-  return { place: line.place, text: line.text, damaged, cut, cause: fault?.cause };
+  const isTruncated = isEnd && fault?.cut === true;
+  const isCorrupt = looksLikeJson(text.slice(0, fault?.at));
+  return { place: line.place, text: line.text, isCorrupt, isTruncated, cause: fault?.cause };
 }
 
 /** Reports a line in which no value starts. */
 function nonJsonLine({ text, place }: Line, isEnd: boolean): NonJsonLine {
   const offset = text.indexOf('{');
-  const damaged = looksLikeJson(text);
+  const isCorrupt = looksLikeJson(text);
   const isComment = /^\s*(?:\/[/*]|#)/.test(text);
-  const fault = isComment ? jsonFault(text) : offset < 0 || !damaged ? undefined : jsonFault(text, offset);
-  return { place, text, damaged, cut: isEnd && (fault?.cut ?? false), cause: fault?.cause };
+  const fault = isComment
+    ? findJsonSyntaxError(text)
+    : offset < 0 || !isCorrupt
+      ? undefined
+      : findJsonSyntaxError(text, offset);
+  return { place, text, isCorrupt, isTruncated: isEnd && (fault?.cut ?? false), cause: fault?.cause };
 }
 
 /** Whether non-JSON text contains a fragment of an object. Prose such as `open "a.txt": no such file` does not. */

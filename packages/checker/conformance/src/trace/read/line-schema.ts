@@ -7,9 +7,9 @@ import type { TraceOrder } from '../trace.js';
 export interface HeaderLine {
   readonly trace: 1;
   readonly spec: string;
-  readonly constants?: Named | undefined;
+  readonly constants?: ValuesByName | undefined;
   readonly model?: string | undefined;
-  readonly init?: Named | undefined;
+  readonly init?: ValuesByName | undefined;
   readonly hidden?: readonly string[] | undefined;
   readonly repeatable?: readonly string[] | undefined;
   readonly order?: TraceOrder | undefined;
@@ -19,9 +19,9 @@ export interface HeaderLine {
 /** Any later line. */
 export interface EventLine {
   readonly action?: string | undefined;
-  readonly params?: Named | readonly unknown[] | undefined;
-  readonly state?: Named | undefined;
-  readonly derived?: Named | undefined;
+  readonly params?: ValuesByName | readonly unknown[] | undefined;
+  readonly state?: ValuesByName | undefined;
+  readonly derived?: ValuesByName | undefined;
   readonly process?: string | undefined;
   readonly seq?: number | undefined;
   readonly clock?: { readonly [process: string]: number } | undefined;
@@ -31,13 +31,13 @@ export interface EventLine {
 }
 
 /** Values by name. */
-interface Named {
+interface ValuesByName {
   readonly [name: string]: unknown;
 }
 
 /** The schemas for complete values (constants) and partial ones (observations). */
 interface ValueSchemas {
-  readonly whole: z.ZodType;
+  readonly complete: z.ZodType;
   readonly observed: z.ZodType;
 }
 
@@ -58,14 +58,14 @@ function sharedFields(z: Zod) {
 }
 
 /** The schema of the first line. */
-export function headerSchema(z: Zod, { whole, observed }: ValueSchemas): z.ZodType<HeaderLine> {
+export function headerSchema(z: Zod, { complete, observed }: ValueSchemas): z.ZodType<HeaderLine> {
   const { name, byName, meta } = sharedFields(z);
   return z
     .strictObject(
       {
         trace: z.literal(1, 'must be 1').describe('The format version.'),
         spec: name.describe('The TLA+ module that the trace should conform to.'),
-        constants: byName(whole, 'constants')
+        constants: byName(complete, 'constants')
           .optional()
           .describe(
             'The constants of this run. Default: those of the model that the trace is validated against.',
@@ -157,6 +157,6 @@ export function eventSchema(z: Zod, { observed }: ValueSchemas): z.ZodType<Event
     });
 }
 
-function isNonEmpty(field: string | Named | undefined): boolean {
+function isNonEmpty(field: string | ValuesByName | undefined): boolean {
   return typeof field === 'string' || (field !== undefined && Object.keys(field).length > 0);
 }

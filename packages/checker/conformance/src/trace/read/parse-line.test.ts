@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { eventSchema, headerSchema } from './line-schema.js';
 import { isPlainEvent, isPlainHeader } from './parse-line.js';
 
-const any = { whole: z.unknown(), observed: z.unknown() };
+const any = { complete: z.unknown(), observed: z.unknown() };
 const header = { trace: 1, spec: 'Paxos' };
 
 /** Valid and invalid JSON values to put into a field. */

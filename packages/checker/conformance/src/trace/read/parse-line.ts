@@ -82,7 +82,7 @@ export function readHeader(json: unknown, values: PatternReader, place: Place): 
     const message = `trace: unsupported format version ${describeValue(version)}; expected 1.`;
     throw new InputError('trace-version', message, place);
   }
-  const context = { what: 'the header', known: Object.keys(headerFields), place };
+  const context = { subject: 'the header', knownFields: Object.keys(headerFields), place };
   const header = isPlainHeader(json)
     ? json
     : checkFields(json, headerSchema(zod(), uncheckedValues()), context);
@@ -113,8 +113,8 @@ export function readEvent(json: unknown, values: PatternReader, place: Place): T
   const event = isPlainEvent(line)
     ? line
     : checkFields(line, eventSchema(zod(), uncheckedValues()), {
-        what: 'the event',
-        known: Object.keys(eventFields),
+        subject: 'the event',
+        knownFields: Object.keys(eventFields),
         place,
       });
   // An explicit literal gives all events the same hidden class, which is several times faster than spreading.
@@ -144,7 +144,7 @@ function readClock(clock: NonNullable<EventLine['clock']>, place: Place): Readon
 
 function uncheckedValues(): Parameters<typeof headerSchema>[1] {
   const any = zod().unknown();
-  return { whole: any, observed: any };
+  return { complete: any, observed: any };
 }
 
 type Observed = Parameters<PatternReader['observation']>[0];

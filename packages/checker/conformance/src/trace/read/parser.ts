@@ -1,7 +1,7 @@
 import { IntList } from '@synod/spec';
 import type { Place } from '@synod/tla';
 import { getOrCreate } from '../../memoize.js';
-import type { EventLog, Said, Trace, TraceEvent, TraceHeader } from '../trace.js';
+import type { EventLog, EventPayload, Trace, TraceEvent, TraceHeader } from '../trace.js';
 import { FastEventParser } from './fast-path/events.js';
 import { type Line, LineSplitter } from './split-lines.js';
 import { TraceLineReader, type TraceSource } from './stream.js';
@@ -18,7 +18,7 @@ export class TraceParser {
   readonly #events: TraceEvent[] = [];
   readonly #lines: LineSplitter;
   /** Whether the fast path applies, which depends on the header. */
-  #fast = false;
+  #usesFastPath = false;
 
   constructor(source: Pick<TraceSource, 'file' | 'part'>) {
     this.#source = source;
@@ -28,7 +28,7 @@ export class TraceParser {
   }
 
   push(chunk: Uint8Array | string): void {
-    this.#lines.take(chunk);
+    this.#lines.setChunk(chunk);
     while (this.#lines.next()) this.#read();
   }
 
@@ -37,9 +37,9 @@ export class TraceParser {
     for (const line of this.#lines.end()) this.#parse(line, 0, 0);
     const reader = this.#reader;
     this.#store(reader.finish(), 0, 0);
-    const { warnings, leftOut } = reader;
+    const { warnings, leftOut: skippedLines } = reader;
     const header = reader.header as TraceHeader;
-    if (!this.#fast) return { header, events: this.#events, warnings, leftOut };
+    if (!this.#usesFastPath) return { header, events: this.#events, warnings, leftOut: skippedLines };
     const log = this.#columns;
     return {
       header,
@@ -48,7 +48,7 @@ export class TraceParser {
       },
       log,
       warnings,
-      leftOut,
+      leftOut: skippedLines,
     };
   }
 
@@ -57,11 +57,16 @@ export class TraceParser {
     const { buffer, from: start, to: end } = lines;
     const fastParser = this.#fastParser;
     const last = buffer[end - 1] === 13 && end > start ? end - 1 : end;
-    const payloadId = this.#fast && !this.#reader.inside ? fastParser.read(buffer, start, last) : -1;
+    const payloadId =
+      this.#usesFastPath && !this.#reader.isInsideValue ? fastParser.read(buffer, start, last) : -1;
     if (payloadId >= 0) {
       const { process, seq } = fastParser;
-      const isCounted = process !== undefined || seq >= 0;
-      this.#reader.counted(process, seq < 0 ? undefined : seq, isCounted ? lines.place() : noLocation);
+      const needsLocation = process !== undefined || seq >= 0;
+      this.#reader.addFastPathEvent(
+        process,
+        seq < 0 ? undefined : seq,
+        needsLocation ? lines.place() : noLocation,
+      );
       this.#columns.push(payloadId, lines.line, process, seq);
       return;
     }
@@ -74,17 +79,17 @@ export class TraceParser {
   #parse(line: Line, start: number, end: number): void {
     const events = this.#reader.line(line);
     const { header } = this.#reader;
-    this.#fast = header?.order === 'total' && this.#source.part !== true;
+    this.#usesFastPath = header?.order === 'total' && this.#source.part !== true;
     this.#store(events, start, end);
   }
 
   #store(events: readonly TraceEvent[], start: number, end: number): void {
     for (const event of events) {
       const { line = this.#lines.line } = event.place;
-      if (!this.#fast) this.#events.push(event);
+      if (!this.#usesFastPath) this.#events.push(event);
       else if (events.length === 1 && line === this.#lines.line && end > start)
-        this.#columns.add(this.#fastParser.learn(this.#lines.buffer, start, end, event), line, event);
-      else this.#columns.add(this.#fastParser.learn(empty, 0, 0, event), line, event);
+        this.#columns.add(this.#fastParser.cacheEvent(this.#lines.buffer, start, end, event), line, event);
+      else this.#columns.add(this.#fastParser.cacheEvent(empty, 0, 0, event), line, event);
     }
   }
 }
@@ -96,7 +101,7 @@ const empty = new Uint8Array();
 
 /** Stores a file's events as columns of numbers, and materializes objects on demand. */
 class EventColumns implements EventLog {
-  readonly said: readonly Said[];
+  readonly said: readonly EventPayload[];
   readonly #file: string;
   readonly #payloadIds = new IntList();
   readonly #lines = new IntList();
@@ -109,8 +114,8 @@ class EventColumns implements EventLog {
   readonly #materialized = new Map<number, TraceEvent>();
   #all: readonly TraceEvent[] | undefined;
 
-  constructor(said: readonly Said[], file: string) {
-    this.said = said;
+  constructor(payloads: readonly EventPayload[], file: string) {
+    this.said = payloads;
     this.#file = file;
   }
 
@@ -154,9 +159,9 @@ class EventColumns implements EventLog {
   }
 
   #materialize(index: number): TraceEvent {
-    const other = this.#fullEvents.get(index);
-    if (other !== undefined) return other;
-    const { action, parameters, state, derived } = this.said[this.saidBy(index)] as Said;
+    const fullEvent = this.#fullEvents.get(index);
+    if (fullEvent !== undefined) return fullEvent;
+    const { action, parameters, state, derived } = this.said[this.saidBy(index)] as EventPayload;
     return {
       action,
       parameters,

@@ -4,11 +4,11 @@ import type { TraceEvent, TraceOrder } from '../trace.js';
 import { printable } from './field-errors.js';
 
 /** Checks the sequence numbers and own clock entries of each process's events. */
-export interface LogPositions {
+export interface SequenceChecker {
   /**
    * Adds the next event, from one file or several.
    *
-   * @throws InputError if the sequence is already certainly invalid
+   * @throws InputError if no later event can make the sequence valid
    */
   add(event: Pick<TraceEvent, 'process' | 'seq' | 'clock' | 'place'>): void;
   /**
@@ -20,33 +20,33 @@ export interface LogPositions {
 }
 
 /** Locates the event with a given process and `seq`, for messages. */
-export type FindPosition = (process: string, seq: number) => Place | undefined;
+export type FindEvent = (process: string, seq: number) => Place | undefined;
 
 /** Creates the checker for an order. It retains as little as possible about past events. */
-export function logPositions(order: TraceOrder, find: FindPosition = () => undefined): LogPositions {
+export function createSequenceChecker(order: TraceOrder, find: FindEvent = () => undefined): SequenceChecker {
   return order === 'total' ? totalOrderChecker() : partialOrderChecker(order, find);
 }
 
 /** In a total order, lines are sorted by `seq`. A line without one may or may not have been counted. */
-function totalOrderChecker(): LogPositions {
-  const sequences = new Map<string, { last: number; uncounted: number; place: Place | undefined }>();
+function totalOrderChecker(): SequenceChecker {
+  const sequences = new Map<string, { last: number; withoutSeq: number; place: Place | undefined }>();
   return {
     add(event) {
       const { process, seq, place } = event;
       const sequence = getOrCreate(sequences, process ?? '', () => ({
         last: -1,
-        uncounted: 0,
+        withoutSeq: 0,
         place: undefined,
       }));
       if (seq === undefined) {
-        sequence.uncounted += 1;
+        sequence.withoutSeq += 1;
         return;
       }
       const expected = sequence.last + 1;
-      if (seq < expected) throw seqError(event, expected, 'back', sequence.place);
-      if (seq > expected + sequence.uncounted) throw seqError(event, expected, 'gap', sequence.place);
+      if (seq < expected) throw seqError(event, expected, 'decrease', sequence.place);
+      if (seq > expected + sequence.withoutSeq) throw seqError(event, expected, 'gap', sequence.place);
       sequence.last = seq;
-      sequence.uncounted = 0;
+      sequence.withoutSeq = 0;
       sequence.place = place;
     },
     finish() {},
@@ -59,15 +59,15 @@ interface Position {
   readonly place: Place;
 }
 
-/** One process's events: a gapless prefix, and those that arrived early. */
+/** One process's events: a gapless prefix, and those that arrived out of order. */
 interface ProcessSequence {
   next: number;
   last: Position | undefined;
-  readonly early: Map<number, Position>;
+  readonly outOfOrder: Map<number, Position>;
 }
 
 /** In a partial order, the lines of a process may come in any order. */
-function partialOrderChecker(order: 'clock' | 'interval', find: FindPosition): LogPositions {
+function partialOrderChecker(order: 'clock' | 'interval', find: FindEvent): SequenceChecker {
   const sequences = new Map<string, ProcessSequence>();
   return {
     add(event) {
@@ -75,29 +75,34 @@ function partialOrderChecker(order: 'clock' | 'interval', find: FindPosition): L
       const sequence = getOrCreate(sequences, process, () => ({
         next: 0,
         last: undefined,
-        early: new Map(),
+        outOfOrder: new Map(),
       }));
-      if (seq < sequence.next || sequence.early.has(seq))
-        throw seqError(event, sequence.next, 'twice', sequence.early.get(seq)?.place ?? find(process, seq));
+      if (seq < sequence.next || sequence.outOfOrder.has(seq))
+        throw seqError(
+          event,
+          sequence.next,
+          'duplicate',
+          sequence.outOfOrder.get(seq)?.place ?? find(process, seq),
+        );
       const position = { ownClock: order === 'clock' ? clock?.get(process) : undefined, place };
       if (seq > sequence.next) {
-        sequence.early.set(seq, position);
+        sequence.outOfOrder.set(seq, position);
         return;
       }
       for (
         let current: Position | undefined = position;
         current !== undefined;
-        current = sequence.early.get(sequence.next)
+        current = sequence.outOfOrder.get(sequence.next)
       ) {
-        sequence.early.delete(sequence.next);
+        sequence.outOfOrder.delete(sequence.next);
         checkOwnClock(process, sequence, current);
         sequence.last = current;
         sequence.next += 1;
       }
     },
     finish() {
-      for (const [process, { next, last, early }] of sequences) {
-        const [first] = [...early].toSorted(([a], [b]) => a - b);
+      for (const [process, { next, last, outOfOrder }] of sequences) {
+        const [first] = [...outOfOrder].toSorted(([a], [b]) => a - b);
         if (first === undefined) continue;
         const [seq, { place }] = first;
         throw seqError({ process, seq, place }, next, 'gap', last?.place);
@@ -119,22 +124,24 @@ function checkOwnClock(
 function seqError(
   { process, seq = 0, place }: Pick<TraceEvent, 'process' | 'seq' | 'place'>,
   expected: number,
-  problem: 'gap' | 'back' | 'twice',
-  before: Place | undefined,
+  problem: 'gap' | 'decrease' | 'duplicate',
+  previousPlace: Place | undefined,
 ): InputError {
   const subject = process === undefined ? 'the unnamed process' : `process ${printable(process)}`;
-  const previous = formatPrevious(place, before);
+  const previous = formatPrevious(place, previousPlace);
   const descriptions = {
     gap: expected === 0 ? `starts at ${seq}` : `jumps from ${expected - 1}${previous} to ${seq}`,
-    back: `goes back from ${expected - 1}${previous} to ${seq}`,
-    twice: `repeats ${seq}${previous}`,
+    decrease: `goes back from ${expected - 1}${previous} to ${seq}`,
+    duplicate: `repeats ${seq}${previous}`,
   };
   const message = `seq: ${subject} ${descriptions[problem]}; expected ${expected}. Events are numbered from 0, without gaps or duplicates.`;
   return new InputError('trace-seq', message, place);
 }
 
 /** Formats the location of the previous event, omitting the file if it is the same. */
-function formatPrevious({ file }: Place, before: Place | undefined): string {
-  if (before === undefined) return '';
-  return before.file === file ? ` (line ${before.line})` : ` (${before.file}:${before.line})`;
+function formatPrevious({ file }: Place, previousPlace: Place | undefined): string {
+  if (previousPlace === undefined) return '';
+  return previousPlace.file === file
+    ? ` (line ${previousPlace.line})`
+    : ` (${previousPlace.file}:${previousPlace.line})`;
 }

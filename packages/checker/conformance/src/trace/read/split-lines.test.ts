@@ -9,7 +9,9 @@ async function linesOf(chunks: Parameters<typeof readLines>[0]): Promise<readonl
 }
 
 const texts = async (chunks: Parameters<typeof readLines>[0]): Promise<readonly (string | undefined)[]> =>
-  (await linesOf(chunks)).map(({ text, place, open }) => `${place.line}${open ? '…' : ':'}${text.trimEnd()}`);
+  (await linesOf(chunks)).map(
+    ({ text, place, isUnterminated }) => `${place.line}${isUnterminated ? '…' : ':'}${text.trimEnd()}`,
+  );
 
 describe('lines', () => {
   const bytes = fileOf('{"a":"ä€😀"}', '', '  \t', 'b\r', 'ccc');
@@ -38,7 +40,7 @@ describe('lines', () => {
       await new Promise(() => {});
     }
     const lines = readLines(growing(), 'log');
-    expect((await lines.next()).value).toMatchObject({ text: 'a', open: false });
+    expect((await lines.next()).value).toMatchObject({ text: 'a', isUnterminated: false });
   });
 
   it('are copied out of a reused buffer', async () => {
@@ -103,7 +105,10 @@ describe('a line that is too long', () => {
     bytes.set([97, 10]);
     bytes.set([10], maxLineBytes + 2);
     expect((await linesOf([bytes])).map(({ text }) => text.length)).toEqual([1, maxLineBytes]);
-    expect((await linesOf([bytes.subarray(0, -1)])).map(({ open }) => open)).toEqual([false, true]);
+    expect((await linesOf([bytes.subarray(0, -1)])).map(({ isUnterminated }) => isUnterminated)).toEqual([
+      false,
+      true,
+    ]);
     const longer = Uint8Array.of(97, 10);
     expect(await rejectionOf(() => linesOf([longer, bytes.subarray(2, -1), 'a\nb\n']))).toMatch(limit);
     expect(await rejectionOf(() => linesOf([longer, bytes.subarray(2, -1), 'a']))).toMatch(limit);

@@ -5,7 +5,7 @@ export interface Line {
   readonly text: string;
   readonly place: Place;
   /** Whether it is the last line and has no newline, so its writer may have died while writing it. */
-  readonly open: boolean;
+  readonly isUnterminated: boolean;
   /** Set on the first line after a log rotation. */
   readonly rotated?: true;
 }
@@ -41,30 +41,34 @@ export function rotatingLines(file: string): Pick<LineSplitter, 'push' | 'end'> 
   let isFirst = false;
   /** The incomplete last line of the previous file. A rotation by size may have split it. */
   let fragment: Line | undefined;
-  function* resumed(line: Line): Generator<Line> {
-    const before = fragment;
+  function* firstAfterRotation(line: Line): Generator<Line> {
+    const previousFragment = fragment;
     [isFirst, fragment] = [false, undefined];
-    if (before !== undefined && !endsInObject(line.text) && endsInObject(before.text + line.text)) {
-      yield { ...line, text: before.text + line.text };
+    if (
+      previousFragment !== undefined &&
+      !endsInObject(line.text) &&
+      endsInObject(previousFragment.text + line.text)
+    ) {
+      yield { ...line, text: previousFragment.text + line.text };
       return;
     }
-    if (before !== undefined) yield before;
+    if (previousFragment !== undefined) yield previousFragment;
     yield { ...line, rotated: true };
   }
   const end = (): readonly Line[] => {
-    const last = splitter.end().flatMap((line) => (isFirst ? [...resumed(line)] : [line]));
+    const last = splitter.end().flatMap((line) => (isFirst ? [...firstAfterRotation(line)] : [line]));
     return fragment === undefined ? last : [fragment];
   };
   return {
     *push(chunk) {
       if (chunk !== rotation) {
         for (const line of splitter.push(chunk)) {
-          if (isFirst) yield* resumed(line);
+          if (isFirst) yield* firstAfterRotation(line);
           else yield line;
         }
         return;
       }
-      const last = end().map((line) => ({ ...line, open: false }));
+      const last = end().map((line) => ({ ...line, isUnterminated: false }));
       fragment = last.length > 0 && !endsInObject((last.at(-1) as Line).text) ? last.pop() : undefined;
       [splitter, isFirst] = [splitLines(file), true];
       yield* last;
@@ -104,7 +108,7 @@ export class LineSplitter {
 
   /** Yields the lines that end in a chunk. Consume them all before pushing another. */
   *push(chunk: Uint8Array | string): Generator<Line> {
-    this.take(chunk);
+    this.setChunk(chunk);
     while (this.next()) {
       const line = this.text();
       if (line !== undefined) yield line;
@@ -112,7 +116,7 @@ export class LineSplitter {
   }
 
   /** Supplies the next chunk. Call it only after `next` has returned false. */
-  take(chunk: Uint8Array | string): void {
+  setChunk(chunk: Uint8Array | string): void {
     this.#chunk = typeof chunk === 'string' ? new TextEncoder().encode(chunk) : chunk;
   }
 
@@ -177,10 +181,10 @@ export class LineSplitter {
     return line === undefined ? [] : [line];
   }
 
-  #lineOf(text: string, open: boolean): Line | undefined {
+  #lineOf(text: string, isUnterminated: boolean): Line | undefined {
     // Drop the byte order mark that some editors write.
     const content = this.line === 1 && text.startsWith('\ufeff') ? text.slice(1) : text;
-    return content.trim() === '' ? undefined : { text: content, place: this.place(), open };
+    return content.trim() === '' ? undefined : { text: content, place: this.place(), isUnterminated };
   }
 
   #decode(bytes: Uint8Array, options?: { readonly stream: boolean }): string | undefined {

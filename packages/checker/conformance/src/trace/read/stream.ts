@@ -1,10 +1,10 @@
 import { type Chunks, formatError, InputError, type Json, type Place } from '@synod/tla';
 import { checkOrder } from '../order.js';
 import { createPatternReader } from '../pattern/read.js';
-import type { LeftOut, TraceEvent, TraceHeader } from '../trace.js';
+import type { SkippedLines, TraceEvent, TraceHeader } from '../trace.js';
 import { JsonValueScanner, type LogItem, type NonJsonLine } from './json-values.js';
 import { readEvent, readHeader } from './parse-line.js';
-import { type LogPositions, logPositions } from './sequence-numbers.js';
+import { createSequenceChecker, type SequenceChecker } from './sequence-numbers.js';
 import { type Line, readLines } from './split-lines.js';
 
 /** The content of a trace file, and its name in messages. */
@@ -26,7 +26,7 @@ export interface TraceStream {
   /** Warnings about the lines skipped so far. */
   readonly warnings: readonly string[];
   /** The skipped lines that may have been meant as events. */
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly SkippedLines[];
 }
 
 /**
@@ -43,13 +43,13 @@ export async function streamTrace(source: TraceSource): Promise<TraceStream> {
     const next = await lines.next();
     first = next.done === true ? reader.finish() : reader.line(next.value);
   }
-  const { header, warnings, leftOut } = reader;
+  const { header, warnings, leftOut: skippedLines } = reader;
   async function* events(): AsyncGenerator<TraceEvent> {
     yield* first;
     for await (const line of lines) yield* reader.line(line);
     yield* reader.finish();
   }
-  return { header, warnings, leftOut, events: events() };
+  return { header, warnings, leftOut: skippedLines, events: events() };
 }
 
 /** Parses a trace line by line. Its methods throw an InputError for invalid input, and for a trace without events. */
@@ -58,12 +58,12 @@ export class TraceLineReader {
   header: TraceHeader | undefined;
   /** Warnings about the lines skipped so far. */
   readonly warnings: string[] = [];
-  readonly leftOut: LeftOut[] = [];
+  readonly leftOut: SkippedLines[] = [];
   readonly #file: string;
-  readonly #part: boolean;
-  readonly #scanner = new JsonValueScanner({ spread: true });
+  readonly #isPart: boolean;
+  readonly #scanner = new JsonValueScanner({ flattenArrays: true });
   readonly #values = createPatternReader();
-  #positions: LogPositions | undefined;
+  #sequenceChecker: SequenceChecker | undefined;
   #count = 0;
   #headerText = '';
   /** The next value is the first of a rotated file, so it may repeat the header. */
@@ -71,12 +71,12 @@ export class TraceLineReader {
 
   constructor({ file, part }: Pick<TraceSource, 'file' | 'part'>) {
     this.#file = file;
-    this.#part = part === true;
+    this.#isPart = part === true;
   }
 
   /** Whether the next line may continue a value that has already started. */
-  get inside(): boolean {
-    return this.#scanner.inside;
+  get isInsideValue(): boolean {
+    return this.#scanner.isInsideValue;
   }
 
   /** Returns the events that end in this line: usually one, and none if it is truncated. */
@@ -86,8 +86,8 @@ export class TraceLineReader {
   }
 
   /** Records an event of a total order that the fast path parsed. */
-  counted(process: string | undefined, seq: number | undefined, place: Place): void {
-    this.#positions?.add({ process, seq, clock: undefined, place });
+  addFastPathEvent(process: string | undefined, seq: number | undefined, place: Place): void {
+    this.#sequenceChecker?.add({ process, seq, clock: undefined, place });
     this.#count += 1;
   }
 
@@ -99,7 +99,7 @@ export class TraceLineReader {
       const message = 'the file is empty; expected a trace that starts with a header line.';
       throw new InputError('empty', message, place);
     }
-    this.#positions?.finish();
+    this.#sequenceChecker?.finish();
     if (this.#count > 0) return events;
     const message = 'the trace has no events, so there is nothing to validate.';
     throw new InputError('no-events', message, place);
@@ -112,7 +112,7 @@ export class TraceLineReader {
       else if (this.header === undefined) {
         this.header = readHeader(item.json, this.#values, item.place);
         this.#headerText = withoutMeta(item.json);
-        if (!this.#part) this.#positions = logPositions(this.header.order);
+        if (!this.#isPart) this.#sequenceChecker = createSequenceChecker(this.header.order);
       } else if (!this.#isRotated || withoutMeta(item.json) !== this.#headerText)
         events.push(this.#event(item.json, item.place, this.header));
       this.#isRotated = false;
@@ -124,7 +124,7 @@ export class TraceLineReader {
     rejectSecondHeader(json, header, place);
     const event = readEvent(json, this.#values, place);
     checkOrder(event, header.order);
-    this.#positions?.add(event);
+    this.#sequenceChecker?.add(event);
     this.#count += 1;
     return event;
   }
@@ -133,8 +133,8 @@ export class TraceLineReader {
    * Rejects a line that is not JSON, except a truncated last line of a file that is still being written or whose writer
    * was stopped.
    */
-  #skipLine({ place, cut, cause }: NonJsonLine): void {
-    if (!cut || this.header === undefined) {
+  #skipLine({ place, isTruncated, cause }: NonJsonLine): void {
+    if (!isTruncated || this.header === undefined) {
       const reason = cause ?? 'or it is truncated; expected one JSON object per line';
       throw new InputError(
         'json',
@@ -154,7 +154,7 @@ function withoutMeta(header: Json): string {
   return JSON.stringify({ ...(header as object), meta: undefined });
 }
 
-/** Otherwise a second header would be reported, confusingly, as an event with unknown fields. */
+/** Gives a second header its own error. It would otherwise be reported as an event with unknown fields. */
 function rejectSecondHeader(json: Json, { place: first }: TraceHeader, place: Place): void {
   if (typeof json !== 'object' || json === null || !Object.hasOwn(json, 'trace')) return;
   const message = `found a second header (the first is on line ${first.line}). Each run needs its own file; the program may have appended to the trace of an earlier run.`;

@@ -2,7 +2,7 @@ import { type BigIntStats, fstatSync, readdirSync, statSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { basename, dirname, extname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { InputError, whyUnreadable } from '@synod/tla';
+import { describeFileError, InputError } from '@synod/tla';
 import { utf8Bytes } from '@synod/tla/node';
 import { rotation } from './split-lines.js';
 
@@ -61,7 +61,7 @@ class FollowedLog {
   readonly #signal: AbortSignal;
   readonly #listener: TailListener;
   /** The archives that existed at the start or have been read. */
-  readonly #known: Set<string>;
+  readonly #seenArchives: Set<string>;
   /** The last file that was renamed. It stays open to detect late writes. */
   #retired: OpenFile | undefined;
 
@@ -69,7 +69,7 @@ class FollowedLog {
     this.#path = path;
     this.#signal = signal;
     this.#listener = listener;
-    this.#known = new Set(archivesOf(path).map(({ stats }) => identity(stats)));
+    this.#seenArchives = new Set(archivesOf(path).map(({ stats }) => identity(stats)));
   }
 
   /** Reads one generation, until it is rotated or the signal is aborted. */
@@ -96,10 +96,10 @@ class FollowedLog {
       const isReplaced =
         current !== undefined &&
         !isSameFile(current, stats) &&
-        (current.size > 0n || this.#hasSkipped(stats));
+        (current.size > 0n || this.#hasSkippedGeneration(stats));
       const before = file.position;
       const isIntact = yield* readToEnd(file);
-      const isEmptied = stats.size === 0n && file.position === 0 && this.#hasSkipped(stats);
+      const isEmptied = stats.size === 0n && file.position === 0 && this.#hasSkippedGeneration(stats);
       if ((!isIntact || isReplaced || isEmptied) && (yield* this.#rotate(file, isIntact))) return;
       if (isLastPoll) return;
       if (file.position > before) continue;
@@ -109,7 +109,8 @@ class FollowedLog {
   }
 
   /**
-   * Finishes the current generation, and queues the later ones: there may have been several rotations since the last poll.
+   * Finishes the current generation, and queues the later ones: there may have been several rotations since the last
+   * poll.
    *
    * @returns false if there is no new file to continue in yet
    */
@@ -124,8 +125,8 @@ class FollowedLog {
     const archives = this.#newArchives(stats).filter((archive) => !isSameFile(archive.stats, liveStats));
     const opened: OpenFile[] = [];
     for (const archive of archives) opened.push(await openFile(archive.path, true));
-    for (const known of [stats, ...archives.map((archive) => archive.stats)])
-      this.#known.add(identity(known));
+    for (const seenStats of [stats, ...archives.map((archive) => archive.stats)])
+      this.#seenArchives.add(identity(seenStats));
     this.queue.push(...opened, live);
     if (!isSameFile(stats, liveStats)) await this.#retire(file);
     // After copytruncate, the oldest new archive is the copy, and holds the lines written since the last poll.
@@ -148,7 +149,7 @@ class FollowedLog {
     if (previous === undefined) return;
     const stats = await previous.handle.stat({ bigint: true });
     await previous.handle.close();
-    this.#known.add(identity(stats));
+    this.#seenArchives.add(identity(stats));
     if (stats.size <= previous.position) return;
     this.#listener.onLoss?.(
       `${this.#path}: lines were appended to the old file after the log was rotated, and were not checked`,
@@ -156,21 +157,21 @@ class FollowedLog {
   }
 
   /** Whether a whole generation was written and archived without being read. */
-  #hasSkipped(current: BigIntStats): boolean {
+  #hasSkippedGeneration(current: BigIntStats): boolean {
     return this.#newArchives(current).length > 0;
   }
 
   #newArchives(current: BigIntStats): readonly Archive[] {
     // Late writes change the identity of the retired file, but its inode cannot be reused while it is open.
-    const held =
+    const openFiles =
       this.#retired === undefined
         ? [current]
         : [current, fstatSync(this.#retired.handle.fd, { bigint: true })];
     return archivesOf(this.#path).filter(
       ({ stats }) =>
         stats.size > 0n &&
-        !held.some((heldStats) => isSameFile(stats, heldStats)) &&
-        !this.#known.has(identity(stats)),
+        !openFiles.some((openStats) => isSameFile(stats, openStats)) &&
+        !this.#seenArchives.has(identity(stats)),
     );
   }
 }
@@ -183,7 +184,7 @@ async function openFile(path: string, isArchive = false): Promise<OpenFile> {
 }
 
 function unreadable(file: string, cause: unknown): InputError {
-  return new InputError('file', `cannot be read: ${whyUnreadable(cause)}`, { file }, { cause });
+  return new InputError('file', `cannot be read: ${describeFileError(cause)}`, { file }, { cause });
 }
 
 /**
@@ -205,7 +206,10 @@ async function* readToEnd(file: OpenFile): AsyncGenerator<Uint8Array, boolean> {
   return true;
 }
 
-/** The next bytes, or undefined if the bytes before them have changed. A single read sees both, so no truncation slips in between. */
+/**
+ * The next bytes, or undefined if the bytes before them have changed. A single read sees both, so a truncation cannot
+ * occur between the check and the read.
+ */
 async function readChunk(file: OpenFile): Promise<Uint8Array | undefined> {
   const { handle, position, fingerprint } = file;
   const buffer = Buffer.alloc(fingerprint.length + chunkBytes);
@@ -242,18 +246,21 @@ function archivesOf(path: string): readonly Archive[] {
 }
 
 /** Breaks ties between modification times: an earlier date is older, and so is a higher generation number. */
-function byName(a: string, other: string): number {
-  const order = a.localeCompare(other, 'en', { numeric: true });
+function byName(a: string, b: string): number {
+  const order = a.localeCompare(b, 'en', { numeric: true });
   return /\.\d{1,4}$/.test(a) ? -order : order;
 }
 
-/** Survives a rename. The inode alone is not enough, because it is reused after a file is deleted. */
+/**
+ * An identifier of a file that survives renaming. The inode alone is not enough, because it is reused after a file is
+ * deleted.
+ */
 function identity({ ino, size, mtimeNs }: BigIntStats): string {
   return `${ino} ${size} ${mtimeNs}`;
 }
 
-function isSameFile(a: BigIntStats, other: BigIntStats): boolean {
-  return a.dev === other.dev && a.ino === other.ino;
+function isSameFile(a: BigIntStats, b: BigIntStats): boolean {
+  return a.dev === b.dev && a.ino === b.ino;
 }
 
 function statOf(path: string): BigIntStats | undefined {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readSpecimen, specimen } from '../../../test/graph-files.js';
+import { fixtureText, readFixture } from '../../../test/graph-files.js';
 import { observedJson, rejectionOf } from '../../../test/traces.js';
 import { matches } from '../pattern/pattern.js';
 import type { Trace } from '../trace.js';
@@ -9,7 +9,7 @@ const read = (text: string): Promise<Trace> => readExecution({ chunks: [text], f
 
 describe('a TLC error trace', () => {
   it('starts in its first state, and has its steps as events', async () => {
-    const { header, events, warnings } = await read(specimen('BadL.json'));
+    const { header, events, warnings } = await read(fixtureText('BadL.json'));
     expect(header).toMatchObject({ format: 'tlc', spec: undefined, hidden: [], order: 'total' });
     expect(header.init).toEqual(
       new Map([
@@ -34,8 +34,8 @@ describe('a TLC error trace', () => {
   });
 
   it('has patterns that each match one state of the specification', async () => {
-    const { graph } = await readSpecimen('ConL-tlchead.dot');
-    const { header, events } = await read(specimen('BadL.json'));
+    const { graph } = await readFixture('ConL-tlchead.dot');
+    const { header, events } = await read(fixtureText('BadL.json'));
     const countMatching = (values: Trace['header']['init']): number =>
       Array.from({ length: graph.size }, (_, state) => graph.values(state)).filter((state) =>
         graph.variables.every((name, i) => {
@@ -75,7 +75,7 @@ describe('a TLC error trace', () => {
     ['no state', '{"counterexample":{"state":[],"action":[]}}', /^log: The trace has no state/],
     [
       'null',
-      specimen('BadA.json').replaceAll('"odd":true', '"odd":null'),
+      fixtureText('BadA.json').replaceAll('"odd":true', '"odd":null'),
       /^log: state 2\.odd: null is not a TLA\+ value; /,
     ],
     [
@@ -88,7 +88,7 @@ describe('a TLC error trace', () => {
       '{"state":[[1,{"x":1}]],"action":[],"vars":["y\\nz"]}',
       /^log: State 1 has no value for y\\u000az/,
     ],
-    ['a truncated end', specimen('BadL.json').slice(0, 300), /^log(?::\d+)*: Invalid or truncated JSON\./],
+    ['a truncated end', fixtureText('BadL.json').slice(0, 300), /^log(?::\d+)*: Invalid or truncated JSON\./],
   ])('with %s is rejected', async (_, text, message) => {
     expect(await rejectionOf(() => read(text))).toMatch(message);
   });

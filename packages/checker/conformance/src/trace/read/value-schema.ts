@@ -13,18 +13,18 @@ const scalars = [
 ] as const;
 
 /** A complete value. */
-export const wholeValue: z.ZodType = z
+export const completeValue: z.ZodType = z
   .lazy(() =>
     z.union([
       ...scalars,
-      z.array(wholeValue).describe('A tuple or sequence. [] is also the empty function.'),
-      z.strictObject({ '#tup': z.array(wholeValue) }).describe('A tuple or sequence.'),
-      z.strictObject({ '#set': z.array(wholeValue) }).describe('A set.'),
+      z.array(completeValue).describe('A tuple or sequence. [] is also the empty function.'),
+      z.strictObject({ '#tup': z.array(completeValue) }).describe('A tuple or sequence.'),
+      z.strictObject({ '#set': z.array(completeValue) }).describe('A set.'),
       z
-        .strictObject({ '#map': z.array(z.tuple([wholeValue, wholeValue])) })
+        .strictObject({ '#map': z.array(z.tuple([completeValue, completeValue])) })
         .describe('A function, as [argument, value] pairs.'),
       z
-        .record(untagged, wholeValue)
+        .record(untagged, completeValue)
         .describe('A record, or a function whose domain consists of strings or model values.'),
     ]),
   )
@@ -35,17 +35,17 @@ export const observedValue: z.ZodType = z
   .lazy(() =>
     z.union([
       ...scalars,
-      z.array(wholeValue).describe('A complete tuple or sequence. [] is also the empty function.'),
-      z.strictObject({ '#tup': z.array(wholeValue) }).describe('A complete tuple or sequence.'),
-      z.strictObject({ '#set': z.array(wholeValue) }).describe('A complete set.'),
+      z.array(completeValue).describe('A complete tuple or sequence. [] is also the empty function.'),
+      z.strictObject({ '#tup': z.array(completeValue) }).describe('A complete tuple or sequence.'),
+      z.strictObject({ '#set': z.array(completeValue) }).describe('A complete set.'),
       z
-        .strictObject({ '#exact': wholeValue })
+        .strictObject({ '#exact': completeValue })
         .describe('A complete value, even if it is a function or record.'),
       z
         .strictObject({ '#contains': z.array(observedValue) })
         .describe('A set that contains a matching element for each of these patterns.'),
       z
-        .strictObject({ '#map': z.array(z.tuple([wholeValue, observedValue])) })
+        .strictObject({ '#map': z.array(z.tuple([completeValue, observedValue])) })
         .describe('A function, as [argument, observed value] pairs. Only these arguments are compared.'),
       z
         .record(untagged, observedValue)

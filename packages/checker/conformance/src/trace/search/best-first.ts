@@ -32,14 +32,14 @@ export class BestFirstSearch {
   /** (events matched, state) pairs. */
   readonly #pairs = new TupleTable(2);
   /** For each pair, the number of hidden steps since the last event. */
-  readonly #steps: number[] = [];
+  readonly #hiddenStepCounts: number[] = [];
   /** For each pair, the pair directly after the last event on its path, which may be itself. */
   readonly #origins: number[] = [];
   /**
    * For a pair directly after an event, the pair directly after the previous event, or -1 for a start. Undefined if
    * only hidden steps reach it.
    */
-  readonly #before: (number | undefined)[] = [];
+  readonly #previousOrigins: (number | undefined)[] = [];
   /** The unexpanded pairs, bucketed by priority. */
   readonly #queue = new Map<number, number[]>();
   #topPriority = 0;
@@ -91,7 +91,7 @@ export class BestFirstSearch {
   /** The states of one matching behaviour: its initial state, then the state after each event. */
   walk(): readonly number[] {
     const states: number[] = [];
-    for (let pair = this.#furthestPairs()[0] ?? -1; pair >= 0; pair = this.#before[pair] ?? -1) {
+    for (let pair = this.#furthestPairs()[0] ?? -1; pair >= 0; pair = this.#previousOrigins[pair] ?? -1) {
       states.push(this.#pairs.at(pair, 1));
     }
     return states.toReversed();
@@ -100,7 +100,8 @@ export class BestFirstSearch {
   #furthestPairs(): readonly number[] {
     const last: number[] = [];
     for (let pair = 0; pair < this.#pairs.size; pair++) {
-      if (this.#pairs.at(pair, 0) === this.#furthest && this.#before[pair] !== undefined) last.push(pair);
+      if (this.#pairs.at(pair, 0) === this.#furthest && this.#previousOrigins[pair] !== undefined)
+        last.push(pair);
     }
     return last;
   }
@@ -125,22 +126,29 @@ export class BestFirstSearch {
     for (const next of this.#matcher.directly(this.#kinds[events] as number, state)) {
       this.#add(events + 1, next, 0, -1, origin);
     }
-    const steps = (this.#steps[pair] as number) + 1;
-    for (const next of this.#matcher.hiddenSteps(state)) this.#add(events, next, steps, origin, undefined);
+    const hiddenSteps = (this.#hiddenStepCounts[pair] as number) + 1;
+    for (const next of this.#matcher.hiddenSteps(state))
+      this.#add(events, next, hiddenSteps, origin, undefined);
   }
 
   /** @param origin -1 if the pair is its own origin */
-  #add(events: number, state: number, steps: number, origin: number, before: number | undefined): void {
+  #add(
+    events: number,
+    state: number,
+    hiddenSteps: number,
+    origin: number,
+    previousOrigin: number | undefined,
+  ): void {
     const { size } = this.#pairs;
     const pair = this.#pairs.add([events, state]);
     if (pair < size) {
-      this.#before[pair] ??= before;
+      this.#previousOrigins[pair] ??= previousOrigin;
       return;
     }
-    this.#steps.push(steps);
+    this.#hiddenStepCounts.push(hiddenSteps);
     this.#origins.push(origin < 0 ? pair : origin);
-    this.#before.push(before);
-    const priority = events - hiddenStepCost * steps;
+    this.#previousOrigins.push(previousOrigin);
+    const priority = events - hiddenStepCost * hiddenSteps;
     const bucket = this.#queue.get(priority);
     if (bucket === undefined) this.#queue.set(priority, [pair]);
     else bucket.push(pair);

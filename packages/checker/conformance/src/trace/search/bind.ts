@@ -1,13 +1,13 @@
 import type { Label } from '@synod/spec';
 import { InputError, type TlaValue } from '@synod/tla';
+import { didYouMean } from '../../did-you-mean.js';
 import { getOrCreate } from '../../memoize.js';
-import { didYouMean } from '../../spelling.js';
 import { matches, type Pattern } from '../pattern/pattern.js';
 import {
-  type ActionVocabulary,
+  type ActionSignature,
   type CoarseLabels,
   type StateSpace,
-  type StepQuestion,
+  type StepQuery,
 } from '../space/state-space.js';
 import type { EventParameters, Observation, TraceEvent, TraceHeader } from '../trace.js';
 
@@ -20,34 +20,40 @@ export interface Check {
 
 /** The conditions that an event places on a step. Events with equal conditions share one kind. */
 export interface EventKind {
-  /** Undefined for an event without an action, which matches any single step or stuttering. */
-  readonly question: StepQuestion | undefined;
+  /**
+   * The query for the event's action and parameters. Undefined without an action: the event then matches any single
+   * step or stuttering.
+   */
+  readonly question: StepQuery | undefined;
   /** The query for candidate transitions: `question` or any action, narrowed by the observed state. */
-  readonly steps: StepQuestion;
+  readonly steps: StepQuery;
   readonly checks: readonly Check[];
   /** Set if the event repeats an earlier step of a repeatable action, so that it also matches stuttering. */
   readonly repeats?: true;
 }
 
 /** Whether an event may match without a step, if its checks hold in the current state. */
-export function mayStutter({ question, repeats }: Pick<EventKind, 'question' | 'repeats'>): boolean {
-  return question === undefined || repeats === true;
+export function mayStutter({
+  question: eventQuery,
+  repeats,
+}: Pick<EventKind, 'question' | 'repeats'>): boolean {
+  return eventQuery === undefined || repeats === true;
 }
 
 /** The fields of an event that binding uses. */
 type BoundEvent = Pick<TraceEvent, 'action' | 'parameters' | 'state' | 'derived' | 'place'>;
 
 /** Whether a state satisfies all checks of an observation. */
-export function isAsObserved(checks: readonly Check[], state: number): boolean {
+export function satisfiesChecks(checks: readonly Check[], state: number): boolean {
   return checks.every(({ pattern, read }) => matches(pattern, read(state)));
 }
 
 /** Whether transitions with this label match a query. */
 export function matchesQuery(
   label: Pick<Label, 'action' | 'parameters'>,
-  { action, parameters, or }: StepQuestion,
+  { action, parameters, or: wildcardLabels }: StepQuery,
 ): boolean {
-  if (or?.has(label.action) === true) return true;
+  if (wildcardLabels?.has(label.action) === true) return true;
   if (action !== undefined && action !== label.action) return false;
   return parameters.every((pattern, i) => {
     const value = label.parameters[i];
@@ -65,14 +71,14 @@ export class Binder {
   /** The name of the space in messages. */
   readonly #name: string;
   readonly #format: TraceHeader['format'];
-  readonly #or: ReadonlySet<string> | undefined;
+  readonly #wildcardLabels: ReadonlySet<string> | undefined;
   readonly #ids = new Map<string, number>();
   readonly #warnings = new Set<string>();
 
-  /** @param or labels that match any action */
-  constructor(space: StateSpace, header: Pick<TraceHeader, 'format'>, or?: ReadonlySet<string>) {
+  /** @param wildcardLabels labels that match any action */
+  constructor(space: StateSpace, header: Pick<TraceHeader, 'format'>, wildcardLabels?: ReadonlySet<string>) {
     this.#space = space;
-    this.#or = or;
+    this.#wildcardLabels = wildcardLabels;
     this.#name = spaceName(space);
     this.#format = header.format;
   }
@@ -84,14 +90,14 @@ export class Binder {
   /** Returns the index of an event's kind in `kinds`. */
   kind(event: BoundEvent): number {
     const text = kindKey(event);
-    const known = this.#ids.get(text);
-    if (known !== undefined) return known;
-    const question = this.#query(event);
+    const existing = this.#ids.get(text);
+    if (existing !== undefined) return existing;
+    const eventQuery = this.#query(event);
     const observed = this.observation(event.state, event.place);
     const after = this.#space.variables.map((name) => event.state.get(name));
     const kind: EventKind = {
-      question,
-      steps: { action: undefined, parameters: [], ...question, after },
+      question: eventQuery,
+      steps: { action: undefined, parameters: [], ...eventQuery, after },
       checks: [
         ...observed,
         ...[...event.derived].flatMap(([name, pattern]) => this.#derived(name, pattern, event.place)),
@@ -104,13 +110,17 @@ export class Binder {
   /** A text that is equal for events that describe the same step. Undefined if the event does not identify its step. */
   stepKey(event: BoundEvent & Pick<TraceEvent, 'process'>): string | undefined {
     const { process, parameters, state, derived } = event;
-    const question = this.#query(event);
-    const vocabulary = this.#space.actions.get(question?.action ?? '');
-    if (question === undefined || vocabulary === undefined) return undefined;
+    const eventQuery = this.#query(event);
+    const signature = this.#space.actions.get(eventQuery?.action ?? '');
+    if (eventQuery === undefined || signature === undefined) return undefined;
     const logged = [...(parameters?.values.values() ?? [])];
-    const isComplete = logged.length >= (vocabulary.arity ?? vocabulary.formals?.length ?? 0);
-    if (isComplete && question.parameters.length === logged.length)
-      return JSON.stringify([process, question.action, question.parameters.map((pattern) => pattern?.json)]);
+    const isComplete = logged.length >= (signature.arity ?? signature.formals?.length ?? 0);
+    if (isComplete && eventQuery.parameters.length === logged.length)
+      return JSON.stringify([
+        process,
+        eventQuery.action,
+        eventQuery.parameters.map((pattern) => pattern?.json),
+      ]);
     // The parameters that are missing or not compared may differ, so the entire event must be the same.
     return isComplete || state.size + derived.size > 0
       ? JSON.stringify([process, kindKey(event)])
@@ -151,13 +161,13 @@ export class Binder {
   }
 
   /** Returns the query for any transition of an action. */
-  action(name: string, field: string, place: TraceEvent['place']): StepQuestion {
+  action(name: string, field: string, place: TraceEvent['place']): StepQuery {
     this.#assertLabelled(name, field, place);
-    return { action: this.#requireAction(name, field, place)[0], parameters: [], or: this.#or };
+    return { action: this.#requireAction(name, field, place)[0], parameters: [], or: this.#wildcardLabels };
   }
 
   /** Finds an action by name. The INSTANCE prefix may be omitted (`Act` for `J!Act`) if that is unambiguous. */
-  #find(name: string): readonly [string, ActionVocabulary] | undefined {
+  #find(name: string): readonly [string, ActionSignature] | undefined {
     const { actions } = this.#space;
     const resolved = actions.get(name);
     if (resolved !== undefined) return [name, resolved];
@@ -169,19 +179,19 @@ export class Binder {
     name: string,
     field: string,
     place: TraceEvent['place'],
-  ): readonly [string, ActionVocabulary] {
+  ): readonly [string, ActionSignature] {
     const { actions } = this.#space;
     const resolved = this.#find(name);
     if (resolved !== undefined) return resolved;
-    const known = [...actions.keys()];
-    const message = `${field}: ${this.#name} has no action ${name}${didYouMean(name, known)}; ${validNames('action', known)}.`;
+    const actionNames = [...actions.keys()];
+    const message = `${field}: ${this.#name} has no action ${name}${didYouMean(name, actionNames)}; ${validNames('action', actionNames)}.`;
     throw new InputError('unknown-action', message, place);
   }
 
-  #query({ action, parameters, place }: BoundEvent): StepQuestion | undefined {
+  #query({ action, parameters, place }: BoundEvent): StepQuery | undefined {
     if (action === undefined) return undefined;
-    const isNameless = this.#space.coarse?.all === true && !this.#space.coarse.labels.has(action);
-    if (this.#format === 'tlc' && (isNameless || this.#find(action) === undefined)) {
+    const isUnlabelled = this.#space.coarse?.all === true && !this.#space.coarse.labels.has(action);
+    if (this.#format === 'tlc' && (isUnlabelled || this.#find(action) === undefined)) {
       // TLC names some steps after the formula that contains them.
       this.#warnings.add(
         `TLC labels a step ${action}, which is not a known action; it is treated as any step.`,
@@ -189,9 +199,9 @@ export class Binder {
       return { action: undefined, parameters: [] };
     }
     this.#assertLabelled(action, 'action', place);
-    const [name, vocabulary] = this.#requireAction(action, 'action', place);
-    const patterns = parameters === undefined ? [] : this.#parameters(name, vocabulary, parameters, place);
-    return { action: name, parameters: patterns, or: this.#or };
+    const [name, signature] = this.#requireAction(action, 'action', place);
+    const patterns = parameters === undefined ? [] : this.#parameters(name, signature, parameters, place);
+    return { action: name, parameters: patterns, or: this.#wildcardLabels };
   }
 
   /** If no transition is labelled with its action, a failed lookup by action is inconclusive, not a divergence. */
@@ -204,7 +214,7 @@ export class Binder {
 
   #parameters(
     action: string,
-    { formals, arity }: ActionVocabulary,
+    { formals, arity }: ActionSignature,
     parameters: EventParameters,
     place: TraceEvent['place'],
   ): readonly (Pattern | undefined)[] {
@@ -218,8 +228,8 @@ export class Binder {
     } else if (formals !== undefined) {
       for (const name of parameters.values.keys()) {
         if (formals.includes(name) || this.#format === 'tlc') continue;
-        const has = formals.length === 0 ? 'it takes no parameters' : validNames('parameter', formals);
-        const message = `params.${name}: ${action} has no parameter ${name}${didYouMean(name, formals)}; ${has}.`;
+        const hint = formals.length === 0 ? 'it takes no parameters' : validNames('parameter', formals);
+        const message = `params.${name}: ${action} has no parameter ${name}${didYouMean(name, formals)}; ${hint}.`;
         throw new InputError('parameters', message, place);
       }
     }
@@ -254,14 +264,17 @@ export class Binder {
 }
 
 /** The name of a space in messages. A graph on its own may not name its specification. */
-export function spaceName({ name, called = 'the graph' }: Pick<StateSpace, 'name' | 'called'>): string {
-  return name === '' ? called : name;
+export function spaceName({
+  name,
+  called: fallbackName = 'the graph',
+}: Pick<StateSpace, 'name' | 'called'>): string {
+  return name === '' ? fallbackName : name;
 }
 
 /** Describes the transitions whose labels do not identify an action. */
 export function describeUnlabelled(name: string, { all, labels }: CoarseLabels): string {
-  const called = [...labels].filter((label) => label !== '').toSorted();
-  const description = called.length === 0 ? 'have no label' : `are labelled ${called.join(' or ')}`;
+  const labelNames = [...labels].filter((label) => label !== '').toSorted();
+  const description = labelNames.length === 0 ? 'have no label' : `are labelled ${labelNames.join(' or ')}`;
   return `${all ? 'the' : 'some'} transitions of ${name} ${description}, so their actions are unknown`;
 }
 
@@ -290,8 +303,8 @@ function shapeOf(pattern: Pattern): unknown {
 /** Resolves an operator name, which may omit its instance path: `chosen` is `V!chosen` unless a shorter path has it. */
 function qualifyOperator(name: string, operators: readonly string[]): string | undefined {
   if (operators.includes(name)) return name;
-  const ends = operators.filter((operator) => operator.endsWith(`!${name}`));
-  return ends.toSorted((a, b) => a.split('!').length - b.split('!').length)[0];
+  const qualified = operators.filter((operator) => operator.endsWith(`!${name}`));
+  return qualified.toSorted((a, b) => a.split('!').length - b.split('!').length)[0];
 }
 
 function kindKey({ action, parameters, state, derived }: BoundEvent): string {

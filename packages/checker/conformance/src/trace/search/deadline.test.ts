@@ -9,7 +9,7 @@ import { validateTrace } from '../validate.js';
 import { Binder } from './bind.js';
 import { Matcher } from './matcher.js';
 import { maximalCuts } from './partial-order.js';
-import { commuting } from './stubborn-sets.js';
+import { commutativity } from './stubborn-sets.js';
 
 const names = ['a', 'b', 'c', 'd'];
 const system = ticks(names, 6);
@@ -66,7 +66,7 @@ describe('a partial-order search', () => {
     const { events: read } = await ticksTrace(events, { order: 'clock' });
     const kinds = [...new Set(read.map((event) => binder.kind(event)))];
     const matcher = new Matcher(space, binder.kinds, [], { expired: () => isLate });
-    const commute = commuting(matcher, space.initial, kinds);
+    const commute = commutativity(matcher, space.initial, kinds);
     expect(commute?.(0, 5)).toBe(true);
     isLate = true;
     expect(() => kinds.map((kind) => commute?.(kind, 6))).toThrow('timed out');

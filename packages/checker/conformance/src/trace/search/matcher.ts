@@ -1,6 +1,6 @@
 import { getOrCreate } from '../../memoize.js';
-import type { StateSpace, StepQuestion } from '../space/state-space.js';
-import { type EventKind, isAsObserved, mayStutter } from './bind.js';
+import type { StateSpace, StepQuery } from '../space/state-space.js';
+import { type EventKind, mayStutter, satisfiesChecks } from './bind.js';
 import {
   defaultMaxFrontier,
   hiddenLimitError,
@@ -19,7 +19,7 @@ const cachedDeadlineCheckInterval = 4096;
 export class Matcher {
   readonly #space: StateSpace;
   readonly #kinds: readonly EventKind[];
-  readonly #hidden: readonly StepQuestion[];
+  readonly #hidden: readonly StepQuery[];
   readonly #options: SearchOptions;
   readonly #closures = new Map<number, readonly number[]>();
   readonly #after: Map<number, readonly number[]>[] = [];
@@ -35,7 +35,7 @@ export class Matcher {
   constructor(
     space: StateSpace,
     kinds: readonly EventKind[],
-    hidden: readonly StepQuestion[],
+    hidden: readonly StepQuery[],
     options: SearchOptions = {},
   ) {
     this.#space = space;
@@ -122,8 +122,8 @@ export class Matcher {
   }
 
   /**
-   * Returns the states after an event that follows any of several states, and the number of states examined. Returns
-   * undefined if that number exceeds the limit.
+   * Returns the states after an event that follows any of several states, and the number of states examined (`looked`).
+   * Returns undefined if that number exceeds the limit.
    *
    * @throws InputError as `closure` does
    */
@@ -142,14 +142,14 @@ export class Matcher {
   }
 
   #find(kind: EventKind, states: Iterable<number>): ReadonlySet<number> {
-    const { steps, checks } = kind;
+    const { steps: stepQuery, checks } = kind;
     const successors = new Set<number>();
     let expanded = 0;
     for (const from of states) {
       if (++expanded % deadlineCheckInterval === 0) this.#checkTime();
-      if (mayStutter(kind) && isAsObserved(checks, from)) successors.add(from);
-      for (const { to } of this.#space.steps(from, steps)) {
-        if (!successors.has(to) && isAsObserved(checks, to)) successors.add(to);
+      if (mayStutter(kind) && satisfiesChecks(checks, from)) successors.add(from);
+      for (const { to } of this.#space.steps(from, stepQuery)) {
+        if (!successors.has(to) && satisfiesChecks(checks, to)) successors.add(to);
       }
     }
     return successors;
@@ -163,7 +163,7 @@ export class Matcher {
 const noStates: readonly number[] = [];
 
 /** The query for all transitions. */
-export const anyStep: StepQuestion = { action: undefined, parameters: [] };
+export const anyStep: StepQuery = { action: undefined, parameters: [] };
 
 /** The query for all transitions, or a sample if there are too many. */
-export const sampleStep: StepQuestion = { ...anyStep, some: true };
+export const sampleStep: StepQuery = { ...anyStep, some: true };

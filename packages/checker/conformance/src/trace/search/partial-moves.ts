@@ -36,7 +36,7 @@ export class PartialMoves {
   }
 
   /** Returns the processes whose next events must be tried. It is empty if none is enabled. */
-  choose(pair: Int32Array): readonly number[] {
+  selectProcesses(pair: Int32Array): readonly number[] {
     const enabled = this.candidates(pair).filter((process) => this.#targets(pair, process).length > 0);
     return enabled.length > 1 && this.#selector !== undefined ? this.#selector(pair, enabled) : enabled;
   }
@@ -85,9 +85,9 @@ export class PartialMoves {
   }
 
   #isReady(process: number, pair: Int32Array): boolean {
-    const needs = this.order.needs(process, pair[process] as number);
+    const predecessors = this.order.needs(process, pair[process] as number);
     for (let other = 0; other < this.width; other++) {
-      if ((needs[other] as number) > (pair[other] as number)) return false;
+      if ((predecessors[other] as number) > (pair[other] as number)) return false;
     }
     return true;
   }

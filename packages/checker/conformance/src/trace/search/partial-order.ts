@@ -17,7 +17,7 @@ import {
   type Walk,
   withLimitLocation,
 } from './search.js';
-import { commuting, stubbornSets } from './stubborn-sets.js';
+import { commutativity, stubbornSets } from './stubborn-sets.js';
 
 /**
  * Matches a partially ordered trace by searching over (cut, state) pairs. It starts depth first, which is fast if the
@@ -34,13 +34,14 @@ export function searchPartial(
   from: Cut = events.kinds.map(() => 0),
 ): PartialResult {
   const { matcher, order, kinds } = events;
-  const { patience = defaultStrategyThreshold, maxFrontier = defaultMaxFrontier } = options;
+  const { patience: strategyThreshold = defaultStrategyThreshold, maxFrontier = defaultMaxFrontier } =
+    options;
   const pairs = starts.map((state) => Int32Array.from([...from, state]));
   const moves = new PartialMoves(events);
   const search = (): PartialResult => {
-    const depthFirstResult = searchDepthFirst(moves, pairs, Math.min(patience, maxFrontier));
+    const depthFirstResult = searchDepthFirst(moves, pairs, Math.min(strategyThreshold, maxFrontier));
     if (depthFirstResult !== undefined) return depthFirstResult;
-    const commute = commuting(matcher, starts, [...new Set(kinds.flat())]);
+    const commute = commutativity(matcher, starts, [...new Set(kinds.flat())]);
     const reduced = new PartialMoves(events, commute && stubbornSets(events, commute));
     const beamResult = searchByLevels(reduced, pairs, options, createBeamFilter(order));
     return beamResult.end === undefined ? searchByLevels(reduced, pairs, options) : beamResult;
@@ -54,11 +55,11 @@ export function searchPartial(
  * @throws InputError as {@link maximalAmong} does
  */
 export function maximalCuts(
-  stuck: readonly SearchNode[],
+  deadEnds: readonly SearchNode[],
   options: Pick<SearchOptions, 'expired'> = {},
 ): readonly MaximalCut[] {
   const byCut = new Map<string, { readonly cut: Cut; readonly states: Set<number> }>();
-  for (const { cut, state } of stuck) {
+  for (const { cut, state } of deadEnds) {
     getOrCreate(byCut, cut.join(' '), () => ({ cut, states: new Set() })).states.add(state);
   }
   const cuts = maximalAmong(
@@ -112,7 +113,7 @@ function searchDepthFirst(
   const { width } = moves;
   const pairs = new TupleTable(width + 1);
   const parents = new IntList();
-  const stuck: number[] = [];
+  const deadEnds: number[] = [];
   const stack: Branch[] = [];
   const priorities = prioritiesOf(moves.order);
   let end: number | undefined;
@@ -159,7 +160,7 @@ function searchDepthFirst(
     const process = branch.untried.pop();
     if (process === undefined) {
       stack.pop();
-      if (!branch.hasSuccessor) stuck.push(id);
+      if (!branch.hasSuccessor) deadEnds.push(id);
       continue;
     }
     for (let i = 0; i < pair.length; i++) pair[i] = pairs.at(id, i);
@@ -171,8 +172,8 @@ function searchDepthFirst(
     branch.hasSuccessor ||= next.length > 0;
   }
   return end === undefined
-    ? { end, stuck: stuck.map(nodeAt), visited: pairs.size }
-    : { end: nodeAt(end), stuck: [], visited: pairs.size };
+    ? { end, deadEnds: deadEnds.map(nodeAt), visited: pairs.size }
+    : { end: nodeAt(end), deadEnds: [], visited: pairs.size };
 }
 
 /** Estimates when each event happened. The estimate affects only speed. */
@@ -225,19 +226,19 @@ function createBeamFilter(order: EventOrder): (level: TupleTable) => TupleTable 
  * Searches breadth first by cut size. Only two levels are stored, so memory depends on the amount of concurrency and
  * not on the length of the trace.
  *
- * @param keep selects the pairs of a level to keep
+ * @param filterLevel selects the pairs of a level to keep
  * @throws InputError `limit` if a level is too large or time runs out
  */
 function searchByLevels(
   moves: PartialMoves,
   starts: readonly Int32Array[],
   options: SearchOptions,
-  keep: (level: TupleTable) => TupleTable = (level) => level,
+  filterLevel: (level: TupleTable) => TupleTable = (level) => level,
 ): PartialResult {
   const maxFrontier = options.maxFrontier ?? defaultMaxFrontier;
   const place = moves.order.logs[0]?.[0]?.place;
   const pair = new Int32Array(moves.width + 1);
-  const stuck: SearchNode[] = [];
+  const deadEnds: SearchNode[] = [];
   let visited = 0;
   let level = new TupleTable(moves.width + 1);
   for (const start of starts) level.add(start);
@@ -247,19 +248,19 @@ function searchByLevels(
       for (let i = 0; i < pair.length; i++) pair[i] = level.at(row, i);
       if ((++visited & 255) === 0 && options.expired?.() === true)
         throw timeoutError(moves.size(pair), place);
-      const chosen = moves.choose(pair);
+      const chosen = moves.selectProcesses(pair);
       for (const process of chosen) moves.forEachSuccessor(pair, process, (reached) => next.add(reached));
       if (chosen.length > 0) continue;
       const cut = Array.from(pair.subarray(0, moves.width));
       const node = { cut, state: pair[moves.width] as number, walk: () => undefined };
-      if (moves.size(pair) === moves.events) return { end: node, stuck: [], visited };
-      stuck.push(node);
+      if (moves.size(pair) === moves.events) return { end: node, deadEnds: [], visited };
+      deadEnds.push(node);
     }
     if (next.size > maxFrontier) {
       const message = `the search frontier exceeds ${maxFrontier} (cut, state) pairs after ${moves.size(pair) + 1} of ${moves.events} events. Increase --max-frontier, or log more actions or state.`;
       throw limitError(message, place);
     }
-    level = keep(next);
+    level = filterLevel(next);
   }
-  return { end: undefined, stuck, visited };
+  return { end: undefined, deadEnds, visited };
 }

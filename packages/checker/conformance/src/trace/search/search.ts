@@ -93,7 +93,7 @@ export interface PartialResult {
   /** The last pair of a behaviour that matches every event; undefined if there is none. */
   readonly end: SearchNode | undefined;
   /** The dead-end pairs, if no behaviour matches every event. Their cuts include every maximal cut. */
-  readonly stuck: readonly SearchNode[];
+  readonly deadEnds: readonly SearchNode[];
   readonly visited: number;
 }
 

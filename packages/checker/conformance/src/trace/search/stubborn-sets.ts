@@ -16,7 +16,7 @@ type Commute = (a: number, b: number) => boolean;
  *
  * @returns undefined if there are too many such states
  */
-export function commuting(
+export function commutativity(
   matcher: Matcher,
   starts: readonly number[],
   kinds: readonly number[],
@@ -32,12 +32,12 @@ export function commuting(
   let lookups = 0;
   /** The states after a second event. Undefined if it was enabled before the first event and no longer is. */
   const afterBoth = (
-    firsts: readonly number[],
+    afterFirst: readonly number[],
     second: number,
     wasEnabled: boolean,
   ): Set<number> | undefined => {
     const reached = new Set<number>();
-    for (const next of firsts) {
+    for (const next of afterFirst) {
       const successors = matcher.after(second, next);
       if (wasEnabled && successors.length === 0) return undefined;
       for (const last of successors) reached.add(last);
@@ -70,8 +70,8 @@ const maxIndexEntries = 25_000_000;
 
 /**
  * Partial-order reduction with stubborn sets (Valmari 1989), which preserves every cut at which the search gets stuck.
- * With an event, the set contains every non-commuting event that may precede it; with a blocked event, those that it
- * waits for.
+ * For each of its events, the set also contains every non-commuting event that may precede it and, if the event is
+ * blocked, its missing predecessors.
  */
 export function stubbornSets({ order, kinds }: PartialEvents, commute: Commute): StubbornSetSelector {
   /** For a kind and a process, maps each index to the next index whose event does not commute with the kind. */
@@ -79,9 +79,9 @@ export function stubbornSets({ order, kinds }: PartialEvents, commute: Commute):
   let indexEntries = 0;
   /** Returns undefined once the index is full. Every event is then treated as dependent. */
   const dependentsOf = (kind: number, process: number): Int32Array | undefined => {
-    const name = kind * kinds.length + process;
-    const known = dependents.get(name);
-    if (known !== undefined) return known;
+    const indexKey = kind * kinds.length + process;
+    const cached = dependents.get(indexKey);
+    if (cached !== undefined) return cached;
     const processKinds = kinds[process] as readonly number[];
     if (indexEntries + processKinds.length > maxIndexEntries) return undefined;
     indexEntries += processKinds.length + 1;
@@ -89,7 +89,7 @@ export function stubbornSets({ order, kinds }: PartialEvents, commute: Commute):
     for (let i = processKinds.length - 1; i >= 0; i--) {
       next[i] = commute(kind, processKinds[i] as number) ? (next[i + 1] as number) : i;
     }
-    dependents.set(name, next);
+    dependents.set(indexKey, next);
     return next;
   };
   /**
@@ -105,11 +105,12 @@ export function stubbornSets({ order, kinds }: PartialEvents, commute: Commute):
     const chosen = new Set([seed]);
     for (const process of chosen) {
       const index = cut[process] as number;
-      const needs = order.needs(process, index);
+      const predecessors = order.needs(process, index);
       for (const [other, processKinds] of kinds.entries()) {
         const next = cut[other] as number;
         if (chosen.has(other) || next >= processKinds.length) continue;
-        if ((needs[other] as number) > next || mayConflict(process, index, other, next)) chosen.add(other);
+        if ((predecessors[other] as number) > next || mayConflict(process, index, other, next))
+          chosen.add(other);
       }
     }
     return chosen;

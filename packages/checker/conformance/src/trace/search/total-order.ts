@@ -132,11 +132,11 @@ export class TotalSearch {
 
   #after(kind: number): ReadonlySet<number> | undefined {
     if (this.#matcher.hides) {
-      const { patience = defaultStrategyThreshold } = this.#options;
+      const { patience: strategyThreshold = defaultStrategyThreshold } = this.#options;
       const result = this.#matcher.afterAny(
         kind,
         this.states,
-        patience * (1 + this.matched / 20) - this.#hiddenStates,
+        strategyThreshold * (1 + this.matched / 20) - this.#hiddenStates,
       );
       this.#hiddenStates += result?.looked ?? 0;
       return result?.after;

@@ -1,4 +1,10 @@
-import { type AskedSteps, askFor, type Engine, type KnownValue, type StepNotes } from '@synod/compiler';
+import {
+  type Engine,
+  type KnownValue,
+  type QueryDiagnostics,
+  type SuccessorQuery,
+  withSuccessorQuery,
+} from '@synod/compiler';
 import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, mapping, product, type TlaValue } from '@synod/tla';
 import type { Conjunct } from '../../conjunct.js';
@@ -7,7 +13,7 @@ import { getOrCreate } from '../../memoize.js';
 import { interpretations } from '../pattern/empty-objects.js';
 import { integerKey, looseKey, matches, type Pattern, resolveModelValues } from '../pattern/pattern.js';
 import { matchesQuery } from '../search/bind.js';
-import type { NoStepReason, SpaceStep, StateInvariant, StateSpace, StepQuestion } from './state-space.js';
+import type { NoStepReason, SpaceStep, StateInvariant, StateSpace, StepQuery } from './state-space.js';
 
 /** The memory limit: this many transitions take about a gigabyte. */
 const maxSteps = 20_000_000;
@@ -28,16 +34,16 @@ export interface EngineSpaceOptions {
  */
 export function engineSpace(
   engine: Engine,
-  { operators, modelValue, asked = false }: EngineSpaceOptions,
+  { operators, modelValue, asked: isGoalDirected = false }: EngineSpaceOptions,
 ): StateSpace {
   const states = engineStates(engine);
   const initial = initialStates(engine, states);
-  const numbers = new Map(engine.actions.map(({ name }, index) => [name, index]));
+  const actionIndices = new Map(engine.actions.map(({ name }, index) => [name, index]));
   const stepsOf = createStepFinder(engine, states, (query) => {
-    const action = query.action === undefined ? undefined : numbers.get(query.action);
+    const action = query.action === undefined ? undefined : actionIndices.get(query.action);
     return translateQuery(query, action, modelValue);
   });
-  const results = new WeakMap<StepQuestion, Map<number, readonly SpaceStep[]>>();
+  const results = new WeakMap<StepQuery, Map<number, readonly SpaceStep[]>>();
   const formals = new Map(engine.actions.map((action) => [action.name, action.formals]));
   // Parameters with the same name are assumed to range over the same values in every action.
   const seenValues = (formal: string): readonly TlaValue[] => {
@@ -59,13 +65,13 @@ export function engineSpace(
     initial,
     values: (state) => states.values(state),
     steps(state, query) {
-      const known = getOrCreate(results, query, () => new Map<number, readonly SpaceStep[]>());
-      return getOrCreate(known, state, () =>
-        stepsOf(state, asked ? query : undefined).filter(({ label }) => matchesQuery(label, query)),
+      const byState = getOrCreate(results, query, () => new Map<number, readonly SpaceStep[]>());
+      return getOrCreate(byState, state, () =>
+        stepsOf(state, isGoalDirected ? query : undefined).filter(({ label }) => matchesQuery(label, query)),
       );
     },
-    range: asked ? createRangeFinder(stepsOf, states) : undefined,
-    unfound: asked ? (state, query) => explainNoStep(stepsOf, state, query) : undefined,
+    range: isGoalDirected ? createRangeFinder(stepsOf, states) : undefined,
+    unfound: isGoalDirected ? (state, query) => explainNoStep(stepsOf, state, query) : undefined,
     parameters({ action, parameters }) {
       const names = action === undefined ? undefined : formals.get(action);
       if (names === undefined) return [];
@@ -73,9 +79,9 @@ export function engineSpace(
         const pattern = parameters[i];
         const values = seenValues(name);
         if (pattern === undefined) return values;
-        const fitting = values.filter((value) => matches(pattern, value));
+        const matching = values.filter((value) => matches(pattern, value));
         // If no known transition has the value, take it from the trace, preferring model values to strings.
-        return fitting.length > 0 ? fitting : (valuesOf(pattern, modelValue)?.slice(-1) ?? []);
+        return matching.length > 0 ? matching : (valuesOf(pattern, modelValue)?.slice(-1) ?? []);
       });
       return product(domains);
     },
@@ -113,7 +119,7 @@ const maxCachedElements = 1000;
 
 interface StepFinder {
   /** Returns the distinct transitions from a state: all of them (cached), or those that a query selects. */
-  (state: number, query: StepQuestion | undefined, overrides?: Partial<AskedSteps>): readonly SpaceStep[];
+  (state: number, query: StepQuery | undefined, overrides?: Partial<SuccessorQuery>): readonly SpaceStep[];
   /** The labels seen so far. */
   labels(): readonly Label[];
 }
@@ -121,10 +127,10 @@ interface StepFinder {
 function createStepFinder(
   engine: Engine,
   states: EngineStates,
-  toEngineQuery: (query: StepQuestion) => AskedSteps,
+  toEngineQuery: (query: StepQuery) => SuccessorQuery,
 ): StepFinder {
   const { successor, actionConstraints } = engine;
-  const known: (readonly SpaceStep[] | undefined)[] = [];
+  const allStepsByState: (readonly SpaceStep[] | undefined)[] = [];
   const labels = new Map<number, Label>();
   const from = new Int32Array(engine.width);
   let count = 0;
@@ -151,21 +157,23 @@ function createStepFinder(
     }
     return steps;
   };
-  const engineQueries = new WeakMap<StepQuestion, AskedSteps>();
+  const engineQueries = new WeakMap<StepQuery, SuccessorQuery>();
   const runQuery = (
     state: number,
-    query: StepQuestion,
-    overrides?: Partial<AskedSteps>,
+    query: StepQuery,
+    overrides?: Partial<SuccessorQuery>,
   ): readonly SpaceStep[] => {
     const steps = getOrCreate(engineQueries, query, () => toEngineQuery(query));
-    return askFor({ ...steps, ...overrides }, () => find(state));
+    return withSuccessorQuery({ ...steps, ...overrides }, () => find(state));
   };
   const cachedSteps = createActionCache(runQuery);
   return Object.assign(
-    (state: number, query: StepQuestion | undefined, overrides?: Partial<AskedSteps>) => {
-      if (query === undefined) return (known[state] ??= find(state));
-      const isSpecial = query.some === true || overrides !== undefined;
-      return (isSpecial ? undefined : cachedSteps(state, query.action)) ?? runQuery(state, query, overrides);
+    (state: number, query: StepQuery | undefined, overrides?: Partial<SuccessorQuery>) => {
+      if (query === undefined) return (allStepsByState[state] ??= find(state));
+      const bypassesCache = query.some === true || overrides !== undefined;
+      return (
+        (bypassesCache ? undefined : cachedSteps(state, query.action)) ?? runQuery(state, query, overrides)
+      );
     },
     { labels: () => [...labels.values()] },
   );
@@ -173,11 +181,11 @@ function createStepFinder(
 
 /** Caches all transitions of an action from a state, if they are requested repeatedly and are few. */
 function createActionCache(
-  runQuery: (state: number, query: StepQuestion, overrides: Partial<AskedSteps>) => readonly SpaceStep[],
+  runQuery: (state: number, query: StepQuery, overrides: Partial<SuccessorQuery>) => readonly SpaceStep[],
 ): (state: number, action: string | undefined) => readonly SpaceStep[] | undefined {
   const cache = new Map<string, readonly SpaceStep[] | 'once' | 'many'>();
   const allIfFew = (state: number, action: string | undefined): readonly SpaceStep[] | 'many' => {
-    const notes: StepNotes = { leftOut: false, taken: new Map() };
+    const notes: QueryDiagnostics = { leftOut: false, taken: new Map() };
     try {
       const steps = runQuery(state, { action, parameters: [] }, { notes, some: maxCachedElements });
       return notes.leftOut ? 'many' : steps;
@@ -189,10 +197,10 @@ function createActionCache(
   };
   return (state, action) => {
     const id = `${state} ${action}`;
-    let all = cache.get(id);
-    if (all === 'once') all = allIfFew(state, action);
-    cache.set(id, all ?? 'once');
-    return typeof all === 'object' ? all : undefined;
+    let entry = cache.get(id);
+    if (entry === 'once') entry = allIfFew(state, action);
+    cache.set(id, entry ?? 'once');
+    return typeof entry === 'object' ? entry : undefined;
   };
 }
 
@@ -200,10 +208,10 @@ function createActionCache(
 const maxRangeProbes = 10;
 
 function createRangeFinder(stepsOf: StepFinder, states: EngineStates): NonNullable<StateSpace['range']> {
-  const known = new Map<string, readonly TlaValue[]>();
+  const cache = new Map<string, readonly TlaValue[]>();
   return (action, parameter) => {
-    const name = `${action} ${parameter}`;
-    let values = known.get(name) ?? [];
+    const cacheKey = `${action} ${parameter}`;
+    let values = cache.get(cacheKey) ?? [];
     // A guard may precede the quantifier, so try an initial state and then the most recent states.
     for (let i = 0; i < Math.min(maxRangeProbes, states.size) && values.length === 0; i++) {
       const range = (elements: readonly TlaValue[]): void => void (values = elements);
@@ -216,22 +224,22 @@ function createRangeFinder(stepsOf: StepFinder, states: EngineStates): NonNullab
         { parameters: knownValues },
       );
     }
-    known.set(name, values);
+    cache.set(cacheKey, values);
     return values;
   };
 }
 
-function explainNoStep(stepsOf: StepFinder, state: number, query: StepQuestion): NoStepReason {
-  const notes: StepNotes = { leftOut: false, taken: new Map() };
+function explainNoStep(stepsOf: StepFinder, state: number, query: StepQuery): NoStepReason {
+  const notes: QueryDiagnostics = { leftOut: false, taken: new Map() };
   stepsOf(state, { ...query, some: true }, { notes });
-  const outside = [...notes.taken.values()].flatMap((binding): readonly Conjunct[] => {
+  const violations = [...notes.taken.values()].flatMap((binding): readonly Conjunct[] => {
     if (binding === undefined) return [];
     const { text, file, line } = binding.span;
     return [
       { text: text.replaceAll(/\s+/g, ' '), file, line, bindings: { [binding.name]: key(binding.value) } },
     ];
   });
-  return { outside, leftOut: notes.leftOut };
+  return { outside: violations, leftOut: notes.leftOut };
 }
 
 /** Converts an evaluation error in the specification to a one-line InputError with its location. */
@@ -257,17 +265,17 @@ const maxSampleElements = 10_000;
  * @param action the action's index; undefined for all actions
  */
 function translateQuery(
-  { parameters, after = [], some }: StepQuestion,
+  { parameters, after = [], some: isSample }: StepQuery,
   action: number | undefined,
   modelValue: ModelValueLookup,
-): AskedSteps {
+): SuccessorQuery {
   const toKnown = (pattern: Pattern | undefined): KnownValue | undefined =>
     pattern && knownValueOf(pattern, modelValue);
   return {
     action,
     parameters: parameters.map(toKnown),
     after: after.map(toKnown),
-    some: some === true ? maxSampleElements : undefined,
+    some: isSample === true ? maxSampleElements : undefined,
   };
 }
 

@@ -2,7 +2,7 @@ import type { StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 import { getOrCreate } from '../../memoize.js';
 import { matchesQuery } from '../search/bind.js';
-import type { ActionVocabulary, CoarseLabels, SpaceStep, StateSpace, StepQuestion } from './state-space.js';
+import type { ActionSignature, CoarseLabels, SpaceStep, StateSpace, StepQuery } from './state-space.js';
 
 /** Information about a graph in addition to its states and transitions. */
 export interface GraphSpaceOptions {
@@ -19,8 +19,8 @@ export interface GraphSpaceOptions {
 
 /** The state space of an explicit graph, whether exported by TLC or found by exploration. */
 export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): StateSpace {
-  const cache = new WeakMap<StepQuestion, Uint8Array>();
-  const selectLabels = (query: StepQuestion): Uint8Array =>
+  const cache = new WeakMap<StepQuery, Uint8Array>();
+  const selectLabels = (query: StepQuery): Uint8Array =>
     getOrCreate(cache, query, () => matchingLabelMask(graph, query));
   return {
     name: graph.name,
@@ -30,17 +30,17 @@ export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): State
     initial: graph.initial,
     values: (state) => graph.values(state),
     *steps(state, query): Iterable<SpaceStep> {
-      const chosen = selectLabels(query);
+      const mask = selectLabels(query);
       const end = graph.offsets[state + 1] as number;
       for (let step = graph.offsets[state] as number; step < end; step++) {
         const label = graph.stepLabels[step] as number;
-        if (chosen[label] !== 1) continue;
+        if (mask[label] !== 1) continue;
         yield { label: graph.labels[label] as SpaceStep['label'], to: graph.targets[step] as number };
       }
     },
     parameters: (query) => {
-      const chosen = selectLabels(query);
-      return graph.labels.flatMap((label, i) => (chosen[i] === 1 ? [label.parameters] : []));
+      const mask = selectLabels(query);
+      return graph.labels.flatMap((label, i) => (mask[i] === 1 ? [label.parameters] : []));
     },
     operator: (name) => options.operators?.get(name),
     operators: options.operators && [...options.operators.keys()],
@@ -49,7 +49,7 @@ export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): State
 }
 
 /** For each label of a graph, 1 if it matches a query. */
-export function matchingLabelMask({ labels }: Pick<StateGraph, 'labels'>, query: StepQuestion): Uint8Array {
+export function matchingLabelMask({ labels }: Pick<StateGraph, 'labels'>, query: StepQuery): Uint8Array {
   return Uint8Array.from(labels, (label) => (matchesQuery(label, query) ? 1 : 0));
 }
 
@@ -68,8 +68,8 @@ function coarseLabels(
 function actionSignatures(
   graph: StateGraph,
   { parameters, formals }: GraphSpaceOptions,
-): ReadonlyMap<string, ActionVocabulary> {
-  const actions = new Map<string, ActionVocabulary>();
+): ReadonlyMap<string, ActionSignature> {
+  const actions = new Map<string, ActionSignature>();
   for (const [name, names] of formals ?? []) {
     actions.set(name, { formals: names, arity: parameters ? names.length : undefined });
   }
@@ -78,8 +78,11 @@ function actionSignatures(
     const names = formals?.get(label.action);
     const arity = label.parameters.length;
     // Parameter names that do not fit the label's arity belong to another definition.
-    const fit = !parameters || names?.length === arity;
-    actions.set(label.action, { formals: fit ? names : undefined, arity: parameters ? arity : undefined });
+    const hasSameArity = !parameters || names?.length === arity;
+    actions.set(label.action, {
+      formals: hasSameArity ? names : undefined,
+      arity: parameters ? arity : undefined,
+    });
   }
   return actions;
 }

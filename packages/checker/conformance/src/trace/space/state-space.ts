@@ -6,16 +6,15 @@ import type { Pattern } from '../pattern/pattern.js';
 /** Why a query has no further transitions. */
 export interface NoStepReason {
   /**
-   * The membership conditions that the event's values violate: they are not in the set that the specification takes
-   * them from.
+   * The membership conditions, such as `b \in Ballot`, that the event's values violate.
    */
   readonly outside: readonly Conjunct[];
   /** Whether there were too many transitions to enumerate. */
   readonly leftOut: boolean;
 }
 
-/** An action's signature, as far as a state space knows it. */
-export interface ActionVocabulary {
+/** An action's signature, as far as it is available in a state space. */
+export interface ActionSignature {
   /** The names of its parameters; undefined if they are unknown. */
   readonly formals: readonly string[] | undefined;
   /** The number of arguments in its labels; undefined if the labels have none that could be compared. */
@@ -29,7 +28,7 @@ export interface SpaceStep {
 }
 
 /** A query for transitions. */
-export interface StepQuestion {
+export interface StepQuery {
   /** Undefined matches any action. */
   readonly action: string | undefined;
   /** The pattern for each parameter, by position; undefined matches any value. */
@@ -62,20 +61,20 @@ export interface StateSpace {
   /** The name to use in messages if `name` is empty. Default: `the graph`. */
   readonly called?: string;
   readonly variables: readonly string[];
-  readonly actions: ReadonlyMap<string, ActionVocabulary>;
+  readonly actions: ReadonlyMap<string, ActionSignature>;
   /** Undefined if every label identifies its action. */
   readonly coarse?: CoarseLabels | undefined;
   readonly initial: readonly number[];
   values(state: number): readonly TlaValue[];
   /** Returns the distinct transitions from a state that match a query. */
-  steps(state: number, query: StepQuestion): Iterable<SpaceStep>;
+  steps(state: number, query: StepQuery): Iterable<SpaceStep>;
   /**
    * Explains a query's missing transitions. Absent if the space enumerates all transitions and does not test parameters
    * for membership.
    */
-  readonly unfound?: ((state: number, query: StepQuestion) => NoStepReason) | undefined;
+  readonly unfound?: ((state: number, query: StepQuery) => NoStepReason) | undefined;
   /** Returns the argument tuples that may label an action anywhere and that match the query. */
-  parameters(query: StepQuestion): Iterable<readonly TlaValue[]>;
+  parameters(query: StepQuery): Iterable<readonly TlaValue[]>;
   /** Returns the set that one parameter of an action ranges over, if that is known without enumerating transitions. */
   readonly range?: ((action: string, parameter: number) => readonly TlaValue[]) | undefined;
   /** Looks up a parameterless operator as a function of a state. Returns undefined if it is unknown. */

@@ -2,7 +2,7 @@ import { type Action, type Label, labelKey, type TransitionSystem } from '@synod
 import { InputError, key, product, type TlaValue } from '@synod/tla';
 import { getOrCreate } from '../../memoize.js';
 import { matches } from '../pattern/pattern.js';
-import type { SpaceStep, StateInvariant, StateSpace, StepQuestion } from './state-space.js';
+import type { SpaceStep, StateInvariant, StateSpace, StepQuery } from './state-space.js';
 
 /** The memory limit, in characters of state text. With their other data, the states then take over a gigabyte. */
 const maxStateChars = 200_000_000;
@@ -20,12 +20,12 @@ export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
     const name = labelKey(action, parameters);
     return getOrCreate(labels, name, () => ({ action, parameters, key: name }));
   };
-  const choices = new WeakMap<StepQuestion, readonly (readonly TlaValue[])[]>();
-  const choicesOf = (query: StepQuestion, action: Action): readonly (readonly TlaValue[])[] =>
+  const choices = new WeakMap<StepQuery, readonly (readonly TlaValue[])[]>();
+  const choicesOf = (query: StepQuery, action: Action): readonly (readonly TlaValue[])[] =>
     getOrCreate(choices, query, () => parametersFor(query, action));
   // Hidden steps reach the same states from many others, so their transitions are cached.
-  const results = new WeakMap<StepQuestion, Map<number, readonly SpaceStep[]>>();
-  function* generateSteps(state: number, query: StepQuestion): Iterable<SpaceStep> {
+  const results = new WeakMap<StepQuery, Map<number, readonly SpaceStep[]>>();
+  function* generateSteps(state: number, query: StepQuery): Iterable<SpaceStep> {
     const from = states.at(state);
     const seen = new Set<string>();
     const isNew = (label: Label, to: number): boolean => {
@@ -87,7 +87,7 @@ export function systemInvariants(
 }
 
 /** The argument tuples of an action that match a query. */
-function parametersFor({ parameters }: StepQuestion, { formals }: Action): readonly (readonly TlaValue[])[] {
+function parametersFor({ parameters }: StepQuery, { formals }: Action): readonly (readonly TlaValue[])[] {
   const domains = formals.map(({ domain }, i) => {
     const pattern = parameters[i];
     return pattern === undefined ? domain : domain.filter((value) => matches(pattern, value));
@@ -110,8 +110,8 @@ class StateTable<S> {
   add(state: S): number {
     const values = this.#system.decode(state);
     const text = values.map(key).join('\n');
-    const known = this.#numbers.get(text);
-    if (known !== undefined) return known;
+    const existing = this.#numbers.get(text);
+    if (existing !== undefined) return existing;
     this.#chars += text.length;
     if (this.#chars > maxStateChars) {
       const message = `not enough memory to validate the trace: ${this.#states.length} states of ${this.#system.name} are candidates. Log more actions or state, or reduce --max-frontier.`;
@@ -146,10 +146,10 @@ export function operatorOf(
   const definition = system.operators.find((operator) => operator.name === name);
   if (definition !== undefined && definition.formals.length === 0)
     return (state) => definition.value(stateAt(state), []);
-  const mark = name.indexOf('!');
-  const refinement = system.refinements.find((candidate) => candidate.name === name.slice(0, mark));
-  if (mark < 0 || refinement === undefined) return undefined;
-  return operatorOf(refinement.above, name.slice(mark + 1), (state) => refinement.map(stateAt(state)));
+  const separator = name.indexOf('!');
+  const refinement = system.refinements.find((candidate) => candidate.name === name.slice(0, separator));
+  if (separator < 0 || refinement === undefined) return undefined;
+  return operatorOf(refinement.above, name.slice(separator + 1), (state) => refinement.map(stateAt(state)));
 }
 
 /** The names of the parameterless operators of a specification and of those that it refines. */
@@ -157,6 +157,8 @@ export function operatorNames(system: TransitionSystem, prefix = ''): readonly s
   const parameterless = system.operators.filter(({ formals }) => formals.length === 0);
   return [
     ...parameterless.map(({ name }) => prefix + name),
-    ...system.refinements.flatMap(({ name, above }) => operatorNames(above, `${prefix}${name}!`)),
+    ...system.refinements.flatMap(({ name, above: abstractSystem }) =>
+      operatorNames(abstractSystem, `${prefix}${name}!`),
+    ),
   ];
 }

@@ -8,18 +8,25 @@ import type {
   SuggestionReport,
   TraceReport,
 } from '../report.js';
-import { chiefFirst, contradictsInit, eventText, headline, placeText, whereText } from './headline.js';
+import {
+  contradictsInit,
+  divergencePlaceText,
+  eventText,
+  headline,
+  orderedPrefixes,
+  placeText,
+} from './headline.js';
 import { lanesText } from './lanes.js';
-import { formatList, shorten, truncateList, visible } from './layout.js';
+import { escapeInvisible, formatList, shorten, truncateList } from './layout.js';
 import { mismatchText } from './mismatch.js';
-import { type Colours, noColours, stateDifferences, wholeState } from './values.js';
+import { type Colours, noColours, reportedStateText, stateDifferences } from './values.js';
 
 /** The number of longest prefixes shown in full, and the number summarized in one line each. */
 const [maxFullPrefixes, maxSummaryPrefixes] = [2, 5];
 
 /** Formats a trace's divergence for a terminal. Returns undefined if the trace does not diverge. */
 export function divergenceText(rawReport: TraceReport, colours: Colours = noColours): string | undefined {
-  const report = visible(rawReport);
+  const report = escapeInvisible(rawReport);
   const title = headline(report);
   if (title === undefined) return undefined;
   const prefixes = report.divergence === undefined ? [] : prefixesText(report.divergence, colours);
@@ -28,7 +35,7 @@ export function divergenceText(rawReport: TraceReport, colours: Colours = noColo
 
 function prefixesText(divergence: DivergenceReport, colours: Colours): readonly string[] {
   const { prefixCount } = divergence;
-  const ordered = chiefFirst(divergence);
+  const ordered = orderedPrefixes(divergence);
   const heading = (index: number): string => colours.bold(`longest prefix ${index + 1} of ${prefixCount}:`);
   const lines = ordered.slice(0, maxFullPrefixes + maxSummaryPrefixes).flatMap((prefix, index) => {
     const cut = cutText(divergence, prefix);
@@ -49,8 +56,8 @@ function prefixesText(divergence: DivergenceReport, colours: Colours): readonly 
 const [maxSuggestions, maxEvents] = [6, 20];
 
 /**
- * Formats the possible remedies: a model bound, a repeated step, missing lines that would explain the divergence, and a shorter trace
- * that diverges in the same way.
+ * Formats the possible remedies: a model bound, a repeated step, missing lines that would explain the divergence, and a
+ * shorter trace that diverges in the same way.
  */
 export function remediesText(report: TraceReport, colours: Colours): readonly string[] {
   const { divergence } = report;
@@ -86,7 +93,7 @@ export function suggestionText(
   const name = shorten(step, 60);
   const cause =
     type === 'once'
-      ? `if ${name} is inserted before ${whereText(divergence)}`
+      ? `if ${name} is inserted before ${divergencePlaceText(divergence)}`
       : `if ${name} is declared hidden (never logged)`;
   const effect = conforms
     ? 'the whole trace conforms'
@@ -132,7 +139,7 @@ function prefixText(
   reference: StateReport | undefined,
   colours: Colours,
 ): readonly string[] {
-  const mismatches = firstFirst(divergence, prefix);
+  const mismatches = orderedMismatches(divergence, prefix);
   const inHeadline = mismatches.length === 1 && mismatches[0]?.event.index === divergence.first.index;
   const explanations = mismatches.map((mismatch) => [
     ...(inHeadline
@@ -150,7 +157,7 @@ function prefixText(
 }
 
 /** The mismatches after a prefix, starting with that of the first unmatched event. */
-export function firstFirst(
+export function orderedMismatches(
   { first: { index } }: DivergenceReport,
   { next }: PrefixReport,
 ): readonly MismatchReport[] {
@@ -193,7 +200,7 @@ function statesText(
 ): readonly string[] {
   const [firstState, ...otherStates] = states;
   if (firstState === undefined) return [];
-  const fullState = wholeState(firstState).map((line) => shorten(line, maxLineLength));
+  const fullState = reportedStateText(firstState).map((line) => shorten(line, maxLineLength));
   const shown = otherStates.slice(0, maxStates);
   const rest = stateCount - 1 - shown.length;
   const candidateHeading = `state 1 of ${thousands(stateCount)} candidates`;

@@ -6,7 +6,7 @@ import { shorten } from './layout.js';
 const maxEventLength = 80;
 
 /** A short label for each kind of mismatch. */
-export const kinds: { readonly [kind in MismatchReport['kind']]: string } = {
+export const mismatchLabels: { readonly [kind in MismatchReport['kind']]: string } = {
   init: 'initial state mismatch',
   action: 'disabled action',
   parameters: 'parameter mismatch',
@@ -43,7 +43,7 @@ export function firstMismatch({
 }
 
 /** The longest prefixes, starting with the one that the first unmatched event follows. */
-export function chiefFirst(divergence: DivergenceReport): readonly PrefixReport[] {
+export function orderedPrefixes(divergence: DivergenceReport): readonly PrefixReport[] {
   const { prefixes } = divergence;
   const primary = firstMismatch(divergence)?.prefix;
   return primary === undefined ? prefixes : [primary, ...prefixes.filter((prefix) => prefix !== primary)];
@@ -54,7 +54,7 @@ export function contradictsInit(divergence: DivergenceReport): boolean {
   return firstMismatch(divergence)?.mismatch.kind === 'init';
 }
 
-/** The module that a trace claims to follow or, if it names none, the model that it was validated against. */
+/** The module that the trace header names or, if it names none, the model that it was validated against. */
 export function specText({ spec, against }: Pick<TraceReport, 'spec' | 'against'>): string {
   return spec === '' ? against : spec;
 }
@@ -76,7 +76,7 @@ export function divergencePlace(divergence: DivergenceReport): ReportPlace {
 }
 
 /** Formats that location for a message, or the event's number if it has no line. */
-export function whereText(divergence: DivergenceReport): string {
+export function divergencePlaceText(divergence: DivergenceReport): string {
   const { file, line } = divergencePlace(divergence);
   return file === undefined || line === undefined ? placeText(divergence.first) : `${file}:${line}`;
 }
@@ -92,7 +92,7 @@ export function headline(report: TraceReport): string | undefined {
     if (reason !== undefined) return `${filesText(report)}: ${reason}`;
     return `${filesText(report)}: the trace does not conform to ${spec} (${matchedText(report)})`;
   }
-  return `${whereText(divergence)}: ${summary(divergence, spec)} (${processText(divergence.first)}${matchedText(report)})`;
+  return `${divergencePlaceText(divergence)}: ${summary(divergence, spec)} (${processText(divergence.first)}${matchedText(report)})`;
 }
 
 function summary(divergence: DivergenceReport, spec: string): string {
@@ -109,7 +109,7 @@ function processText({ process, seq }: EventReport): string {
   return `process ${shorten(process, 30)}${seq === undefined ? '' : `, seq ${seq}`}; `;
 }
 
-/** `6 of 9 events match`. */
+/** Formats the progress, as in `6 of 9 events match`. */
 function matchedText({ matched, events }: Pick<TraceReport, 'matched' | 'events'>): string {
   return `${thousands(matched)} of ${thousands(events)} ${events === 1 ? 'event matches' : 'events match'}`;
 }

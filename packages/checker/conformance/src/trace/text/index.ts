@@ -15,26 +15,33 @@ export {
 export {
   cutText,
   divergenceText,
-  firstFirst,
+  orderedMismatches as firstFirst,
   remediesText,
   shrunkTitle,
   suggestionText,
 } from './divergence.js';
 export {
-  chiefFirst,
   contradictsInit,
   divergencePlace,
   eventText,
   filesText,
   firstMismatch,
   headline,
-  kinds,
+  mismatchLabels,
+  /** @deprecated Renamed to `mismatchLabels`. */
+  mismatchLabels as kinds,
+  orderedPrefixes as chiefFirst,
   placeText,
   type ReportPlace,
   specText,
 } from './headline.js';
 export { type LaneRow, laneRows, lanesText } from './lanes.js';
-export { shorten, visible } from './layout.js';
+export {
+  escapeInvisible,
+  /** @deprecated Renamed to `escapeInvisible`. */
+  escapeInvisible as visible,
+  shorten,
+} from './layout.js';
 export { mismatchText } from './mismatch.js';
 export {
   type Colours,
@@ -42,16 +49,16 @@ export {
   conjunctText,
   noColours,
   readState,
+  reportedStateText as wholeState,
   setDifference,
   stateDifferences,
   stateText,
   traceText,
-  wholeState,
 } from './values.js';
 
 /**
- * Writes 1,234,567.
+ * Formats a number with thousands separators: 1,234,567.
  *
- * @deprecated Use `thousands` of `@synod/tla`.
+ * @deprecated Use `thousands` from `@synod/tla`.
  */
 export const number: (value: number) => string = thousands;

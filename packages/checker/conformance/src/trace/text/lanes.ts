@@ -20,16 +20,16 @@ export function lanesText(
   colours: Colours,
 ): readonly string[] {
   const rows = laneRows(divergence, prefix);
-  const omitted = (which: 'earlier' | 'later'): number =>
-    divergence.lanes.reduce((sum, lane) => sum + (lane[which] ?? 0), 0);
+  const omitted = (direction: 'earlier' | 'later'): number =>
+    divergence.lanes.reduce((sum, lane) => sum + (lane[direction] ?? 0), 0);
   const before = rows.before.slice(-(divergence.lanes.length === 1 ? rowsBeforeSingleLane : rowsBefore));
   const after = rows.after.slice(0, rowsAfter);
   const drawing = layOut(divergence, [...rows.next, ...before.toReversed(), ...after]);
   const draw = (
     mark: string,
     shown: readonly LaneRow[],
-    shade: (text: string) => string,
-  ): readonly string[] => shown.flatMap((row) => drawRow(drawing, mark, row, shade));
+    colourize: (text: string) => string,
+  ): readonly string[] => shown.flatMap((row) => drawRow(drawing, mark, row, colourize));
   return [
     ...headText(drawing, divergence, colours),
     ...elided(drawing, omitted('earlier') + rows.before.length - before.length, 'earlier'),
@@ -75,8 +75,8 @@ function layOut(divergence: DivergenceReport, visibleRows: readonly LaneRow[]) {
         ...events.filter((row) => row.lane === lane).map(({ event }) => event.text.length),
       ) + 2,
   );
-  const free = available - gap * (lanes.length - 1);
-  const widths = fitWidths(naturalWidths, free);
+  const availableWidth = available - gap * (lanes.length - 1);
+  const widths = fitWidths(naturalWidths, availableWidth);
   return {
     lanes,
     widths: new Map(lanes.map((lane, i) => [lane, widths[i] as number])),
@@ -93,10 +93,10 @@ function layOut(divergence: DivergenceReport, visibleRows: readonly LaneRow[]) {
 }
 
 /** Gives each lane its natural width, narrowing the widest until all fit. */
-function fitWidths(naturalWidths: readonly number[], free: number): readonly number[] {
+function fitWidths(naturalWidths: readonly number[], availableWidth: number): readonly number[] {
   let limit = Math.max(0, ...naturalWidths);
   const total = (): number => naturalWidths.reduce((sum, width) => sum + Math.min(width, limit), 0);
-  while (total() > free && limit > 1) limit--;
+  while (total() > availableWidth && limit > 1) limit--;
   return naturalWidths.map((width) => Math.min(width, limit));
 }
 
@@ -112,7 +112,7 @@ function drawRow(
   drawing: Drawing,
   mark: string,
   row: LaneRow,
-  shade: (text: string) => string,
+  colourize: (text: string) => string,
 ): readonly string[] {
   if (row.type === 'hidden') return [`${drawing.indent}~ ${shorten(row.label, drawing.width - 2)}`];
   const { lanes, gutter } = drawing;
@@ -120,7 +120,7 @@ function drawRow(
   const before = lanes.slice(0, lanes.indexOf(row.lane));
   const skip = before.map((lane) => ' '.repeat((drawing.widths.get(lane) as number) + gap)).join('');
   const text = cell(drawing, row.lane, `${mark} ${row.event.text}`).trimEnd();
-  return [`  ${numberOf(row.event).padStart(gutter)}  ${skip}${shade(text)}`];
+  return [`  ${numberOf(row.event).padStart(gutter)}  ${skip}${colourize(text)}`];
 }
 
 /** An event's line number, or its position if it has no line. */
@@ -133,9 +133,9 @@ function cell(drawing: Drawing, lane: number, text: string): string {
   return shorten(text, width).padEnd(width);
 }
 
-function elided(drawing: Drawing, count: number, which: string): readonly string[] {
+function elided(drawing: Drawing, count: number, direction: string): readonly string[] {
   if (count <= 0) return [];
-  return [`${drawing.indent}... ${thousands(count)} ${which} ${count === 1 ? 'row' : 'rows'}`];
+  return [`${drawing.indent}... ${thousands(count)} ${direction} ${count === 1 ? 'row' : 'rows'}`];
 }
 
 /** A row that shows an event. */
@@ -212,8 +212,10 @@ function alongBehaviour(
 function inOrder(lanes: readonly (readonly EventRow[])[], beforeCut: boolean): readonly EventRow[] {
   const files = new Set(lanes.flatMap((rows) => rows.map(({ event }) => event.file)));
   if (files.size <= 1) return lanes.flat().toSorted((a, b) => a.event.index - b.event.index);
-  const distant = lanes.flatMap((rows) =>
+  const withDistances = lanes.flatMap((rows) =>
     rows.map((row, position) => ({ row, distance: beforeCut ? position - rows.length : position })),
   );
-  return distant.toSorted((a, b) => a.distance - b.distance || a.row.lane - b.row.lane).map(({ row }) => row);
+  return withDistances
+    .toSorted((a, b) => a.distance - b.distance || a.row.lane - b.row.lane)
+    .map(({ row }) => row);
 }

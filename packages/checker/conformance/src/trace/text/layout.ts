@@ -62,7 +62,7 @@ const invisiblePattern = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]|##(?=\[)/gu;
  * Escapes every invisible character in plain data, including in field names, as `\u001b`. Traces are untrusted, so
  * their content must not be able to colour a terminal or start a line.
  */
-export function visible<T>(data: T): T {
+export function escapeInvisible<T>(data: T): T {
   return escapeData(data) as T;
 }
 

@@ -2,7 +2,7 @@ import { thousands } from '@synod/tla';
 import type { Conjunct } from '../../conjunct.js';
 import type { Difference } from '../pattern/pattern.js';
 import type { MismatchReport, NearestReport } from '../report.js';
-import { kinds } from './headline.js';
+import { mismatchLabels } from './headline.js';
 import { columns, formatList, shorten, truncateList } from './layout.js';
 import type { Colours } from './values.js';
 import { conjunctText, setDifference, traceText } from './values.js';
@@ -12,9 +12,9 @@ const maxTextLength = 200;
 
 /** Formats a mismatch: its kind and message, the false conjuncts, the closest step, and the other enabled steps. */
 export function mismatchText(mismatch: MismatchReport, colours: Colours): readonly string[] {
-  const { kind, message, conjuncts, nearest, possible, event } = mismatch;
+  const { kind, message, conjuncts, nearest, possible: enabledLabels, event } = mismatch;
   return [
-    `  ${colours.red(kinds[kind])}: ${shorten(message, 4 * maxTextLength)}`,
+    `  ${colours.red(mismatchLabels[kind])}: ${shorten(message, 4 * maxTextLength)}`,
     ...truncateList(
       conjuncts.map((conjunct) => `  ${colours.bold('false:')} ${conjunctText(shortened(conjunct))}`),
       4,
@@ -22,9 +22,14 @@ export function mismatchText(mismatch: MismatchReport, colours: Colours): readon
       'false conjuncts',
     ),
     ...(nearest === undefined ? [] : nearestText(nearest)),
-    ...(possible.length === 0
+    ...(enabledLabels.length === 0
       ? []
-      : formatList(`enabled steps of ${shorten(event.action ?? 'any action', 40)}:`, possible, 'step', 2)),
+      : formatList(
+          `enabled steps of ${shorten(event.action ?? 'any action', 40)}:`,
+          enabledLabels,
+          'step',
+          2,
+        )),
   ];
 }
 
@@ -60,29 +65,29 @@ function sidesText(difference: Difference): readonly string[] {
   const sets = setDifference(difference);
   if (sets?.type === 'contains') {
     return [
-      side('missing element:', sets.missing),
+      valueLine('missing element:', sets.missing),
       sets.closest === undefined
         ? `        none of the ${thousands(sets.size)} elements in the specification is similar`
-        : side('closest element:', sets.closest),
+        : valueLine('closest element:', sets.closest),
     ];
   }
   if (sets !== undefined && sets.onlyTrace.length + sets.onlySpecification.length > 0) {
     return [
-      ...elements('only in the trace:        ', sets.onlyTrace),
-      ...elements('only in the specification:', sets.onlySpecification),
+      ...elementLines('only in the trace:        ', sets.onlyTrace),
+      ...elementLines('only in the specification:', sets.onlySpecification),
     ];
   }
   return [
-    side('trace:        ', traceText(difference.trace)),
-    side('specification:', difference.specification ?? 'no value'),
+    valueLine('trace:        ', traceText(difference.trace)),
+    valueLine('specification:', difference.specification ?? 'no value'),
   ];
 }
 
-function elements(head: string, texts: readonly string[]): readonly string[] {
-  const lines = texts.map((text) => side(head, text));
+function elementLines(head: string, texts: readonly string[]): readonly string[] {
+  const lines = texts.map((text) => valueLine(head, text));
   return truncateList(lines, 6, '        ', 'elements');
 }
 
-function side(head: string, text: string): string {
+function valueLine(head: string, text: string): string {
   return `        ${head} ${shorten(text, maxValueLength)}`;
 }

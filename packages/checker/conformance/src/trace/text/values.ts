@@ -75,8 +75,9 @@ function valueDifferences(path: string, from: TlaValue, to: TlaValue): readonly 
     ];
   }
   const [before, after] = [partsOf(from), partsOf(to)];
-  const same = before.size === after.size && [...before.keys()].every((argument) => after.has(argument));
-  if (before.size === 0 || !same) return [`${path} = ${key(to)}`];
+  const hasSameDomain =
+    before.size === after.size && [...before.keys()].every((argument) => after.has(argument));
+  if (before.size === 0 || !hasSameDomain) return [`${path} = ${key(to)}`];
   return [...before].flatMap(([argument, value]) =>
     valueDifferences(`${path}[${argument}]`, value, after.get(argument) as TlaValue),
   );
@@ -115,7 +116,7 @@ export function stateText(state: StateValues): readonly string[] {
 }
 
 /** Like `stateText`, for a state in a report. */
-export function wholeState(state: StateReport): readonly string[] {
+export function reportedStateText(state: StateReport): readonly string[] {
   const values = readState(state);
   if (values !== undefined) return stateText(values);
   return Object.entries(state).map(([variable, text]) => `    /\\ ${variable} = ${text}`);
@@ -126,12 +127,12 @@ export function changesText(from: StateValues, to: StateValues): readonly string
   const lines = Object.entries(to).flatMap(([variable, value]) => {
     const before = from[variable];
     if (before === undefined || key(before) === key(value)) return [];
-    return [`    /\\ ${variable}' = ${changed(variable, before, value)}`];
+    return [`    /\\ ${variable}' = ${changedValueText(variable, before, value)}`];
   });
   return lines.length === 0 ? ['    (unchanged)'] : lines;
 }
 
-function changed(variable: string, before: TlaValue, after: TlaValue): string {
+function changedValueText(variable: string, before: TlaValue, after: TlaValue): string {
   if (!(before instanceof TlaSet) || !(after instanceof TlaSet) || after.key.length <= maxInlineSetLength)
     return key(after);
   const [added, removed] = [difference(after, before), difference(before, after)];
@@ -185,12 +186,13 @@ export function setDifference({ trace, specification }: Difference): SetDifferen
 function missingElement(contains: readonly Json[], specValue: TlaSet): SetDifference | undefined {
   const [missing] = contains;
   if (missing === undefined || contains.length > 1) return undefined;
-  const alike = specValue.elements.map((element) => ({
+  const similarities = specValue.elements.map((element) => ({
     element,
     fields: countEqualFields(missing, element),
   }));
-  const maxFields = Math.max(0, ...alike.map(({ fields }) => fields));
-  const closest = maxFields === 0 ? undefined : alike.find(({ fields }) => fields === maxFields)?.element;
+  const maxFields = Math.max(0, ...similarities.map(({ fields }) => fields));
+  const closest =
+    maxFields === 0 ? undefined : similarities.find(({ fields }) => fields === maxFields)?.element;
   return {
     type: 'contains',
     missing: JSON.stringify(missing),

@@ -83,15 +83,15 @@ export function selectByIndex(
   call: Call,
   fallback: string,
 ): string {
-  const among = (from: number, to: number): string => {
+  const selectInRange = (from: number, to: number): string => {
     if (to - from === 1) return texts[from] as string;
     const middle = (from + to) >>> 1;
-    return `(IF ${call('<', parameter, middle + 1)} THEN ${among(from, middle)} ELSE ${among(middle, to)})`;
+    return `(IF ${call('<', parameter, middle + 1)} THEN ${selectInRange(from, middle)} ELSE ${selectInRange(middle, to)})`;
   };
-  return texts.length === 0 ? fallback : among(0, texts.length);
+  return texts.length === 0 ? fallback : selectInRange(0, texts.length);
 }
 
-/** `<<a, b>>`. */
+/** Formats a tuple: `<<a, b>>`. */
 export function tupleText(elements: readonly (string | number)[]): string {
   return `<<${elements.join(', ')}>>`;
 }
@@ -112,14 +112,14 @@ export function createDefinitions(
   readonly constant: (body: string) => string;
 } {
   const lines: string[] = [];
-  const known = new Map<string, string>();
+  const namesByDefinition = new Map<string, string>();
   const names = { operator: series(operators), constant: series(constants) };
   const define = (kind: 'operator' | 'constant', parameters: string, body: string): string => {
     const definition = `${parameters} == ${body}`;
-    const existing = known.get(definition);
+    const existing = namesByDefinition.get(definition);
     if (existing !== undefined) return existing;
-    const name = names[kind](known.size + 1);
-    known.set(definition, name);
+    const name = names[kind](namesByDefinition.size + 1);
+    namesByDefinition.set(definition, name);
     lines.push(name + definition);
     return name;
   };

@@ -3,7 +3,7 @@ import type { TlaValue } from '@synod/tla';
 import { getOrCreate } from '../../memoize.js';
 import type { EventOrder } from '../order.js';
 import { Binder, type Check, type EventKind } from '../search/bind.js';
-import type { StateSpace, StepQuestion } from '../space/state-space.js';
+import type { StateSpace, StepQuery } from '../space/state-space.js';
 import type { Trace } from '../trace.js';
 import { type Names, StringTable, tupleText } from './codegen.js';
 import type { Matchers } from './matchers.js';
@@ -23,7 +23,7 @@ export interface EventFormulas {
   /** Returns the index of a condition on the initial state. */
   readonly init: (checks: readonly Check[]) => number;
   /** Returns the index of the formula for these hidden actions, or 0 if there are none. */
-  readonly hide: (actions: readonly string[]) => number;
+  readonly hiddenSteps: (actions: readonly string[]) => number;
 }
 
 /** @param actionConstraints the model's action constraints, which every step must also satisfy */
@@ -44,7 +44,7 @@ export function createEventFormulas(
   const constrained = (step: string): string => [step, ...actionConstraints].join(' /\\ ');
   const stutter = `UNCHANGED <<${formulas.variables.join(', ')}>>`;
 
-  const stepOf = (query: StepQuestion | undefined): string => {
+  const stepOf = (query: StepQuery | undefined): string => {
     if (query === undefined) return `(${constrained(formulas.next)}) \\/ ${stutter}`;
     const { action, parameters } = query;
     if (action === undefined) return constrained(formulas.next);
@@ -71,15 +71,15 @@ export function createEventFormulas(
     kinds,
     hidden,
     initial,
-    kind: ({ question, checks, repeats }) => {
+    kind: ({ question: eventQuery, checks, repeats }) => {
       const observations = observed(checks, "'");
       const step = stepName(
-        steps.number(repeats === true ? `(${stepOf(question)}) \\/ ${stutter}` : stepOf(question)),
+        steps.number(repeats === true ? `(${stepOf(eventQuery)}) \\/ ${stutter}` : stepOf(eventQuery)),
       );
       return kinds.number(observations.length === 0 ? step : `(${step} /\\ ${asBoolean(observations)})`);
     },
     init: (checks) => initial.number(checks.length === 0 ? 'TRUE' : asBoolean(observed(checks, ''))),
-    hide: (actions) => {
+    hiddenSteps: (actions) => {
       if (actions.length === 0) return 0;
       const disjuncts = [...new Set(actions)].toSorted().map((action) => stepOf({ action, parameters: [] }));
       return hidden.number(
@@ -153,17 +153,17 @@ export function buildEventTables(
     const binder = new Binder(space, header);
     const init = formulas.init(binder.observation(header.init, header.place, 'init'));
     const actions = header.hidden.map((name, i) => binder.action(name, `hidden[${i}]`, header.place));
-    const hidden = formulas.hide(actions.map(({ action }) => action as string));
+    const hidden = formulas.hiddenSteps(actions.map(({ action }) => action as string));
     const kinds = new Map<number, number>();
     const logs = order.logs.map((log, process) => {
-      const marked = binder.markRepeats(header);
+      const markRepeat = binder.markRepeats(header);
       return tupleText(
         log.map((event, index) => {
-          const id = marked(binder.kind(event), () => event);
+          const id = markRepeat(binder.kind(event), () => event);
           const kind = getOrCreate(kinds, id, () => formulas.kind(binder.kinds[id] as EventKind));
-          const needed = order.needs(process, index);
-          const isFree = needed.every((count, other) => other === process || count === 0);
-          return events.number(tupleText([kind, isFree ? 0 : needs.number(tupleText(needed))]));
+          const predecessors = order.needs(process, index);
+          const isIndependent = predecessors.every((count, other) => other === process || count === 0);
+          return events.number(tupleText([kind, isIndependent ? 0 : needs.number(tupleText(predecessors))]));
         }),
       );
     });

@@ -15,12 +15,12 @@ interface UnmatchedEvent {
   readonly cut: number;
   readonly event: TraceEvent;
   /** The trace up to the cut. */
-  readonly before: readonly TraceEvent[];
+  readonly prefix: readonly TraceEvent[];
 }
 
 /**
- * Explains a divergence using only TLC. Each unmatched event is retried without its observations, and then also without its
- * parameters, to find the part that fails to match.
+ * Explains a divergence using only TLC. Each unmatched event is retried without its observations, and then also without
+ * its parameters, to find the part that fails to match.
  */
 export async function explainWithTlc(
   trace: Trace,
@@ -35,11 +35,11 @@ export async function explainWithTlc(
     ({ cut, event }) => event.action !== undefined && maximal[cut]?.states.length !== 0,
   );
   const variants = retried.flatMap((unmatched) => [
-    { ...trace, log: undefined, events: [...unmatched.before, withoutObservations(unmatched.event)] },
+    { ...trace, log: undefined, events: [...unmatched.prefix, withoutObservations(unmatched.event)] },
     {
       ...trace,
       log: undefined,
-      events: [...unmatched.before, { ...withoutObservations(unmatched.event), parameters: undefined }],
+      events: [...unmatched.prefix, { ...withoutObservations(unmatched.event), parameters: undefined }],
     },
   ]);
   const outcomes = variants.length === 0 ? [] : await validateWithTlc({ ...request, traces: variants });
@@ -77,10 +77,10 @@ export async function explainWithTlc(
 }
 
 function eventsAfter(order: EventOrder, cut: readonly number[], index: number): readonly UnmatchedEvent[] {
-  const before = order.logs.flatMap((log, process) => log.slice(0, cut[process]));
+  const prefix = order.logs.flatMap((log, process) => log.slice(0, cut[process]));
   return nextEvents(order, cut).flatMap((next) => {
     const event = order.logs[next.process]?.[next.index];
-    return event === undefined ? [] : [{ cut: index, event, before }];
+    return event === undefined ? [] : [{ cut: index, event, prefix }];
   });
 }
 

@@ -58,7 +58,7 @@ export interface TraceModule {
 
 /**
  * Generates a module that makes TLC validate all traces in one run. For each cut that a trace reaches and each possible
- * state directly after it, the module prints a line for {@link readReached}.
+ * state directly after it, the module prints a line for {@link parseReachedCut}.
  *
  * @param invariants if given, it also prints the indices of those violated on the path to the state, under
  * `violatedTag`
@@ -74,10 +74,10 @@ export function traceModule(
   const name = names.fresh(`${root}Traces`);
   const { definitions, call } = standardOperators(names);
   const constants = constantTexts(config, model.constants, formulas.constants, names, call);
-  const vocabulary = moduleSignature(model.spec, formulas);
+  const signature = moduleSignature(model.spec, formulas);
   const matchers = createMatchers(names, call, constants.modelValues);
-  const events = createEventFormulas(formulas, vocabulary, matchers, names, config.actionConstraints);
-  const tables = buildEventTables(traces, vocabulary.space, events);
+  const events = createEventFormulas(formulas, signature, matchers, names, config.actionConstraints);
+  const tables = buildEventTables(traces, signature.space, events);
   const search = searchText({ formulas, config, names, call, events, tables, invariants });
   const { declared } = constants;
   const module = [
@@ -122,26 +122,26 @@ function cfgText(
 /**
  * Generates a model's constants for the cfg file and the generated module.
  *
- * @param overriding constant values as TLA+ text, which override those of the cfg file
- * @param known the constants of the module
+ * @param overrides constant values as TLA+ text, which override those of the cfg file
+ * @param moduleConstants the constants of the module
  * @throws InputError `unknown-constant`, or if a text is not a value
  */
 function constantTexts(
   config: Config,
-  overriding: ReadonlyMap<string, string>,
-  known: readonly string[],
+  overrides: ReadonlyMap<string, string>,
+  moduleConstants: readonly string[],
   names: Names,
   call: Call,
 ) {
   const values = new Map(Object.entries(config.constants));
-  for (const [name, text] of overriding) {
-    if (!known.includes(name)) {
-      const message = `constants.${name}: the module has no constant ${name}; ${known.length === 1 ? 'its only constant is' : 'its constants are'} ${known.join(', ')}.`;
+  for (const [name, text] of overrides) {
+    if (!moduleConstants.includes(name)) {
+      const message = `constants.${name}: the module has no constant ${name}; ${moduleConstants.length === 1 ? 'its only constant is' : 'its constants are'} ${moduleConstants.join(', ')}.`;
       throw new InputError('unknown-constant', message);
     }
     values.set(name, valueOf(name, text));
   }
-  const substitutions = config.substitutions.filter(({ constant }) => !overriding.has(constant));
+  const substitutions = config.substitutions.filter(({ constant }) => !overrides.has(constant));
   const modelValueNames = new Set<string>();
   for (const value of values.values()) addModelValues(value, modelValueNames);
   const modelValueName = names.series('ModelValue');
@@ -210,14 +210,14 @@ interface SearchSource {
 const preferredNames = {
   trace: 'trace',
   cut: 'cut',
-  own: 'ownStep',
+  afterEvent: 'ownStep',
   n: 'n',
   p: 'p',
   q: 'q',
   event: 'event',
-  take: 'TakeEvent',
-  hide: 'TakeHidden',
-  begin: 'Begins',
+  eventStep: 'TakeEvent',
+  hiddenStep: 'TakeHidden',
+  initialCondition: 'Begins',
   events: 'Events',
   needs: 'Needs',
   logs: 'Logs',
@@ -228,7 +228,7 @@ const preferredNames = {
   next: 'TraceNext',
   reached: 'Reached',
   tag: 'reached',
-  before: 'violatedBefore',
+  violatedBefore: 'violatedBefore',
   violated: 'Violated',
 } as const;
 
@@ -244,75 +244,80 @@ function searchText(source: SearchSource) {
   const name = Object.fromEntries(
     Object.entries(preferredNames).map(([key, text]) => [key, names.fresh(text)]),
   ) as SearchNames;
-  const { trace, cut, own, n, p } = name;
-  const chosen = (texts: StringTable, fallback: string): string => selectByIndex(texts, n, call, fallback);
+  const { trace, cut, afterEvent, n, p } = name;
+  const select = (texts: StringTable, fallback: string): string => selectByIndex(texts, n, call, fallback);
   // A history variable, so that a violation neither stops TLC nor hides the behaviours without one.
   const violated = source.invariants.map((invariant, i) => `(IF ${invariant} THEN {} ELSE {${i}})`);
-  const tracked = (text: string): string => (violated.length === 0 ? '' : text);
+  const ifTracking = (text: string): string => (violated.length === 0 ? '' : text);
   const lines = [
-    `VARIABLES ${trace}, ${cut}, ${own}${tracked(`, ${name.before}`)}`,
-    ...(violated.length === 0 ? [] : [`${name.violated} == ${[name.before, ...violated].join(' \\cup ')}`]),
+    `VARIABLES ${trace}, ${cut}, ${afterEvent}${ifTracking(`, ${name.violatedBefore}`)}`,
+    ...(violated.length === 0
+      ? []
+      : [`${name.violated} == ${[name.violatedBefore, ...violated].join(' \\cup ')}`]),
     ...events.lines(),
-    `${name.take}(${n}) == ${chosen(events.kinds, 'FALSE')}`,
-    `${name.hide}(${n}) == ${chosen(events.hidden, 'FALSE')}`,
-    `${name.begin}(${n}) == ${chosen(events.initial, 'TRUE')}`,
+    `${name.eventStep}(${n}) == ${select(events.kinds, 'FALSE')}`,
+    `${name.hiddenStep}(${n}) == ${select(events.hidden, 'FALSE')}`,
+    `${name.initialCondition}(${n}) == ${select(events.initial, 'TRUE')}`,
     `${name.events} == ${tupleText(tables.events.texts)}`,
     `${name.needs} == ${tupleText(tables.needs.texts)}`,
     `${name.logs} == ${linesOf(tables.logs)}`,
     `${name.headers} == ${linesOf(tables.headers)}`,
     `${name.complete} == \\A ${p} \\in DOMAIN ${cut} : ${cut}[${p}] = ${call('Len', `${name.logs}[${trace}][${p}]`)}`,
-    `${name.init} == ${initText(name, formulas.init)}${tracked(` /\\ ${name.before} = {}`)}`,
+    `${name.init} == ${initText(name, formulas.init)}${ifTracking(` /\\ ${name.violatedBefore} = {}`)}`,
     `${name.advance}(${p}) == ${advanceText(name, source)}`,
-    `${name.next} == ${tracked(`${name.before}' = ${name.violated} /\\ `)}${nextText(name)}`,
+    `${name.next} == ${ifTracking(`${name.violatedBefore}' = ${name.violated} /\\ `)}${nextText(name)}`,
     `${name.reached} == ${reachedText(name, source)}`,
   ];
   return { lines, init: name.init, next: name.next, invariant: name.reached, trace, tag: name.tag };
 }
 
-function initText({ trace, cut, own, p, begin, logs, headers }: SearchNames, init: string): string {
+function initText(
+  { trace, cut, afterEvent, p, initialCondition, logs, headers }: SearchNames,
+  init: string,
+): string {
   return [
     `(${init})`,
     `${trace} \\in DOMAIN ${logs}`,
-    `${begin}(${headers}[${trace}][1])`,
+    `${initialCondition}(${headers}[${trace}][1])`,
     `${cut} = [${p} \\in DOMAIN ${logs}[${trace}] |-> 0]`,
-    `${own} = TRUE`,
+    `${afterEvent} = TRUE`,
   ].join(' /\\ ');
 }
 
 /** The step that takes the next event of a process. */
 function advanceText(name: SearchNames, { call }: SearchSource): string {
-  const { trace, cut, own, p, q, event, needs } = name;
+  const { trace, cut, afterEvent, p, q, event, needs } = name;
   const log = `${name.logs}[${trace}][${p}]`;
   const needed = call('>=', `${cut}[${q}]`, `${needs}[${event}[2]][${q}]`);
   const effect = [
     `(IF ${event}[2] = 0 THEN TRUE ELSE \\A ${q} \\in DOMAIN ${cut} : ${needed})`,
-    `${name.take}(${event}[1])`,
+    `${name.eventStep}(${event}[1])`,
     `${cut}' = [${cut} EXCEPT ![${p}] = ${call('+', '@', 1)}]`,
-    `${own}' = TRUE`,
+    `${afterEvent}' = TRUE`,
   ].join(' /\\ ');
   const nextEvent = `${name.events}[${log}[${call('+', `${cut}[${p}]`, 1)}]]`;
   return `${call('<', `${cut}[${p}]`, call('Len', log))} /\\ (LET ${event} == ${nextEvent} IN ${effect})`;
 }
 
 function nextText(name: SearchNames): string {
-  const { trace, cut, own, p } = name;
+  const { trace, cut, afterEvent, p } = name;
   const steps = `${name.headers}[${trace}][2]`;
   const hidden = [
     `${steps} # 0`,
     `~${name.complete}`,
-    `${name.hide}(${steps})`,
+    `${name.hiddenStep}(${steps})`,
     `${cut}' = ${cut}`,
-    `${own}' = FALSE`,
+    `${afterEvent}' = FALSE`,
   ].join(' /\\ ');
   return `${trace}' = ${trace} /\\ ((\\E ${p} \\in DOMAIN ${cut} : ${name.advance}(${p})) \\/ (${hidden}))`;
 }
 
 function reachedText(
-  { tag, trace, cut, own, violated }: SearchNames,
+  { tag, trace, cut, afterEvent, violated }: SearchNames,
   { config, formulas, call, invariants }: SearchSource,
 ): string {
   // TLC also evaluates the invariant in states that violate the constraint.
-  const conditions = [...config.constraints, own].join(' /\\ ');
+  const conditions = [...config.constraints, afterEvent].join(' /\\ ');
   const print = (label: string, values: readonly string[]): string =>
     call('PrintT', tupleText([`"${label}"`, trace, cut, tupleText(values)]));
   const state = print(tag, formulas.variables);

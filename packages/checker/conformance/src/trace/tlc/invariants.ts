@@ -2,7 +2,7 @@ import { possibleViolation, violations } from '../invariants.js';
 import type { InvariantReport } from '../report.js';
 import { maximalAmong } from '../search/partial-order.js';
 import type { OrderedTrace } from './generate-module.js';
-import { cutOf, type Reached, tlcOutcome } from './reached-cuts.js';
+import { cutOf, type ReachedCut, tlcOutcome } from './reached-cuts.js';
 
 /**
  * Derives the invariant problems of a conforming trace from TLC's output.
@@ -12,7 +12,7 @@ import { cutOf, type Reached, tlcOutcome } from './reached-cuts.js';
 export function invariantReports(
   { trace, order }: OrderedTrace,
   names: readonly string[],
-  printed: readonly Reached[],
+  printed: readonly ReachedCut[],
 ): readonly InvariantReport[] {
   const paths = printed.map(({ cut, state }) => ({
     cut,
@@ -24,8 +24,8 @@ export function invariantReports(
   );
   if (suspects.length === 0) return [];
   const certain = violations(suspects, (subset) => {
-    const clean = paths.filter(({ violated }) => !violated.some((name) => subset.includes(name)));
-    const cuts = maximalAmong(Array.from(new Set(clean.map(({ cut }) => cut)), cutOf));
+    const satisfying = paths.filter(({ violated }) => !violated.some((name) => subset.includes(name)));
+    const cuts = maximalAmong(Array.from(new Set(satisfying.map(({ cut }) => cut)), cutOf));
     const { conforms, first } = tlcOutcome(
       order,
       cuts.map((cut) => ({ cut, states: [] })),

@@ -25,23 +25,23 @@ export function createMatchers(names: Names, call: Call, modelValues: ModelValue
   const logged = loggedTest(emitter, exact);
   const argumentTest = (argument: TlaValue): Test => {
     const integer = integerKey(argument);
-    return integer === undefined ? logged(argument) : either([exact(argument), exact(integer)]);
+    return integer === undefined ? logged(argument) : anyOf([exact(argument), exact(integer)]);
   };
   const of = (pattern: Pattern): Test => {
     switch (pattern.type) {
       case 'whole':
         return ((pattern.hasEmptyObject ?? pattern.hasIntegerKeys) === true ? logged : exact)(pattern.value);
       case 'at': {
-        if (pattern.entries.length === 0) return either([emitter.isFunction, exact(set([]))]);
+        if (pattern.entries.length === 0) return anyOf([emitter.isFunction, exact(set([]))]);
         const sorted = pattern.entries.toSorted((a, b) => (a.key < b.key ? -1 : 1));
         const entries = sorted.map((entry) =>
           emitter.someArgument({ argument: argumentTest(entry.argument), value: of(entry.pattern) }),
         );
-        return emitter.define(all([emitter.isFunction, ...entries]));
+        return emitter.define(allOf([emitter.isFunction, ...entries]));
       }
       case 'contains':
         return emitter.define(
-          all([emitter.isSet, ...pattern.elements.map((element) => emitter.someElement(of(element)))]),
+          allOf([emitter.isSet, ...pattern.elements.map((element) => emitter.someElement(of(element)))]),
         );
       case 'resembles':
         return resembling(pattern.json);
@@ -52,7 +52,7 @@ export function createMatchers(names: Names, call: Call, modelValues: ModelValue
 
 /** Tests whether TLC may have written a value as this JSON in an error trace. */
 function resemblingTest(emitter: TestEmitter, exact: ExactTest): (json: Json) => Test {
-  const { isSet, isFunction, exactly, define } = emitter;
+  const { isSet, isFunction, hasExactEntries, define } = emitter;
   const resembling = (json: Json): Test => {
     if (typeof json === 'string' || typeof json === 'boolean') return exact(json);
     if (typeof json === 'number' && Number.isInteger(json)) return exact(json);
@@ -62,8 +62,8 @@ function resemblingTest(emitter: TestEmitter, exact: ExactTest): (json: Json) =>
       const elements = items.map(
         (value, i): EntryTest => ({ argument: exact(i + 1), value, expression: String(i + 1) }),
       );
-      const asSet = all(multisetTests(json, items, emitter));
-      const asSequence = all([isFunction, exactly(elements)]);
+      const asSet = allOf(multisetTests(json, items, emitter));
+      const asSequence = allOf([isFunction, hasExactEntries(elements)]);
       return define((value) => `IF ${isSet(value)} THEN ${asSet(value)} ELSE ${asSequence(value)}`);
     }
     const fields = Object.entries(json);
@@ -77,21 +77,21 @@ function resemblingTest(emitter: TestEmitter, exact: ExactTest): (json: Json) =>
         value: resembling(inner),
       }),
     );
-    return define(all([isFunction, exactly(entries)]));
+    return define(allOf([isFunction, hasExactEntries(entries)]));
   };
   return resembling;
 }
 
-/** Requires as many elements as items, and as many of each kind, because two elements may have the same JSON. */
+/** Compares a set with an array as multisets, because two distinct elements may have the same JSON. */
 function multisetTests(json: readonly Json[], items: readonly Test[], emitter: TestEmitter): readonly Test[] {
   const counts = new Map<string, { readonly test: Test; count: number }>();
   json.forEach((item, i) => {
     const kind = JSON.stringify(sortDeep(item));
-    const known = counts.get(kind);
-    if (known === undefined) counts.set(kind, { test: items[i] as Test, count: 1 });
-    else known.count += 1;
+    const existing = counts.get(kind);
+    if (existing === undefined) counts.set(kind, { test: items[i] as Test, count: 1 });
+    else existing.count += 1;
   });
-  const each = Array.from(counts.values(), ({ test, count }) => emitter.elementsLike(test, count));
+  const each = Array.from(counts.values(), ({ test, count }) => emitter.countAtLeast(test, count));
   return [emitter.hasSize('=', json.length), ...each];
 }
 
@@ -99,7 +99,7 @@ function multisetTests(json: readonly Json[], items: readonly Test[], emitter: T
 function printedAs(name: string, exact: ExactTest): Test {
   const printed = tryParse(name);
   if (printed === undefined || typeof printed === 'symbol') return exact(name);
-  return either([exact(name), exact(printed)]);
+  return anyOf([exact(name), exact(printed)]);
 }
 
 function tryParse(text: string): TlaValue | undefined {
@@ -126,9 +126,9 @@ function sortDeep(json: Json): Json {
 type ExactTest = (value: TlaValue) => Test;
 
 function exactTest(emitter: TestEmitter): ExactTest {
-  const known = new Map<string, Test>();
-  const exact: ExactTest = (value) => getOrCreate(known, key(value), () => make(value));
-  const make = (value: TlaValue): Test => {
+  const cache = new Map<string, Test>();
+  const exact: ExactTest = (value) => getOrCreate(cache, key(value), () => create(value));
+  const create = (value: TlaValue): Test => {
     const texts = scalarTexts(value, emitter);
     if (texts !== undefined) return emitter.hasText(texts);
     if (emitter.expression(value) === undefined) return () => 'FALSE';
@@ -137,20 +137,23 @@ function exactTest(emitter: TestEmitter): ExactTest {
         ? setParts(value, exact, emitter)
         : functionParts(value as Structure, exact, emitter);
     const constructed = constructedText(value, emitter);
-    return emitter.define(constructed.length === 0 ? parts : either([emitter.hasText(constructed), parts]));
+    return emitter.define(constructed.length === 0 ? parts : anyOf([emitter.hasText(constructed), parts]));
   };
   return exact;
 }
 
-/** Like the exact test, but each `{}` in the value equals both the empty set and the empty function, and keys may be integers. */
+/**
+ * Like the exact test, but each `{}` in the value equals both the empty set and the empty function, and keys may be
+ * integers.
+ */
 function loggedTest(emitter: TestEmitter, exact: ExactTest): ExactTest {
   const logged: ExactTest = (value) => {
     if (countAmbiguous(value) === 0 || emitter.expression(value) === undefined) return exact(value);
-    if (isEmptyObject(value)) return either([exact(set([])), exact([])]);
+    if (isEmptyObject(value)) return anyOf([exact(set([])), exact([])]);
     if (value instanceof TlaSet) return emitter.define(setParts(value, logged, emitter));
     const asLogged = functionParts(value as Structure, logged, emitter);
     const onIntegers = withIntegerKeys(value);
-    return emitter.define(onIntegers === undefined ? asLogged : either([asLogged, logged(onIntegers)]));
+    return emitter.define(onIntegers === undefined ? asLogged : anyOf([asLogged, logged(onIntegers)]));
   };
   return logged;
 }
@@ -170,13 +173,13 @@ function setParts({ elements }: TlaSet, exact: ExactTest, emitter: TestEmitter):
   // A set may contain both a string and the model value with that name, which are one element in the observation.
   const loose = elements.some((element) => namesModelValue(element, modelValues));
   const size = [isSet, hasSize(loose ? '>=' : '=', elements.length)];
-  if (elements.length === 0) return all(size);
+  if (elements.length === 0) return allOf(size);
   const compound = elements.filter((element) => scalarTexts(element, emitter) === undefined);
   const texts = elements.flatMap(
     (element) => scalarTexts(element, emitter) ?? constructedText(element, emitter),
   );
-  const each = eachElement(either([...(texts.length === 0 ? [] : [hasText(texts)]), ...compound.map(exact)]));
-  return all([...size, each, ...(loose ? elements.map((element) => someElement(exact(element))) : [])]);
+  const each = eachElement(anyOf([...(texts.length === 0 ? [] : [hasText(texts)]), ...compound.map(exact)]));
+  return allOf([...size, each, ...(loose ? elements.map((element) => someElement(exact(element))) : [])]);
 }
 
 function functionParts(value: Structure, exact: ExactTest, emitter: TestEmitter): Test {
@@ -188,7 +191,7 @@ function functionParts(value: Structure, exact: ExactTest, emitter: TestEmitter)
       expression: plainText(argument, emitter),
     }),
   );
-  return all([emitter.isFunction, emitter.exactly(entries)]);
+  return allOf([emitter.isFunction, emitter.hasExactEntries(entries)]);
 }
 
 /** The expression for an unambiguous scalar. */
@@ -220,16 +223,16 @@ interface EntryTest {
   readonly expression?: string | undefined;
 }
 
-function all(tests: readonly Test[]): Test {
+function allOf(tests: readonly Test[]): Test {
   return (value) => `(${tests.map((test) => test(value)).join(' /\\ ')})`;
 }
 
-function either(tests: readonly Test[]): Test {
+function anyOf(tests: readonly Test[]): Test {
   return (value) => `(${tests.map((test) => test(value)).join(' \\/ ')})`;
 }
 
 function createTestEmitter(names: Names, call: Call, modelValues: ModelValueNames) {
-  const kinds = typeTests(names, call);
+  const typeChecks = typeTests(names, call);
   const [parameter, e, d] = ['value', 'element', 'argument'].map(names.fresh) as [string, string, string];
   const definitions = createDefinitions(names, 'Matches', 'Text');
   /** Returns the name of a constant that holds the `ToString` of an expression. */
@@ -251,7 +254,7 @@ function createTestEmitter(names: Names, call: Call, modelValues: ModelValueName
     (of) =>
       `(\\E ${d} \\in DOMAIN ${of} : ${argument(d)} /\\ ${value(`${of}[${d}]`)})`;
   return {
-    lines: () => [...kinds.definitions, ...definitions.lines],
+    lines: () => [...typeChecks.definitions, ...definitions.lines],
     /** Defines a test as a named operator. Equal bodies share one definition. */
     define: (body: Test): Test => {
       const name = definitions.operator(parameter, body(parameter));
@@ -261,8 +264,8 @@ function createTestEmitter(names: Names, call: Call, modelValues: ModelValueName
     expression,
     textOf,
     hasText,
-    isSet: (value: string): string => kinds.isSet(call('ToString', value)),
-    isFunction: (value: string): string => kinds.isFunction(call('ToString', value)),
+    isSet: (value: string): string => typeChecks.isSet(call('ToString', value)),
+    isFunction: (value: string): string => typeChecks.isFunction(call('ToString', value)),
     hasSize,
     eachElement:
       (test: Test): Test =>
@@ -273,20 +276,20 @@ function createTestEmitter(names: Names, call: Call, modelValues: ModelValueName
       (value) =>
         `(\\E ${e} \\in ${value} : ${test(e)})`,
     /** At least this many elements pass the test. */
-    elementsLike:
+    countAtLeast:
       (test: Test, count: number): Test =>
       (value) =>
         hasSize('>=', count)(`{${e} \\in ${value} : ${test(e)}}`),
     someArgument,
     /** The function has exactly these entries. */
-    exactly: (entries: readonly EntryTest[]): Test => {
+    hasExactEntries: (entries: readonly EntryTest[]): Test => {
       const size: Test = (value) => hasSize('=', entries.length)(`DOMAIN ${value}`);
       const plain = entries.flatMap((entry) => (entry.expression === undefined ? [] : [entry.expression]));
       if (entries.length === 0 || plain.length < entries.length) {
-        return all([size, ...entries.map(someArgument)]);
+        return allOf([size, ...entries.map(someArgument)]);
       }
       const isArgument = hasText(plain.map(textOf));
-      return all([
+      return allOf([
         size,
         (value) => `(\\A ${d} \\in DOMAIN ${value} : ${isArgument(d)})`,
         ...entries.map(

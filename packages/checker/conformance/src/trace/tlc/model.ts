@@ -47,15 +47,15 @@ export async function readTlcModel({
     if (source !== undefined) files.set(`${name}.tla`, source.text);
     return source;
   });
-  const taken = identifiersOf(modules);
-  const formulas = stepFormulas(modules, module, config, taken);
+  const identifiers = identifiersOf(modules);
+  const formulas = stepFormulas(modules, module, config, identifiers);
   const model = {
     root: module,
     spec: spec ?? module,
     formulas,
     config,
     constants: constants ?? new Map(),
-    taken,
+    taken: identifiers,
   };
   return { model, files };
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { EventOrder } from '../order.js';
 import { maximalAmong } from '../search/partial-order.js';
 import type { TraceEvent } from '../trace.js';
-import { cutOf, readReached, tlcOutcome } from './reached-cuts.js';
+import { cutOf, parseReachedCut, tlcOutcome } from './reached-cuts.js';
 
 const event = (name: string): TraceEvent => ({ action: name }) as TraceEvent;
 const logs = [
@@ -21,7 +21,7 @@ const order: EventOrder = {
 
 describe('the output of a generated module', () => {
   it('is parsed line by line', () => {
-    expect(readReached('<<"reached", 12, <<3, 0>>, <<{<<1>>}, "a, >>">>>>', 'reached')).toEqual({
+    expect(parseReachedCut('<<"reached", 12, <<3, 0>>, <<{<<1>>}, "a, >>">>>>', 'reached')).toEqual({
       trace: 11,
       cut: '3, 0',
       state: '<<{<<1>>}, "a, >>">>',
@@ -30,8 +30,8 @@ describe('the output of a generated module', () => {
   });
 
   it("is distinguished from the specification's own output", () => {
-    expect(readReached('<<"reached2", 12, <<3>>, <<1>>>>', 'reached')).toBeUndefined();
-    expect(readReached('"reached"', 'reached')).toBeUndefined();
+    expect(parseReachedCut('<<"reached2", 12, <<3>>, <<1>>>>', 'reached')).toBeUndefined();
+    expect(parseReachedCut('"reached"', 'reached')).toBeUndefined();
   });
 });
 

@@ -15,7 +15,7 @@ export interface TlcMaximalCut extends Pick<MaximalCut, 'cut'> {
 }
 
 /** A line that a generated module printed: a reached cut, and a state directly after it. */
-export interface Reached {
+export interface ReachedCut {
   /** The index of the trace, from 0. */
   readonly trace: number;
   /** The cut as canonical text. */
@@ -25,7 +25,7 @@ export interface Reached {
 }
 
 /** Parses such a line. Returns undefined for a line that the specification itself printed. */
-export function readReached(line: string, tag: string): Reached | undefined {
+export function parseReachedCut(line: string, tag: string): ReachedCut | undefined {
   const start = `<<"${tag}", `;
   if (!line.startsWith(start)) return undefined;
   const cutStart = line.indexOf('<<', start.length);

@@ -20,9 +20,11 @@ import type { Trace, TraceEvent } from '../trace.js';
 import { type OrderedTrace, type TraceModel, type TraceModule, traceModule } from './generate-module.js';
 import { invariantReports } from './invariants.js';
 import { readTlcModel, type TlcModel } from './model.js';
-import { cutOf, type Reached, readReached, type TlcOutcome, tlcOutcome } from './reached-cuts.js';
+import { cutOf, parseReachedCut, type ReachedCut, type TlcOutcome, tlcOutcome } from './reached-cuts.js';
 
-/** Access to TLC. It is injected (see `tlcRunner` in the tlc package), so this package does not depend on Java tooling. */
+/**
+ * Access to TLC. It is injected (see `tlcRunner` in the tlc package), so this package does not depend on Java tooling.
+ */
 export interface TlcRunner {
   /** Runs a task in a temporary directory. A termination signal aborts `signal`. */
   withScratch<T>(work: (dir: string, signal: AbortSignal) => Promise<T>): Promise<T>;
@@ -227,7 +229,7 @@ async function runBatch(
       if (!outcome.conforms) states.get(cut)?.push(read(state).map(({ value }) => value));
     }
   }
-  const violated = traces.map(() => new Map<string, Reached>());
+  const violated = traces.map(() => new Map<string, ReachedCut>());
   if (run.invariants.length > 0) {
     for await (const line of printed(module.violatedTag))
       violated[line.trace]?.set(`${line.cut} ${line.state}`, line);
@@ -263,8 +265,8 @@ interface TlcRun {
 }
 
 /**
- * Most runs are too short for the optimizing JIT compiler to pay off. By default, the JVM also refuses to compile methods as
- * large as TLC's expression evaluator.
+ * Most runs are too short for the optimizing JIT compiler to pay off. By default, the JVM also refuses to compile
+ * methods as large as TLC's expression evaluator.
  */
 const jvmOptions = ['-XX:TieredStopAtLevel=1', '-XX:-DontCompileHugeMethods'];
 
@@ -282,7 +284,7 @@ async function runModule(
   generated: TraceModule,
   traces: readonly OrderedTrace[],
   { tlc, folder, signal, onProgress }: TlcRun,
-): Promise<(tag?: string) => AsyncIterable<Reached>> {
+): Promise<(tag?: string) => AsyncIterable<ReachedCut>> {
   const { name, module, cfg } = generated;
   await writeFile(join(folder, `${name}.tla`), module);
   await writeFile(join(folder, `${name}.cfg`), cfg);
@@ -303,7 +305,7 @@ async function runModule(
   return async function* (tag = generated.tag) {
     const lines = createInterface({ input: createReadStream(file), crlfDelay: Number.POSITIVE_INFINITY });
     for await (const line of lines) {
-      const reached = readReached(line, tag);
+      const reached = parseReachedCut(line, tag);
       if (reached !== undefined) yield reached;
     }
   };

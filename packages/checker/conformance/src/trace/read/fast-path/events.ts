@@ -2,7 +2,7 @@ import { TupleTable } from '@synod/spec';
 import { ByteMemo, type ByteSpan, hashBytes, type Json } from '@synod/tla';
 import type { Pattern } from '../../pattern/pattern.js';
 import { readPattern } from '../../pattern/read.js';
-import type { EventParameters, Observation, Said, TraceEvent } from '../../trace.js';
+import type { EventParameters, EventPayload, Observation, TraceEvent } from '../../trace.js';
 import { nameEnd, parseCount, scanValue, skipBlanks } from './scan.js';
 
 /** The size limit of each cache: parameters, observations and values. */
@@ -14,12 +14,12 @@ const maxCachedLineBytes = 64;
 const noObservation: Observation = new Map();
 
 /**
- * A fast path that recognizes events in the bytes of typical lines. It learns new field values from events that the
- * full parser produced. It never accepts a line that the parser would reject or read differently.
+ * A fast path that recognizes events in the bytes of typical lines. It caches the field values of events that the full
+ * parser produced. It never accepts a line that the parser would reject or read differently.
  */
 export class FastEventParser {
   /** The distinct event payloads, by ID. */
-  readonly payloads: Said[] = [];
+  readonly payloads: EventPayload[] = [];
   /** The process of the last line read. */
   process: string | undefined;
   /** The `seq` of the last line read, or -1. */
@@ -29,7 +29,7 @@ export class FastEventParser {
   readonly #parameters = new ByteMemo<EventParameters>(maxCacheBytes);
   readonly #observations = new ByteMemo<Observation>(maxCacheBytes);
   readonly #values = new ByteMemo<Pattern>(maxCacheBytes);
-  readonly #lines = new ByteMemo<{ readonly payloads: number; readonly process: string | undefined }>(
+  readonly #lines = new ByteMemo<{ readonly payloadId: number; readonly process: string | undefined }>(
     100_000,
   );
   readonly #tuples = new TupleTable(4);
@@ -41,21 +41,21 @@ export class FastEventParser {
   /** Returns the payload ID of the line from `start` to `end`, or -1 if it needs a full parse. */
   read(bytes: Uint8Array, start: number, end: number): number {
     // After a line with `seq`, the next line is very unlikely to be a repeat.
-    if (end - start > maxCachedLineBytes || this.seq >= 0) return this.#byFields(bytes, start, end);
+    if (end - start > maxCachedLineBytes || this.seq >= 0) return this.#readFields(bytes, start, end);
     const span = { end, hash: hashBytes(bytes, start, end) };
-    const known = this.#lines.find(bytes, start, span);
-    if (known >= 0) {
-      this.process = this.#lines.at(known).process;
-      return this.#lines.at(known).payloads;
+    const cachedId = this.#lines.find(bytes, start, span);
+    if (cachedId >= 0) {
+      this.process = this.#lines.at(cachedId).process;
+      return this.#lines.at(cachedId).payloadId;
     }
-    const payloads = this.#byFields(bytes, start, end);
-    if (payloads >= 0 && this.seq < 0)
-      this.#lines.add(bytes, start, span, { payloads, process: this.process });
-    return payloads;
+    const payloadId = this.#readFields(bytes, start, end);
+    if (payloadId >= 0 && this.seq < 0)
+      this.#lines.add(bytes, start, span, { payloadId, process: this.process });
+    return payloadId;
   }
 
-  #byFields(bytes: Uint8Array, start: number, end: number): number {
-    if (!this.#fields.find(bytes, start, end, this.#guess)) return -1;
+  #readFields(bytes: Uint8Array, start: number, end: number): number {
+    if (!this.#fields.find(bytes, start, end, this.#lookUpCached)) return -1;
     const { starts } = this.#fields;
     const action = this.#find(fieldIndex.action, bytes);
     const params = this.#find(fieldIndex.params, bytes);
@@ -80,9 +80,9 @@ export class FastEventParser {
   }
 
   /** Caches the fields of an event that was fully parsed, and returns its payload ID. */
-  learn(bytes: Uint8Array, start: number, end: number, event: TraceEvent): number {
+  cacheEvent(bytes: Uint8Array, start: number, end: number, event: TraceEvent): number {
     const { action, parameters, state, derived, process } = event;
-    if (!this.#fields.find(bytes, start, end, this.#guess)) return this.#addUncached(event);
+    if (!this.#fields.find(bytes, start, end, this.#lookUpCached)) return this.#addUncached(event);
     const numbers = [
       this.#add(fieldIndex.action, bytes, this.#texts, action),
       this.#add(fieldIndex.params, bytes, this.#parameters, parameters),
@@ -97,8 +97,8 @@ export class FastEventParser {
   #find(field: number, bytes: Uint8Array): number {
     const start = this.#fields.starts[field] as number;
     if (start < 0) return -1;
-    const known = this.#fields.known[field] as number;
-    if (known >= 0) return known;
+    const cachedId = this.#fields.cachedIds[field] as number;
+    if (cachedId >= 0) return cachedId;
     const number = this.#table(field).find(bytes, start, this.#fields.spans[field] as ByteSpan);
     return number < 0 ? -2 : number;
   }
@@ -120,7 +120,7 @@ export class FastEventParser {
     return field === fieldIndex.params ? this.#parameters : this.#observations;
   }
 
-  readonly #guess: Guess = (field, bytes, start, span) =>
+  readonly #lookUpCached: CachedValueLookup = (field, bytes, start, span) =>
     field > fieldIndex.derived ? -1 : this.#table(field).again(bytes, start, span);
 
   #payloadId(action: number, params: number, state: number, derived: number): number {
@@ -142,7 +142,7 @@ export class FastEventParser {
   }
 
   /** Assigns a payload ID to an event whose fields could not be cached. */
-  #addUncached({ action, parameters, state, derived }: Said): number {
+  #addUncached({ action, parameters, state, derived }: EventPayload): number {
     this.#tuple.set([-3, this.#uncachedCount++, 0, 0]);
     this.payloads.push({ action, parameters, state, derived });
     return this.#tuples.add(this.#tuple);
@@ -190,8 +190,8 @@ export class FastEventParser {
   #value(bytes: Uint8Array, start: number, limit: number): Pattern | undefined {
     const span = this.#span;
     if (!scanValue(bytes, start, limit, span)) return undefined;
-    const known = this.#values.find(bytes, start, span);
-    if (known >= 0) return this.#values.at(known);
+    const cachedId = this.#values.find(bytes, start, span);
+    if (cachedId >= 0) return this.#values.at(cachedId);
     try {
       const json = JSON.parse(this.#decoder.decode(bytes.subarray(start, span.end))) as Json;
       const pattern = readPattern(json, '', {});
@@ -223,7 +223,7 @@ const fieldIndex = { action: 0, params: 1, state: 2, derived: 3, process: 4, seq
 const names: readonly Uint8Array[] = fieldNames.map((name) => new TextEncoder().encode(name));
 
 /** Returns the ID of the cached value at `offset` and stores its end in `span`, or returns -1. */
-type Guess = (field: number, bytes: Uint8Array, offset: number, span: ByteSpan) => number;
+type CachedValueLookup = (field: number, bytes: Uint8Array, offset: number, span: ByteSpan) => number;
 
 /** Locates the fields of an event in its line. */
 class EventFields {
@@ -231,7 +231,7 @@ class EventFields {
   readonly starts: Int32Array = new Int32Array(fieldNames.length);
   readonly spans: readonly ByteSpan[] = fieldNames.map(() => ({ end: 0, hash: 0 }));
   /** The cached ID of each field's value, or -1. */
-  readonly known: Int32Array = new Int32Array(fieldNames.length);
+  readonly cachedIds: Int32Array = new Int32Array(fieldNames.length);
 
   /**
    * Locates the fields of the line from `start` to `end`.
@@ -239,7 +239,7 @@ class EventFields {
    * @returns whether it is an object with only these fields and no duplicates, as far as is visible without parsing
    * values
    */
-  find(bytes: Uint8Array, start: number, end: number, guess: Guess): boolean {
+  find(bytes: Uint8Array, start: number, end: number, lookUpCached: CachedValueLookup): boolean {
     for (let field = 0; field < fieldNames.length; field++) this.starts[field] = -1;
     let offset = skipBlanks(bytes, start);
     if (bytes[offset] !== 123) return false;
@@ -253,10 +253,10 @@ class EventFields {
       if (bytes[offset] !== 58) return false;
       offset = skipBlanks(bytes, offset + 1);
       const span = this.spans[fieldId] as ByteSpan;
-      const known = guess(fieldId, bytes, offset, span);
-      if (known < 0 && !scanValue(bytes, offset, end, span)) return false;
+      const cachedId = lookUpCached(fieldId, bytes, offset, span);
+      if (cachedId < 0 && !scanValue(bytes, offset, end, span)) return false;
       this.starts[fieldId] = offset;
-      this.known[fieldId] = known;
+      this.cachedIds[fieldId] = cachedId;
       offset = skipBlanks(bytes, span.end);
       if (bytes[offset] === 125) return skipBlanks(bytes, offset + 1) === end;
       if (bytes[offset] !== 44) return false;

@@ -1,7 +1,7 @@
 import { distance } from 'fastest-levenshtein';
 
 /** Returns the candidate closest to a misspelled word, or undefined if none is close. */
-export function nearest(word: string, candidates: readonly string[]): string | undefined {
+export function closestMatch(word: string, candidates: readonly string[]): string | undefined {
   const ranked = candidates
     .map((candidate) => ({ candidate, edits: distance(word.toLowerCase(), candidate.toLowerCase()) }))
     .toSorted((left, right) => left.edits - right.edits);
@@ -11,6 +11,6 @@ export function nearest(word: string, candidates: readonly string[]): string | u
 
 /** Returns ` (did you mean Phase1b?)`, or an empty string if no candidate is close to the word. */
 export function didYouMean(word: string, candidates: readonly string[]): string {
-  const best = nearest(word, candidates);
+  const best = closestMatch(word, candidates);
   return best === undefined ? '' : ` (did you mean ${best}?)`;
 }

@@ -6,8 +6,8 @@ import { observe } from './observe.js';
 import { chance, randomSubset, shuffled } from './random.js';
 import type { OracleSpace } from './steps.js';
 
-/** The input for generating random traces: a specification and sample values. */
-export interface Material extends OracleSpace {
+/** A specification with sample values, from which random traces are generated. */
+export interface SampledSpec extends OracleSpace {
   /** The module name in trace headers. */
   readonly spec: string;
   readonly constants?: JsonObject;
@@ -18,12 +18,12 @@ export interface Material extends OracleSpace {
   readonly leaves: ReadonlyMap<string, readonly Json[]>;
 }
 
-export interface MaterialSource extends OracleSpace {
+export interface SampledSpecSource extends OracleSpace {
   readonly constants?: JsonObject;
   readonly model?: string;
 }
 
-export function material(source: MaterialSource): Material {
+export function sampleSpec(source: SampledSpecSource): SampledSpec {
   const { graph } = source;
   const labelsOf = new Map<string, number[]>();
   graph.labels.forEach(({ action }, label) => {
@@ -73,7 +73,7 @@ export function stepsOf(
 
 /** The action of a label, with all, some or none of its parameters. */
 export function labelled(
-  { graph, formals }: Material,
+  { graph, formals }: SampledSpec,
   label: number,
   random: Random,
 ): Pick<Payload, 'action' | 'params'> {
@@ -90,7 +90,7 @@ export function labelled(
 }
 
 /** Observes some variables, at least one. */
-export function observation({ graph }: Material, state: number, random: Random): JsonObject {
+export function observation({ graph }: SampledSpec, state: number, random: Random): JsonObject {
   const values = [...graph.values(state).entries()];
   const picked = chance(random, 10) ? values : randomSubset(random, values, 30);
   const seen = picked.length > 0 ? picked : [random.pick(values)];
