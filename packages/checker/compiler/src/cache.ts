@@ -8,8 +8,8 @@ interface Cache<K, V> {
  * the computation
  */
 export function getOrCompute<K, V>(cache: Cache<K, V>, key: K, compute: () => V, provisional?: V): V {
-  const found = cache.get(key);
-  if (found !== undefined) return found;
+  const cached = cache.get(key);
+  if (cached !== undefined) return cached;
   if (provisional !== undefined) cache.set(key, provisional);
   const value = compute();
   cache.set(key, value);

@@ -1,12 +1,12 @@
 import { type Config, InputError } from '@synod/tla';
 import { emitProgram } from './codegen/program.js';
-import type { AskedOperator, Engine } from './engine.js';
+import type { Engine, OperatorRequest } from './engine.js';
 import { constant } from './ir/formula.js';
 import type { Lowered } from './ir/model.js';
 import { load, type ModelPrograms } from './load-program.js';
 import { lower } from './lower/model.js';
 import { readsTlcGet, rejectChangingConstants } from './lower/tlc-get.js';
-import { askable } from './plan/query/specialize.js';
+import { specializeForQueries } from './plan/query/specialize.js';
 import type { Modules } from './resolve/load-modules.js';
 import type { ThreadOptions } from './search/types.js';
 import { nowhere } from './values/errors.js';
@@ -29,15 +29,15 @@ export interface CompileOptions {
    */
   readonly labels?: boolean | undefined;
   /** @deprecated Has no effect: `Engine.operator` finds every operator. */
-  readonly operators?: readonly AskedOperator[] | undefined;
+  readonly operators?: readonly OperatorRequest[] | undefined;
   /**
    * The only operators that `Engine.operator` can find. By default it finds all of them, and the first lookup compiles
    * all of them.
    */
   readonly operatorNames?: ReadonlySet<string> | undefined;
   /**
-   * Enables goal-directed successor generation with `askFor`, which uses known parameter values instead of enumerating
-   * their sets. Maps each action to the names of its parameters.
+   * The parameter names of each action that can be queried. Enables goal-directed successor generation with `withSuccessorQuery`,
+   * which uses known parameter values instead of enumerating their sets.
    */
   readonly asked?: ReadonlyMap<string, readonly string[]> | undefined;
   /**
@@ -76,7 +76,7 @@ export function compileModel({
   root,
   config,
   labels = false,
-  asked,
+  asked: queryFormals,
   constantsSymmetry = false,
   memo,
   operatorNames,
@@ -84,11 +84,12 @@ export function compileModel({
   const plain = lower(modules, root, config);
   rejectChangingConstants(plain, modules, config);
   const withSymmetry = constantsSymmetry ? inferSymmetry(plain) : plain;
-  const lowered = asked === undefined ? withSymmetry : askable(withSymmetry, asked);
+  const lowered =
+    queryFormals === undefined ? withSymmetry : specializeForQueries(withSymmetry, queryFormals);
   const { ignored, unchecked, view, symmetry, warnings } = lowered;
-  const values = emitProgram(lowered, { labels, memo, operatorNames });
+  const program = emitProgram(lowered, { labels, memo, operatorNames });
   // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
-  const programs: ModelPrograms = { values, packed: undefined };
+  const programs: ModelPrograms = { values: program, packed: undefined };
   const engine = Object.assign(load(programs), { queueProperties: queueProperties(lowered) });
   const viewWarning = `VIEW ${view?.name} with SYMMETRY: TLC may report different state counts, because it compares variables in a different order`;
   return {

@@ -1,13 +1,33 @@
 import { key } from '@synod/tla';
+import { withSearchEngine } from './engine.js';
+import type { FinishedRun } from './explain/evaluator.js';
 import type { Definition, Formula, FormulaBound } from './ir/formula.js';
 import { type ActionName, enclosingLabels, type Plan } from './ir/plan.js';
 import { subformulas, subplans } from './ir/traverse.js';
+import { type QueryDiagnostics, type SuccessorQuery, withSuccessorQuery } from './plan/query/operators.js';
+import { withTimeLimit } from './search/deadline.js';
+import type { ExploredGraph } from './search/state-graph.js';
 
-// Exports that are kept for compatibility. `index.ts` names their replacements.
+// Exports that are kept for compatibility. Their replacements are named here or in `index.ts`.
 
 export { emitProgram as emitValues } from './codegen/program.js';
 export { loadProgram as loadValues } from './load-program.js';
-export { askable } from './plan/query/specialize.js';
+export { specializeForQueries as askable } from './plan/query/specialize.js';
+
+/** @deprecated Use `withSearchEngine`. */
+export const searching: typeof withSearchEngine = withSearchEngine;
+/** @deprecated Use `withTimeLimit`. */
+export const inTime: typeof withTimeLimit = withTimeLimit;
+/** @deprecated Use `withSuccessorQuery`. */
+export const askFor: typeof withSuccessorQuery = withSuccessorQuery;
+/** @deprecated Use `SuccessorQuery`. */
+export type AskedSteps = SuccessorQuery;
+/** @deprecated Use `QueryDiagnostics`. */
+export type StepNotes = QueryDiagnostics;
+/** @deprecated Use `FinishedRun`. */
+export type EndedRun = FinishedRun;
+/** @deprecated Use `ExploredGraph`. */
+export type FoundGraph = ExploredGraph;
 
 export type Ir = Formula;
 export type IrBound = FormulaBound;

@@ -34,12 +34,12 @@ export interface Engine {
   readonly inOrder?: () => Engine;
   /**
    * Returns a memoizing engine for the same model, with a different state encoding, that is faster for large searches.
-   * Use it through `searching`, because the search may have to restart.
+   * Use it through `withSearchEngine`, because the search may have to restart.
    */
   readonly forSearch?: () => Engine;
-  /** Returns what another thread needs to use the same state encoding, as `joined` of `ModelPrograms`. */
+  /** Returns the shared state encoding. Pass it to another thread as `ModelPrograms.joined`. */
   readonly share?: () => object;
-  /** Prepares for states that other threads have encoded. Call it after receiving them, and before using them. */
+  /** Imports the values that other threads have added to the shared encoding. Call it before using states from those threads. */
   readonly catchUp?: () => void;
   init(emit: Emit): void;
   /** Emits every successor that TLC would generate, including those that violate a constraint. */
@@ -82,7 +82,7 @@ export interface Engine {
 }
 
 /** An operator with the argument lists for which it will be evaluated. */
-export interface AskedOperator {
+export interface OperatorRequest {
   readonly name: string;
   readonly parameters: readonly (readonly TlaValue[])[];
 }
@@ -102,7 +102,7 @@ export interface StepPredicate {
   readonly holds: (from: Int32Array, fromAt: number, to: Int32Array, toAt: number) => boolean;
 }
 
-/** A PROPERTY: what must hold initially, in every state, and over every step. */
+/** A PROPERTY, split into the predicates that must hold initially, in every state, and over every step. */
 export interface EngineProperty {
   readonly name: string;
   readonly initial: (states: Int32Array, at: number) => boolean;
@@ -120,7 +120,7 @@ export interface EngineOperator {
 /** An operator bound to a list of argument lists. Its results are numbered, and equal values have the same number. */
 export interface BoundOperator {
   /**
-   * Evaluates it in a state, and writes the number of the result for each argument list to `target`, starting at
+   * Evaluates the operator in a state, and writes the number of the result for each argument list to `target`, starting at
    * `targetAt`.
    */
   readonly evaluate: (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void;
@@ -141,13 +141,13 @@ export class RestartSearch extends Error {
  * Runs `work` with the engine's `forSearch` variant, if it has one. `work` is restarted whenever the state encoding has
  * to change.
  */
-export function searching<Result>(engine: Engine, work: (engine: Engine) => Result): Result {
-  for (let make = engine.forSearch ?? ((): Engine => engine); ; ) {
+export function withSearchEngine<Result>(engine: Engine, work: (engine: Engine) => Result): Result {
+  for (let createEngine = engine.forSearch ?? ((): Engine => engine); ; ) {
     try {
-      return work(make());
+      return work(createEngine());
     } catch (error) {
       if (!(error instanceof RestartSearch)) throw error;
-      make = error.engine;
+      createEngine = error.engine;
     }
   }
 }
@@ -185,7 +185,7 @@ export interface Behaviour {
 export interface EngineTable {
   readonly width: number;
   readonly evaluate: (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void;
-  column(asked: object): TableColumn | undefined;
+  column(request: object): TableColumn | undefined;
 }
 
 /** The position of one operator's value in an `EngineTable`. */

@@ -6,8 +6,14 @@
 
 export type { EmitOptions } from './codegen/program.js';
 export {
+  /** @deprecated Use `SuccessorQuery`. */
+  type AskedSteps,
   /** @deprecated Use the `asked` option of `compileModel`. */
   askable,
+  /** @deprecated Use `withSuccessorQuery`. */
+  askFor,
+  /** @deprecated Use `FinishedRun`. */
+  type EndedRun,
   /** @deprecated No engine has a table. Use `Engine.operator`. */
   type EngineTable,
   /** @deprecated Use `programs` of the result of `compileModel`. */
@@ -28,21 +34,33 @@ export {
   printIr,
   /** @deprecated Use the `code` of a `Program`, in which a plan is nested loops. */
   printPlan,
+  /** @deprecated Use `QueryDiagnostics`. */
+  type StepNotes,
+  /** @deprecated Use `withSearchEngine`. */
+  searching,
   /** @deprecated No engine has a table. Use `Engine.operator`. */
   type TableColumn,
 } from './deprecated.js';
 export type { Atoms, Behaviour, Temporal } from './engine.js';
 export {
-  type AskedOperator,
   type BoundOperator,
   type Emit,
   type EngineOperator,
   type EngineProperty,
+  type OperatorRequest as AskedOperator,
   type StatePredicate,
   type StepPredicate,
-  searching,
+  withSearchEngine,
 } from './engine.js';
-export * from './explain/evaluator.js';
+export {
+  type Assumption,
+  type Evaluator,
+  evaluator,
+  type FinishedRun,
+  type State,
+  type TraceSpecification,
+  type UnmatchedExplanation,
+} from './explain/evaluator.js';
 export type {
   Conjunct,
   EventExplanation,
@@ -73,7 +91,12 @@ export {
   type Span,
   subexpressions,
 } from './parse/syntax.js';
-export { type AskedSteps, askFor, type KnownValue, type StepNotes } from './plan/query/operators.js';
+export {
+  type KnownValue,
+  type QueryDiagnostics,
+  type SuccessorQuery,
+  withSuccessorQuery,
+} from './plan/query/operators.js';
 export * from './print/step-formulas.js';
 export type { Overrides } from './resolve/override.js';
 export { standardModules } from './resolve/standard-modules.js';

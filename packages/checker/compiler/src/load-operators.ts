@@ -60,11 +60,12 @@ export function createOperators(
       ...operator,
       bind: (parameters) => {
         const isShared = formals.length === 0 && parameters.length === 1;
-        const find = withTable(() =>
+        const evaluateWords = withTable(() =>
           isShared ? sharedWords(code) : memoized(code, parameters.map(internAll)),
         );
         return {
-          evaluate: (states, at, target, targetAt) => withTable(() => find(states, at, target, targetAt)),
+          evaluate: (states, at, target, targetAt) =>
+            withTable(() => evaluateWords(states, at, target, targetAt)),
           value: (number) => withTable(() => toTla(valueOf(number))),
         };
       },

@@ -24,13 +24,13 @@ export interface ModelPrograms {
   readonly values: Program;
   /** @deprecated Always undefined. Use `values`. */
   readonly packed: Program | undefined;
-  /** For a worker thread: the state layout and the values that it shares with the other threads of the search. */
+  /** For a worker thread: the state encoding that it shares with the other threads of the search, from `Engine.share`. */
   readonly joined?: SharedEncoding;
 }
 
 /** Creates the engine of a compiled model, in any thread. */
-export function load({ values, joined }: ModelPrograms): Engine {
-  return loadProgram(values, joined);
+export function load({ values, joined: shared }: ModelPrograms): Engine {
+  return loadProgram(values, shared);
 }
 
 /** The object that the generated code returns. Its property names appear as strings in the code generator. */

@@ -85,7 +85,7 @@ Inv == ${invariant}`,
   expect(result.distinct).toBeGreaterThan(9000);
 });
 
-it('tells apart more guards than fit in a word', async () => {
+it('distinguishes more guards than fit in a word', async () => {
   const labels = Array.from(
     { length: 70 },
     (_, index) => `(pc = ${index} /\\ pc' = ${(index + 1) % 70} /\\ x' = (x + ${index}) % 11)`,

@@ -50,7 +50,7 @@ it.each([
   ['VIEW View SYMMETRY Symmetry INVARIANT Slow', 'complete'],
   ['SYMMETRY Symmetry INVARIANTS Slow FewAcks', 'invariant'],
   ['INVARIANTS Slow Fails', 'error'],
-  // The state and the step that leads to it are both wrong. The state is checked first.
+  // The state and the step that leads to it are both violations. The state is checked first.
   ['INVARIANTS Slow FewAcks PROPERTY Grows', 'invariant'],
   ['INVARIANTS Slow FewAcks CONSTRAINT FewAcks', 'invariant'],
   ['INIT Many INVARIANTS Slow Warns PROPERTY StartsEarly', 'property'],

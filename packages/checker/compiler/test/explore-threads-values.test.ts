@@ -23,10 +23,10 @@ async function explore(count: number, checks = ''): Promise<unknown> {
   const modules = await loadModules('Values', async () => ({ text, file: 'Values.tla' }));
   const config = parseConfig(`INIT Init NEXT Next CHECK_DEADLOCK FALSE ${checks}`, 'Values.cfg');
   const { engine, threads } = compileModel({ modules, root: 'Values', config });
-  const { bytes: _, ...found } = await exploreEngine(engine, {
+  const { bytes: _, ...result } = await exploreEngine(engine, {
     threads: { ...threads(count), worth: 0 },
   });
-  return found;
+  return result;
 }
 
 it('a value that one thread interns decodes to the same value in the others', async () => {
@@ -46,11 +46,11 @@ it('constraints are evaluated on values that another thread interned', async () 
   const worker = load({ ...programs, joined: main.share?.() as SharedEncoding });
   let state = new Int32Array();
   main.init(() => void (state = main.successor.slice()));
-  const found: boolean[] = [];
+  const result: boolean[] = [];
   worker.next(state, 0, () => {
     const next = worker.successor.slice();
-    found.push(main.constraints[0]?.holds(next, 0) ?? false);
-    found.push(main.actionConstraints[0]?.holds(state, 0, next, 0) ?? false);
+    result.push(main.constraints[0]?.holds(next, 0) ?? false);
+    result.push(main.actionConstraints[0]?.holds(state, 0, next, 0) ?? false);
   });
-  expect(found).toEqual(Array.from({ length: 18 }, () => true));
+  expect(result).toEqual(Array.from({ length: 18 }, () => true));
 });

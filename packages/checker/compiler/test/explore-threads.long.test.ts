@@ -20,9 +20,9 @@ describe('several threads give the same result as one', () => {
   it.each([
     ['a complete search', { size: 24 }],
     ['a deadlock', { size: 20, deadlock: true }],
-    ['an invariant violation and its counterexample', { size: 24, wrong: 5040 }],
-    ['an action property violation', { size: 24, broken: 30 }],
-    ['a complete search in which workers are sometimes late', { size: 60, late: true }],
+    ['an invariant violation and its counterexample', { size: 24, violatingProduct: 5040 }],
+    ['an action property violation', { size: 24, violatingStepSum: 30 }],
+    ['a complete search in which workers are sometimes late', { size: 60, delaysWorkers: true }],
   ])('%s', async (_, from) => {
     const single = await exploreWith(from, 1);
     for (const count of [2, 3]) expect(await exploreWith(from, count)).toEqual({ ...single, threads: count });
@@ -65,7 +65,7 @@ describe('several threads', () => {
   });
 
   it('rethrow an internal error', async () => {
-    await expect(exploreWith({ size: 24, defect: 40 }, 2)).rejects.toThrow('a bug');
+    await expect(exploreWith({ size: 24, throwAtSum: 40 }, 2)).rejects.toThrow('a bug');
   });
 
   it('report a worker that fails to start', async () => {

@@ -1,7 +1,7 @@
 import { key, modelValue, parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { type Random, random } from '../../tla/fuzz/random.js';
-import { compileModel, exploreEngine, loadModules, searching } from '../src/index.js';
+import { compileModel, exploreEngine, loadModules, withSearchEngine } from '../src/index.js';
 import { searchOutcome } from './differential/behaviour.js';
 
 // Successors are memoized by read set. If a read set is too small, states are lost or invented. These specifications
@@ -131,7 +131,7 @@ it('memoization does not change the values of operators', async () => {
     const text = specification(random(2, run));
     const modules = await loadModules('T', () => Promise.resolve(text));
     const { engine: plain } = compileModel({ modules, root: 'T', config });
-    searching(plain, (engine) => {
+    withSearchEngine(plain, (engine) => {
       const S = ['s1', 's2'].map(modelValue);
       const operators = [
         { name: 'Asked', tuples: S.flatMap((p) => S.map((q) => [p, q])) },
@@ -193,7 +193,7 @@ Next ==
   const own = parseConfig('INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE', 'T.cfg');
   const { engine } = compileModel({ modules, root: 'T', config: own });
   expect(await exploreEngine(engine)).toMatchObject({ distinct: 1101, generated: 1101, depth: 1101 });
-  const found = searching(engine, (current) => {
+  const found = withSearchEngine(engine, (current) => {
     const states = new Map();
     const visit = () => states.set(current.successor.join(), current.successor.slice());
     current.init(visit);

@@ -31,8 +31,8 @@ const committed = models.filter(
 
 describe.each(committed)('$name, compiled', ({ name, distinct, generated, depth }) => {
   it('has the same counts as in TLC, and no violation', async () => {
-    const found = await exploreEngine((await compiledSpec(name)).engine);
-    expect(found).toMatchObject({ ending: { type: 'complete' }, distinct, generated, depth });
+    const result = await exploreEngine((await compiledSpec(name)).engine);
+    expect(result).toMatchObject({ ending: { type: 'complete' }, distinct, generated, depth });
   });
 });
 
@@ -64,15 +64,15 @@ async function exported(model: string, variables: readonly string[]): Promise<Li
 function explored(engine: Engine): Lines {
   const lines: Lines = new Map();
   const words: number[][] = [];
-  const known = new Map<string, string>();
+  const distinctStates = new Map<string, string>();
   const textOf = (state: readonly number[]): string => key(engine.decode(Int32Array.from(state), 0));
   const visit = (): string => {
     const state = [...engine.successor];
     const id = state.join(' ');
-    const seen = known.get(id);
+    const seen = distinctStates.get(id);
     if (seen !== undefined) return seen;
     const text = textOf(state);
-    known.set(id, text);
+    distinctStates.set(id, text);
     words.push(state);
     return text;
   };
@@ -96,10 +96,10 @@ describe.each(committed.filter(({ name }) => /^MC(?:Consensus|Voting|Paxos)/.tes
     });
 
     it("equal those of TLC's export", async () => {
-      const [theirs, ours] = [await exported(model, engine.variables), explored(engine)];
-      expect([...theirs.keys()].filter((line) => !ours.has(line)).slice(0, 3)).toEqual([]);
-      expect([...ours.keys()].filter((line) => !theirs.has(line)).slice(0, 3)).toEqual([]);
-      expect(ours.size).toBe(theirs.size);
+      const [expected, actual] = [await exported(model, engine.variables), explored(engine)];
+      expect([...expected.keys()].filter((line) => !actual.has(line)).slice(0, 3)).toEqual([]);
+      expect([...actual.keys()].filter((line) => !expected.has(line)).slice(0, 3)).toEqual([]);
+      expect(actual.size).toBe(expected.size);
     });
   },
 );

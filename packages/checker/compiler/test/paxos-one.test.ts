@@ -1,7 +1,7 @@
 import { including, key, mapping, modelValue, set, type TlaSet, type TlaValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { type Evaluator, evaluator, type State } from '../src/index.js';
-import { loadSpec, onePaxos } from './support.js';
+import { loadSpec, paxosOneConstants } from './support.js';
 
 const [a1, v1, None] = ['a1', 'v1', 'None'].map(modelValue) as [symbol, symbol, symbol];
 
@@ -40,29 +40,29 @@ const empty: State = {
 function explore(spec: Evaluator): { states: number; steps: number; depth: number; unexplained: number } {
   const messages = (spec.evaluate('Message', empty) as TlaSet).elements;
   const all = candidates(empty, messages).filter((state) => spec.evaluate('Init', state) === true);
-  const known = new Set(all.map(textOf));
+  const seen = new Set(all.map(textOf));
   let [layer, depth, steps, unexplained] = [all, 0, 0, 0];
   while (layer.length > 0) {
     depth++;
     const next: State[] = [];
     for (const before of layer) {
       for (const after of candidates(before, messages)) {
-        const taken = actions.filter(([name, values]) => spec.holds(name, values, before, after));
-        steps += taken.length;
-        if (taken.length > 0 !== spec.holds('Next', [], before, after)) unexplained++;
-        if (taken.length === 0 || known.has(textOf(after))) continue;
-        known.add(textOf(after));
+        const matchingActions = actions.filter(([name, values]) => spec.holds(name, values, before, after));
+        steps += matchingActions.length;
+        if (matchingActions.length > 0 !== spec.holds('Next', [], before, after)) unexplained++;
+        if (matchingActions.length === 0 || seen.has(textOf(after))) continue;
+        seen.add(textOf(after));
         next.push(after);
       }
     }
     layer = next;
   }
-  return { states: known.size, steps, depth, unexplained };
+  return { states: seen.size, steps, depth, unexplained };
 }
 
 describe('MCPaxosOne, explored with the evaluator alone', () => {
   it('has the states, the labelled steps and the depth that TLC found', async () => {
-    const spec = evaluator(await loadSpec('MCPaxosOne'), 'MCPaxosOne', onePaxos);
+    const spec = evaluator(await loadSpec('MCPaxosOne'), 'MCPaxosOne', paxosOneConstants);
     expect(explore(spec)).toEqual({ states: 25, steps: 81, depth: 9, unexplained: 0 });
   });
 });

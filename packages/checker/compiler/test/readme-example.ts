@@ -32,4 +32,4 @@ const counter: Evaluator = evaluator(modules, 'Counter', { Limit: 3 });
 export const isStep: boolean = counter.holds('Increment', [], { count: 1 }, { count: 2 }); // true
 
 // Explain a step that is not allowed. The false conjunct is `count < Limit`, at Counter.tla, line 7, column 6.
-export const why: StepExplanation = counter.explainStep('Increment', [], { count: 3 }, { count: 4 });
+export const explanation: StepExplanation = counter.explainStep('Increment', [], { count: 3 }, { count: 4 });

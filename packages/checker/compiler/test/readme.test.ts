@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { exploration, isStep, why } from './readme-example.js';
+import { explanation, exploration, isStep } from './readme-example.js';
 
 it('the README shows the example that is tested here', () => {
   const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
@@ -18,7 +18,7 @@ it('the example finds the violation', () => {
 
 it('the example explains the step', () => {
   expect(isStep).toBe(true);
-  expect(why).toMatchObject({
+  expect(explanation).toMatchObject({
     holds: false,
     conjuncts: [{ text: 'count < Limit', place: { file: 'Counter.tla', line: 7, column: 6 } }],
   });

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { checkLevels } from '../src/level/check.js';
 import { link } from '../src/resolve/link.js';
 import { loadModules } from '../src/resolve/load-modules.js';
-import { accepted, other, rejected } from './sany-units.js';
+import { accepted, otherModule, rejected } from './sany-units.js';
 
 /** Parses, links and level-checks a module, as SANY does. */
 async function check(units: string): Promise<void> {
   const hasOwnHeader = /^(?:EXTENDS|\\\* alone)/.test(units);
   const text = `---- MODULE T ----\n${hasOwnHeader ? units : `EXTENDS Naturals\n${units}`}\n====`;
-  const texts: Readonly<Record<string, string>> = { T: text, Other: other };
+  const texts: Readonly<Record<string, string>> = { T: text, Other: otherModule };
   checkLevels(link(await loadModules('T', (name) => Promise.resolve(texts[name])), 'T'));
 }
 

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { theTlc, tlcRun } from './differential/tlc/tlc.js';
-import { moduleText, others, rejectedLines } from './shadowing.js';
+import { installedTlc, tlcRun } from './differential/tlc/tlc.js';
+import { moduleText, otherModules, rejectedLines } from './shadowing.js';
 
-const tlc = await theTlc();
+const tlc = await installedTlc();
 
 it.skipIf(tlc === undefined)(
   'SANY rejects the same shadowing as this package',
   async () => {
-    const files = Object.entries({ ...others, Hidden: moduleText }).map(([name, text]) => [
+    const files = Object.entries({ ...otherModules, Hidden: moduleText }).map(([name, text]) => [
       `${name}.tla`,
       text,
     ]);

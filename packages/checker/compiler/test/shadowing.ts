@@ -15,7 +15,7 @@ ASSUME truth == TRUE
 THEOREM claim == TRUE
 `;
 
-export const others: Readonly<Record<string, string>> = {
+export const otherModules: Readonly<Record<string, string>> = {
   Extended:
     '---- MODULE Extended ----\nCONSTANT extConst\nVARIABLE extVar\nextDef == 1\nLOCAL extLocal == 1\n====',
   Given: '---- MODULE Given ----\nVARIABLE given\ngivenDef == 1\nLOCAL givenLocal == 1\n====',
@@ -57,12 +57,12 @@ const positions: readonly string[] = [
 ];
 
 /** The names that SANY rejects for N. */
-const known =
+const takenNames =
   'set Apply var extConst extVar extDef def op fun givenDef inst HO Nat Cardinality Len truth claim'.split(
     ' ',
   );
 /** The names that it accepts: those bound elsewhere, local to another module, naming a module, or defined later. */
-const free =
+const freeNames =
   'elem arg inner extLocal givenLocal given smallDef k Extended Hidden Bags below belowVar new'.split(' ');
 
 interface Line {
@@ -82,10 +82,10 @@ const binders: readonly ((expression: string) => string)[] = [
 const lines: readonly Line[] = [
   ...positions.flatMap((position) => [
     // If a second INSTANCE has the name of an earlier one, SANY uses the first.
-    ...known
+    ...takenNames
       .filter((name) => name !== 'inst' || !/\bN == INSTANCE/.test(position))
       .map((name) => ({ text: position.replace(/\bN\b/, name), isRejected: true })),
-    ...free.map((name) => ({ text: position.replace(/\bN\b/, name), isRejected: false })),
+    ...freeNames.map((name) => ({ text: position.replace(/\bN\b/, name), isRejected: false })),
   ]),
   ...positions
     .filter((position) => position.startsWith('D == '))
@@ -117,7 +117,7 @@ const lines: readonly Line[] = [
 ];
 
 /** The line number of the first case. Each case has its own line. */
-const first = preamble.split('\n').length;
+const firstLine = preamble.split('\n').length;
 
 /** The module with all cases. */
 export const moduleText: string = [
@@ -128,5 +128,5 @@ export const moduleText: string = [
 
 /** The numbers of the lines that SANY rejects. */
 export const rejectedLines: readonly number[] = lines.flatMap(({ isRejected }, index) =>
-  isRejected ? [first + index] : [],
+  isRejected ? [firstLine + index] : [],
 );

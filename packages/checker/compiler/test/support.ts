@@ -31,7 +31,7 @@ export async function compiledSpec(model: string): Promise<CompiledModel> {
 }
 
 /** The constants of MCPaxosOne. */
-export const onePaxos: { readonly [name: string]: TlaValue } = {
+export const paxosOneConstants: { readonly [name: string]: TlaValue } = {
   Value: set([modelValue('v1')]),
   Acceptor: set([modelValue('a1')]),
   Quorum: set([set([modelValue('a1')])]),
@@ -47,11 +47,11 @@ const defaultExtends = 'Integers, Sequences, FiniteSets, TLC';
 function modulesOf(
   units: string,
   declared: string,
-  others: Texts,
+  otherModules: Texts,
   extend: string = defaultExtends,
 ): Promise<Modules> {
   const head = `---- MODULE T ----\nEXTENDS ${extend}`;
-  const texts: Texts = { T: [head, declared, units, '===='].join('\n'), ...others };
+  const texts: Texts = { T: [head, declared, units, '===='].join('\n'), ...otherModules };
   return loadModules('T', (name) => Promise.resolve(texts[name]));
 }
 
@@ -62,12 +62,12 @@ function modulesOf(
 export async function compiledUnits(
   units: string,
   cfg: string = 'INIT Init NEXT Next',
-  others: Texts = {},
+  otherModules: Texts = {},
 ): Promise<CompiledModel> {
   const init = /^Init ==/m.test(units) ? '' : 'Init == x = 0 /\\ y = 0';
   const next = /^Next ==/m.test(units) ? '' : 'Next == UNCHANGED vars';
   const declared = 'CONSTANTS m1, m2, P\nVARIABLES x, y\nvars == <<x, y>>';
-  const modules = await modulesOf([units, init, next].join('\n'), declared, others);
+  const modules = await modulesOf([units, init, next].join('\n'), declared, otherModules);
   const config = parseConfig(`CONSTANTS m1 = m1 m2 = m2 P = {1, 2}\n${cfg}`, 'T.cfg');
   return compileModel({ modules, root: 'T', config, labels: true });
 }
@@ -79,8 +79,8 @@ export async function countsOf(engine: Engine): Promise<string> {
 }
 
 /** An evaluator for a module with these units, the variables x and y, and the model values m1 and m2. */
-export async function moduleOf(units: string, others: Texts = {}, extend?: string): Promise<Evaluator> {
-  const modules = await modulesOf(units, 'CONSTANTS m1, m2\nVARIABLES x, y', others, extend);
+export async function moduleOf(units: string, otherModules: Texts = {}, extend?: string): Promise<Evaluator> {
+  const modules = await modulesOf(units, 'CONSTANTS m1, m2\nVARIABLES x, y', otherModules, extend);
   return evaluator(modules, 'T', { m1: modelValue('m1'), m2: modelValue('m2') });
 }
 

@@ -1,7 +1,14 @@
 // A hand-written engine that worker threads can load: a three-dimensional grid of the given size.
 import { isMainThread } from 'node:worker_threads';
 
-export async function load({ size, wrong, broken, defect, deadlock = false, late = false }) {
+export async function load({
+  size,
+  violatingProduct,
+  violatingStepSum,
+  throwAtSum,
+  deadlock = false,
+  delaysWorkers = false,
+}) {
   const successor = new Int32Array(3);
   return {
     name: 'Grid',
@@ -15,9 +22,9 @@ export async function load({ size, wrong, broken, defect, deadlock = false, late
       emit(-1);
     },
     next(states, at, emit) {
-      if (sumOf(states, at) === defect) throw new TypeError('a bug');
+      if (sumOf(states, at) === throwAtSum) throw new TypeError('a bug');
       // Occasionally make a worker miss the main thread's timeout.
-      if (late && !isMainThread && states[at] % 8 === 3 && states[at + 1] === 0)
+      if (delaysWorkers && !isMainThread && states[at] % 8 === 3 && states[at + 1] === 0)
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
       for (let i = 0; i < 3; i++) {
         if (states[at + i] === size - 1) continue;
@@ -28,7 +35,10 @@ export async function load({ size, wrong, broken, defect, deadlock = false, late
     },
     label: () => ({ action: 'Go', parameters: [], key: 'Go' }),
     invariants: [
-      { name: 'Right', holds: (states, at) => states[at] * states[at + 1] * states[at + 2] !== wrong },
+      {
+        name: 'Right',
+        holds: (states, at) => states[at] * states[at + 1] * states[at + 2] !== violatingProduct,
+      },
     ],
     constraints: [],
     actionConstraints: [],
@@ -38,7 +48,7 @@ export async function load({ size, wrong, broken, defect, deadlock = false, late
         initial: () => true,
         always: undefined,
         step: (from, at, to, toAt) =>
-          sumOf(to, toAt) === sumOf(from, at) + 1 && to[toAt] + to[toAt + 1] !== broken,
+          sumOf(to, toAt) === sumOf(from, at) + 1 && to[toAt] + to[toAt + 1] !== violatingStepSum,
       },
     ],
     view: undefined,

@@ -24,7 +24,7 @@ it('a worker sees the set elements that were found after it started, and only th
   const threads = { ...model.threads(2), from: { ...model.programs, joined: engine.share?.() } };
   const reductions = { view: false, symmetry: false };
   const pool = new WorkerPool(threads, { check: undefined, steps: false, reductions }, seen);
-  onTestFinished(() => pool.end());
+  onTestFinished(() => pool.terminate());
   await pool.started;
 
   const add = (): void => void seen.add(successor, 0, hashOf(successor, 0, width));
@@ -32,7 +32,7 @@ it('a worker sees the set elements that were found after it started, and only th
   engine.next(seen.segment(0), 0, add);
   const run = (kind: 'always' | 'expand', row: number): unknown => {
     const task = pool.assign(pool.ready[0] as (typeof pool.ready)[0], { kind, from: row, end: row + 1 });
-    pool.await(task, Number.POSITIVE_INFINITY);
+    pool.waitFor(task, Number.POSITIVE_INFINITY);
     return task.result;
   };
   expect(run('always', 0)).toMatchObject({ isUsable: true });

@@ -51,24 +51,24 @@ function kSubset(count: Value, base: Value, span: Span): Value {
 /** `Injection(S, T)`. Enumerating it skips the functions that are not injective, which are most of `[S -> T]`. */
 function injections(domain: Value, range: Value, span: Span): Value {
   const functions = functionSet(domain, range, span);
-  const from = concrete(domain, span) as InternedValue;
+  const domainSet = concrete(domain, span) as InternedValue;
   return new LazySet({
     name: () => `Injection(${show(domain)}, ${show(range)})`,
     size: () => {
       const choices = sizeOf(range);
-      return from.items.reduce<number>((size, _, taken) => multiplySizes(size, choices - taken), 1);
+      return domainSet.items.reduce<number>((size, _, index) => multiplySizes(size, choices - index), 1);
     },
     has: (value, at) =>
-      isIn(value, functions, at) && new Set((value as InternedValue).items).size === from.items.length,
+      isIn(value, functions, at) && new Set((value as InternedValue).items).size === domainSet.items.length,
     enumerate: () => {
       let prefixes: (readonly ConcreteValue[])[] = [[]];
-      for (let length = 0; length < from.items.length; length++) {
+      for (let length = 0; length < domainSet.items.length; length++) {
         const elements = elementsOf(range, span);
         prefixes = prefixes.flatMap((prefix) =>
           elements.filter((element) => !prefix.includes(element)).map((element) => [...prefix, element]),
         );
       }
-      return prefixes.map((values) => internFunction(shapeOn(from), values));
+      return prefixes.map((values) => internFunction(shapeOn(domainSet), values));
     },
   });
 }

@@ -1,4 +1,4 @@
-import { type TlaValue, whyUnreadable } from '@synod/tla';
+import { describeFileError, type TlaValue } from '@synod/tla';
 import { effectful, effectfulPredicate, type Operations, pure } from '../builtins/operation.js';
 import { unsupportedAt } from '../parse/errors.js';
 import type { Span } from '../parse/syntax.js';
@@ -26,7 +26,7 @@ function jsonOf(value: Value, span: Span): string {
 }
 
 function parseJson(text: string, file: Value, span: Span): ConcreteValue {
-  const checked = (_key: string, json: unknown): unknown => {
+  const reviver = (_key: string, json: unknown): unknown => {
     if (json === null) fail(span, `${show(file)} contains null, which is not a value in TLA+`);
     if (typeof json !== 'number') return json;
     // TLC truncates the fraction, and keeps the low 32 bits.
@@ -36,7 +36,7 @@ function parseJson(text: string, file: Value, span: Span): ConcreteValue {
     return truncated;
   };
   try {
-    return fromTla(JSON.parse(text, checked) as TlaValue, span);
+    return fromTla(JSON.parse(text, reviver) as TlaValue, span);
   } catch (error) {
     if (error instanceof SyntaxError) fail(span, `${show(file)} is not valid JSON: ${error.message}`);
     throw error;
@@ -45,31 +45,31 @@ function parseJson(text: string, file: Value, span: Span): ConcreteValue {
 
 type FileSystem = typeof import('node:fs');
 
-function files(span: Span): FileSystem {
-  const found = nodeProcess?.getBuiltinModule('node:fs');
-  if (found === undefined) throw unsupportedAt('reading and writing files in a browser', span);
-  return found;
+function fileSystem(span: Span): FileSystem {
+  const fs = nodeProcess?.getBuiltinModule('node:fs');
+  if (fs === undefined) throw unsupportedAt('reading and writing files in a browser', span);
+  return fs;
 }
 
 function read(operator: string, file: Value, span: Span): string {
   const name = requireString(operator, file, span);
   try {
-    return files(span).readFileSync(name, 'utf8');
+    return fileSystem(span).readFileSync(name, 'utf8');
   } catch (error) {
-    return fail(span, `${operator} cannot read ${name}: ${whyUnreadable(error)}`);
+    return fail(span, `${operator} cannot read ${name}: ${describeFileError(error)}`);
   }
 }
 
 function write(operator: string, file: Value, text: string, span: Span, flag = 'w'): true {
   const name = requireString(operator, file, span);
-  const { mkdirSync, writeFileSync } = files(span);
+  const { mkdirSync, writeFileSync } = fileSystem(span);
   try {
     const directory = name.slice(0, Math.max(name.lastIndexOf('/'), 0));
     if (directory !== '') mkdirSync(directory, { recursive: true });
     writeFileSync(name, text, { flag });
     return true;
   } catch (error) {
-    return fail(span, `${operator} cannot write ${name}: ${whyUnreadable(error)}`);
+    return fail(span, `${operator} cannot write ${name}: ${describeFileError(error)}`);
   }
 }
 
@@ -79,7 +79,7 @@ function jsonLines(operator: string, values: Value, span: Span): string {
 }
 
 /** Reports success or failure in the record format of IOUtils. */
-function outcome(work: () => string): Value {
+function ioResult(work: () => string): Value {
   try {
     return fromTla({ exitValue: 0, stdout: work(), stderr: '' });
   } catch (error) {
@@ -114,17 +114,17 @@ export const fileOperations: Operations = {
     const option = (name: string): Value => apply(options, internString(name), span);
     const format = requireString('Serialize', option('format'), span);
     const openOptions = requireSequence('Serialize', option('openOptions'), span);
-    const open = new Set(openOptions.map((name) => requireString('Serialize', name, span)));
-    const flag = open.has('APPEND') ? 'a' : open.has('CREATE_NEW') ? 'wx' : 'w';
+    const optionNames = new Set(openOptions.map((name) => requireString('Serialize', name, span)));
+    const flag = optionNames.has('APPEND') ? 'a' : optionNames.has('CREATE_NEW') ? 'wx' : 'w';
     if (format === 'NDJSON') return write('Serialize', file, jsonLines('Serialize', value, span), span, flag);
     if (format !== 'TXT')
       return fail(span, `Serialize expects the format "TXT" or "NDJSON", got "${format}"`);
-    return outcome(() => {
+    return ioResult(() => {
       write('Serialize', file, requireString('Serialize', value, span), span, flag);
       return '';
     });
   }),
-  Deserialize: effectful.binary((file, _options, span) => outcome(() => read('Deserialize', file, span))),
+  Deserialize: effectful.binary((file, _options, span) => ioResult(() => read('Deserialize', file, span))),
   // Appends a line, in which `%1$s`, or the first `%s`, stands for the first value.
   CSVWrite: effectfulPredicate.ternary((template, values, file, span) => {
     const texts = requireSequence('CSVWrite', values, span).map((value) => formatValue(value));
@@ -142,7 +142,7 @@ export const fileOperations: Operations = {
       requireString('CSVRead', name, span),
     );
     const separator = new RegExp(requireString('CSVRead', delimiter, span));
-    if (!files(span).existsSync(requireString('CSVRead', file, span))) return tupleOf([]);
+    if (!fileSystem(span).existsSync(requireString('CSVRead', file, span))) return tupleOf([]);
     const lines = read('CSVRead', file, span).split(/\r?\n/);
     if (lines.at(-1) === '') lines.pop();
     const rows = lines.map((line) => line.split(separator));

@@ -49,9 +49,9 @@ function isTooLarge(set: Value): boolean {
 }
 
 /**
- * A lazy set that is derived from others. It is enumerated only if none of them is too large.
+ * A lazy set that is derived from `sets`. It is enumerated only if none of them is too large.
  *
- * @param inheritsInfinity whether it is infinite if one of them is
+ * @param inheritsInfinity whether the result is infinite if any of `sets` is
  */
 function derivedSet(
   sets: readonly Value[],
@@ -85,10 +85,10 @@ export function filterOf(
     return derivedSet([set], inheritsInfinity, { name, has, enumerate }, span);
   }
   const elements = elementsOf(set, span);
-  const kept: ConcreteValue[] = [];
+  const matching: ConcreteValue[] = [];
   for (let i = 0; i < elements.length; i++)
-    if (holds(elements[i] as ConcreteValue)) kept.push(elements[i] as ConcreteValue);
-  return kept.length === elements.length ? set : sortedSet(kept);
+    if (holds(elements[i] as ConcreteValue)) matching.push(elements[i] as ConcreteValue);
+  return matching.length === elements.length ? set : sortedSet(matching);
 }
 
 /**

@@ -5,15 +5,15 @@ import { fail, overflow, requireInteger } from '../values/errors.js';
 import { show } from '../values/format.js';
 import { sortedSet, textOf } from '../values/intern-table.js';
 import { elementsOf, equal, isIn } from '../values/primitives.js';
-import { anything, type InternedValue, integers, naturals, strings, type Value } from '../values/types.js';
+import { anySet, type InternedValue, integers, naturals, strings, type Value } from '../values/types.js';
 import { combinatorialOperations } from './combinatorics.js';
 import { apply, functionOperations } from './functions.js';
 import { fileOperations } from './io.js';
 import { setOperations } from './sets.js';
 import { tlcOperations } from './tlc.js';
 
-/** Returns a Boolean value, and fails for any other. */
-export function truth(value: Value, span: Span): boolean {
+/** Returns the value if it is a Boolean, and fails otherwise. */
+export function requireBoolean(value: Value, span: Span): boolean {
   return typeof value === 'boolean' ? value : fail(span, `expected a Boolean, got ${show(value)}`);
 }
 
@@ -28,7 +28,7 @@ function arithmetic(symbol: string, compute: (a: number, b: number, span: Span) 
 }
 
 /** The result of `+` or `-`. @param symbol for the error message */
-function sum(result: number, left: Value, symbol: string, right: Value, span: Span): number {
+function checkedSum(result: number, left: Value, symbol: string, right: Value, span: Span): number {
   return result === (result | 0) ? result | 0 : overflow(`${show(left)} ${symbol} ${show(right)}`, span);
 }
 
@@ -51,14 +51,16 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
     STRING: pure.nullary(() => strings),
     Nat: pure.nullary(() => naturals),
     Int: pure.nullary(() => integers),
-    Any: pure.nullary(() => anything),
+    Any: pure.nullary(() => anySet),
     // Not a TLA+ operator: the planner substitutes it for a read of an unassigned variable.
     'unassigned variable': pure.unary((name, span) =>
       fail(span, `${textOf(name as InternedValue)} is used before it is assigned`),
     ),
-    '~': predicate.unary((value, span) => !truth(value, span)),
-    '=>': predicate.binary((left, right, span) => !truth(left, span) || truth(right, span)),
-    '<=>': predicate.binary((left, right, span) => truth(left, span) === truth(right, span)),
+    '~': predicate.unary((value, span) => !requireBoolean(value, span)),
+    '=>': predicate.binary((left, right, span) => !requireBoolean(left, span) || requireBoolean(right, span)),
+    '<=>': predicate.binary(
+      (left, right, span) => requireBoolean(left, span) === requireBoolean(right, span),
+    ),
     '=': predicate.binary(equal),
     '#': predicate.binary((left, right, span) => !equal(left, right, span)),
     '\\in': predicate.binary(isIn),
@@ -69,10 +71,10 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
     '<=': predicate.binary((a, b, span) => requireInteger('<=', a, span) <= requireInteger('<=', b, span)),
     '>=': predicate.binary((a, b, span) => requireInteger('>=', a, span) >= requireInteger('>=', b, span)),
     '+': pure.binary((a, b, span) =>
-      sum(requireInteger('+', a, span) + requireInteger('+', b, span), a, '+', b, span),
+      checkedSum(requireInteger('+', a, span) + requireInteger('+', b, span), a, '+', b, span),
     ),
     '-': pure.binary((a, b, span) =>
-      sum(requireInteger('-', a, span) - requireInteger('-', b, span), a, '-', b, span),
+      checkedSum(requireInteger('-', a, span) - requireInteger('-', b, span), a, '-', b, span),
     ),
     '*': arithmetic('*', (a, b) => a * b),
     '-.': pure.unary((value, span) => {
@@ -94,8 +96,8 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
     FoldSet: { run: foldSet, arities: [2, 0, 0] },
     // Folds over the values of a function at these arguments.
     FoldFunctionOnSet: {
-      run: (step: FoldStep, base: Value, of: Value, set: Value, span: Span) =>
-        foldSet((argument, accumulator) => step(apply(of, argument, span), accumulator), base, set, span),
+      run: (step: FoldStep, base: Value, f: Value, set: Value, span: Span) =>
+        foldSet((argument, accumulator) => step(apply(f, argument, span), accumulator), base, set, span),
       arities: [2, 0, 0, 0],
     },
     ...Object.fromEntries(

@@ -38,8 +38,8 @@ export class FailedAssertion extends EvaluationError {
 
 /** The value of a `TLCSet` register, if it has been set. */
 function readRegister(name: Value, span: Span): Value | undefined {
-  const known = evaluationContext.registers.get(key(toTla(name, span)));
-  return known === undefined ? undefined : fromTla(known, span);
+  const register = evaluationContext.registers.get(key(toTla(name, span)));
+  return register === undefined ? undefined : fromTla(register, span);
 }
 
 /** `TLCGet("all")`: maps each numbered register to the sequence of its values in all workers, of which there is one. */
@@ -66,8 +66,8 @@ function hasInterval(value: ConcreteValue): boolean {
 /** The operators of the modules TLC and TLCExt, and a few related ones. */
 export const tlcOperations: Operations = {
   // A construct that TLC supports and this checker does not.
-  unsupported: pure.unary((what, span) => {
-    throw unsupportedAt(isString(what) ? textOf(what) : show(what), span);
+  unsupported: pure.unary((construct, span) => {
+    throw unsupportedAt(isString(construct) ? textOf(construct) : show(construct), span);
   }),
   // An evaluation error that the compiler inserts.
   fail: pure.unary((message, span) => fail(span, requireString('fail', message, span))),
@@ -81,13 +81,13 @@ export const tlcOperations: Operations = {
     evaluationContext.print?.(printedText(value, span));
     return true;
   }),
-  Print: effectful.binary((shown, value, span) => {
-    evaluationContext.print?.(`${printedText(shown, span)}  ${printedText(value, span)}`);
+  Print: effectful.binary((output, value, span) => {
+    evaluationContext.print?.(`${printedText(output, span)}  ${printedText(value, span)}`);
     return value;
   }),
   TLCGet: effectful.unary((name, span) => {
-    const known = readRegister(name, span);
-    if (known !== undefined) return known;
+    const register = readRegister(name, span);
+    if (register !== undefined) return register;
     if (!isString(name)) return fail(span, `TLCGet(${show(name)}): the register has not been set by TLCSet`);
     const statistic = evaluationContext.tlcGet?.(textOf(name));
     if (typeof statistic === 'number' && textOf(name) === 'level' && evaluationContext.isPrimed === true)
@@ -119,10 +119,10 @@ export const tlcOperations: Operations = {
   }),
   // Insertion sort, as in TLC.
   SortSeq: {
-    run: (value: Value, before: (a: Value, b: Value) => boolean, span: Span) => {
+    run: (value: Value, precedes: (a: Value, b: Value) => boolean, span: Span) => {
       const sorted: ConcreteValue[] = [];
       for (const element of requireSequence('SortSeq', value, span))
-        sorted.splice(sorted.findLastIndex((other) => !before(element, other)) + 1, 0, element);
+        sorted.splice(sorted.findLastIndex((other) => !precedes(element, other)) + 1, 0, element);
       return tupleOf(sorted);
     },
     arities: [0, 2],

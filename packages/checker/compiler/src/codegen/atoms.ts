@@ -16,7 +16,7 @@ export function predicateDisjunctsCode(
   predicate: Formula,
   constants: Constants,
 ): string | undefined {
-  if (w.facts.hasEffects(predicate)) return undefined;
+  if (w.analysis.hasEffects(predicate)) return undefined;
   return w.function(['add'], (inner) => {
     const holds = inner.stateFunction((out) => out.boolean(predicate));
     inner.push(`add(${holds}, ${readSetCode(inner, predicate, constants)});`);
@@ -28,16 +28,16 @@ export function subscriptVariables(
   w: CodeWriter,
   subscript: Formula,
 ): readonly Formula<'variable'>[] | undefined {
-  const components = componentsOf(subscript, uncounted(w));
-  const { variables } = bindInstanceVariables(subscript, w.variables.length, uncounted(w));
+  const components = componentsOf(subscript, withoutSizeLimit(w));
+  const { variables } = bindInstanceVariables(subscript, w.variables.length, withoutSizeLimit(w));
   return variables.length === 0 && components.every((part) => part.op === 'variable')
     ? components
     : undefined;
 }
 
 /**
- * `ENABLED <<A>>_v` with one disjunct for each leaf of A. As a whole it reads every variable of v, but a leaf reads only what decides
- * its successors and whether they differ from the current state. Undefined if it cannot be memoized.
+ * `ENABLED <<A>>_v` with one disjunct for each leaf of A. The whole formula reads every variable of v, but a leaf reads only the
+ * values that determine its successors and whether they differ from the current state. Undefined if it cannot be memoized.
  */
 export function enabledDisjunctsCode(
   w: CodeWriter,
@@ -45,8 +45,8 @@ export function enabledDisjunctsCode(
   subscript: readonly Formula<'variable'>[],
   constants: Constants,
 ): string | undefined {
-  if (w.facts.hasEffects(formula)) return undefined;
-  const lowering = uncounted(w);
+  if (w.analysis.hasEffects(formula)) return undefined;
+  const lowering = withoutSizeLimit(w);
   const { action, variables } = bindInstanceVariables(formula, w.variables.length, lowering);
   if (variables.length > 0) return undefined;
   const plan = buildPlan(action, { lowering, variables: w.variables }, 'ENABLED', true, true);
@@ -66,7 +66,7 @@ export function enabledDisjunctsCode(
 }
 
 /** The action has already been counted toward the size limit of the specification. */
-function uncounted({ lowering }: CodeWriter): CodeWriter['lowering'] {
+function withoutSizeLimit({ lowering }: CodeWriter): CodeWriter['lowering'] {
   return { ...lowering, count: () => undefined };
 }
 
@@ -74,7 +74,7 @@ function mayLeaveUnassigned(plan: Plan): boolean {
   return (plan.step === 'incomplete' && plan.variables.length > 0) || subplans(plan).some(mayLeaveUnassigned);
 }
 
-/** For the read-set analysis only: follows each assignment to a variable of the subscript with a read of what it overwrites. */
+/** For the read-set analysis only: follows each assignment to a variable of the subscript with a read of the old value. */
 function withSubscriptReads(original: Plan, subscript: readonly Formula<'variable'>[]): Plan {
   const plan = withSubplans(original, (inner) => withSubscriptReads(inner, subscript));
   if (plan.step !== 'assign') return plan;

@@ -22,10 +22,10 @@ export function evaluatedOnce(
 
 /** Like {@link evaluatedOnce}, for a constant. The engines of a program share its value, through `C`. */
 export function constantBody(w: CodeWriter, formula: Formula, write: (inner: CodeWriter) => string): Body {
-  // What a constant prints belongs to the output of each search.
-  if (contains(formula, (part) => w.facts.hasEffects(part))) return evaluatedOnce(w, w.top, write);
+  // A constant with side effects is not shared, so that each search prints its output.
+  if (contains(formula, (part) => w.analysis.hasEffects(part))) return evaluatedOnce(w, w.topLevel, write);
   const result = w.fresh('result');
-  w.top.push(`let ${result} = C.${result};`);
+  w.topLevel.push(`let ${result} = C.${result};`);
   return (inner) => {
     inner.push(`if (${result} !== undefined) return ${result};`);
     return `${result} = C.${result} = ${write(inner)}`;
@@ -40,7 +40,7 @@ function declareCache(
 ): { readonly get: string; readonly set: (result: string) => string } {
   const cache = w.fresh('cache');
   const keys = operands.map((operand) => w.call('keyOf', operand)).join(', ');
-  w.top.push(`const ${cache} = new ${w.call('ResultCache', String(operands.length))};`);
+  w.topLevel.push(`const ${cache} = new ${w.call('ResultCache', String(operands.length))};`);
   return { get: `${cache}.get(${keys})`, set: (result) => `${cache}.${store}(${result}, ${keys})` };
 }
 
@@ -57,8 +57,8 @@ export function cachedByParameters(
 }
 
 /** A constant formula needs no cache, because it is evaluated once. */
-function isCacheable({ memo, facts }: CodeWriter, formula: Formula): boolean {
-  return memo && !facts.hasEffects(formula) && !facts.isFixed(formula);
+function isCacheable({ memo, analysis }: CodeWriter, formula: Formula): boolean {
+  return memo && !analysis.hasEffects(formula) && !analysis.isFixed(formula);
 }
 
 /** Computes a formula from the values of its operands, and caches it by them. @param build must use no other names */
@@ -72,7 +72,7 @@ export function cachedByOperands(
   const name = w.fresh(formula.op);
   const parameters = operands.map((_, index) => `v${index}`);
   const body = w.body(cachedByParameters(parameters, () => build(parameters)));
-  w.top.push(`function ${name}(${parameters.join(', ')}) {`, ...body, '}');
+  w.topLevel.push(`function ${name}(${parameters.join(', ')}) {`, ...body, '}');
   return `${name}(${operands.join(', ')})`;
 }
 
@@ -89,8 +89,8 @@ export function cachedCall(
 type Loop = Formula<'choose' | 'filter' | 'map' | 'function'>;
 
 /**
- * Writes a comprehension or a CHOOSE, cached by the value of its first set and by the other names that it uses. The set's
- * value is often the same where the variables that it comes from differ.
+ * Writes a comprehension or a CHOOSE, cached by the value of its first set and by the other names that it uses. The set
+ * often has the same value in states whose variables differ.
  */
 export function cachedLoop<Kind extends Loop>(
   w: CodeWriter,
@@ -98,7 +98,7 @@ export function cachedLoop<Kind extends Loop>(
   write: (w: CodeWriter, formula: Kind) => string,
 ): string {
   if (!isCacheable(w, formula)) return write(w, formula);
-  const [first, ...others] = ('bounds' in formula ? formula.bounds : [formula.bound]) as [
+  const [first, ...otherBounds] = ('bounds' in formula ? formula.bounds : [formula.bound]) as [
     FormulaBound,
     ...FormulaBound[],
   ];
@@ -106,10 +106,10 @@ export function cachedLoop<Kind extends Loop>(
   const set = w.fresh('s');
   w.locals.set(local, { name: set, mayBeThunk: false });
   const bound = { ...first, set: localUse(local, first.set.span) };
-  const loop = { ...formula, ...('bounds' in formula ? { bounds: [bound, ...others] } : { bound }) };
-  const operands = operandsOf(w, loop)?.filter((name) => name !== set || !w.facts.isFixed(first.set));
+  const loop = { ...formula, ...('bounds' in formula ? { bounds: [bound, ...otherBounds] } : { bound }) };
+  const operands = operandsOf(w, loop)?.filter((name) => name !== set || !w.analysis.isFixed(first.set));
   if (operands === undefined || operands.length > maxKeys) return write(w, formula);
-  const { now, next } = w.facts.reads(loop);
+  const { now, next } = w.analysis.reads(loop);
   const cache = declareCache(w, operands, now.size + next.size === 0 ? 'set' : 'setUnlessLazy');
   const value = w.value(first.set);
   const inner = w.with({});
@@ -126,7 +126,7 @@ export function cachedLoop<Kind extends Loop>(
 
 /** The JavaScript variables that determine a formula's value. Undefined if it depends on anything else. */
 function operandsOf(w: CodeWriter, formula: Formula): readonly string[] | undefined {
-  const { now, next } = w.facts.reads(formula);
+  const { now, next } = w.analysis.reads(formula);
   // Within ENABLED, the variable of an instance stands for an expression.
   if ([...now, ...next].some((index) => w.emitted.has(`substituted in ${index}`))) return undefined;
   if (next.size > 0 && w.states.next === undefined) return undefined;
@@ -135,7 +135,7 @@ function operandsOf(w: CodeWriter, formula: Formula): readonly string[] | undefi
     ...Array.from(next, (index) => `${w.states.next}${index}`),
   ];
   // The names that a LET definition uses are free in the formula too.
-  for (const local of [...w.facts.free(formula)].filter((name): name is Local => 'arity' in name)) {
+  for (const local of [...w.analysis.free(formula)].filter((name): name is Local => 'arity' in name)) {
     const variable = w.locals.get(local);
     if (variable === undefined || variable.primed !== undefined || local.arity > 0) return undefined;
     operands.push(variable.name);

@@ -118,7 +118,7 @@ export function writeFilter(w: CodeWriter, { bound, body, span }: Formula<'filte
 
 /** A filter or a function may be evaluated lazily, so its random values must not depend on when that happens. */
 function seededIfRandom(w: CodeWriter, body: Formula, code: string): string {
-  return w.facts.hasEffects(body) && isNondeterministic(body) ? w.call('seededByArgument', code) : code;
+  return w.analysis.hasEffects(body) && isNondeterministic(body) ? w.call('seededByArgument', code) : code;
 }
 
 /** `{e : x \in S}` */
@@ -146,7 +146,7 @@ export function isLazyFunction(w: CodeWriter, formula: Formula<'function'>): boo
   return (
     formula.self !== undefined ||
     formula.bounds.some(({ set }) => mayBeInfinite(set)) ||
-    [...w.facts.free(formula)].some((name) => recursiveFunctions.has(name))
+    [...w.analysis.free(formula)].some((name) => recursiveFunctions.has(name))
   );
 }
 
@@ -200,7 +200,7 @@ export function writeExcept(w: CodeWriter, formula: Formula<'except'>): string {
   for (const { path, old, value } of formula.updates) {
     const result = w.fresh('f');
     w.push(`let ${result};`);
-    const update = (f: string, [argument, ...deeper]: readonly Formula[], target: string): void => {
+    const update = (f: string, [argument, ...restOfPath]: readonly Formula[], target: string): void => {
       if (argument === undefined) {
         w.locals.set(old, { name: f, mayBeThunk: false });
         return w.push(`${target} = ${w.value(value)};`);
@@ -215,7 +215,7 @@ export function writeExcept(w: CodeWriter, formula: Formula<'except'>): string {
           w.fresh('new'),
         ];
         w.push(`let ${after};`);
-        update(before, deeper, after);
+        update(before, restOfPath, after);
         w.push(`${target} = ${w.call('withItem', item, position, key, after, span)};`);
       });
     };
@@ -247,13 +247,14 @@ function mayBeInfiniteFunction(w: CodeWriter, formula: Formula): boolean {
   if (formula.op === 'record') return formula.fields.some(({ value }) => mayBeInfiniteFunction(w, value));
   if (formula.op === 'except') return mayBeInfiniteFunction(w, formula.function);
   if (formula.op !== 'call' || formula.arguments.length > 0) return false;
-  return !w.facts.isRecursive(formula.definition) && mayBeInfiniteFunction(w, formula.definition.body);
+  return !w.analysis.isRecursive(formula.definition) && mayBeInfiniteFunction(w, formula.definition.body);
 }
 
 /** The shape of records with these fields, created once per program. */
 function shapeCode(w: CodeWriter, keys: string): string {
   const shape = w.emitted.get(keys) ?? w.fresh('shape');
-  if (!w.emitted.has(keys)) w.top.push(`const ${shape} = ${w.call('shapeOn', w.call('sortedSet', keys))};`);
+  if (!w.emitted.has(keys))
+    w.topLevel.push(`const ${shape} = ${w.call('shapeOn', w.call('sortedSet', keys))};`);
   w.emitted.set(keys, shape);
   return shape;
 }

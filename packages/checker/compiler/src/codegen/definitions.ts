@@ -46,7 +46,7 @@ export function writeCall(w: CodeWriter, { definition, arguments: operands }: Fo
 }
 
 function variableArguments(w: CodeWriter, definition: Definition): readonly string[] {
-  const { now, next } = w.facts.readsOf(definition);
+  const { now, next } = w.analysis.readsOf(definition);
   return [
     ...Array.from(now, (index) => w.states.now + index),
     ...Array.from(next, (index) => `${w.states.next}${index}`),
@@ -73,8 +73,8 @@ export function argumentsCode(
   return operands.flatMap((operand, index) => {
     const parameter = definition.parameters[index] as Local;
     if (operand.op === 'lambda') return [writeLambda(w, operand)];
-    const text = w.facts.isStrict(definition, parameter) ? w.value(operand) : lazyArgumentCode(w, operand);
-    if (!w.facts.isPrimed(parameter)) return [text];
+    const text = w.analysis.isStrict(definition, parameter) ? w.value(operand) : lazyArgumentCode(w, operand);
+    if (!w.analysis.isPrimed(parameter)) return [text];
     if (w.states.next === undefined) return [text, text];
     if (!readsLevel(w, operand)) return [text, lazyArgumentCode(w.primed(), operand)];
     return [text, lazyArgumentCode(w, { op: 'prime', of: operand, span: operand.span })];
@@ -87,8 +87,8 @@ export function writePrimed(w: CodeWriter, formula: Formula, render: Render): st
   return w.call('atNextLevel', w.primed().thunk(formula, render), formula.span);
 }
 
-function readsLevel({ facts }: CodeWriter, formula: Formula): boolean {
-  return facts.hasEffects(formula) && readsTlcGet(formula, 'level');
+function readsLevel({ analysis }: CodeWriter, formula: Formula): boolean {
+  return analysis.hasEffects(formula) && readsTlcGet(formula, 'level');
 }
 
 /**
@@ -108,7 +108,7 @@ function isTrivial(formula: Formula): boolean {
 /** An operator passed as an argument. @param render the form of its result */
 export function writeLambda(w: CodeWriter, lambda: Formula<'lambda'>, render: Render = asConcrete): string {
   const { parameters, body, span } = lambda;
-  if (parameters.some((local) => w.facts.isPrimed(local)))
+  if (parameters.some((local) => w.analysis.isPrimed(local)))
     throw unsupportedAt('an operator argument that primes its parameter', span);
   const names = parameters.map((local) => declareLocal(w, local, true));
   return w.function(names, (inner) => render(inner, body));
@@ -124,9 +124,9 @@ export function declareLocal(w: CodeWriter, local: Local, mayBeThunk: boolean = 
 /** Allocates the parameters of a definition's function, in calling order. */
 export function bindParameters(w: CodeWriter, definition: Definition): readonly LocalVariable[] {
   return definition.parameters.flatMap((local) => {
-    const mayBeThunk = local.arity === 0 && !w.facts.isStrict(definition, local);
+    const mayBeThunk = local.arity === 0 && !w.analysis.isStrict(definition, local);
     const name = declareLocal(w, local, mayBeThunk);
-    if (local.arity > 0 || !w.facts.isPrimed(local)) return [{ name, mayBeThunk }];
+    if (local.arity > 0 || !w.analysis.isPrimed(local)) return [{ name, mayBeThunk }];
     const primed = w.fresh(`${local.name}_next`);
     w.locals.set(local, { name, mayBeThunk: true, primed: { name: primed, now: w.states.next ?? '' } });
     return [name, primed].map((variable) => ({ name: variable, mayBeThunk: true }));
@@ -135,19 +135,19 @@ export function bindParameters(w: CodeWriter, definition: Definition): readonly 
 
 /** The name of the function for a module-level definition, which is generated on first use. */
 function definitionFunction(outer: CodeWriter, definition: Definition): string {
-  const known = outer.emitted.get(definition);
-  if (known !== undefined) return known;
+  const existing = outer.emitted.get(definition);
+  if (existing !== undefined) return existing;
   const w = outer.with({ states: topLevelStates });
   const name = w.fresh(definition.name);
   w.emitted.set(definition, name);
-  if (w.facts.isRecursive(definition)) w.recursions.set(name, definition.body.span);
+  if (w.analysis.isRecursive(definition)) w.recursions.set(name, definition.body.span);
   const variables = variableArguments(w, definition);
   const parameters = [...bindParameters(w, definition).map((parameter) => parameter.name), ...variables];
   const write = (inner: CodeWriter): string => writeDefinitionBody(inner, definition);
   const cached = (): Body =>
     parameters.length === 0 ? constantBody(w, definition.body, write) : cachedByParameters(parameters, write);
   const body = w.body(shouldCache(w, definition, parameters.length) ? cached() : write);
-  w.top.push(`function ${name}(${parameters.join(', ')}) {`, ...body, '}');
+  w.topLevel.push(`function ${name}(${parameters.join(', ')}) {`, ...body, '}');
   return name;
 }
 
@@ -157,7 +157,7 @@ function definitionFunction(outer: CodeWriter, definition: Definition): string {
  */
 function writeDefinitionBody(w: CodeWriter, definition: Definition): string {
   const { name, body } = definition;
-  if (!w.facts.isOnce(definition) || !w.facts.hasEffects(body)) return w.value(body);
+  if (!w.analysis.isOnce(definition) || !w.analysis.hasEffects(body)) return w.value(body);
   return w.call('withSeed', String(hashOfKey(name)), w.thunk(body));
 }
 
@@ -174,30 +174,30 @@ export function withDefinitions<Result>(
   write: (inner: CodeWriter) => Result,
   assigned?: string,
 ): Result {
-  const start: Lines = [];
+  const declarations: Lines = [];
   for (const definition of definitions)
-    w.inner.set(definition, { variants: new Map(), declarations: start, assigned });
+    w.letDefinitions.set(definition, { variants: new Map(), declarations, assigned });
   const inner = w.with({});
   const result = write(inner);
-  w.push(...start, ...inner.out);
+  w.push(...declarations, ...inner.out);
   return result;
 }
 
 /** The code that refers to a LET definition in the writer's states: a value, or a function if it has parameters. */
 function letDefinitionCode(w: CodeWriter, definition: Definition): string {
-  const entry = w.inner.get(definition) as LetDefinition;
+  const entry = w.letDefinitions.get(definition) as LetDefinition;
   const { variants, declarations } = entry;
   const { body, parameters } = definition;
   const key = `${w.states.now} ${w.states.next}`;
-  const known = variants.get(key);
-  if (known !== undefined) return known;
+  const existing = variants.get(key);
+  if (existing !== undefined) return existing;
   const isValue = parameters.length === 0;
   if (isValue && ['constant', 'variable', 'local'].includes(body.op)) return w.value(body);
   const name = w.fresh(definition.name);
   const use = isValue ? `${name}()` : name;
   // Registered before the body is written, so that recursive calls find it.
   variants.set(key, use);
-  if (w.facts.isRecursive(definition)) w.recursions.set(name, body.span);
+  if (w.analysis.isRecursive(definition)) w.recursions.set(name, body.span);
   const write = (inner: CodeWriter): string => inner.value(body);
   const names = bindParameters(w, definition).map((parameter) => parameter.name);
   const isStable = isValue && !mayChange(w, definition, entry);
@@ -209,7 +209,7 @@ function letDefinitionCode(w: CodeWriter, definition: Definition): string {
 
 /** Whether a LET definition reads variables that are reassigned while it is in scope. */
 function mayChange(w: CodeWriter, definition: Definition, { assigned }: LetDefinition): boolean {
-  const { now, next } = w.facts.readsOf(definition);
+  const { now, next } = w.analysis.readsOf(definition);
   // The intermediate state of `A \cdot B` is reassigned too.
   const isReassigned = (state: string | undefined): boolean =>
     state !== undefined && (state === assigned || state.startsWith('between'));
@@ -217,10 +217,10 @@ function mayChange(w: CodeWriter, definition: Definition, { assigned }: LetDefin
 }
 
 /** Whether to cache a definition's results: they are expensive to recompute, and depend on few values. */
-function shouldCache({ facts, memo }: CodeWriter, definition: Definition, keyCount: number): boolean {
+function shouldCache({ analysis, memo }: CodeWriter, definition: Definition, keyCount: number): boolean {
   const { parameters, body } = definition;
-  if (facts.isOnce(definition)) return true;
-  if (!memo || facts.hasEffects(body) || keyCount > maxKeys || parameters.some(({ arity }) => arity > 0))
+  if (analysis.isOnce(definition)) return true;
+  if (!memo || analysis.hasEffects(body) || keyCount > maxKeys || parameters.some(({ arity }) => arity > 0))
     return false;
   return keyCount === 0 || costOf(body) >= minCachedCost;
 }
@@ -238,10 +238,14 @@ function costOf(formula: Formula): number {
   const estimate = (): number => {
     if (loops.has(formula.op)) return minCachedCost;
     const parts = [...subformulas(formula), ...(formula.op === 'call' ? [formula.definition.body] : [])];
-    const own = constructors.has(formula.op) ? 4 : formula.op === 'builtin' || formula.op === 'apply' ? 1 : 0;
+    const nodeCost = constructors.has(formula.op)
+      ? 4
+      : formula.op === 'builtin' || formula.op === 'apply'
+        ? 1
+        : 0;
     return Math.min(
       minCachedCost,
-      parts.reduce((sum, part) => sum + costOf(part), own),
+      parts.reduce((sum, part) => sum + costOf(part), nodeCost),
     );
   };
   return getOrCompute(costs, formula, estimate, minCachedCost);

@@ -16,7 +16,7 @@ export function writeModuleEnabled(w: CodeWriter, formula: Formula<'enabled'>): 
   return writeEnabled(w.with({ variables: names, out: w.out }), { ...formula, action });
 }
 
-/** The variable has the substituted value in the state where ENABLED is evaluated, and its own value in the states that ENABLED tries. */
+/** The variable has the substituted value in the state where ENABLED is evaluated, and its own value in the candidate next states. */
 export function writeInstanceVariable(w: CodeWriter, { index, value }: Formula<'instanceVariable'>): string {
   return w.emitted.get(`substituted in ${index}`) === w.states.now
     ? w.value(value)
@@ -35,7 +35,7 @@ const containsEnabled = new WeakMap<Definition, boolean>();
  * @throws InputError `tla-unsupported` for a recursive operator that would need inlining
  */
 export function inlinedForEnabled(
-  { facts, lowering }: CodeWriter,
+  { analysis, lowering }: CodeWriter,
   formula: Formula<'call'>,
 ): Formula | undefined {
   const { definition, arguments: operands, span } = formula;
@@ -45,14 +45,14 @@ export function inlinedForEnabled(
     getOrCompute(containsEnabled, definition, () => hasEnabled(body)) ||
     operands.some((operand) => operand.op === 'lambda' && hasEnabled(operand));
   if (!isNeeded) return undefined;
-  if (!facts.isRecursive(definition)) {
+  if (!analysis.isRecursive(definition)) {
     const { values, definitions } = namedArguments(parameters, operands, lowering);
     return { op: 'let', definitions, body: substitute(body, values, lowering), span };
   }
-  facts.readsOf(definition);
+  analysis.readsOf(definition);
   const isByName = parameters.some((parameter, index) => {
     const operand = operands[index] as Formula;
-    if (!facts.isPrimed(parameter))
+    if (!analysis.isPrimed(parameter))
       return contains(operand, ({ op }) => op === 'prime' || op === 'unchanged');
     return contains(operand, ({ op, replaces }) => op === 'variable' || replaces !== undefined);
   });

@@ -39,7 +39,7 @@ import {
 
 export function createWriter(specification: CodegenInput): CodeWriter {
   return new CodeWriter(specification, (w, formula, render) =>
-    render === asValue && isWorthHoisting(w, formula) ? hoist(w, formula) : write(w, formula, render),
+    render === asValue && shouldHoist(w, formula) ? hoist(w, formula) : write(w, formula, render),
   );
 }
 
@@ -103,15 +103,16 @@ function write(w: CodeWriter, formula: Formula, render: Render): string {
   return (writers[formula.op] as Write<Formula>)(w, formula, render);
 }
 
-const simple: ReadonlySet<string> = new Set('constant variable local and or if apply lambda'.split(' '));
-const cheap: ReadonlySet<string> = new Set('= # < > <= >= + - -. ~ => <=>'.split(' '));
+const simpleKinds: ReadonlySet<string> = new Set('constant variable local and or if apply lambda'.split(' '));
+const cheapOperators: ReadonlySet<string> = new Set('= # < > <= >= + - -. ~ => <=>'.split(' '));
 
 /** Whether a formula is constant, and more expensive to evaluate than to look up. */
-function isWorthHoisting({ facts }: CodeWriter, formula: Formula): boolean {
-  if (simple.has(formula.op) || (formula.op === 'builtin' && cheap.has(formula.name))) return false;
+function shouldHoist({ analysis }: CodeWriter, formula: Formula): boolean {
+  if (simpleKinds.has(formula.op) || (formula.op === 'builtin' && cheapOperators.has(formula.name)))
+    return false;
   // A definition without parameters has its own cache.
   if (formula.op === 'call' && (formula.arguments.length === 0 || formula.definition.inner)) return false;
-  return facts.isFixed(formula);
+  return analysis.isFixed(formula);
 }
 
 /** Moves a constant formula to a top-level function that evaluates it once, on first use. */
@@ -122,7 +123,7 @@ function hoist(w: CodeWriter, formula: Formula): string {
     const body = w
       .with({ states: topLevelStates })
       .body(constantBody(w, formula, (inner) => write(inner, formula, asValue)));
-    w.top.push(`function ${name}() {`, ...body, '}');
+    w.topLevel.push(`function ${name}() {`, ...body, '}');
   }
   return `${name}()`;
 }
@@ -130,12 +131,12 @@ function hoist(w: CodeWriter, formula: Formula): string {
 /** `/\` and `\/`, with short-circuit evaluation from left to right. */
 function writeJunction(w: CodeWriter, { op, items }: Formula<'and' | 'or'>): string {
   const isAnd = op === 'and';
-  const [first, ...others] = items;
+  const [first, ...rest] = items;
   if (first === undefined) return String(isAnd);
   let codes = [w.boolean(first)];
   const combined = (): string =>
     codes.length === 1 ? codes.join() : `(${codes.join(isAnd ? ' && ' : ' || ')})`;
-  for (const item of others) {
+  for (const item of rest) {
     const inner = w.with({});
     const text = inner.boolean(item);
     if (inner.out.length === 0) codes.push(text);
@@ -234,7 +235,7 @@ function printableCode(w: CodeWriter, formula: Formula): string {
   while (
     resolved.op === 'call' &&
     resolved.arguments.length === 0 &&
-    !w.facts.isRecursive(resolved.definition)
+    !w.analysis.isRecursive(resolved.definition)
   )
     resolved = resolved.definition.body;
   if (resolved.op !== 'builtin' || resolved.name !== '..') return w.value(formula);
@@ -245,7 +246,7 @@ function printableCode(w: CodeWriter, formula: Formula): string {
 function writeIn(w: CodeWriter, { span }: Formula<'builtin'>, element: Formula, set: Formula): string {
   const value = w.value(element);
   const isShort = set.op === 'set' && set.elements.length <= 4;
-  if (set.op === 'set' && set.elements.length > 0 && (isShort || !w.facts.isFixed(set))) {
+  if (set.op === 'set' && set.elements.length > 0 && (isShort || !w.analysis.isFixed(set))) {
     const name = w.temporary(value, 'x');
     return `(${set.elements.map((member) => w.call('equal', name, w.value(member), span)).join(' || ')})`;
   }

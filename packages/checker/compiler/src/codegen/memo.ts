@@ -16,30 +16,32 @@ import { declareLocal } from './definitions.js';
 import { type Constants, writePlan } from './plan.js';
 import { arrayCode, type Body, type CodeWriter, objectCode } from './writer.js';
 
-const none: Constants = new Set();
+const noConstants: Constants = new Set();
 
 /**
- * The code of a read set. Running it evaluates nothing of the specification: filters and sets of arguments are functions, which the
- * engine calls speculatively. Two filters with the same key are the same.
+ * The code of a read set. Running that code evaluates no part of the specification: filters and sets of arguments are functions, which the
+ * engine calls speculatively. Filters with the same key are equivalent.
  *
  * @param constants the names that are bound to constants
  */
-export function readSetCode(w: CodeWriter, of: Formula | Plan, constants: Constants = none): string {
-  const { whole, parts, applied } = computeReadSet(of, w, constants);
+export function readSetCode(w: CodeWriter, node: Formula | Plan, constants: Constants = noConstants): string {
+  const { whole, parts, applied } = computeReadSet(node, w, constants);
   const filters = parts.map(({ variable, ignores }) => {
     const parameters = ignores.parameters.map((element) => declareLocal(w, element));
     const name = w.temporary(
       w.function(parameters, (inner) => inner.boolean(ignores.body)),
       'ignores',
     );
-    const bound = Array.from(w.facts.free(ignores), (local) => w.locals.get(local as Local)?.name);
+    const bound = Array.from(w.analysis.free(ignores), (local) => w.locals.get(local as Local)?.name);
     return objectCode({ variable, ignores: name, key: arrayCode([JSON.stringify(name), ...bound]) });
   });
-  const to = applied.map(({ variable, to: set }) => objectCode({ variable, to: w.thunk(set) }));
+  const applications = applied.map(({ variable, argumentSet }) =>
+    objectCode({ variable, argumentSet: w.thunk(argumentSet) }),
+  );
   return objectCode({
     whole: arrayCode(Array.from(whole, String)),
     parts: arrayCode(filters),
-    applied: arrayCode(to),
+    applied: arrayCode(applications),
   });
 }
 
@@ -63,7 +65,7 @@ function guardPrefix(w: CodeWriter, plan: Plan, variables?: ReadonlySet<number>)
   }
   if (plan.step === 'join') return guardPrefix(w, plan.body, variables);
   if (plan.step !== 'when') return undefined;
-  const { now, next } = w.facts.reads(plan.condition);
+  const { now, next } = w.analysis.reads(plan.condition);
   const allowed = variables ?? now;
   if (next.size > 0 || [...now].some((index) => !allowed.has(index))) return undefined;
   return {
@@ -77,16 +79,16 @@ function guardPrefix(w: CodeWriter, plan: Plan, variables?: ReadonlySet<number>)
  * read set, an identifier of its site in the source, and a finer split if it has one. It passes checks that apply to every element of a growing set
  * to `each`.
  */
-export function writeChecks(w: CodeWriter, formula: Formula, constants: Constants = none): void {
+export function writeChecks(w: CodeWriter, formula: Formula, constants: Constants = noConstants): void {
   const inner = (next: Formula): void => writeChecks(w, next, constants);
   if (formula.op === 'and') return formula.items.forEach(inner);
   if (formula.op === 'call' && formula.arguments.length === 0 && !formula.definition.inner) {
-    if (!w.facts.isRecursive(formula.definition)) return inner(formula.definition.body);
+    if (!w.analysis.isRecursive(formula.definition)) return inner(formula.definition.body);
   }
   if (formula.op === 'builtin') {
     const { name, span } = formula;
     const [left, right] = formula.arguments as [Formula, Formula];
-    if (name === '=>' && w.facts.isFixed(left, constants))
+    if (name === '=>' && w.analysis.isFixed(left, constants))
       return w.block(`if (${w.boolean(left)})`, () => inner(right));
     if (name === '\\in' && isGrowing(w, left) && right.op === 'builtin' && right.name === 'SUBSET')
       return inner(builtin('\\subseteq', [left, ...right.arguments], span));
@@ -100,12 +102,13 @@ export function writeChecks(w: CodeWriter, formula: Formula, constants: Constant
     }
   }
   if (formula.op === 'forall' && constants.size === 0) {
-    const [bound, ...others] = formula.bounds;
+    const [bound, ...otherBounds] = formula.bounds;
     const [local, second] = bound?.locals ?? [];
     if (bound && !bound.tuple && isGrowing(w, bound.set) && local !== undefined && second === undefined) {
       // The other sets are evaluated even if the first one is empty.
-      for (const other of others) inner({ ...formula, bounds: [other], body: constant(true, formula.span) });
-      const rest = others.length === 0 ? formula.body : { ...formula, bounds: others };
+      for (const other of otherBounds)
+        inner({ ...formula, bounds: [other], body: constant(true, formula.span) });
+      const rest = otherBounds.length === 0 ? formula.body : { ...formula, bounds: otherBounds };
       const tests = w.function([declareLocal(w, local), 'add'], (out) => {
         writeChecks(out, rest, new Set([local]));
       });
@@ -127,14 +130,15 @@ const maxParts = 64;
 
 /** The code that splits `\A p \in S : P(f[p])` or `f \in [S -> T]`, for a constant S, into a check for each element of S. */
 function perArgumentCode(w: CodeWriter, formula: Formula): string | undefined {
-  const [domainCheck, all] = expandFunctionType(w, formula) ?? [undefined, formula];
-  if (all.op !== 'forall' || !all.bounds.every(({ set }) => w.facts.isFixed(set))) return undefined;
-  const [first, ...others] = splitBounds(all.bounds) as [FormulaBound, ...FormulaBound[]];
-  const body = others.length === 0 ? all.body : { ...all, bounds: others };
+  const [domainCheck, quantified] = expandFunctionType(w, formula) ?? [undefined, formula];
+  if (quantified.op !== 'forall' || !quantified.bounds.every(({ set }) => w.analysis.isFixed(set)))
+    return undefined;
+  const [first, ...otherBounds] = splitBounds(quantified.bounds) as [FormulaBound, ...FormulaBound[]];
+  const body = otherBounds.length === 0 ? quantified.body : { ...quantified, bounds: otherBounds };
   const constants = new Set(first.locals);
   if (computeReadSet(body, w, constants).applied.length === 0) return undefined;
   const split = w.function(['add'], (out) => {
-    if (domainCheck !== undefined) writeCheck(out, domainCheck, none);
+    if (domainCheck !== undefined) writeCheck(out, domainCheck, noConstants);
     writeLoops(out, [first], () => writeCheck(out, body, constants));
     return undefined;
   });
@@ -148,7 +152,7 @@ function expandFunctionType(w: CodeWriter, formula: Formula): readonly [Formula,
   if (formula.op !== 'builtin' || formula.name !== '\\in') return undefined;
   const { span } = formula;
   const [f, type] = formula.arguments as [Formula, Formula];
-  if (f.op !== 'variable' || type.op !== 'functionSet' || !w.facts.isFixed(type)) return undefined;
+  if (f.op !== 'variable' || type.op !== 'functionSet' || !w.analysis.isFixed(type)) return undefined;
   const argument = newLocal(w.lowering, 'argument');
   const body = builtin(
     '\\in',

@@ -9,7 +9,7 @@ import { arrayCode, type CodeWriter, declarationCode } from './writer.js';
 
 /** The context in which the code of a plan is generated. */
 export interface PlanContext {
-  /** Its last state is the one that the plan assigns. */
+  /** The plan assigns the writer's next state or, if it has none, its current state. */
   readonly w: CodeWriter;
   /** Writes the code that handles a completed state. That code may return true to stop the enumeration. */
   readonly onState: (w: CodeWriter, label: PlanLabel | undefined) => void;
@@ -74,13 +74,13 @@ function writeIncomplete(context: PlanContext, plan: Plan<'incomplete'>): void {
   const { w, onState, keptVariables } = context;
   const { variables, label, message, span } = plan;
   if (message === undefined && keptVariables !== undefined) {
-    const kept = variables.filter((index) => keptVariables.has(index));
-    copyVariables(w, kept, w.states.now);
+    const unchanged = variables.filter((index) => keptVariables.has(index));
+    copyVariables(w, unchanged, w.states.now);
     return onState(w, label);
   }
   const missing = variables.map((index) => w.variables[index]).join(', ');
-  const when = w.states.next === undefined ? 'an initial state' : 'the next state';
-  const text = message ?? `${missing} ${variables.length === 1 ? 'is' : 'are'} not assigned in ${when}`;
+  const stateName = w.states.next === undefined ? 'an initial state' : 'the next state';
+  const text = message ?? `${missing} ${variables.length === 1 ? 'is' : 'are'} not assigned in ${stateName}`;
   const action = label === undefined ? '' : ` (${label.action})`;
   w.push(`${w.call('fail', span, JSON.stringify(text + action))};`);
 }
@@ -96,18 +96,18 @@ function copyVariables(w: CodeWriter, variables: readonly number[], from: string
  */
 function writeEvery(context: PlanContext, plan: Plan<'every'>): void {
   const { w } = context;
-  const [name, index, all] = [w.fresh('every'), w.fresh('i'), w.fresh('all')];
+  const [name, index, combinations] = [w.fresh('every'), w.fresh('i'), w.fresh('all')];
   const locals = plan.bounds.flatMap((bound) => bound.locals);
-  w.push(`const ${all} = [];`);
+  w.push(`const ${combinations} = [];`);
   writeLoops(w, plan.bounds, () => {
-    w.push(`${all}.push(${arrayCode(locals.map((local) => w.locals.get(local)?.name))});`);
+    w.push(`${combinations}.push(${arrayCode(locals.map((local) => w.locals.get(local)?.name))});`);
   });
   w.block(`function ${name}(${index})`, () => {
-    w.block(`if (${index} === ${all}.length)`, () => {
+    w.block(`if (${index} === ${combinations}.length)`, () => {
       writePlan(context, plan.next);
       w.push('return false;');
     });
-    w.push(`const ${arrayCode(locals.map((local) => declareLocal(w, local)))} = ${all}[${index}];`);
+    w.push(`const ${arrayCode(locals.map((local) => declareLocal(w, local)))} = ${combinations}[${index}];`);
     w.emitted.set(`goto ${plan.id}`, `(() => ${name}(${index} + 1))`);
     writePlan(context, plan.body);
   });
@@ -129,10 +129,10 @@ function writeComposeStep(context: PlanContext, { next, part, kept = [] }: Plan<
 
 /** Declares the variables of an intermediate state, and returns their prefix. */
 function declareIntermediateState(w: CodeWriter): string {
-  const middle = `${w.fresh('between')}_`;
+  const intermediate = `${w.fresh('between')}_`;
   // They are declared at the top level, because an enclosing LET definition may be evaluated in this state.
-  w.top.push(...declarationCode(w.state(middle)));
-  return middle;
+  w.topLevel.push(...declarationCode(w.state(intermediate)));
+  return intermediate;
 }
 
 /** An expression that is true if the plan reaches a state for which `onState` returns true. */
@@ -154,9 +154,9 @@ function reachesCode(
 export function writeEnabled(w: CodeWriter, { action }: Formula<'enabled'>): string {
   const prefix = `${w.fresh('e')}_`;
   const plan = buildPlan(action, w, 'ENABLED', true);
-  const steps = w.with({ states: { now: w.states.now, next: prefix } });
+  const stepWriter = w.with({ states: { now: w.states.now, next: prefix } });
   return reachesCode(
-    steps,
+    stepWriter,
     plan,
     { onState: (body) => body.push('return true;'), keptVariables: new Set() },
     w.state(prefix),
@@ -166,14 +166,14 @@ export function writeEnabled(w: CodeWriter, { action }: Formula<'enabled'>): str
 /** `A \cdot B` over a given step: whether A leads to a state from which B leads to the next state. */
 export function writeCompose(w: CodeWriter, { left, right }: Formula<'compose'>): string {
   const plan = buildPlan(left, w, '\\cdot');
-  const middle = declareIntermediateState(w);
-  const states = { now: middle, next: w.states.next };
+  const intermediate = declareIntermediateState(w);
+  const states = { now: intermediate, next: w.states.next };
   const onState: PlanContext['onState'] = ({ out }) => {
-    const then = w.with({ states, out });
-    then.push(`if (${then.boolean(right)}) return true;`);
+    const rightWriter = w.with({ states, out });
+    rightWriter.push(`if (${rightWriter.boolean(right)}) return true;`);
   };
-  const steps = w.with({ states: { now: w.states.now, next: middle } });
-  return reachesCode(steps, plan, { onState, keptVariables: w.facts.reads(right).now });
+  const stepWriter = w.with({ states: { now: w.states.now, next: intermediate } });
+  return reachesCode(stepWriter, plan, { onState, keptVariables: w.analysis.reads(right).now });
 }
 
 /** The names that are bound to constants. */
@@ -182,7 +182,7 @@ export type Constants = ReadonlySet<Local>;
 /**
  * Splits a next-state relation into leaves: one for each disjunct and each value of its parameters that range over
  * constant sets. `\E a \in Acceptor : Phase1b(a) \/ Phase2b(a)` has two leaves per acceptor. The generated code passes
- * each leaf's successor function to `add`, followed by what `memoCode` writes.
+ * each leaf's successor function to `add`, followed by the arguments that `memoCode` generates.
  *
  * @param memoCode undefined if the leaves are not memoized
  */
@@ -193,7 +193,7 @@ export function writeLeaves(
   memoCode: ((inner: CodeWriter, plan: Plan, constants: Constants) => string) | undefined,
   constants: Constants = new Set(),
 ): void {
-  const isConstant = (formula: Formula): boolean => w.facts.isFixed(formula, constants);
+  const isConstant = (formula: Formula): boolean => w.analysis.isFixed(formula, constants);
   if (plan.step === 'either') {
     for (const branch of plan.branches) writeLeaves(w, branch, onState, memoCode, constants);
   } else if (plan.step === 'each' && isConstant(plan.bound.set) && isSmallSet(plan.bound.set)) {
@@ -211,8 +211,8 @@ export function writeLeaves(
     for (const part of memoCode === undefined ? [plan] : splitDisjuncts(plan)) {
       const write = (inner: CodeWriter): undefined => {
         inner.push(...declarationCode(w.state('y')));
-        const steps = inner.with({ states: { now: 'x', next: 'y' }, out: inner.out });
-        writePlan({ w: steps, onState }, part);
+        const stepWriter = inner.with({ states: { now: 'x', next: 'y' }, out: inner.out });
+        writePlan({ w: stepWriter, onState }, part);
       };
       w.push(`add(${w.stateFunction(write, ['from', 'at', 'emit'])}, ${memoCode?.(w, part, constants)});`);
     }

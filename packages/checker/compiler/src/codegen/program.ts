@@ -67,12 +67,12 @@ export interface EmitOptions {
 export function emitProgram(lowered: Lowered, { labels, memo = true, operatorNames }: EmitOptions): Program {
   const { name, variables, texts, init, next, lowering, actions, uncounted, checkDeadlock } = lowered;
   const formulas = searchFormulas(lowered);
-  const effects = formulas.some((formula) => lowering.facts.hasEffects(formula));
+  const hasEffects = formulas.some((formula) => lowering.facts.hasEffects(formula));
   // Side effects make the result depend on the order of evaluation, so they rule out memoization. So does a nondeterministic
   // constant, such as `JavaTime`: the memoizing engine and each worker would evaluate it again.
   const isMemoized =
     memo &&
-    !effects &&
+    !hasEffects &&
     !isNondeterministic({ op: 'and', items: [...formulas, ...lowered.fairness], span: nowhere });
   const sets = isMemoized && next !== undefined ? growingSets([init, next]) : new Set<number>();
   const readSetContext = { lowering, variables, sets, order: stringOrder(texts) };
@@ -86,7 +86,7 @@ export function emitProgram(lowered: Lowered, { labels, memo = true, operatorNam
     lowering.facts = new StaticAnalysis();
     return assemble(writer, [`return ${text};`], { read: variables.length, write: variables.length });
   };
-  const { code, data } = write((w) => engineCode(w, lowered, labels, isMemoized, effects));
+  const { code, data } = write((w) => engineCode(w, lowered, labels, isMemoized, hasEffects));
   const engine = { name, variables, actions, uncounted, checkDeadlock };
   const names = variables.map((variable, index) => `x${index} ${variable}`).join(', ');
   const named = [...lowered.operators.values()].filter((item) => operatorNames?.has(item.name) ?? true);
@@ -99,7 +99,7 @@ export function emitProgram(lowered: Lowered, { labels, memo = true, operatorNam
       engine,
       texts,
       isMemoized,
-      cachesMembership: memo && !effects,
+      cachesMembership: memo && !hasEffects,
       sets: [...sets],
       functions: applied.map(({ variable }) => variable),
       get operators() {
@@ -130,7 +130,7 @@ function engineCode(
   lowered: Lowered,
   labels: boolean,
   isMemoized: boolean,
-  effects: boolean,
+  hasEffects: boolean,
 ): string {
   const { init, next, invariants, properties, view, symmetry } = lowered;
   const numbers = new Map(lowered.actions.map(({ name }, index) => [name, index]));
@@ -153,8 +153,8 @@ function engineCode(
   });
   const withChecks = (item: Named): string =>
     named(item, isMemoized ? { tests: checksCode(w, item.body) } : {});
-  const named = ({ name, body }: Named, more = {}): string =>
-    objectCode({ name: JSON.stringify(name), holds: w.predicate(body), ...more });
+  const named = ({ name, body }: Named, extraFields = {}): string =>
+    objectCode({ name: JSON.stringify(name), holds: w.predicate(body), ...extraFields });
   const all = (list: readonly Named[]): string => arrayCode(list.map((item) => named(item)));
   return objectCode({
     init: w.call('withTable', start),
@@ -171,7 +171,7 @@ function engineCode(
     view: view && w.stateFunction((inner) => inner.concrete(view.body)),
     symmetry: symmetry && w.thunk(symmetry.body),
     behaviour: behaviourCode(w, lowered),
-    hasEffects: effects,
+    hasEffects,
   });
 }
 
@@ -196,7 +196,7 @@ function propertyCode(w: CodeWriter, property: Property, isMemoized: boolean): s
 
 /** For a definition such as `Inv == TypeOK /\ Agreement`, the names of its conjuncts, if all are among these operators. */
 function namedConjuncts(
-  { facts }: CodeWriter,
+  { analysis }: CodeWriter,
   { parameters, body }: Definition,
   operators: readonly LoweredOperator[],
 ): readonly string[] | undefined {
@@ -204,7 +204,7 @@ function namedConjuncts(
   const names = body.items.map((item) => {
     if (item.op !== 'call' || item.arguments.length > 0 || item.enters !== undefined) return undefined;
     const { definition } = item;
-    if (!facts.isTruth(item) || facts.isRecursive(definition)) return undefined;
+    if (!analysis.isTruth(item) || analysis.isRecursive(definition)) return undefined;
     return operators.find(({ name, definition: lower }) => name === definition.name && lower() === definition)
       ?.name;
   });

@@ -19,7 +19,7 @@ import {
   requireSet,
   unionOfParts,
 } from '../builtins/sets.js';
-import { operations, truth } from '../builtins/table.js';
+import { operations, requireBoolean } from '../builtins/table.js';
 import { lazily } from '../cache.js';
 import type { Span } from '../parse/syntax.js';
 import { withContext } from '../values/context.js';
@@ -97,11 +97,11 @@ export const runtime: Readonly<Record<string, unknown>> = {
   withSeed,
   wordOf,
   run: Object.fromEntries(Array.from(operations, ([name, operation]) => [name, operation.run])),
-  truth,
+  requireBoolean,
   fail,
   unionOfParts,
   lazily,
-  // A lazy value would be evaluated after the prime has ended.
+  // The result is forced, because a lazy value would be evaluated later, outside the primed context.
   atNextLevel: (evaluate: () => Value, span: Span) =>
     withContext({ isPrimed: true }, () => concrete(evaluate(), span)),
   elementsOfTuple,

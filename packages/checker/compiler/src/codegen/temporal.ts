@@ -28,13 +28,13 @@ export function behaviourCode(w: CodeWriter, { fairness, properties }: Lowered):
   });
 }
 
-/** What encloses a part of a temporal formula. */
+/** The context of a subformula of a temporal formula. */
 interface Scope {
   /** Wraps a formula in the enclosing LET definitions. */
   readonly wrap: (inner: Formula) => Formula;
   /** The names that the enclosing quantifiers bind. */
   readonly constants: Constants;
-  /** Whether the atoms are worth memoizing, which takes more code. */
+  /** Whether to memoize the atoms, which generates more code. */
   readonly isMemoized: boolean;
 }
 
@@ -51,8 +51,8 @@ function temporalCode(w: CodeWriter, formula: Formula, scope: Scope): string {
     const name = w.temporary(condition);
     return junction('or', [junction('and', [name, consequent]), junction('and', [not(name), alternative])]);
   };
-  if (!w.facts.isTemporal(formula)) {
-    const isStep = w.facts.reads(wrap(formula)).next.size > 0;
+  if (!w.analysis.isTemporal(formula)) {
+    const isStep = w.analysis.reads(wrap(formula)).next.size > 0;
     const isAngle = formula.op === 'and' && isAngleAction(formula);
     const predicate = wrap(isAngle ? subscriptFirst(formula) : formula);
     const holds = w.predicate(predicate);
@@ -119,10 +119,10 @@ function expandQuantifier(
 ): string {
   const sets = bounds.map((bound) => {
     const set = wrap(bound.set);
-    const { now, next } = w.facts.reads(set);
+    const { now, next } = w.analysis.reads(set);
     if (now.size + next.size === 0) return { ...bound, locals: bound.locals.toReversed(), set };
-    const what = `quantifying over the non-constant set \`${set.span.text}\` in a temporal formula`;
-    throw unsupportedAt(what, span);
+    const construct = `quantifying over the non-constant set \`${set.span.text}\` in a temporal formula`;
+    throw unsupportedAt(construct, span);
   });
   const scope = {
     wrap,

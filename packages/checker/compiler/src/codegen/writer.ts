@@ -58,7 +58,7 @@ export type Body = (inner: CodeWriter) => string | undefined;
 
 const concreteKinds: ReadonlySet<string> = new Set('constant variable set tuple map choose'.split(' '));
 
-/** What the code generator needs to know about a specification. */
+/** The parts of a specification that the code generator uses. */
 export interface CodegenInput extends Pick<Lowered, 'lowering' | 'variables' | 'texts'> {
   /** The variables that hold growing sets. */
   readonly sets: ReadonlySet<number>;
@@ -80,11 +80,11 @@ export class CodeWriter {
   readonly write: (w: CodeWriter, formula: Formula, render: Render) => string;
   readonly states: StatePrefixes = topLevelStates;
   readonly out: Lines = [];
-  readonly facts: StaticAnalysis;
+  readonly analysis: StaticAnalysis;
   readonly locals: Map<Local, LocalVariable> = new Map();
-  readonly inner: Map<Definition, LetDefinition> = new Map();
+  readonly letDefinitions: Map<Definition, LetDefinition> = new Map();
   /** The program's top-level functions and variables. */
-  readonly top: Lines = [];
+  readonly topLevel: Lines = [];
   /** The functions of recursive operators, with the locations of their definitions. */
   readonly recursions: Map<string, Span> = new Map();
   /**
@@ -103,7 +103,7 @@ export class CodeWriter {
 
   constructor({ lowering, variables, sets, texts, memo = true }: CodegenInput, write: CodeWriter['write']) {
     this.lowering = lowering;
-    this.facts = lowering.facts;
+    this.analysis = lowering.facts;
     this.variables = variables;
     this.sets = sets;
     this.memo = memo;
@@ -122,16 +122,16 @@ export class CodeWriter {
 
   /** A Boolean expression. It fails at run time if the value is not TRUE or FALSE. */
   boolean(formula: Formula): string {
-    if (this.facts.isTruth(formula)) return this.value(formula);
+    if (this.analysis.isTruth(formula)) return this.value(formula);
     // Check each branch separately, because some may be known to be Boolean.
     if (['if', 'case', 'let', 'prime'].includes(formula.op)) return this.write(this, formula, asBoolean);
-    return this.call('truth', this.value(formula), formula.span);
+    return this.call('requireBoolean', this.value(formula), formula.span);
   }
 
   /** An expression for a concrete value, which contains nothing lazy and can be stored in a set, function or state. */
   concrete(formula: Formula): string {
     const text = this.value(formula);
-    const isConcrete = concreteKinds.has(formula.op) || this.facts.isTruth(formula);
+    const isConcrete = concreteKinds.has(formula.op) || this.analysis.isTruth(formula);
     return isConcrete ? text : this.call('concrete', text, formula.span);
   }
 
@@ -270,7 +270,7 @@ export function assemble(w: CodeWriter, main: Lines, arrays: Readonly<Record<str
   );
   const imports = Array.from(w.runtimeImports, ([name, variable]) => `const ${variable} = R.${name};`);
   return {
-    code: indented([...imports, ...numbered, ...w.top, ...main]),
+    code: indented([...imports, ...numbered, ...w.topLevel, ...main]),
     data: {
       spans: Array.from(w.spans.keys(), (span) => ({ ...span, text: span.text.slice(0, 200) })),
       constants: [...w.constants.keys()],

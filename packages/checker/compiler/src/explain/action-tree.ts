@@ -30,7 +30,7 @@ export interface ConstrainedAction {
 /** Definitions are inlined at each use, which can take exponential space. */
 const maxNodes = 20_000;
 
-class TooLarge extends Error {}
+class TreeTooLargeError extends Error {}
 
 /** Compiles an action for `nearestPath`. Undefined if it is too large. */
 export function compileActionTree(source: ConstrainedAction, context: QueryContext): ActionTree | undefined {
@@ -41,14 +41,14 @@ export function compileActionTree(source: ConstrainedAction, context: QueryConte
     const part = (inner: CodeWriter, definition: Definition): string =>
       tree.inline(inner, callWithArrayArguments(inner, definition), top);
     const root = w.function(['v'], (inner) => {
-      const after = constraints.map((definition) =>
+      const constraintNodes = constraints.map((definition) =>
         node(inner, 'constraint', () => ({
           readsTrace: tree.readsTrace(inner, definition.body),
           body: part(inner, definition),
         })),
       );
       const steps = [action, ...actionConstraints].map((definition) => part(inner, definition));
-      return node(inner, 'and', () => ({ items: arrayCode([...steps, ...after]) }));
+      return node(inner, 'and', () => ({ items: arrayCode([...steps, ...constraintNodes]) }));
     });
     const enter = w.function(['now', 'next'], (inner) => {
       for (const index of context.variables.keys())
@@ -60,7 +60,7 @@ export function compileActionTree(source: ConstrainedAction, context: QueryConte
   try {
     return loadQueryCode(context, write) as ActionTree;
   } catch (error) {
-    if (error instanceof TooLarge) return undefined;
+    if (error instanceof TreeTooLargeError) return undefined;
     throw error;
   }
 }
@@ -84,9 +84,9 @@ function withDefinitionsInScope(body: Formula, { definitions }: NodeScope): Form
   return { op: 'let', definitions, body, span: body.span };
 }
 
-function variableReads({ facts }: CodeWriter, formulas: readonly Formula[]): Fields {
+function variableReads({ analysis }: CodeWriter, formulas: readonly Formula[]): Fields {
   const indices = (state: 'now' | 'next'): string =>
-    JSON.stringify([...new Set(formulas.flatMap((formula) => [...facts.reads(formula)[state]]))]);
+    JSON.stringify([...new Set(formulas.flatMap((formula) => [...analysis.reads(formula)[state]]))]);
   return { now: indices('now'), next: indices('next') };
 }
 
@@ -100,10 +100,10 @@ class TreeWriter {
     this.#position = position;
   }
 
-  readsTrace({ facts }: CodeWriter, formula: Formula): boolean {
+  readsTrace({ analysis }: CodeWriter, formula: Formula): boolean {
     const position = this.#position;
     if (position === undefined) return false;
-    return position === 'level' ? facts.hasEffects(formula) : facts.reads(formula).now.has(position);
+    return position === 'level' ? analysis.hasEffects(formula) : analysis.reads(formula).now.has(position);
   }
 
   /** The body of a definition. Arguments are passed by name, so they can be actions, or variables that the body assigns. */
@@ -124,14 +124,14 @@ class TreeWriter {
   }
 
   #part(w: CodeWriter, formula: Formula, scope: NodeScope): string {
-    if (++this.#nodes > maxNodes) throw new TooLarge();
+    if (++this.#nodes > maxNodes) throw new TreeTooLargeError();
     if (formula.op === 'and') return this.#junction(w, formula, scope);
     if (formula.op === 'let') {
       for (const definition of formula.definitions) this.#bindings.set(definition, scope.bindings);
       const definitions = [...scope.definitions, ...formula.definitions];
       return this.#part(w, formula.body, { ...scope, definitions });
     }
-    const isAction = w.facts.reads(formula).next.size > 0;
+    const isAction = w.analysis.reads(formula).next.size > 0;
     const shouldExpand = isAction || this.readsTrace(w, formula);
     return (
       (shouldExpand ? this.#expand(w, formula, scope, isAction) : undefined) ?? this.#test(w, formula, scope)
@@ -156,7 +156,9 @@ class TreeWriter {
       case 'call': {
         const { definition } = formula;
         const isUserDefined = definition.inner || definition.action !== undefined;
-        return isUserDefined && !w.facts.isRecursive(definition) ? this.inline(w, formula, scope) : undefined;
+        return isUserDefined && !w.analysis.isRecursive(definition)
+          ? this.inline(w, formula, scope)
+          : undefined;
       }
       case 'compose':
         return node(w, 'compose', (inner) => ({
@@ -178,7 +180,7 @@ class TreeWriter {
   }
 
   #test(w: CodeWriter, formula: Formula, scope: NodeScope): string {
-    const { now, next } = w.facts.reads(formula);
+    const { now, next } = w.analysis.reads(formula);
     const bindings = scope.bindings.map(
       ([name, value]): Binding => [name, withDefinitionsInScope(value, scope)],
     );
@@ -187,7 +189,7 @@ class TreeWriter {
       isSelector:
         this.readsTrace(inner, formula) && [...now, ...next].every((item) => item === this.#position),
       holds: inner.function([], (out) => out.boolean(withDefinitionsInScope(formula, scope))),
-      why: boundExplainerCode(inner, bindings, withDefinitionsInScope(formula, scope)),
+      explainer: boundExplainerCode(inner, bindings, withDefinitionsInScope(formula, scope)),
     }));
   }
 
@@ -256,9 +258,10 @@ class TreeWriter {
     const component = (inner: CodeWriter, of: Formula): string => {
       const text = `UNCHANGED ${/^\w+$/.test(of.span.text) ? of.span.text : `(${of.span.text})`}`;
       const test: Formula = { op: 'unchanged', of, span: { ...span, text } };
-      const same: Formula = { op: 'set', elements: [of], span };
+      const singleton: Formula = { op: 'set', elements: [of], span };
       return (
-        this.#assign(inner, test, { op: 'prime', of, span }, same, scope) ?? this.#test(inner, test, scope)
+        this.#assign(inner, test, { op: 'prime', of, span }, singleton, scope) ??
+        this.#test(inner, test, scope)
       );
     };
     return node(w, 'and', (inner) => ({

@@ -1,6 +1,6 @@
 import { set } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { loadSpec, moduleOf, onePaxos } from '../../test/support.js';
+import { loadSpec, moduleOf, paxosOneConstants } from '../../test/support.js';
 import { evaluator, loadModules } from '../index.js';
 
 describe('a query', () => {
@@ -16,13 +16,16 @@ describe('a query', () => {
 describe('ASSUME', () => {
   it('is checked for the given constants', async () => {
     const modules = await loadSpec('MCPaxosOne');
-    const good = evaluator(modules, 'MCPaxosOne', onePaxos).assumptions();
+    const good = evaluator(modules, 'MCPaxosOne', paxosOneConstants).assumptions();
     expect(good.map(({ name, holds }) => [name, holds])).toEqual([
       ['QuorumAssumption', true],
       ['BallotAssumption', true],
       ['NoneAssumption', true],
     ]);
-    const bad = evaluator(modules, 'MCPaxosOne', { ...onePaxos, Quorum: set([set([])]) }).assumptions();
+    const bad = evaluator(modules, 'MCPaxosOne', {
+      ...paxosOneConstants,
+      Quorum: set([set([])]),
+    }).assumptions();
     expect(bad.filter(({ holds }) => !holds)).toEqual([
       expect.objectContaining({
         name: 'QuorumAssumption',
@@ -34,7 +37,7 @@ describe('ASSUME', () => {
   it('requires a value for every constant, and rejects unknown constants', async () => {
     const modules = await loadSpec('Consensus');
     expect(() => evaluator(modules, 'Consensus', {})).toThrow('the constant Value has no value');
-    expect(() => evaluator(modules, 'Consensus', onePaxos)).toThrow(
+    expect(() => evaluator(modules, 'Consensus', paxosOneConstants)).toThrow(
       'Acceptor is not an assignable constant of module Consensus',
     );
   });

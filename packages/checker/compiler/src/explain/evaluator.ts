@@ -7,7 +7,7 @@ import {
   type Place,
   type TlaValue,
 } from '@synod/tla';
-import { truth } from '../builtins/table.js';
+import { requireBoolean } from '../builtins/table.js';
 import { getOrCompute } from '../cache.js';
 import { tableRunner } from '../codegen/run.js';
 import type { Definition, Formula } from '../ir/formula.js';
@@ -39,11 +39,11 @@ import {
 } from './explainers.js';
 import {
   type ActionTree,
-  byNearness,
+  compareByDistance,
+  countSatisfied,
   falseConditions,
   nearestPath,
   type SearchStart,
-  satisfiedOn,
 } from './nearest-step.js';
 import {
   asDefinition,
@@ -57,7 +57,7 @@ import {
 export type State = { readonly [variable: string]: TlaValue };
 
 /** The results of a finished search, which a POSTCONDITION can read with `TLCGet`. */
-export interface EndedRun extends Pick<EngineExploration, 'distinct' | 'depth'> {
+export interface FinishedRun extends Pick<EngineExploration, 'distinct' | 'depth'> {
   /** Undefined if the number of generated states is unknown. */
   readonly generated: number | undefined;
   /** Whether `depth` may exceed the diameter, as it can after a depth-first search. */
@@ -165,7 +165,7 @@ export function evaluator(
   root: string,
   constants: { readonly [name: string]: TlaValue },
   overrides: Pick<Overrides, 'substitutions'> & Pick<Config, 'texts'> = {},
-  finished?: EndedRun,
+  finished?: FinishedRun,
 ): Evaluator {
   const config = { ...overrides, constants, texts: overrides.texts ?? stringsIn(constants) };
   const { file } = modules.get(root) ?? { file: `${root}.tla` };
@@ -175,11 +175,11 @@ export function evaluator(
   const { scope, variables } = linked;
   const unknown = Object.keys(constants).find((name) => !lowering.constants.has(name));
   if (unknown !== undefined) {
-    const message = `${unknown} is not an assignable constant of module ${root}`;
-    throw new InputError('tla-constant', message);
+    throw new InputError('tla-constant', `${unknown} is not an assignable constant of module ${root}`);
   }
-  const [noState, noNext] = [variables.map(missingValue), variables.map((name) => missingValue(`${name}'`))];
-  const context: QueryContext = { lowering, variables, texts, noNext };
+  const nowPlaceholders = variables.map(missingValue);
+  const nextPlaceholders = variables.map((name) => missingValue(`${name}'`));
+  const context: QueryContext = { lowering, variables, texts, nextPlaceholders };
   const find = queryFinder(scope, context);
   const read = stateReader(variables);
   const withTable = tableRunner(new InternTable(texts));
@@ -197,28 +197,28 @@ export function evaluator(
       const query = typeof target === 'string' ? find(target, parameters) : target;
       return withTable(() => {
         const operands = parameters.map((item) => fromTla(item));
-        const [now, next] = [before ? read(before) : noState, after ? read(after) : noNext];
+        const [now, next] = [before ? read(before) : nowPlaceholders, after ? read(after) : nextPlaceholders];
         return withLocation(query.span, () => withRun(() => evaluateQuery(query, operands, now, next)));
       });
     };
-  const holds = lift(({ value, span }, ...inputs) => truth(value(...inputs), span));
-  const explaining = (guardsOnly: boolean) =>
+  const holds = lift(({ value, span }, ...inputs) => requireBoolean(value(...inputs), span));
+  const createExplainer = (guardsOnly: boolean) =>
     lift(({ explainer }, ...inputs) => explain(explainer(...inputs), { bindings: {}, guardsOnly }));
-  const [explained, explainGuards] = [explaining(false), explaining(true)];
+  const [explainFormula, explainGuards] = [createExplainer(false), createExplainer(true)];
   const guards: Evaluator['explainGuards'] = (name, actuals, before) => explainGuards(name, before, actuals);
   return {
     variables,
     evaluate: lift(({ value, span }, ...inputs) => toTla(value(...inputs), span)),
     holds: (name, actuals, before, after) => holds(name, before, actuals, after),
     explainStep: (name, actuals, before, after) => {
-      const found = explained(name, before, actuals, after);
-      return found.holds ? { holds: true } : { holds: false, conjuncts: found.conjuncts };
+      const verdict = explainFormula(name, before, actuals, after);
+      return verdict.holds ? { holds: true } : { holds: false, conjuncts: verdict.conjuncts };
     },
     explainGuards: guards,
     ...eventExplainers(scope, context, read, (work) => withTable(() => withRun(work)), guards),
     explainValue: (...target) => {
-      const found = explained(...target);
-      return { holds: found.holds, conjuncts: found.conjuncts };
+      const verdict = explainFormula(...target);
+      return { holds: verdict.holds, conjuncts: verdict.conjuncts };
     },
     assumptions: () =>
       linked.assumptions.map(({ scope: assumptionScope, statement: { name, body } }) => {
@@ -259,7 +259,7 @@ function definitionNamed(name: string, scope: Scope, { lowering }: QueryContext)
   return lowerDefinition(entity, lowering);
 }
 
-/** @param guards the fallback for an action that is too large to search */
+/** Implements `explainEvent` and `explainUnmatched`. @param guards the fallback for an action that is too large to search */
 function eventExplainers(
   scope: Scope,
   context: QueryContext,
@@ -271,7 +271,7 @@ function eventExplainers(
   const trees = new Map<string, ActionTree | null>();
   return {
     explainEvent: (name, actuals, before, mismatches) => {
-      const found = withTable(() => {
+      const explanation = withTable(() => {
         const action = asDefinition(definitionNamed(name, scope, context), context);
         // A wrong number of parameters is an error, which `guards` reports.
         if (action.parameters.length !== actuals.length) return undefined;
@@ -279,7 +279,7 @@ function eventExplainers(
         const start = { state: read(before), parameters: actuals.map((item) => fromTla(item)), mismatches };
         return tree === null ? undefined : explainEvent(tree, start);
       });
-      return found ?? { ...guards(name, actuals, before), mismatches: mismatches([]) };
+      return explanation ?? { ...guards(name, actuals, before), mismatches: mismatches([]) };
     },
     explainUnmatched: (traceSpec, states) =>
       withTable(() => {
@@ -320,18 +320,18 @@ function explainEvent(tree: ActionTree, start: SearchStart): EventExplanation | 
   if (path === undefined) return undefined;
   const conjuncts = falseConditions(tree, start, path);
   const { failed, mismatches } = path;
-  return { holds: failed.length === 0, conjuncts, satisfied: satisfiedOn(tree, path), mismatches };
+  return { holds: failed.length === 0, conjuncts, satisfied: countSatisfied(tree, path), mismatches };
 }
 
 function explainUnmatched(
   tree: ActionTree,
   starts: readonly SearchStart[],
 ): UnmatchedExplanation | undefined {
-  const found = starts.flatMap((start, index) => {
+  const candidates = starts.flatMap((start, index) => {
     const path = nearestPath(tree, start);
     return path === undefined || path.failed.length === 0 ? [] : [{ start, index, path }];
   });
-  const [best] = found.toSorted((item, rival) => byNearness(item.path, rival.path));
+  const [best] = candidates.toSorted((item, other) => compareByDistance(item.path, other.path));
   return best && { index: best.index, conjuncts: falseConditions(tree, best.start, best.path) };
 }
 
@@ -352,11 +352,11 @@ function withLocation<Result>(span: Span, evaluate: () => Result): Result {
 }
 
 /** Returns a function that evaluates with the `TLCGet` values and the output of a finished search, if there is one. */
-function finishedRunContext(run?: EndedRun): <Result>(work: () => Result) => Result {
+function finishedRunContext(run?: FinishedRun): <Result>(work: () => Result) => Result {
   const { generated, distinct = 0, depth = 0, seconds = 0 } = run ?? {};
-  const known = generated === undefined ? {} : { generated };
+  const generatedField = generated === undefined ? {} : { generated };
   const diameter = run?.isDiameterUnknown === true ? {} : { diameter: depth };
-  const stats = { distinct, ...known, ...diameter, queue: 0, duration: Math.floor(seconds) };
+  const stats = { distinct, ...generatedField, ...diameter, queue: 0, duration: Math.floor(seconds) };
   const tlcGet = run && tlcGetValues(stats, 0, true);
   const registers = new Map(run?.registers);
   return (work) => withContext({ print: run?.print, tlcGet, registers }, work);

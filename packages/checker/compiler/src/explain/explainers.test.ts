@@ -1,6 +1,6 @@
 import { key, mapping, modelValue, set, type TlaValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { loadSpec, moduleOf, onePaxos } from '../../test/support.js';
+import { loadSpec, moduleOf, paxosOneConstants } from '../../test/support.js';
 import { type Conjunct, type Evaluator, evaluator, type State } from '../index.js';
 
 const [a1, v1, None] = ['a1', 'v1', 'None'].map(modelValue) as [symbol, symbol, symbol];
@@ -25,7 +25,7 @@ function lines(conjuncts: readonly Conjunct[], indent = ''): string[] {
   ]);
 }
 
-function whyNot(
+function failingConjuncts(
   spec: Evaluator,
   action: string,
   parameters: readonly TlaValue[],
@@ -46,15 +46,15 @@ const vote: readonly [State, State] = [
 
 describe('explaining a step of Paxos', () => {
   it('accepts a valid step', async () => {
-    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
-    expect(whyNot(spec, 'Phase2b', [a1], ...vote)).toEqual(['holds']);
+    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', paxosOneConstants);
+    expect(failingConjuncts(spec, 'Phase2b', [a1], ...vote)).toEqual(['holds']);
   });
 
   it('names exactly the guard that was changed', async () => {
     const modules = await loadSpec('Paxos', (_, text) =>
       text.replace('m.bal >= maxBal[a]\n      /\\ maxBal', 'm.bal > maxBal[a]\n      /\\ maxBal'),
     );
-    const spec = evaluator(modules, 'Paxos', onePaxos);
+    const spec = evaluator(modules, 'Paxos', paxosOneConstants);
     const explanation = spec.explainStep('Phase2b', [a1], ...vote);
     expect(explanation.holds).toBe(false);
     expect(explanation).toMatchObject({
@@ -76,32 +76,34 @@ describe('explaining a step of Paxos', () => {
     ['acc |-> a, bal |-> m.bal, val |-> m.val])', 'acc |-> a, bal |-> 1, val |-> m.val])', 121],
   ])('names the conjunct in which %s was changed to %s', async (from, to, line) => {
     const modules = await loadSpec('Paxos', (_, text) => text.replace(from, to));
-    const explanation = evaluator(modules, 'Paxos', onePaxos).explainStep('Phase2b', [a1], ...vote);
+    const explanation = evaluator(modules, 'Paxos', paxosOneConstants).explainStep('Phase2b', [a1], ...vote);
     expect(explanation).toMatchObject({ holds: false, conjuncts: [{ place: { line } }] });
     expect(explanation).toHaveProperty('conjuncts.length', 1);
   });
 
   it('names the quantifier whose set is empty', async () => {
-    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
+    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', paxosOneConstants);
     const start = paxosState(-1, -1, None, []);
-    expect(whyNot(spec, 'Phase1b', [a1], start, start)).toEqual([
+    expect(failingConjuncts(spec, 'Phase1b', [a1], start, start)).toEqual([
       '81: \\E m \\in msgs {a = a1} (msgs is empty)',
     ]);
   });
 
   it('names an operator call, with the failing conjunct of its body below it', async () => {
-    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
+    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', paxosOneConstants);
     const start = paxosState(-1, -1, None, []);
-    expect(whyNot(spec, 'Phase1a', [0], start, start)).toEqual([
+    expect(failingConjuncts(spec, 'Phase1a', [0], start, start)).toEqual([
       '73: Send([type |-> "1a", bal |-> b]) {b = 0}',
       '  67: msgs\' = msgs \\cup {m} {m = [bal |-> 0, type |-> "1a"]} (left is {}, right is {[bal |-> 0, type |-> "1a"]})',
     ]);
   });
 
   it('names the variables that violate UNCHANGED, and the witness that violates ~ \\E', async () => {
-    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
+    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', paxosOneConstants);
     const [before, after] = vote;
-    expect(whyNot(spec, 'Phase2a', [0, v1], before, { ...after, msgs: before['msgs'] ?? [] })).toEqual([
+    expect(
+      failingConjuncts(spec, 'Phase2a', [0, v1], before, { ...after, msgs: before['msgs'] ?? [] }),
+    ).toEqual([
       '96: ~ \\E m \\in msgs : m.type = "2a" /\\ m.bal = b {b = 0, v = v1, m = [bal |-> 0, type |-> "2a", val |-> v1]}',
       '102: \\E m \\in Q1b {b = 0, v = v1, Q = {a1}, a = a1} (Q1b is empty)',
       '108: UNCHANGED <<maxBal, maxVBal, maxVal>> {b = 0, v = v1} (maxVBal changes, maxVal changes)',
@@ -109,7 +111,7 @@ describe('explaining a step of Paxos', () => {
   });
 
   it('covers every disjunct of Next', async () => {
-    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
+    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', paxosOneConstants);
     const [before] = vote;
     const explanation = spec.explainStep('Next', [], before, { ...before, msgs: set([]) });
     const named = explanation.holds ? [] : explanation.conjuncts.map(({ text }) => text);
@@ -119,7 +121,7 @@ describe('explaining a step of Paxos', () => {
 
 describe('explaining a formula', () => {
   const state = { x: 1, y: [2, 3] };
-  const why = async (formula: string, units = ''): Promise<string[]> => {
+  const explainFormula = async (formula: string, units = ''): Promise<string[]> => {
     const spec = await moduleOf(`${units}${units === '' ? '' : '\n'}D ==\n  ${formula}`);
     const { holds, conjuncts } = spec.explainValue('D', state);
     return [String(holds), ...lines(conjuncts)];
@@ -154,11 +156,11 @@ describe('explaining a formula', () => {
     ['~ (x = 1)', ['false', '6: ~ (x = 1) {}']],
     ['x > 1 \\* not so', ['false', '6: x > 1 {}']],
   ])('%s', async (formula, expected) => {
-    expect(await why(formula)).toEqual(expected);
+    expect(await explainFormula(formula)).toEqual(expected);
   });
 
   it('descends into definitions', async () => {
-    expect(await why('Op(x) /\\ Zero', 'Op(a) == a > 0 /\\ a > 1\nZero == x = 0')).toEqual([
+    expect(await explainFormula('Op(x) /\\ Zero', 'Op(a) == a > 0 /\\ a > 1\nZero == x = 0')).toEqual([
       'false',
       '8: Op(x) {}',
       '  5: a > 1 {a = 1}',
@@ -213,7 +215,7 @@ Then == (x' = x + 1 /\\ UNCHANGED y) \\cdot (x' = x * 2 /\\ UNCHANGED y)`;
     ['Then', [], ["17: (x' = x + 1 /\\ UNCHANGED y) \\cdot (x' = x * 2 /\\ UNCHANGED y) {}"]],
   ])('%s is explained in a step', async (action, parameters, expected) => {
     const spec = await moduleOf(units, { Counter: counter });
-    expect(whyNot(spec, action, parameters, before, after)).toEqual(expected);
+    expect(failingConjuncts(spec, action, parameters, before, after)).toEqual(expected);
   });
 
   it.each<readonly [string, readonly string[]]>([
@@ -242,12 +244,12 @@ Then == (x' = x + 1 /\\ UNCHANGED y) \\cdot (x' = x * 2 /\\ UNCHANGED y)`;
 
 describe('the guards of an action', () => {
   it('hold if the action is enabled', async () => {
-    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
+    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', paxosOneConstants);
     expect(spec.explainGuards('Phase1b', [a1], paxosState(-1, -1, None, [m1a])).holds).toBe(true);
   });
 
   it('are named if false, with the closest witness', async () => {
-    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
+    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', paxosOneConstants);
     const { holds, conjuncts } = spec.explainGuards('Phase1b', [a1], paxosState(0, -1, None, [m1a]));
     expect(holds).toBe(false);
     expect(conjuncts.map(({ text, bindings }) => [text, bindings['m']])).toEqual([
@@ -256,7 +258,7 @@ describe('the guards of an action', () => {
   });
 
   it('report an empty quantifier domain', async () => {
-    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
+    const spec = evaluator(await loadSpec('Paxos'), 'Paxos', paxosOneConstants);
     const { conjuncts } = spec.explainGuards('Phase1b', [a1], paxosState(-1, -1, None, []));
     expect(conjuncts.map(({ text, note }) => [text, note])).toEqual([['\\E m \\in msgs', 'msgs is empty']]);
   });

@@ -119,13 +119,13 @@ type Detail = readonly [of: Formula, value: () => Value];
 /** Explains a formula that is not split into parts. @public */
 export function explainAtomic(
   context: ExplainContext,
-  of: Formula,
+  formula: Formula,
   holds: boolean,
   ...details: readonly Detail[]
 ): Verdict {
-  if (holds) return verdict(true, conjunctOf(of, context));
-  const sides = of.op === 'unchanged' ? [] : details.map(sideOf);
-  const conjunct = conjunctOf(of, context, noteOn(of, details, sides));
+  if (holds) return verdict(true, conjunctOf(formula, context));
+  const sides = formula.op === 'unchanged' ? [] : details.map(sideOf);
+  const conjunct = conjunctOf(formula, context, failureNote(formula, details, sides));
   return verdict(false, sides.length === 0 ? conjunct : { ...conjunct, sides });
 }
 
@@ -156,12 +156,16 @@ function oneLine(text: string): string {
 }
 
 /** A short note on why an equation or an UNCHANGED is false. */
-function noteOn(of: Formula, details: readonly Detail[], [left, right]: readonly Side[]): string | undefined {
-  if (of.op === 'unchanged') {
+function failureNote(
+  formula: Formula,
+  details: readonly Detail[],
+  [left, right]: readonly Side[],
+): string | undefined {
+  if (formula.op === 'unchanged') {
     const changed = details.filter(([, isSame]) => isSame() === false);
     return changed.map(([component]) => `${oneLine(component.span.text)} changes`).join(', ');
   }
-  const isEquation = of.op === 'builtin' && of.name === '=';
+  const isEquation = formula.op === 'builtin' && formula.name === '=';
   return isEquation && left && right ? `left is ${left.value}, right is ${right.value}` : undefined;
 }
 
@@ -202,7 +206,7 @@ export function explainConjunction(
   };
 }
 
-/** Reports the first true disjunct, or else what fails in each disjunct. @public */
+/** Reports the first true disjunct, or else the false conjuncts of each disjunct. @public */
 export function explainDisjunction(
   context: ExplainContext,
   _: Formula,
@@ -214,11 +218,11 @@ export function explainDisjunction(
     if (result.holds) return result;
     verdicts.push(result);
   }
-  return { ...verdicts.reduce(closer), conjuncts: verdicts.flatMap((result) => result.conjuncts) };
+  return { ...verdicts.reduce(closerVerdict), conjuncts: verdicts.flatMap((result) => result.conjuncts) };
 }
 
 /** The verdict that is closer to TRUE: it has more true conjuncts or, in a tie, fails later. */
-function closer(a: Verdict, b: Verdict): Verdict {
+function closerVerdict(a: Verdict, b: Verdict): Verdict {
   return (b.satisfied - a.satisfied || b.reached - a.reached) > 0 ? b : a;
 }
 
@@ -231,47 +235,47 @@ function closer(a: Verdict, b: Verdict): Verdict {
  */
 export function explainQuantifier(
   context: ExplainContext,
-  of: Formula<'forall' | 'exists'>,
+  formula: Formula<'forall' | 'exists'>,
   sets: readonly (readonly ConcreteValue[])[],
   holds: (...elements: readonly ConcreteValue[]) => boolean,
   enter: (...elements: readonly ConcreteValue[]) => Explainer,
 ): Verdict {
-  const isForAll = of.op === 'forall';
+  const isForAll = formula.op === 'forall';
   let best: Verdict | undefined;
-  let tried = 0;
+  let elementCount = 0;
   for (const elements of product(sets.map(inPrintOrder))) {
-    tried += 1;
-    if ((isForAll || tried > maxWitnesses) && holds(...elements) === isForAll) continue;
+    elementCount += 1;
+    if ((isForAll || elementCount > maxWitnesses) && holds(...elements) === isForAll) continue;
     const result = enter(...elements)(context);
     // A `\A` that partly holds ranks no closer to TRUE than one that does not hold at all.
     if (isForAll) return { ...result, satisfied: 0, reached: 0 };
     if (result.holds) return result;
-    best = best === undefined ? result : closer(best, result);
+    best = best === undefined ? result : closerVerdict(best, result);
   }
-  return best ?? verdict(isForAll, quantifierHead(of, context, tried === 0));
+  return best ?? verdict(isForAll, quantifierHead(formula, context, elementCount === 0));
 }
 
-const ordered = new WeakMap<readonly ConcreteValue[], readonly ConcreteValue[]>();
+const printOrderCache = new WeakMap<readonly ConcreteValue[], readonly ConcreteValue[]>();
 
 /** Sorts elements in the order in which they are printed. Of equally close witnesses, the first is reported. */
 export function inPrintOrder(elements: readonly ConcreteValue[]): readonly ConcreteValue[] {
-  return getOrCompute(ordered, elements, () =>
+  return getOrCompute(printOrderCache, elements, () =>
     set(elements.map((element) => toTla(element))).elements.map((value) => fromTla(value)),
   );
 }
 
 /** The quantifier itself, without its body. */
 function quantifierHead(
-  of: Formula<'forall' | 'exists'>,
+  formula: Formula<'forall' | 'exists'>,
   context: ExplainContext,
   isEmpty: boolean,
 ): Conjunct {
-  const { bounds, span } = of;
+  const { bounds, span } = formula;
   const last = bounds.at(-1)?.span as Span;
   const head = span.text.slice(0, span.text.indexOf(last.text) + last.text.length);
   const sets = bounds.map((bound) => oneLine(bound.set.span.text));
   const note = isEmpty ? `${sets.join(' or ')} is empty` : undefined;
-  return { ...conjunctOf(of, context, note), text: oneLine(head) };
+  return { ...conjunctOf(formula, context, note), text: oneLine(head) };
 }
 
 /** The kinds of formulas that are explained by their parts. */
@@ -280,49 +284,53 @@ const compoundKinds: ReadonlySet<string> = new Set('and or forall exists if case
 /** @public */
 export function explainImplication(
   context: ExplainContext,
-  of: Formula<'builtin'>,
+  formula: Formula<'builtin'>,
   premise: boolean,
   conclusion: Explainer,
 ): Verdict {
-  if (!premise) return verdict(true, conjunctOf(of, context));
+  if (!premise) return verdict(true, conjunctOf(formula, context));
   const right = explain(conclusion, context);
-  const [only, second] = right.conjuncts;
-  const inner = of.arguments[1] as Formula;
+  const [first, second] = right.conjuncts;
+  const inner = formula.arguments[1] as Formula;
   // A compound conclusion is reported by its own conjuncts.
   const isCompound = compoundKinds.has(inner.op === 'builtin' ? inner.name : inner.op);
-  if (isCompound || only === undefined || second !== undefined) return right;
-  const { bindings, note, because } = only;
-  return { ...right, conjuncts: [conjunctOf(of, { ...context, bindings }, note, because)] };
+  if (isCompound || first === undefined || second !== undefined) return right;
+  const { bindings, note, because } = first;
+  return { ...right, conjuncts: [conjunctOf(formula, { ...context, bindings }, note, because)] };
 }
 
 /** @public */
-export function explainCall(context: ExplainContext, of: Formula<'call'>, definition: Explainer): Verdict {
+export function explainCall(
+  context: ExplainContext,
+  formula: Formula<'call'>,
+  definition: Explainer,
+): Verdict {
   // The body of a LET definition can refer to the names that are bound around it.
-  const inner = definition(of.definition.inner ? context : { ...context, bindings: {} });
-  const [only, second] = inner.conjuncts;
+  const inner = definition(formula.definition.inner ? context : { ...context, bindings: {} });
+  const [first, second] = inner.conjuncts;
   // Do not repeat the name of an operator that calls itself, or its namesake in an instance.
-  const isSame = second === undefined && only?.text === oneLine(of.span.text);
-  const because = isSame ? only.because : inner.conjuncts;
-  return { ...inner, conjuncts: [conjunctOf(of, context, undefined, because)] };
+  const isSame = second === undefined && first?.text === oneLine(formula.span.text);
+  const because = isSame ? first.because : inner.conjuncts;
+  return { ...inner, conjuncts: [conjunctOf(formula, context, undefined, because)] };
 }
 
 /** Reports `~ P` as a whole, with the bindings that make P true. @public */
-export function explainNegation(context: ExplainContext, of: Formula, operand: Explainer): Verdict {
+export function explainNegation(context: ExplainContext, formula: Formula, operand: Explainer): Verdict {
   // A condition on the next state counts as true, which the negation would turn into false. So `guardsOnly` is not
   // passed down.
   const inner = explain(operand, { ...context, guardsOnly: false });
   const bindings = inner.holds ? (inner.conjuncts[0]?.bindings ?? context.bindings) : context.bindings;
-  return verdict(!inner.holds, conjunctOf(of, { ...context, bindings }));
+  return verdict(!inner.holds, conjunctOf(formula, { ...context, bindings }));
 }
 
 /** Explains a false ENABLED by the false guards of its action. @public */
 export function explainEnabled(
   context: ExplainContext,
-  of: Formula,
+  formula: Formula,
   holds: boolean,
   action: Explainer,
 ): Verdict {
-  if (holds) return verdict(true, conjunctOf(of, context));
+  if (holds) return verdict(true, conjunctOf(formula, context));
   const guards = explain(action, { ...context, guardsOnly: true });
-  return verdict(false, conjunctOf(of, context, undefined, guards.holds ? [] : guards.conjuncts));
+  return verdict(false, conjunctOf(formula, context, undefined, guards.holds ? [] : guards.conjuncts));
 }

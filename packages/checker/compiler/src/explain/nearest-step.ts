@@ -29,7 +29,7 @@ export interface Test extends VariableReads {
    */
   readonly isSelector: boolean;
   readonly holds: () => boolean;
-  readonly why: Explainer;
+  readonly explainer: Explainer;
 }
 
 /** The sets that witnesses are drawn from. */
@@ -41,8 +41,8 @@ interface Domain extends VariableReads {
 }
 
 /**
- * A node of an action's syntax tree, created on demand by generated code. The code generator spells out the property
- * names of nodes.
+ * A node of an action's syntax tree, created on demand by generated code. The property names of nodes
+ * also appear in the code generator.
  */
 export type LazyNode = () => Node;
 
@@ -73,7 +73,7 @@ export interface ActionTree {
   readonly root: (parameters: readonly Value[]) => LazyNode;
 }
 
-/** A state to search from, and what is known about the event. */
+/** A state to search from, and the recorded data of the event. */
 export interface SearchStart {
   readonly state: readonly ConcreteValue[];
   readonly parameters: readonly Value[];
@@ -106,17 +106,17 @@ export interface Path {
   readonly misses: number;
   readonly selectorMisses: number;
   /** The number of conditions that hold before the first false one. */
-  readonly reached: number;
+  readonly leadingPasses: number;
   /** The number of selectors that hold before the first false selector. */
-  readonly selected: number;
+  readonly leadingSelectorPasses: number;
   readonly mismatches: number;
 }
 
-/** Continues a path to its end. Undefined if the path is of no interest. */
+/** Continues a path to its end. Undefined if the path is discarded. */
 type Continuation = (path: Path) => Path | undefined;
 
 /** Negative if the first path is nearer to the event. */
-type Order = (a: Path, b: Path) => number;
+type PathComparator = (a: Path, b: Path) => number;
 
 /** The number of nodes that one search may visit. */
 const maxVisits = 50_000;
@@ -138,23 +138,28 @@ export function nearestPath(tree: ActionTree, start: SearchStart): Path | undefi
 }
 
 /** Orders paths by how well they fit the event, then by how near they are to being enabled. */
-export function byNearness(a: Path, b: Path): number {
-  return byFit(a, b) || a.selectorMisses - b.selectorMisses || a.misses - b.misses || b.reached - a.reached;
+export function compareByDistance(a: Path, b: Path): number {
+  return (
+    compareByFit(a, b) ||
+    a.selectorMisses - b.selectorMisses ||
+    a.misses - b.misses ||
+    b.leadingPasses - a.leadingPasses
+  );
 }
 
-function byFit(a: Path, b: Path): number {
+function compareByFit(a: Path, b: Path): number {
   // Counting false selectors would favour short actions that have nothing to do with the event.
   const isContradicted = a.selectorMisses + b.selectorMisses > 0;
   return (
     a.mismatches - b.mismatches ||
-    (isContradicted ? b.selected - a.selected : 0) ||
+    (isContradicted ? b.leadingSelectorPasses - a.leadingSelectorPasses : 0) ||
     Math.sign(a.selectorMisses) - Math.sign(b.selectorMisses)
   );
 }
 
 /** Among messages, the best witness is the one that differs from the event in the fewest fields. */
-function byFalseSelectors(a: Path, b: Path): number {
-  return a.selectorMisses - b.selectorMisses || byNearness(a, b);
+function compareByFalseSelectors(a: Path, b: Path): number {
+  return a.selectorMisses - b.selectorMisses || compareByDistance(a, b);
 }
 
 class PathSearch {
@@ -178,7 +183,13 @@ class PathSearch {
   run(): Path | undefined {
     const { state, parameters, trace } = this.#start;
     const frame = { now: state, next: this.#unassigned, level: trace?.level ?? 0 };
-    const counts = { misses: 0, selectorMisses: 0, reached: 0, selected: 0, mismatches: 0 };
+    const counts = {
+      misses: 0,
+      selectorMisses: 0,
+      leadingPasses: 0,
+      leadingSelectorPasses: 0,
+      mismatches: 0,
+    };
     const empty: Path = { frame, passed: [], failed: [], ...counts };
     return this.#visit(this.#tree.root(parameters), empty, (path) => this.#end(path));
   }
@@ -186,7 +197,7 @@ class PathSearch {
   #end(path: Path): Path | undefined {
     const { state, trace, mismatches } = this.#start;
     const { next } = path.frame;
-    // An enabled step that does not consume the event says nothing about it.
+    // An enabled step that does not consume the event cannot explain it.
     const position = trace?.position;
     if (position !== undefined && path.failed.length === 0 && next[position] === state[position])
       return undefined;
@@ -205,15 +216,16 @@ class PathSearch {
         return then(this.#test(node, path));
       case 'and':
         return node.items.reduceRight<Continuation>(
-          (rest, item) => (here) => this.#visit(item, here, rest),
+          (rest, item) => (current) => this.#visit(item, current, rest),
           then,
         )(path);
       case 'or':
-        return this.#choose(node, node.items, byNearness, path, then);
+        return this.#choose(node, node.items, compareByDistance, path, then);
       case 'exists': {
-        const order = node.domain.now.length + node.domain.next.length > 0 ? byFalseSelectors : byNearness;
+        const order =
+          node.domain.now.length + node.domain.next.length > 0 ? compareByFalseSelectors : compareByDistance;
         return this.#withWitnesses(node.domain, path, then, (witnesses) => {
-          const bodies = mapped(
+          const bodies = mapIterable(
             witnesses,
             (witness): LazyNode =>
               () =>
@@ -224,7 +236,7 @@ class PathSearch {
       }
       case 'if': {
         const branch = evaluate(this.#tree, node, path.frame, node.branch);
-        return branch === undefined ? then(skipped(path)) : this.#visit(branch, path, then);
+        return branch === undefined ? then(skipCondition(path)) : this.#visit(branch, path, then);
       }
       case 'assign':
         return this.#assign(node, path, then);
@@ -244,7 +256,7 @@ class PathSearch {
     const { frame } = path;
     const holds = evaluate(this.#tree, test, frame, test.holds);
     const selectors = test.isSelector ? 1 : 0;
-    if (holds === undefined) return skipped(path, path.selectorMisses > 0 ? selectors : 0);
+    if (holds === undefined) return skipCondition(path, path.selectorMisses > 0 ? selectors : 0);
     if (!holds) {
       const failed = [...path.failed, { test, frame }];
       return { ...path, failed, misses: path.misses + 1, selectorMisses: path.selectorMisses + selectors };
@@ -252,8 +264,8 @@ class PathSearch {
     return {
       ...path,
       passed: [...path.passed, { test, frame }],
-      reached: path.reached + (path.misses === 0 ? 1 : 0),
-      selected: path.selected + (path.selectorMisses === 0 ? selectors : 0),
+      leadingPasses: path.leadingPasses + (path.misses === 0 ? 1 : 0),
+      leadingSelectorPasses: path.leadingSelectorPasses + (path.selectorMisses === 0 ? selectors : 0),
     };
   }
 
@@ -268,10 +280,10 @@ class PathSearch {
       if (sets.some((set) => set instanceof LazySet && !(sizeOf(set) <= maxEnumeratedSize))) return undefined;
       return sets.map((set) => elementsOf(set, domain.span));
     });
-    if (lists === undefined) return then(skipped(path));
+    if (lists === undefined) return then(skipCondition(path));
     // Without a witness the body cannot hold either, so this is further from the event than a witness with one false condition.
     if (lists.some((list) => list.length === 0))
-      return this.#visit(domain.nonEmpty, path, (end) => then(skipped(end)));
+      return this.#visit(domain.nonEmpty, path, (end) => then(skipCondition(end)));
     return use(product(lists.map((list) => (list.length === 1 ? list : inPrintOrder(list)))));
   }
 
@@ -279,16 +291,16 @@ class PathSearch {
   #choose(
     node: VariableReads & Pick<Node, 'type'>,
     alternatives: Iterable<LazyNode>,
-    order: Order,
+    order: PathComparator,
     path: Path,
     then: Continuation,
   ): Path | undefined {
     const mayAssign = node.next.some((variable) => path.frame.next[variable] === undefined);
-    if (mayAssign && this.#isHopeless(path)) return this.#end(path);
+    if (mayAssign && this.#shouldPrune(path)) return this.#end(path);
     const ends: Path[] = [];
     for (const alternative of alternatives) {
       // Alternatives that assign nothing share their continuation, so only the best one is continued.
-      const end = this.#visit(alternative, path, mayAssign ? then : (here) => here);
+      const end = this.#visit(alternative, path, mayAssign ? then : (current) => current);
       if (this.isExhausted) return undefined;
       if (end === undefined) continue;
       if (!mayAssign && end.misses === path.misses) return then(end);
@@ -297,7 +309,7 @@ class PathSearch {
     }
     const [best] = ends.toSorted(order);
     if (best === undefined) return undefined;
-    // The disjuncts of a trace specification are mostly other actions, which would only distract.
+    // The disjuncts of a trace specification are mostly unrelated actions, so their failures are not reported.
     const reportsAll = node.type === 'or' && !(mayAssign && this.#start.trace !== undefined);
     const result = reportsAll ? withFailuresOf(best, ends) : best;
     return mayAssign ? result : then(result);
@@ -311,9 +323,9 @@ class PathSearch {
       let best: Path | undefined;
       for (const [value] of witnesses) {
         const end = then({ ...path, frame: { ...frame, next: frame.next.with(node.variable, value) } });
-        if (end !== undefined && (best === undefined || byNearness(end, best) < 0)) best = end;
+        if (end !== undefined && (best === undefined || compareByDistance(end, best) < 0)) best = end;
         const isPerfect = best !== undefined && best.misses + best.mismatches === 0;
-        if (isPerfect || this.#isHopeless(path) || ++this.#visits > maxVisits) break;
+        if (isPerfect || this.#shouldPrune(path) || ++this.#visits > maxVisits) break;
       }
       return best;
     });
@@ -326,28 +338,28 @@ class PathSearch {
     then: Continuation,
   ): Path | undefined {
     const { frame } = path;
-    return this.#visit(left, { ...path, frame: { ...frame, next: this.#unassigned } }, (middle) => {
+    return this.#visit(left, { ...path, frame: { ...frame, next: this.#unassigned } }, (intermediate) => {
       // A variable that was assigned before the composition, and that A does not mention, changes only after B.
-      const now = middle.frame.next.map(
+      const now = intermediate.frame.next.map(
         (value, index) => value ?? (frame.next[index] === undefined ? undefined : frame.now[index]),
       );
-      return this.#visit(right, { ...middle, frame: { ...frame, now } }, (end) =>
+      return this.#visit(right, { ...intermediate, frame: { ...frame, now } }, (end) =>
         then({ ...end, frame: { ...frame, next: end.frame.next } }),
       );
     });
   }
 
-  #isHopeless(path: Path): boolean {
+  #shouldPrune(path: Path): boolean {
     return path.selectorMisses > 0 || path.misses > this.#tolerance;
   }
 }
 
-function* mapped<T, U>(items: Iterable<T>, change: (item: T) => U): Iterable<U> {
-  for (const item of items) yield change(item);
+function* mapIterable<T, U>(items: Iterable<T>, transform: (item: T) => U): Iterable<U> {
+  for (const item of items) yield transform(item);
 }
 
 /** A part that cannot be evaluated is never reported. It counts against a path only after a false condition, which may guard it. */
-function skipped(path: Path, selectors: number = 0): Path {
+function skipCondition(path: Path, selectors: number = 0): Path {
   if (path.misses === 0) return path;
   return { ...path, misses: path.misses + 1, selectorMisses: path.selectorMisses + selectors };
 }
@@ -355,7 +367,7 @@ function skipped(path: Path, selectors: number = 0): Path {
 /** Adds the false conditions of the disjuncts that fit the event equally well. */
 function withFailuresOf(best: Path, disjuncts: readonly Path[]): Path {
   if (best.failed.length === 0) return best;
-  const failed = disjuncts.flatMap((path) => (byFit(path, best) === 0 ? path.failed : []));
+  const failed = disjuncts.flatMap((path) => (compareByFit(path, best) === 0 ? path.failed : []));
   return { ...best, failed: [...new Set(failed)] };
 }
 
@@ -399,7 +411,7 @@ export function falseConditions(
 }
 
 /** The number of conjuncts that hold on a path, including those within its conditions. */
-export function satisfiedOn(tree: ActionTree, { passed, failed }: Path): number {
+export function countSatisfied(tree: ActionTree, { passed, failed }: Path): number {
   return [...passed, ...failed].reduce(
     (sum, evaluated) => sum + (verdictOf(tree, evaluated)?.satisfied ?? 0),
     0,
@@ -407,7 +419,7 @@ export function satisfiedOn(tree: ActionTree, { passed, failed }: Path): number 
 }
 
 function verdictOf(tree: ActionTree, { test, frame }: EvaluatedTest): Verdict | undefined {
-  return evaluate(tree, test, frame, () => explain(test.why, { bindings: {}, guardsOnly: false }));
+  return evaluate(tree, test, frame, () => explain(test.explainer, { bindings: {}, guardsOnly: false }));
 }
 
 function withBindings(conjunct: Conjunct, bindings: Conjunct['bindings']): Conjunct {

@@ -20,7 +20,7 @@ import * as explainers from './explainers.js';
 /** Shared by all queries on one specification. */
 export interface QueryContext extends Omit<CodegenInput, 'sets'> {
   /** Placeholders for the variables of a missing next state. */
-  readonly noNext: readonly ConcreteValue[];
+  readonly nextPlaceholders: readonly ConcreteValue[];
 }
 
 /** The arguments of a query, and the values of the variables in the current and the next state. */
@@ -42,7 +42,7 @@ export interface CompiledQuery {
 
 /** Generates and runs code that may read both states. @param write returns the code of the result */
 export function loadQueryCode(
-  { noNext, ...specification }: QueryContext,
+  { nextPlaceholders, ...specification }: QueryContext,
   write: (w: CodeWriter) => string,
 ): unknown {
   const w = createWriter({ ...specification, sets: new Set() });
@@ -51,16 +51,16 @@ export function loadQueryCode(
     ...declarationCode([...w.state('x'), ...w.state('p')]),
     `return ${result};`,
   ]);
-  return runCode(code, data, { ...runtime, ...explainers }, { F: w.formulas, N: noNext });
+  return runCode(code, data, { ...runtime, ...explainers }, { F: w.formulas, N: nextPlaceholders });
 }
 
 /** A formula as a definition without parameters. */
-export function asDefinition(of: Definition | Formula, { lowering }: QueryContext): Definition {
-  return 'op' in of ? { ...newDefinition(lowering, '', of), inner: false } : of;
+export function asDefinition(source: Definition | Formula, { lowering }: QueryContext): Definition {
+  return 'op' in source ? { ...newDefinition(lowering, '', source), inner: false } : source;
 }
 
-export function compileQuery(of: Definition | Formula, context: QueryContext): CompiledQuery {
-  const definition = asDefinition(of, context);
+export function compileQuery(source: Definition | Formula, context: QueryContext): CompiledQuery {
+  const definition = asDefinition(source, context);
   /**
    * Generates and loads a function of the query's inputs. @param write returns the code of its result, given a call of
    * the definition
@@ -157,13 +157,16 @@ function isExplainable(formula: Formula): formula is Formula<'call'> {
 
 /** The code of the explainer for a call. The definition's function is generated on first use. */
 function callExplainerCode(w: CodeWriter, { definition, arguments: operands }: Formula<'call'>): string {
-  const { variants, declarations } = w.inner.get(definition) ?? { variants: w.emitted, declarations: w.top };
-  const key = `why ${definition.id}`;
-  const name = variants.get(key) ?? w.fresh(`why_${definition.name}`);
+  const { variants, declarations } = w.letDefinitions.get(definition) ?? {
+    variants: w.emitted,
+    declarations: w.topLevel,
+  };
+  const key = `explain ${definition.id}`;
+  const name = variants.get(key) ?? w.fresh(`explain_${definition.name}`);
   if (!variants.has(key)) {
     variants.set(key, name);
     // This runs the analysis that finds the primed parameters, so it must come first.
-    w.facts.readsOf(definition);
+    w.analysis.readsOf(definition);
     const parameters = bindParameters(w, definition).map((parameter) => parameter.name);
     const values = definition.parameters.filter(({ arity }) => arity === 0);
     const body = w.body((inner) =>

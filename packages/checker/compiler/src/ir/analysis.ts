@@ -11,7 +11,7 @@ export interface Reads {
 
 /**
  * Everything that a formula depends on: its free names, its variables (`x3` in the current state, `p3` in the next),
- * and these flags: `effects`, `asserts`, `asks` (it calls `TLCGet`) and `temporal`.
+ * and these flags: `effects`, `asserts`, `tlcGet` (it calls `TLCGet`) and `temporal`.
  */
 export type Dependencies = ReadonlySet<Name | string>;
 
@@ -24,7 +24,7 @@ const booleanKinds: ReadonlySet<string> = new Set(
 export class StaticAnalysis {
   readonly #formulas = new WeakMap<Formula, Dependencies>();
   readonly #definitions = new Map<Definition, Dependencies>();
-  readonly #exposed = new Map<Definition, Dependencies>();
+  readonly #usedOutsideEnabled = new Map<Definition, Dependencies>();
   readonly #primed = new Set<Local>();
   readonly #recursive = new Map<Definition, boolean>();
   readonly #booleans = new Map<Definition, boolean>();
@@ -58,14 +58,14 @@ export class StaticAnalysis {
     return new Set([...this.#dependencies(formula)].filter((dependency) => typeof dependency !== 'string'));
   }
 
-  /** Whether a formula is constant, given that the names in `constants` are. */
+  /** Whether a formula is constant (it reads no variable and has no side effects), given that the names in `constants` are. */
   isFixed(formula: Formula, constants: ReadonlySet<Name> = none as ReadonlySet<Name>): boolean {
     return [...this.#dependencies(formula)].every((dependency) =>
       typeof dependency === 'string' ? !/^[xp]|^effects/.test(dependency) : constants.has(dependency),
     );
   }
 
-  /** Whether a formula is known to be Boolean. */
+  /** Type inference: whether a formula is statically known to have a Boolean value. */
   isTruth(formula: Formula): boolean {
     if (formula.op === 'constant') return typeof formula.value === 'boolean';
     if (formula.op === 'builtin') return operations.get(formula.name)?.isBoolean === true;
@@ -88,40 +88,41 @@ export class StaticAnalysis {
     const dependencies = this.#definitionDependencies(definition);
     if (definition.parameters.length > 0 || definition.inner) return false;
     return ![...dependencies].some(
-      (dependency) => typeof dependency === 'string' && /^[xp]|^asks/.test(dependency),
+      (dependency) => typeof dependency === 'string' && /^[xp]|^tlcGet/.test(dependency),
     );
   }
 
   #dependencies(formula: Formula): Dependencies {
     return getOrCompute(this.#formulas, formula, () =>
-      this.#find(formula, (part) => this.#dependencies(part)),
+      this.#computeDependencies(formula, (part) => this.#dependencies(part)),
     );
   }
 
   /** Iterates to a fixed point, because definitions may be recursive. */
   #definitionDependencies(definition: Definition): Dependencies {
-    const known = this.#definitions.get(definition);
-    if (known !== undefined) return known;
+    const cached = this.#definitions.get(definition);
+    if (cached !== undefined) return cached;
     const pending = [...reachable([definition])]
       .filter((member) => !this.#definitions.has(member))
       .toReversed();
     for (const member of pending) this.#definitions.set(member, none);
-    const find = (formula: Formula): Dependencies => this.#find(formula, find);
+    const find = (formula: Formula): Dependencies => this.#computeDependencies(formula, find);
     const size = (): number =>
       pending.reduce((sum, member) => sum + this.#definitionDependencies(member).size, this.#primed.size);
-    let before: number;
+    let previousSize: number;
     do {
-      before = size();
+      previousSize = size();
       for (const member of pending) this.#definitions.set(member, find(member.body));
-    } while (size() > before);
+    } while (size() > previousSize);
     return this.#definitionDependencies(definition);
   }
 
-  #find(formula: Formula, of: (part: Formula) => Dependencies): Dependencies {
+  #computeDependencies(formula: Formula, dependenciesOf: (part: Formula) => Dependencies): Dependencies {
     if (formula.op === 'constant') return none;
-    if (formula.op === 'call') return this.#findCall(formula, of);
+    if (formula.op === 'call') return this.#callDependencies(formula, dependenciesOf);
     const dependencies = new Set<Name | string>();
-    for (const part of subformulas(formula)) for (const dependency of of(part)) dependencies.add(dependency);
+    for (const part of subformulas(formula))
+      for (const dependency of dependenciesOf(part)) dependencies.add(dependency);
     for (const name of boundBy(formula)) dependencies.delete(name);
     switch (formula.op) {
       case 'variable':
@@ -143,7 +144,7 @@ export class StaticAnalysis {
       case 'enabled':
         return withoutNext(dependencies);
       case 'compose':
-        return new Set([...withoutNext(of(formula.left)), ...of(formula.right)]);
+        return new Set([...withoutNext(dependenciesOf(formula.left)), ...dependenciesOf(formula.right)]);
       case 'always':
       case 'eventually':
       case 'fair':
@@ -151,15 +152,15 @@ export class StaticAnalysis {
       case 'builtin':
         if (operations.get(formula.name)?.hasEffects === true) dependencies.add('effects');
         if (formula.name === 'Assert') dependencies.add('asserts');
-        return formula.name.startsWith('TLCGet') ? dependencies.add('asks') : dependencies;
+        return formula.name.startsWith('TLCGet') ? dependencies.add('tlcGet') : dependencies;
       default:
         return dependencies;
     }
   }
 
-  #findCall(
+  #callDependencies(
     { definition, arguments: operands }: Formula<'call'>,
-    of: (part: Formula) => Dependencies,
+    dependenciesOf: (part: Formula) => Dependencies,
   ): Dependencies {
     const { inner, parameters } = definition;
     const dependencies = new Set(this.#definitionDependencies(definition));
@@ -167,7 +168,7 @@ export class StaticAnalysis {
     if (this.isOnce(definition)) dependencies.delete('effects');
     for (const [index, parameter] of parameters.entries()) {
       dependencies.delete(parameter);
-      const operand = of(operands[index] as Formula);
+      const operand = dependenciesOf(operands[index] as Formula);
       const exposed = this.#outsideEnabled(definition);
       for (const dependency of exposed.has(parameter) ? operand : withoutNext(operand))
         fromArguments.add(dependency);
@@ -176,7 +177,8 @@ export class StaticAnalysis {
       if (exposed.has('prime')) for (const dependency of primed) fromArguments.add(dependency);
     }
     for (const dependency of fromArguments) dependencies.add(dependency);
-    if (isCache(definition) && of(operands[1] as Formula).size === 0) dependencies.delete('asks');
+    if (isCache(definition) && dependenciesOf(operands[1] as Formula).size === 0)
+      dependencies.delete('tlcGet');
     return inner ? dependencies.add(definition) : dependencies;
   }
 
@@ -193,15 +195,15 @@ export class StaticAnalysis {
           ...formula.arguments.filter((_, index) => inner.has(parameters[index] as Local)).flatMap(visit),
         ];
       }
-      const own =
+      const direct =
         'local' in formula
           ? [formula.local]
           : ['prime', 'unchanged', 'fair'].includes(formula.op)
             ? ['prime']
             : [];
-      return [...own, ...subformulas(formula).flatMap(visit)];
+      return [...direct, ...subformulas(formula).flatMap(visit)];
     };
-    return getOrCompute(this.#exposed, definition, () => {
+    return getOrCompute(this.#usedOutsideEnabled, definition, () => {
       if (!this.isRecursive(definition)) return new Set(visit(definition.body));
       const bodies = Array.from(reachable([definition]), ({ body }) => body);
       return new Set<Name | string>(['prime', ...definition.parameters, ...bodies.flatMap(localsIn)]);
@@ -216,12 +218,12 @@ export class StaticAnalysis {
   }
 
   /**
-   * The names and variables (`x3`, `p3`) that every evaluation of a formula evaluates: its strictness. An argument or
+   * Strictness analysis: the names and variables (`x3`, `p3`) that a formula always evaluates. An argument or
    * LET definition among them can be evaluated eagerly, although it is passed by name.
    */
   surely(formula: Formula): Dependencies {
     // A recursive call adds nothing.
-    return getOrCompute(this.#strict, formula, () => this.#findStrict(formula), none);
+    return getOrCompute(this.#strict, formula, () => this.#computeStrict(formula), none);
   }
 
   /**
@@ -237,7 +239,7 @@ export class StaticAnalysis {
     );
   }
 
-  #findStrict(formula: Formula): Dependencies {
+  #computeStrict(formula: Formula): Dependencies {
     const strictIn = (parts: readonly Formula[]): (Name | string)[] =>
       parts.flatMap((part) => [...this.surely(part)]);
     const names = new Set(strictIn(strictOperands(formula)));
@@ -253,9 +255,9 @@ export class StaticAnalysis {
         return new Set([...(formula.op === 'prime' ? [] : names), ...toNextState(variables)]);
       }
       case 'if': {
-        const either = this.surely(formula.alternative);
-        const both = strictIn([formula.consequent]).filter((name) => either.has(name));
-        return new Set([...names, ...both]);
+        const inAlternative = this.surely(formula.alternative);
+        const inBothBranches = strictIn([formula.consequent]).filter((name) => inAlternative.has(name));
+        return new Set([...names, ...inBothBranches]);
       }
       case 'call': {
         const { definition, arguments: operands } = formula;
@@ -305,16 +307,17 @@ const calledDefinitions = new WeakMap<Formula, ReadonlySet<Definition>>();
 /** The definitions that a formula calls directly, including from its own LET definitions. */
 export function definitionsIn(formula: Formula): ReadonlySet<Definition> {
   return getOrCompute(calledDefinitions, formula, () => {
-    const found = new Set(subformulas(formula).flatMap((part) => [...definitionsIn(part)]));
-    return formula.op === 'call' ? found.add(formula.definition) : found;
+    const definitions = new Set(subformulas(formula).flatMap((part) => [...definitionsIn(part)]));
+    return formula.op === 'call' ? definitions.add(formula.definition) : definitions;
   });
 }
 
 /** The transitive closure of the call graph from some definitions. */
-export function reachable(from: Iterable<Definition>): ReadonlySet<Definition> {
-  const found = new Set(from);
-  for (const definition of found) for (const next of definitionsIn(definition.body)) found.add(next);
-  return found;
+export function reachable(roots: Iterable<Definition>): ReadonlySet<Definition> {
+  const definitions = new Set(roots);
+  for (const definition of definitions)
+    for (const next of definitionsIn(definition.body)) definitions.add(next);
+  return definitions;
 }
 
 /** The kinds of formulas that evaluate all their operands. */
@@ -331,8 +334,8 @@ export function strictOperands(formula: Formula): readonly Formula[] {
   if ('bounds' in formula) return formula.bounds.map(({ set }) => set);
   if (formula.op === 'let') return [formula.body];
   if (formula.op !== 'builtin') return [];
-  const takes = formula.name === '=>' ? [0] : operations.get(formula.name)?.arities;
-  return formula.arguments.filter((_, index) => takes?.[index] === 0);
+  const arities = formula.name === '=>' ? [0] : operations.get(formula.name)?.arities;
+  return formula.arguments.filter((_, index) => arities?.[index] === 0);
 }
 
 const nondeterministicOperators: ReadonlySet<string> = new Set(['RandomElement', 'RandomSubset', 'JavaTime']);

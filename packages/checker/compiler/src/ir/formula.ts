@@ -184,13 +184,13 @@ export function builtin(name: string, operands: readonly Formula[], span: Span):
 
 /** `<<A>>_v`: a step of A that changes v. */
 export function angleAction(action: Formula, subscript: Formula, span: Span): Formula<'and' | 'or'> {
-  const same: Formula = { op: 'unchanged', of: subscript, span: subscript.span };
-  return { op: 'and', items: [action, builtin('~', [same], subscript.span)], span };
+  const unchanged: Formula = { op: 'unchanged', of: subscript, span: subscript.span };
+  return { op: 'and', items: [action, builtin('~', [unchanged], subscript.span)], span };
 }
 
 /** `f[1]`, `r.name` */
-export function applyToConstant(of: Formula, argument: string | number, span: Span): Formula<'apply'> {
-  return { op: 'apply', function: of, argument: constant(argument, span), span };
+export function applyToConstant(f: Formula, argument: string | number, span: Span): Formula<'apply'> {
+  return { op: 'apply', function: f, argument: constant(argument, span), span };
 }
 
 /** Splits bounds so that each has a single name or tuple pattern. */

@@ -28,7 +28,7 @@ function passesInstanceParameters({ definition, enters, replaces }: Formula<'cal
  * @param firstIndex the index of the first new variable
  */
 export function bindInstanceVariables(root: Formula, firstIndex: number, lowering: Lowering): BoundAction {
-  const { facts, nextId } = lowering;
+  const { facts: analysis, nextId } = lowering;
   const variables = new Map<string, BoundAction['variables'][number] & { readonly index: number }>();
   const copies = new Map<string, Definition>();
   const copied = new Set<Definition>();
@@ -41,7 +41,7 @@ export function bindInstanceVariables(root: Formula, firstIndex: number, lowerin
       const { parameters, body, inner } = definition;
       const isBound = ({ replaces = [] }: Formula): boolean =>
         replaces.some(({ instance }) => !entered.includes(instance));
-      const { now, next } = facts.readsOf(definition);
+      const { now, next } = analysis.readsOf(definition);
       if (!(inner && now.size + next.size > 0) && !contains(body, isBound)) return definition;
       const fresh = freshCopy({ op: 'lambda', parameters, body, span: body.span }) as Formula<'lambda'>;
       const copy = { ...definition, id: nextId(), parameters: fresh.parameters, inner: true };
@@ -55,25 +55,29 @@ export function bindInstanceVariables(root: Formula, firstIndex: number, lowerin
 
   const convert = (formula: Formula, entered: readonly number[]): Formula => {
     const { replaces = [], span } = formula;
-    const at = replaces.findIndex(({ instance }) => !entered.includes(instance));
-    const replaced = replaces[at];
+    const position = replaces.findIndex(({ instance }) => !entered.includes(instance));
+    const replaced = replaces[position];
     if (replaced !== undefined) {
       const { instance, name } = replaced;
-      const value = convert({ ...formula, replaces: replaces.slice(at + 1) }, entered);
+      const value = convert({ ...formula, replaces: replaces.slice(position + 1) }, entered);
       const { index } = getOrCompute(variables, `${instance} ${name}`, () => ({
         name,
         value,
         index: firstIndex + variables.size,
       }));
-      return { op: 'instanceVariable', index, value, replaces: replaces.slice(0, at), span };
+      return { op: 'instanceVariable', index, value, replaces: replaces.slice(0, position), span };
     }
     if (formula.op === 'call') {
       // Under a prime, the parameters of the instance would otherwise seem to be read in the next state.
-      if (passesInstanceParameters(formula) && !facts.isRecursive(formula.definition))
+      if (passesInstanceParameters(formula) && !analysis.isRecursive(formula.definition))
         return convert(inlineCall(formula.definition, formula.arguments, lowering), entered);
-      const inside = [...new Set([...entered, ...(formula.enters ?? [])])].toSorted((a, b) => a - b);
+      const enteredByCall = [...new Set([...entered, ...(formula.enters ?? [])])].toSorted((a, b) => a - b);
       const operands = formula.arguments.map((operand) => convert(operand, entered));
-      return { ...formula, definition: definitionFor(formula.definition, inside), arguments: operands };
+      return {
+        ...formula,
+        definition: definitionFor(formula.definition, enteredByCall),
+        arguments: operands,
+      };
     }
     if (formula.op === 'let') {
       // These definitions belong to a fresh copy, so they can be changed in place.

@@ -52,13 +52,13 @@ export function substitute(root: Formula, values: ReadonlyMap<Name, Formula>, co
 export function replaceThroughCalls(
   root: Formula,
   replacementOf: (formula: Formula) => Formula | undefined,
-  { facts, nextId }: Lowering,
+  { facts: analysis, nextId }: Lowering,
 ): Formula {
   const copies = new Map<Definition, Definition>();
   const copyDefinition = (definition: Definition): Definition => {
-    const { now, next } = facts.readsOf(definition);
-    const known = !definition.inner && now.size + next.size === 0 ? definition : copies.get(definition);
-    if (known !== undefined) return known;
+    const { now, next } = analysis.readsOf(definition);
+    const existing = !definition.inner && now.size + next.size === 0 ? definition : copies.get(definition);
+    if (existing !== undefined) return existing;
     const copied = { ...definition, id: nextId() };
     copies.set(definition, copied);
     copied.body = copy(definition.body);

@@ -8,24 +8,27 @@ export type Name = Local | Definition;
 export type Child = Formula | Plan | Name;
 
 /** Copies a formula or a plan, mapping each of its direct children. */
-export function mapChildren<Node extends Formula | Plan>(node: Node, change: (child: Child) => Child): Node {
-  return 'op' in node && node.op === 'constant' ? node : (mapFields(node, change) as Node);
+export function mapChildren<Node extends Formula | Plan>(
+  node: Node,
+  transform: (child: Child) => Child,
+): Node {
+  return 'op' in node && node.op === 'constant' ? node : (mapFields(node, transform) as Node);
 }
 
 function isChild(value: object): value is Child {
   return 'op' in value || 'step' in value || 'id' in value;
 }
 
-function mapFields(fields: object, change: (child: Child) => Child): object {
+function mapFields(fields: object, transform: (child: Child) => Child): object {
   const copy: Record<string, unknown> = { ...fields };
-  for (const name in copy) if (name !== 'span') copy[name] = mapField(copy[name], change);
+  for (const name in copy) if (name !== 'span') copy[name] = mapField(copy[name], transform);
   return copy;
 }
 
-function mapField(value: unknown, change: (child: Child) => Child): unknown {
+function mapField(value: unknown, transform: (child: Child) => Child): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  if (isChild(value)) return change(value);
-  return Array.isArray(value) ? value.map((item) => mapField(item, change)) : mapFields(value, change);
+  if (isChild(value)) return transform(value);
+  return Array.isArray(value) ? value.map((item) => mapField(item, transform)) : mapFields(value, transform);
 }
 
 interface Children {
@@ -39,18 +42,18 @@ const childCache = new WeakMap<Formula | Plan, Children>();
 /** The direct children of a formula or a plan, in field order. */
 function childrenOf(node: Formula | Plan): Children {
   return getOrCompute(childCache, node, () => {
-    const found: Children = { formulas: [], plans: [], bound: [] };
+    const children: Children = { formulas: [], plans: [], bound: [] };
     const isUse = 'op' in node && ['local', 'operator', 'call'].includes(node.op);
     mapChildren(node, (child) => {
-      if ('step' in child) found.plans.push(child);
-      else if ('op' in child) found.formulas.push(child);
+      if ('step' in child) children.plans.push(child);
+      else if ('op' in child) children.formulas.push(child);
       else if (!isUse) {
-        if ('body' in child) found.formulas.push(child.body);
-        found.bound.push(...('body' in child ? child.parameters : []), child);
+        if ('body' in child) children.formulas.push(child.body);
+        children.bound.push(...('body' in child ? child.parameters : []), child);
       }
       return child;
     });
-    return found;
+    return children;
   });
 }
 
@@ -71,12 +74,12 @@ export function subplans(plan: Plan): readonly Plan[] {
   return childrenOf(plan).plans;
 }
 
-export function withSubplans(plan: Plan, change: (child: Plan) => Plan): Plan {
-  return mapChildren(plan, (child) => ('step' in child ? change(child) : child));
+export function withSubplans(plan: Plan, transform: (child: Plan) => Plan): Plan {
+  return mapChildren(plan, (child) => ('step' in child ? transform(child) : child));
 }
 
 /** The labels of a plan's steps, in source order. */
 export function labelsIn(plan: Plan): readonly PlanLabel[] {
-  const ownLabels = 'label' in plan && plan.label !== undefined ? [plan.label] : [];
-  return [...ownLabels, ...subplans(plan).flatMap(labelsIn)];
+  const labels = 'label' in plan && plan.label !== undefined ? [plan.label] : [];
+  return [...labels, ...subplans(plan).flatMap(labelsIn)];
 }

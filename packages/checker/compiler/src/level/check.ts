@@ -38,7 +38,7 @@ import {
   type DefinedOperator,
   definedOperator,
   describeLevel,
-  highest,
+  highestLevel,
   isConstantModule,
   isOperator,
   type LevelInfo,
@@ -91,9 +91,9 @@ export function checkLevels({ scope: root }: Linked, config?: Config): (entity: 
       }
     }
     for (const { type, body, span } of scope.statements) {
-      const found = operator(liftDefinition(newDefinition('', body), scope)).body();
-      if (type === 'assume' && found.level > 0 && scope.context === context) {
-        throw levelError(`an assumption must be ${describeLevel(0)}`, placeOf(span), found);
+      const info = operator(liftDefinition(newDefinition('', body), scope)).body();
+      if (type === 'assume' && info.level > 0 && scope.context === context) {
+        throw levelError(`an assumption must be ${describeLevel(0)}`, placeOf(span), info);
       }
     }
   }
@@ -114,11 +114,11 @@ function checkSubstitution(
   // SANY runs before the overrides of the cfg file are applied.
   if (named?.type === 'definition' && named.definition.name !== (body as Application).name) return;
   const { module, span } = context.instance;
-  const found = operator.body();
+  const info = operator.body();
   const maxLevel = isConstantModule(context) ? 2 : standsFor === 'variable' ? 1 : 0;
   const description = `the substitution for the ${standsFor} \`${definition.name}\` of ${module}`;
   const isValue = operator.arities.length === ofInstances;
-  requireLevel(isValue ? found : { ...found, from: constantLevel.from }, span, maxLevel, description);
+  requireLevel(isValue ? info : { ...info, dependsOn: constantLevel.dependsOn }, span, maxLevel, description);
   const primed = firstPrimedArgument(entity, operator);
   if (primed === 0) return;
   const message = `the substitution for \`${definition.name}\` of ${module} must not prime its argument ${primed}`;
@@ -143,17 +143,17 @@ function checkConfig(
     kind: string,
     named: readonly (string | undefined)[],
     maxLevel: Level,
-    at?: TextPlace,
+    overridePlace?: TextPlace,
   ): void => {
     for (const name of named) {
       const entity = name === undefined ? undefined : names.get(name);
       if (name === undefined || entity?.type !== 'definition') continue;
-      const found = operator(entity).body();
-      const env = at ?? config.places.get(name) ?? placeOf(entity.definition.span);
-      if (found.level <= maxLevel) continue;
-      // TLC accepts it until it is evaluated, which it never is without an initial state.
+      const info = operator(entity).body();
+      const place = overridePlace ?? config.places.get(name) ?? placeOf(entity.definition.span);
+      if (info.level <= maxLevel) continue;
+      // TLC rejects a temporal NEXT only on evaluating it, which never happens without an initial state.
       const prefix = kind === 'NEXT' ? 'a temporal formula as NEXT is not supported: ' : '';
-      throw levelError(`${prefix}${kind} ${name} must be at most ${describeLevel(maxLevel)}`, env, found);
+      throw levelError(`${prefix}${kind} ${name} must be at most ${describeLevel(maxLevel)}`, place, info);
     }
   };
   check('INIT', [config.init], 1);
@@ -163,9 +163,9 @@ function checkConfig(
   check('ACTION_CONSTRAINT', config.actionConstraints, 2);
   check('VIEW', [config.view], 1);
   check('SYMMETRY', [config.symmetry], 0);
-  for (const { constant: name, operator: by, place: env } of config.substitutions) {
+  for (const { constant: name, operator: replacement, place } of config.substitutions) {
     if (!context.given.has(`constant ${name} 0`)) continue;
-    check(`the override ${name} <-`, [by], 0, env);
+    check(`the override ${name} <-`, [replacement], 0, place);
   }
 }
 
@@ -176,15 +176,15 @@ export interface LevelEnvironment extends BindingScope {
   readonly operator: (entity: DefinitionEntity) => DefinedOperator;
 }
 
-/** Extends an environment with names, which are constants unless `of` says otherwise. */
+/** Extends an environment with names, whose levels come from `operandAt` and default to constant. */
 function bind(
   env: LevelEnvironment,
   names: readonly string[],
-  of?: (index: number) => Operand,
+  operandAt?: (index: number) => Operand,
 ): LevelEnvironment {
   if (names.length === 0) return env;
   const extended = new Map(env.names);
-  for (const [index, name] of names.entries()) extended.set(name, of?.(index) ?? constantLevel);
+  for (const [index, name] of names.entries()) extended.set(name, operandAt?.(index) ?? constantLevel);
   return { ...env, names: extended };
 }
 
@@ -199,11 +199,11 @@ function levelOf(expression: Expression, env: LevelEnvironment): LevelInfo {
   const bound: LevelInfo = isTemporal ? { ...constantLevel, level: 1, cause: span } : constantLevel;
   const names = type === 'except' ? ['@'] : boundBy(expression);
   const bounds = 'bounds' in expression ? expression.bounds : [];
-  const ownBounds = 'bound' in expression && expression.bound !== undefined ? [expression.bound] : bounds;
-  if (type !== 'except') checkNoShadowing(names, span, env, ownBounds);
+  const allBounds = 'bound' in expression && expression.bound !== undefined ? [expression.bound] : bounds;
+  if (type !== 'except') checkNoShadowing(names, span, env, allBounds);
   const inner = bind(env, names, () => bound);
   const body = binderBody(expression);
-  const found = subexpressions(expression).map((part) => {
+  const levels = subexpressions(expression).map((part) => {
     const isInScope =
       type === 'except' ? expression.updates.some(({ value }) => value === part) : part === body;
     return requireLevel(
@@ -213,16 +213,16 @@ function levelOf(expression: Expression, env: LevelEnvironment): LevelInfo {
     );
   });
   if (type === 'conjunction' || type === 'disjunction') {
-    checkJunction(type === 'conjunction' ? '/\\' : '\\/', found, span);
+    checkJunction(type === 'conjunction' ? '/\\' : '\\/', levels, span);
   } else if (type === 'all' || type === 'exists') {
     rejectActionInTemporal(
-      found,
+      levels,
       span,
       `the set that a temporal formula quantifies over must be at most ${describeLevel(1)}`,
     );
   }
   const minLevel = isTemporal ? 3 : type === 'box' || type === 'angle' ? 2 : 0;
-  return highest([...found, { ...constantLevel, level: minLevel, cause: span }]);
+  return highestLevel([...levels, { ...constantLevel, level: minLevel, cause: span }]);
 }
 
 function levelOfLet({ definitions, instances = [], body }: Let, env: LevelEnvironment): LevelInfo {
@@ -272,20 +272,20 @@ function levelOfApplication(expression: Application, env: LevelEnvironment): Lev
   const { span, name, path } = expression;
   const bound = path.length === 0 ? env.names.get(name) : undefined;
   if (bound === undefined) checkDefinedBeforeUse(expression, env.scope);
-  const found = bound === undefined ? lookUp(expression, env.scope) : undefined;
-  const meaning = bound ?? levelOfName(found?.entity, expression, env);
-  const { arguments: actuals } = found?.call ?? expression;
-  const arities = isOperator(meaning) ? meaning.arities : [];
+  const resolution = bound === undefined ? lookUp(expression, env.scope) : undefined;
+  const denotation = bound ?? levelOfName(resolution?.entity, expression, env);
+  const { arguments: actuals } = resolution?.call ?? expression;
+  const arities = isOperator(denotation) ? denotation.arities : [];
   if (actuals.length !== arities.length) throw arityError(span, arities.length, actuals.length);
   // The name is not an operator, so its binding has the level and the cause.
-  if (!isOperator(meaning)) return meaning;
+  if (!isOperator(denotation)) return denotation;
   const operands = actuals.map((operand, index) => {
     const arity = arities[index] as number;
     return arity === 0 ? levelOf(operand, env) : operatorArgument(operand, arity, env);
   });
   if (name === '=>' || name === '<=>') checkJunction(name, operands as readonly LevelInfo[], span);
   if (/^(?:\[\]|<>|~>|-\+->)$/.test(name)) checkTemporal(expression, operands as readonly LevelInfo[]);
-  return meaning.apply(operands, span);
+  return denotation.apply(operands, span);
 }
 
 function operatorArgument(argument: Expression, arity: number, env: LevelEnvironment): DefinedOperator {
@@ -312,8 +312,8 @@ function levelOfName(entity: Entity | undefined, expression: Application, env: L
     case 'constant':
       return builtinOperator(name, entity.arity);
     case 'standard': {
-      const takes = operations.get(entity.name)?.arities ?? entity.arity;
-      return builtinOperator(entity.name, takes, 2, 0, 'non-temporal');
+      const arities = operations.get(entity.name)?.arities ?? entity.arity;
+      return builtinOperator(entity.name, arities, 2, 0, 'non-temporal');
     }
     case 'instance':
       throw unknownName(entity.name, span, ' as an operator: it names an INSTANCE');

@@ -23,12 +23,12 @@ export interface LevelInfo {
   readonly level: Level;
   readonly cause: Span | undefined;
   /** The parameters that it depends on. Its level is at least that of their arguments. */
-  readonly from: ReadonlySet<ParameterConstraint>;
+  readonly dependsOn: ReadonlySet<ParameterConstraint>;
 }
 
-export const constantLevel: LevelInfo = { level: 0, cause: undefined, from: new Set() };
+export const constantLevel: LevelInfo = { level: 0, cause: undefined, dependsOn: new Set() };
 
-const names: readonly string[] = [
+const levelNames: readonly string[] = [
   'a constant expression',
   'a state function',
   'an action',
@@ -37,14 +37,16 @@ const names: readonly string[] = [
 
 /** `an action (level 2)` */
 export function describeLevel(level: Level): string {
-  return `${names[level]} (level ${level})`;
+  return `${levelNames[level]} (level ${level})`;
 }
 
-/** The highest of some levels, with the cause of the first that has it. */
-export function highest(found: readonly LevelInfo[]): LevelInfo {
-  const top = found.reduce((a, b) => (b.level > a.level ? b : a), constantLevel);
-  const others = found.filter(({ from }) => from.size > 0);
-  return others.length === 0 ? top : { ...top, from: new Set(others.flatMap(({ from }) => [...from])) };
+/** The maximum of some levels, with the cause of its first occurrence. */
+export function highestLevel(levels: readonly LevelInfo[]): LevelInfo {
+  const top = levels.reduce((a, b) => (b.level > a.level ? b : a), constantLevel);
+  const dependent = levels.filter(({ dependsOn }) => dependsOn.size > 0);
+  return dependent.length === 0
+    ? top
+    : { ...top, dependsOn: new Set(dependent.flatMap(({ dependsOn }) => [...dependsOn])) };
 }
 
 /** A level error that names the violated rule and the cause. */
@@ -53,35 +55,39 @@ export function levelError(
   place: Place,
   { level, cause }: Omit<LevelInfo, 'from'>,
 ): InputError {
-  const because =
+  const causeText =
     cause === undefined
       ? ''
       : ` because of \`${truncate(cause.text, 40, '...')}\` on line ${cause.line} of ${cause.file}`;
-  return new InputError('tla-level', `${description}, but this is ${describeLevel(level)}${because}`, place);
+  return new InputError(
+    'tla-level',
+    `${description}, but this is ${describeLevel(level)}${causeText}`,
+    place,
+  );
 }
 
 /** Requires an expression to have at most this level, and constrains the parameters that it depends on. */
 export function requireLevel(
-  found: LevelInfo,
+  info: LevelInfo,
   span: Span,
   level: Level,
   description: string,
   requirement: string = `at most ${describeLevel(level)}`,
 ): LevelInfo {
-  if (found.level > level) throw levelError(`${description} must be ${requirement}`, placeOf(span), found);
-  for (const parameter of found.from) parameter.maxLevel = Math.min(parameter.maxLevel, level) as Level;
-  return found;
+  if (info.level > level) throw levelError(`${description} must be ${requirement}`, placeOf(span), info);
+  for (const parameter of info.dependsOn) parameter.maxLevel = Math.min(parameter.maxLevel, level) as Level;
+  return info;
 }
 
 /** Checks an argument against the constraints of its parameter. */
 function checkArgument(
-  found: LevelInfo,
+  info: LevelInfo,
   { maxLevel, excludesActions }: ParameterConstraint,
   span: Span,
   description: string,
 ): void {
-  requireLevel(found, span, excludesActions && found.level === 2 ? 1 : maxLevel, description);
-  if (excludesActions) for (const parameter of found.from) parameter.excludesActions = true;
+  requireLevel(info, span, excludesActions && info.level === 2 ? 1 : maxLevel, description);
+  if (excludesActions) for (const parameter of info.dependsOn) parameter.excludesActions = true;
 }
 
 /**
@@ -92,7 +98,7 @@ export function rejectActionInTemporal(items: readonly LevelInfo[], span: Span, 
   const isTemporal = items.some(({ level }) => level === 3);
   const action = items.find(({ level }) => level === 2);
   if (isTemporal && action !== undefined) throw levelError(description, placeOf(span), action);
-  for (const parameter of items.flatMap(({ from }) => [...from])) {
+  for (const parameter of items.flatMap(({ dependsOn }) => [...dependsOn])) {
     if (isTemporal) parameter.excludesActions = true;
     if (action !== undefined) parameter.maxLevel = Math.min(parameter.maxLevel, 2) as Level;
   }
@@ -143,7 +149,7 @@ export function builtinOperator(
   return {
     arities,
     apply: (operands, span) => {
-      const found = operands.map((operand, index) => {
+      const levels = operands.map((operand, index) => {
         if (isOperator(operand)) {
           const constants = operand.arities.map(() => constantLevel);
           return operand.apply(constants, span);
@@ -151,8 +157,8 @@ export function builtinOperator(
         const description = isUnary ? `the operand of \`${name}\`` : `argument ${index + 1} of \`${name}\``;
         return requireLevel(operand, span, maxLevel, description, requirement);
       });
-      const itself = { ...constantLevel, level: minLevel, cause: span };
-      return name === 'ENABLED' ? itself : highest([...found, itself]);
+      const operatorLevel = { ...constantLevel, level: minLevel, cause: span };
+      return name === 'ENABLED' ? operatorLevel : highestLevel([...levels, operatorLevel]);
     },
   };
 }
@@ -171,32 +177,32 @@ export function definedOperator(
   const parameters = arities.map((): ParameterConstraint => ({ maxLevel: 3, excludesActions: false }));
   const formals = parameters.map((parameter, index): Operand => {
     const arity = arities[index] as number;
-    return arity === 0 ? { ...constantLevel, from: new Set([parameter]) } : builtinOperator('', arity);
+    return arity === 0 ? { ...constantLevel, dependsOn: new Set([parameter]) } : builtinOperator('', arity);
   });
-  let [found, isAnalysing, isRecursive] = [constantLevel, false, false];
-  let isKnown = false;
+  let [bodyInfo, isAnalysing, isRecursive] = [constantLevel, false, false];
+  let isAnalysed = false;
   const body = (): LevelInfo => {
     isRecursive ||= isAnalysing;
-    if (isAnalysing || isKnown) return found;
+    if (isAnalysing || isAnalysed) return bodyInfo;
     isAnalysing = true;
-    let [before, now] = ['', ''];
+    let [previous, current] = ['', ''];
     do {
-      before = now;
-      found = analyse(formals);
-      if (isRecursive) now = JSON.stringify([found.level, found.from.size, parameters]);
-    } while (now !== before);
-    [isAnalysing, isKnown] = [false, true];
-    return found;
+      previous = current;
+      bodyInfo = analyse(formals);
+      if (isRecursive) current = JSON.stringify([bodyInfo.level, bodyInfo.dependsOn.size, parameters]);
+    } while (current !== previous);
+    [isAnalysing, isAnalysed] = [false, true];
+    return bodyInfo;
   };
   return {
     arities,
     parameters,
     body,
     apply: (operands, span) => {
-      const { from, ...bodyLevel } = body();
+      const { dependsOn, ...bodyLevel } = body();
       if (!isAnalysing && operands.some(isOperator)) {
         isAnalysing = true;
-        const result = withArguments(name, span, () => analyse(operands));
+        const result = reportErrorsAtCall(name, span, () => analyse(operands));
         isAnalysing = false;
         return result;
       }
@@ -204,15 +210,15 @@ export function definedOperator(
         const parameter = parameters[index] as ParameterConstraint;
         if (isOperator(operand)) return [];
         checkArgument(operand, parameter, span, `argument ${index + 1} of \`${name}\``);
-        return from.has(parameter) ? [operand] : [];
+        return dependsOn.has(parameter) ? [operand] : [];
       });
-      const outer = new Set([...from].filter((parameter) => !parameters.includes(parameter)));
-      return highest([...actuals, { ...bodyLevel, from: outer }]);
+      const outer = new Set([...dependsOn].filter((parameter) => !parameters.includes(parameter)));
+      return highestLevel([...actuals, { ...bodyLevel, dependsOn: outer }]);
     },
   };
 }
 
-function withArguments(name: string, span: Span, analyse: () => LevelInfo): LevelInfo {
+function reportErrorsAtCall(name: string, span: Span, analyse: () => LevelInfo): LevelInfo {
   try {
     return analyse();
   } catch (error) {

@@ -9,9 +9,9 @@ export interface Lowering {
   readonly constants: ReadonlyMap<string, TlaValue>;
   /** The name by which the root module refers to an entity: `Send`, `V!SafeAt`. */
   readonly names: ReadonlyMap<Entity, string>;
-  /** The module-level definitions that have been lowered so far. */
+  /** A cache of the module-level definitions that have been lowered so far. */
   readonly known: Map<Entity | Definition, Definition>;
-  /** Filled during compilation, and discarded after code generation. */
+  /** The static analysis of formulas. Its caches fill during compilation, and are discarded after code generation. */
   facts: StaticAnalysis;
   readonly nextId: () => number;
   /** Lowers a subexpression. This is `lowerExpression` or a wrapper of it. */
@@ -40,7 +40,7 @@ export function createLowering(
   root: Scope,
   lower: Lowering['lower'],
 ): Lowering {
-  let last = 0;
+  let lastId = 0;
   let size = 0;
   const count = ({ span }: { readonly span: Span }): void => {
     size += 1;
@@ -54,7 +54,7 @@ export function createLowering(
     names,
     known: new Map(),
     facts: new StaticAnalysis(),
-    nextId: () => ++last,
+    nextId: () => ++lastId,
     lower,
     count,
   };

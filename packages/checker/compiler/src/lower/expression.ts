@@ -116,8 +116,8 @@ function lowerBinding(expression: Binder, env: Environment): Formula {
   const { type, span } = expression;
   const syntaxBounds = 'bounds' in expression ? expression.bounds : [expression.bound ?? []].flat();
   if (syntaxBounds.length === 0) {
-    const what = type === 'choose' ? 'unbounded CHOOSE' : `the unbounded expression \`${span.text}\``;
-    throw unsupportedAt(what, span);
+    const construct = type === 'choose' ? 'unbounded CHOOSE' : `the unbounded expression \`${span.text}\``;
+    throw unsupportedAt(construct, span);
   }
   const bounds = syntaxBounds.map(({ names, tuple, set, span: boundSpan }): FormulaBound => {
     const locals = names.map((name) => newLocal(env.lowering, name));
@@ -134,8 +134,8 @@ function lowerBinding(expression: Binder, env: Environment): Formula {
 function lowerExcept({ function: f, updates, span }: Except, env: Environment): Formula {
   const lowered = updates.map(({ path, value }) => {
     const old = newLocal(env.lowering, '@');
-    const changed = env.lowering.lower(value, withLocals(env, [old]));
-    return { path: path.map((step) => env.lowering.lower(step, env)), old, value: changed };
+    const newValue = env.lowering.lower(value, withLocals(env, [old]));
+    return { path: path.map((step) => env.lowering.lower(step, env)), old, value: newValue };
   });
   return { op: 'except', function: env.lowering.lower(f, env), updates: lowered, span };
 }
@@ -151,32 +151,32 @@ function lowerApplication(expression: Application, env: Environment): Formula {
       ? localUse(binding, span)
       : { op: 'operator', local: binding, arguments: operands, span };
   }
-  const found = lookUp(expression, env.scope);
-  if (found !== undefined) return lowerEntity(found.entity, found.call, env);
+  const resolution = lookUp(expression, env.scope);
+  if (resolution !== undefined) return lowerEntity(resolution.entity, resolution.call, env);
   if (languageOperators.has(name)) return lowerBuiltin(name, expression, env);
   throw unknownName(name, span);
 }
 
 function lowerBuiltin(name: string, expression: Application, env: Environment): Formula {
   const { span } = expression;
-  const construct = specialForms.get(name);
-  if (construct !== undefined) {
+  const specialForm = specialForms.get(name);
+  if (specialForm !== undefined) {
     const [first, second] = lowerOperands(expression, env);
-    return construct(span, first as Formula, second as Formula);
+    return specialForm(span, first as Formula, second as Formula);
   }
   const operation = operations.get(name);
   if (operation === undefined) {
     throw unsupportedAt(name === 'Real' ? 'the set of real numbers' : `\`${name}\``, span);
   }
   const operands = lowerOperands(expression, env, operation.arities);
-  const [only] = operands;
+  const [operand] = operands;
   if (
     name === '-.' &&
-    only?.op === 'constant' &&
-    typeof only.value === 'number' &&
-    only.replaces === undefined
+    operand?.op === 'constant' &&
+    typeof operand.value === 'number' &&
+    operand.replaces === undefined
   ) {
-    return constant(-only.value, span);
+    return constant(-operand.value, span);
   }
   return builtin(name, operands, span);
 }
@@ -200,8 +200,8 @@ function lowerEntity(entity: Entity, expression: Application, env: Environment):
       const value = lowering.constants.get(entity.name);
       if (value === undefined) {
         // Only a constant operator can lack a value at this point.
-        const what = `the constant operator \`${entity.name}\` has no definition`;
-        const message = `${what}: add ${entity.name} <- Operator to the cfg file`;
+        const construct = `the constant operator \`${entity.name}\` has no definition`;
+        const message = `${construct}: add ${entity.name} <- Operator to the cfg file`;
         throw errorAt(entity.span, message, 'tla-constant');
       }
       return constant(value, span);
@@ -243,22 +243,22 @@ function asSubstitute(use: Formula, entity: DefinitionEntity, { scope }: Environ
 /** Lowers a module-level definition or a WITH substitution, on first use. */
 export function lowerDefinition(entity: DefinitionEntity, lowering: Lowering): Definition {
   const { type, definition, scope } = entity;
-  const { known, names } = lowering;
+  const { known: cache, names } = lowering;
   const name = names.get(entity) ?? definition.name;
   // Library definitions are treated like built-in operators: they do not label steps, and explanations do not descend
   // into them.
   const action = scope.module.isBuiltIn === true ? {} : { action: scope.context.path + definition.name };
   const extra = type === 'definition' ? action : {};
   try {
-    return lowerOnce(known, entity, definition, moduleEnvironment(lowering, scope), {
+    return lowerOnce(cache, entity, definition, moduleEnvironment(lowering, scope), {
       name,
       inner: false,
       ...extra,
     });
   } catch (error) {
     // This definition has no body, so discard it and everything lowered after it, which may refer to it.
-    const since = [...known.keys()];
-    for (const unfinished of since.slice(since.indexOf(entity))) known.delete(unfinished);
+    const cachedKeys = [...cache.keys()];
+    for (const unfinished of cachedKeys.slice(cachedKeys.indexOf(entity))) cache.delete(unfinished);
     throw error;
   }
 }
@@ -293,8 +293,8 @@ function lowerOnce<Key>(
   enclosing: Environment,
   extra: Partial<Definition> = {},
 ): Definition {
-  const found = cache.get(key);
-  if (found !== undefined) return found;
+  const cached = cache.get(key);
+  if (cached !== undefined) return cached;
   const { lowering } = enclosing;
   const locals = parameters.map((item) => newLocal(lowering, item.name, item.arity));
   const result = { ...newDefinition(lowering, name, constant(false, span)), parameters: locals, ...extra };
@@ -310,7 +310,7 @@ function lowerOnce<Key>(
   return result;
 }
 
-/** They are computed on demand and are not enumerable, so that copying a definition does not compute them before it has a body. */
+/** Adds `recursive` and `level` as non-enumerable getters, so that copying a definition does not compute them before it has a body. */
 function addDeprecatedMembers(definition: Definition, lowering: Lowering): void {
   const level = (): number => {
     const { now, next } = lowering.facts.readsOf(definition);

@@ -41,8 +41,9 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
     };
     const optional = (name: string | undefined): Named | undefined =>
       name === undefined ? undefined : named(name);
-    const specified = optional(config.specification);
-    const specification = specified && splitSpecification(specified, variables, lowering);
+    const specificationFormula = optional(config.specification);
+    const specification =
+      specificationFormula && splitSpecification(specificationFormula, variables, lowering);
     const behaviour = modelBehaviour(config, specification, (name) => named(name).body, linked);
     // Like newer versions of TLC, require these to be definitions without parameters. They do not affect the search.
     for (const name of [config.alias ?? [], config.postconditions ?? []].flat())
@@ -96,9 +97,13 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
 }
 
 /** @throws InputError `tla-unsupported` for a recursive temporal operator, whose expansion would not end */
-function rejectRecursiveTemporal(formula: Formula, { facts }: Lowering): void {
+function rejectRecursiveTemporal(formula: Formula, { facts: analysis }: Lowering): void {
   contains(formula, (part) => {
-    if (part.op !== 'call' || !facts.isTemporal(part.definition.body) || !facts.isRecursive(part.definition))
+    if (
+      part.op !== 'call' ||
+      !analysis.isTemporal(part.definition.body) ||
+      !analysis.isRecursive(part.definition)
+    )
       return false;
     throw unsupportedAt(`the recursive temporal operator \`${part.definition.name}\``, part.span);
   });
@@ -113,7 +118,7 @@ function modelBehaviour(
 ): Specification {
   const { scope, variables } = linked;
   const { init, next, file } = config;
-  const rest = { fairness: [], warnings: [] };
+  const defaults = { fairness: [], warnings: [] };
   const checked = [config.invariants, config.properties, config.constraints, config.actionConstraints].flat();
   const hasInit = specification?.init.op === 'and' && specification.init.items.length > 0;
   if (
@@ -125,16 +130,16 @@ function modelBehaviour(
   ) {
     // A model without a behaviour only checks its assumptions, and has no states.
     const span = startOf(scope.module.file);
-    return { init: constant(false, span), next: undefined, nextName: 'Next', ...rest };
+    return { init: constant(false, span), next: undefined, nextName: 'Next', ...defaults };
   }
   if (specification !== undefined) return specification;
   if (init === undefined || next === undefined) {
-    const has =
+    const missing =
       init === next ? 'neither SPECIFICATION nor INIT and NEXT' : init === undefined ? 'no INIT' : 'no NEXT';
-    const message = `the cfg file has ${has}, so it does not specify the model's behaviour`;
+    const message = `the cfg file has ${missing}, so it does not specify the model's behaviour`;
     throw new InputError('cfg', message, { file });
   }
-  return { init: use(init), next: use(next), nextName: next, ...rest };
+  return { init: use(init), next: use(next), nextName: next, ...defaults };
 }
 
 /** Prepares a specification for lowering: resolves its names, checks its levels, and gives its constants values. */

@@ -22,11 +22,11 @@ export interface Specification {
  * @throws InputError `tla-unsupported` unless it has exactly one `[][Next]_vars`
  */
 export function splitSpecification(
-  specified: Named,
+  specification: Named,
   variables: readonly string[],
   lowering: Lowering,
 ): Specification {
-  const property = splitProperty(specified, lowering);
+  const property = splitProperty(specification, lowering);
   const { name, span, initial, temporal } = property;
   for (const { span: location } of property.always) {
     const message = `\`${location.text}\` as a conjunct of the specification ${name} is not supported: make it a PROPERTY or a CONSTRAINT`;
@@ -56,8 +56,12 @@ export function splitSpecification(
 }
 
 /** A constant definition that is FALSE leaves no behaviours, so every check would pass vacuously. TLC also reports it as an error. */
-function failIfConstantFalse(conjunct: Formula, specification: string, { facts }: Lowering): Formula {
-  if (conjunct.op !== 'call' || conjunct.arguments.length > 0 || facts.reads(conjunct).now.size > 0)
+function failIfConstantFalse(
+  conjunct: Formula,
+  specification: string,
+  { facts: analysis }: Lowering,
+): Formula {
+  if (conjunct.op !== 'call' || conjunct.arguments.length > 0 || analysis.reads(conjunct).now.size > 0)
     return conjunct;
   const { span } = conjunct;
   const message = `the specification ${specification} is trivially false, because ${span.text} is FALSE`;
@@ -67,14 +71,14 @@ function failIfConstantFalse(conjunct: Formula, specification: string, { facts }
 
 /** The one `[][Next]_vars` of a specification. @throws InputError `tla-unsupported` if there is none, or more than one */
 export function nextStateRelation({ name, span, steps }: Property): Property['steps'][number] {
-  const [found, second] = steps;
-  if (found === undefined || second !== undefined) {
-    const count = found === undefined ? 'no' : 'more than one';
+  const [step, second] = steps;
+  if (step === undefined || second !== undefined) {
+    const count = step === undefined ? 'no' : 'more than one';
     const message = `${name} has ${count} conjunct of the form [][Next]_vars; exactly one is required`;
     throw errorAt(span, message, 'tla-unsupported');
   }
-  if (found.unchanged.op === 'constant') throw unsupportedAt('a next-state relation within \\A', found.span);
-  return found;
+  if (step.unchanged.op === 'constant') throw unsupportedAt('a next-state relation within \\A', step.span);
+  return step;
 }
 
 /**
@@ -85,27 +89,27 @@ export function splitProperty(
   { name, body: root }: Pick<Named, 'name' | 'body'>,
   lowering: Lowering,
 ): Property {
-  const { facts } = lowering;
+  const { facts: analysis } = lowering;
   const [initial, always, temporal]: [Formula[], Formula[], Formula[]] = [[], [], []];
   const steps: Property['steps'][number][] = [];
   const visit = (
     formula: Formula,
     wrap: (inner: Formula) => Formula,
     within: string | undefined,
-    quantified: boolean,
+    isQuantified: boolean,
   ): void => {
-    if (!facts.isTemporal(formula)) {
+    if (!analysis.isTemporal(formula)) {
       initial.push(stateFormula(name, wrap(formula), lowering));
     } else if (formula.op === 'and') {
-      for (const item of formula.items) visit(item, wrap, within, quantified);
+      for (const item of formula.items) visit(item, wrap, within, isQuantified);
     } else if (formula.op === 'let') {
-      visit(formula.body, (body) => wrap(withUsedDefinitions(formula, body)), within, quantified);
+      visit(formula.body, (body) => wrap(withUsedDefinitions(formula, body)), within, isQuantified);
     } else if (formula.op === 'forall') {
       visit(formula.body, (body) => wrap({ ...formula, body }), within, true);
-    } else if (formula.op === 'call' && !facts.isRecursive(formula.definition)) {
+    } else if (formula.op === 'call' && !analysis.isRecursive(formula.definition)) {
       const { definition, arguments: operands } = formula;
-      visit(inlineCall(definition, operands, lowering), wrap, definition.action ?? within, quantified);
-    } else if (formula.op !== 'always' || facts.isTemporal(formula.of)) {
+      visit(inlineCall(definition, operands, lowering), wrap, definition.action ?? within, isQuantified);
+    } else if (formula.op !== 'always' || analysis.isTemporal(formula.of)) {
       temporal.push(wrap(formula));
     } else {
       const closed = wrap(formula.of);
@@ -113,7 +117,7 @@ export function splitProperty(
       const [action, unchanged] = formula.of.op === 'or' ? formula.of.items : [];
       if (action === undefined || unchanged?.op !== 'unchanged') always.push(closed);
       // The unchanged part may differ for each element.
-      else if (quantified) steps.push({ action: closed, unchanged: constant(false, span), span, within });
+      else if (isQuantified) steps.push({ action: closed, unchanged: constant(false, span), span, within });
       else steps.push({ action: wrap(action), unchanged: wrap(unchanged), span, within });
     }
   };
@@ -129,8 +133,8 @@ function withUsedDefinitions(formula: Formula<'let'>, body: Formula): Formula {
 }
 
 /** @throws InputError `tla-level` for an action, which is not a valid conjunct of a temporal formula */
-function stateFormula(name: string, formula: Formula, { facts }: Lowering): Formula {
-  if (facts.reads(formula).next.size === 0) return formula;
+function stateFormula(name: string, formula: Formula, { facts: analysis }: Lowering): Formula {
+  if (analysis.reads(formula).next.size === 0) return formula;
   const text = truncate(formula.span.text, 60, '…');
   const message = `\`${text}\` in ${name} is an action, but a temporal formula is required, such as [][${text}]_vars`;
   throw errorAt(formula.span, message, 'tla-level');

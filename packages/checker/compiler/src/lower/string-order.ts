@@ -5,7 +5,7 @@ import type { Modules } from '../resolve/load-modules.js';
  * The tokens of the standard modules in source order, including the modules that they depend on. TLC reads these
  * modules like any other, so "a" sorts before "b" in any specification that extends Naturals.
  */
-const standardModuleWords: ReadonlyMap<string, string> = new Map([
+const standardModuleTokens: ReadonlyMap<string, string> = new Map([
   ['Naturals', 'Nat a b CHOOSE n'],
   ['Integers', 'EXTENDS Naturals Int a 0'],
   ['Reals', 'EXTENDS Integers Real a b CHOOSE m Infinity i r'],
@@ -30,7 +30,7 @@ const standardModuleWords: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The keywords that TLC interns before it reads any module. */
-const languageWords = 'SUBSET UNION DOMAIN STRING FALSE TRUE BOOLEAN'.split(' ');
+const languageKeywords = 'SUBSET UNION DOMAIN STRING FALSE TRUE BOOLEAN'.split(' ');
 
 /**
  * Names and strings in the order in which TLC first encounters them, which is how it orders strings and model values:
@@ -42,38 +42,38 @@ export function stringsInTlcOrder(
   root: string,
   configStrings: readonly string[] = [],
 ): readonly string[] {
-  const reached = moduleClosure(modules, root);
-  const words = reached.flatMap((name) => {
+  const closure = moduleClosure(modules, root);
+  const tokens = closure.flatMap((name) => {
     const module = modules.get(name);
-    return module === undefined ? standardWords(name) : moduleWords(module);
+    return module === undefined ? standardTokens(name) : moduleTokens(module);
   });
-  const strings = reached.toReversed().flatMap((name) => {
+  const strings = closure.toReversed().flatMap((name) => {
     const module = modules.get(name);
     return module === undefined ? [] : matches(module, /"(?:[^"\\]|\\.)*"/g).map(unquoted);
   });
-  return [...new Set([...configStrings, ...languageWords, ...words, ...strings])];
+  return [...new Set([...configStrings, ...languageKeywords, ...tokens, ...strings])];
 }
 
 /** The root module and its transitive dependencies, breadth first. */
 function moduleClosure(modules: Modules, root: string): readonly string[] {
-  const found = new Set([root]);
-  for (const name of found) {
+  const closure = new Set([root]);
+  for (const name of closure) {
     const needs = modules.get(name)?.needs.map((needed) => needed.name);
-    for (const needed of needs ?? standardWords(name).filter((word) => standardModuleWords.has(word)))
-      found.add(needed);
+    for (const needed of needs ?? standardTokens(name).filter((token) => standardModuleTokens.has(token)))
+      closure.add(needed);
   }
-  return [...found];
+  return [...closure];
 }
 
-function standardWords(standardModule: string): readonly string[] {
-  return standardModuleWords.get(standardModule)?.split(' ') ?? [];
+function standardTokens(standardModule: string): readonly string[] {
+  return standardModuleTokens.get(standardModule)?.split(' ') ?? [];
 }
 
 /**
  * The names, numbers and keywords of a module, except MODULE, which TLC does not intern. Operators such as `\in` and
  * strings are skipped.
  */
-function moduleWords(module: Module): readonly string[] {
+function moduleTokens(module: Module): readonly string[] {
   const tokens = matches(module, /"(?:[^"\\]|\\.)*"|\\(?:[a-z]+|EE?|AA?)\b|[A-Za-z0-9_]+/g);
   return tokens.filter((token) => !/^["\\]|^MODULE$/.test(token));
 }

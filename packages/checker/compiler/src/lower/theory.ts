@@ -75,7 +75,7 @@ export interface Theory {
   readonly theorems: readonly Theorem[];
   /** The names of the definitions without parameters, in source order. */
   readonly definitions: readonly string[];
-  readonly facts: StaticAnalysis;
+  readonly analysis: StaticAnalysis;
   /** The ASSUMEs of an INSTANCE of this module, after substitution. `instance` is a number from `enters` of a call. */
   assumptionsOf(instance: number): readonly Theorem[];
   /** Lowers TLA+ text in the scope of the root module. @throws InputError if it is invalid or not supported */
@@ -86,14 +86,14 @@ export interface Theory {
   /**
    * Evaluates a formula with the explicit evaluator. A state lists the variables, and then the constants.
    *
-   * @param naturals replaces the infinite sets `Nat` and `Int` with their elements in this range
+   * @param integerRange replaces the infinite sets `Nat` and `Int` with their elements in this range
    * @throws EvaluationError if the formula has no value
    */
   evaluate(
     formula: Formula,
     now: readonly TlaValue[],
     next: readonly TlaValue[],
-    naturals?: IntegerRange,
+    integerRange?: IntegerRange,
   ): TlaValue;
 }
 
@@ -117,7 +117,7 @@ export function lowerTheory(modules: Modules, root: string): Theory {
     offset: variables.length,
     constants: [],
     assumptions: [],
-    outside: new Map(),
+    nonMemberConstants: new Map(),
   };
   const lowering = createLowering(new Map(), scope, (expression, env) =>
     lowerUnbounded(expression, env, table),
@@ -148,7 +148,7 @@ export function lowerTheory(modules: Modules, root: string): Theory {
       if (entity.type !== 'definition' || entity.scope.module.isBuiltIn === true) return [];
       return entity.definition.parameters.length === 0 ? [name] : [];
     }),
-    facts: lowering.facts,
+    analysis: lowering.facts,
     assumptionsOf: (instance) => instanceAssumptions(instance, scope, lowering),
     parse: async (text) => {
       const { units } = await parseModule(`---- MODULE Formula ----\nFormula ==\n${text}\n====`, 'formula');
@@ -179,7 +179,7 @@ interface ConstantTable {
   readonly constants: Theory['constants'][number][];
   readonly assumptions: Formula[];
   /** The constant for `CHOOSE v : v \notin S`, by the definition of S. */
-  readonly outside: Map<Definition | Formula, Formula>;
+  readonly nonMemberConstants: Map<Definition | Formula, Formula>;
 }
 
 function declareConstant(
@@ -217,8 +217,8 @@ function lowerUnbounded(expression: Expression, env: Environment, table: Constan
     lowering.facts.free(formula).size === 0;
   if (element?.op !== 'local' || element.local !== locals[0] || set === undefined || !isConstant(set))
     return { op: 'choose', bound: { locals, tuple: false, set: universe(span), span }, body, span };
-  // No set contains every value, so this CHOOSE always has one.
-  return getOrCompute(table.outside, definitionOf(set) ?? set, (): Formula => {
+  // No set contains every value, so this CHOOSE is always defined.
+  return getOrCompute(table.nonMemberConstants, definitionOf(set) ?? set, (): Formula => {
     const [name = 'chosen'] =
       [...env.scope.names].find(
         ([, entity]) => 'definition' in entity && entity.definition.body === expression,
@@ -295,12 +295,12 @@ function createEvaluator(
 ): Theory['evaluate'] {
   const queries = new WeakMap<Formula, CompiledQuery>();
   const withTable = tableRunner(new InternTable(texts));
-  return (formula, now, next, naturals) => {
+  return (formula, now, next, integerRange) => {
     const names = [...variables, ...constants.map(({ name }) => name)];
-    const compile = (of: Formula): CompiledQuery =>
-      compileQuery(of, { lowering, variables: names, texts, noNext: [] });
-    const query = naturals
-      ? compile(withBoundedIntegers(formula, naturals, lowering))
+    const compile = (source: Formula): CompiledQuery =>
+      compileQuery(source, { lowering, variables: names, texts, nextPlaceholders: [] });
+    const query = integerRange
+      ? compile(withBoundedIntegers(formula, integerRange, lowering))
       : getOrCompute(queries, formula, () => compile(formula));
     return withTable(() => {
       const [before, after] = [now.map((value) => fromTla(value)), next.map((value) => fromTla(value))];
@@ -319,8 +319,8 @@ function withBoundedIntegers(root: Formula, [min, max]: IntegerRange, { nextId }
     }
     if ('op' in node) return mapChildren(node, copy);
     if (!('inner' in node)) return node;
-    const known = copies.get(node);
-    if (known !== undefined) return known;
+    const existing = copies.get(node);
+    if (existing !== undefined) return existing;
     // Registered before its body is copied, because it may be recursive.
     const definition = { ...node, id: nextId() };
     copies.set(node, definition);

@@ -41,12 +41,12 @@ export function rejectChangingConstants(lowered: Lowered, modules: Modules, conf
  * @throws InputError `tla-unsupported`
  */
 export function rejectUnavailableStatistics(lowered: Lowered, { postconditions = [] }: Config): void {
-  const { facts } = lowered.lowering;
+  const { facts: analysis } = lowered.lowering;
   for (const { name, temporal } of lowered.properties) {
     // A property that reads the queue is checked during the search.
     if (temporal.some((part) => readsTlcGet(part, 'queue'))) continue;
     for (const part of temporal) {
-      const read = unavoidableGet(part, [...counters, 'level', 'duration', 'stats'], facts, true);
+      const read = unavoidableGet(part, [...counters, 'level', 'duration', 'stats'], analysis, true);
       if (read) throw unsupportedAt(`\`${read.span.text}\` in the temporal property ${name}`, read.span);
     }
   }
@@ -54,10 +54,10 @@ export function rejectUnavailableStatistics(lowered: Lowered, { postconditions =
   if (reason === undefined) return;
   for (const name of postconditions) {
     const body = bodyNamed(name, lowered);
-    const read = body && unavoidableGet(body, ['generated'], facts, true);
+    const read = body && unavoidableGet(body, ['generated'], analysis, true);
     if (read === undefined) continue;
-    const what = `\`${read.span.text}\` in POSTCONDITION ${name}, for a model whose generated states cannot be counted (${reason}),`;
-    throw unsupportedAt(what, read.span);
+    const construct = `\`${read.span.text}\` in POSTCONDITION ${name}, for a model whose generated states cannot be counted (${reason}),`;
+    throw unsupportedAt(construct, read.span);
   }
 }
 
@@ -80,7 +80,7 @@ function bodyNamed(name: string, { operators }: Lowered): Formula | undefined {
 function unavoidableGet(
   root: Formula,
   keys: readonly string[],
-  facts: StaticAnalysis,
+  analysis: StaticAnalysis,
   mustHold: boolean = false,
 ): Formula | undefined {
   const visited = { holding: new Set<Definition>(), evaluated: new Set<Definition>() };
@@ -91,7 +91,7 @@ function unavoidableGet(
     if (formula.op === 'let') return find(formula.body, holds);
     if (formula.op !== 'call') return strictOperands(formula).flatMap((part) => find(part, false));
     const { definition } = formula;
-    const evaluated = facts.surely(definition.body);
+    const evaluated = analysis.surely(definition.body);
     const inArguments = definition.parameters.flatMap((parameter, index) =>
       evaluated.has(parameter) ? find(formula.arguments[index] as Formula, false) : [],
     );

@@ -20,15 +20,15 @@ interface Term {
 
 type TermValues = readonly (ConcreteValue | undefined)[];
 
-/** An action property as a function of its terms. The code generator spells out these property names. */
+/** An action property as a function of its terms. These property names also appear in the code generator. */
 export interface ActionOverTerms {
   readonly terms: readonly Term[];
   /** Evaluates the action, given the values of the terms that are not variables. Absent if all of them are. */
   readonly holds?: (...operands: [...Parameters<StepTest>, now: TermValues, next: TermValues]) => boolean;
 }
 
-/** The number of a term that cannot be evaluated in a state. */
-const failed = 1;
+/** The number that encodes a term whose evaluation fails in a state. */
+const failedTerm = 1;
 
 /**
  * Memoizes an action property by the values of its terms. Terms are evaluated before the guards that protect them, so
@@ -40,16 +40,16 @@ export function memoizeActionProperty(
   memoizer: Memoizer,
   withTable: WithTable,
 ): StepTest {
-  const { numberers, valueOf } = numberTerms(terms, memoizer, withTable);
-  const [now, next] = (['now', 'next'] as const).map((when) =>
-    [...terms.keys()].filter((index) => terms[index]?.[when]),
+  const { encoders, valueOf } = numberTerms(terms, memoizer, withTable);
+  const [now, next] = (['now', 'next'] as const).map((state) =>
+    [...terms.keys()].filter((index) => terms[index]?.[state]),
   ) as [number[], number[]];
   const key = new Int32Array(now.length + next.length);
   const table = new MemoTable(key.length);
   for (const word of key.keys()) table.widen(word, -1);
   const writeKey = (indices: readonly number[], offset: number, states: Int32Array, at: number): void => {
     for (let i = 0; i < indices.length; i++)
-      key[offset + i] = numberers[indices[i] as number]?.(states, at) as number;
+      key[offset + i] = encoders[indices[i] as number]?.(states, at) as number;
   };
   const [nowValues, nextValues] = [terms.map(() => undefined), terms.map(() => undefined)] as [
     (ConcreteValue | undefined)[],
@@ -70,9 +70,9 @@ export function memoizeActionProperty(
     if (!readKey(now, 0, nowValues) || !readKey(next, now.length, nextValues))
       return step(from, fromAt, to, toAt);
     // Only the original formula reports a violation or an error.
-    const isKnown =
+    const speculativeResult =
       holds && withTable(() => speculate(() => holds(from, fromAt, to, toAt, nowValues, nextValues)));
-    const result = isKnown === true || step(from, fromAt, to, toAt);
+    const result = speculativeResult === true || step(from, fromAt, to, toAt);
     if (!table.isDisabled) table.set(key, 0, result ? 1 : 2);
     return result;
   };
@@ -88,8 +88,8 @@ export function memoizeActionProperty(
     if (!hasLast) writeKey(now, 0, from, fromAt);
     hasLast = true;
     writeKey(next, now.length, to, toAt);
-    const known = table.isDisabled ? 0 : table.get(key, 0);
-    return known === 0 ? evaluate(from, fromAt, to, toAt) : known === 1;
+    const cached = table.isDisabled ? 0 : table.get(key, 0);
+    return cached === 0 ? evaluate(from, fromAt, to, toAt) : cached === 1;
   };
 }
 
@@ -99,19 +99,19 @@ function numberTerms(
   memoizer: Memoizer,
   withTable: WithTable,
 ): {
-  readonly numberers: readonly StateFunction<number>[];
+  readonly encoders: readonly StateFunction<number>[];
   readonly valueOf: (number: number) => ConcreteValue | undefined;
 } {
   const numbers = new Map<ConcreteValue, number>();
-  const values: (ConcreteValue | undefined)[] = Array.from({ length: failed + 1 }, () => undefined);
-  const numberers = terms.map((term): StateFunction<number> => {
+  const values: (ConcreteValue | undefined)[] = Array.from({ length: failedTerm + 1 }, () => undefined);
+  const encoders = terms.map((term): StateFunction<number> => {
     const [firstWord, secondWord] = memoizer.layout.words[term.variable ?? -1] ?? [];
     if (firstWord !== undefined && secondWord === undefined)
       return (states, at) => states[at + firstWord] as number;
-    return memoizer.part(term.reads, (states, at) => {
+    return memoizer.memoize(term.reads, (states, at) => {
       const value = withTable(() => speculate(() => term.value(states, at)));
-      return value === undefined ? failed : getOrCompute(numbers, value, () => values.push(value) - 1);
+      return value === undefined ? failedTerm : getOrCompute(numbers, value, () => values.push(value) - 1);
     });
   });
-  return { numberers, valueOf: (number) => values[number] };
+  return { encoders, valueOf: (number) => values[number] };
 }

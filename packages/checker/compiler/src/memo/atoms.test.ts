@@ -1,7 +1,7 @@
 import { EvaluationError, formatError, key, parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { compileModel } from '../compile.js';
-import { type Behaviour, type Engine, searching } from '../engine.js';
+import { type Behaviour, type Engine, withSearchEngine } from '../engine.js';
 import { loadModules } from '../resolve/load-modules.js';
 
 const abstract = `---- MODULE Abstract ----
@@ -71,5 +71,5 @@ it.each([
   const expected = outcomes(compiled(false));
   expect(expected.some((line) => line.endsWith('true'))).toBe(true);
   expect(outcomes(compiled(true))).toEqual(expected);
-  expect(searching(compiled(true), outcomes)).toEqual(expected);
+  expect(withSearchEngine(compiled(true), outcomes)).toEqual(expected);
 });

@@ -4,7 +4,7 @@ import type { WithTable } from '../values/intern-table.js';
 import type { Group, Memoizer, ReadSet } from './memoizer.js';
 import { type StateFunction, speculate } from './state-layout.js';
 
-/** An atom of a temporal formula. The code generator spells out these property names. */
+/** An atom of a temporal formula. These property names also appear in the code generator. */
 export interface GeneratedAtom {
   /** Its value in a state or over a step. */
   readonly holds: StepPredicate['holds'];
@@ -49,8 +49,9 @@ export function createAtoms(
 }
 
 /**
- * The outcome of some disjuncts is decided by the first one that is not false. If that has index i, the outcome is `2 * i + 1` if it is
- * true, and `2 * i + 2` if it has to be left to the plain evaluator. So the outcome of all groups is the least of their outcomes.
+ * The outcome of a group whose disjuncts are all false. Otherwise the first disjunct that is not false determines the outcome: for
+ * index i, it is `2 * i + 1` if the disjunct is true, and `2 * i + 2` if the plain evaluator must decide. The outcome of the whole
+ * disjunction is therefore the minimum over its groups.
  */
 const allFalse = 2 ** 30 - 1;
 
@@ -85,9 +86,9 @@ function memoizeDisjunction(
       const group = groups[i] as Group<Disjunct>;
       const { items, table } = group;
       if (outcome <= 2 * (items[0] as Disjunct).index) break;
-      const known = table.isDisabled ? 0 : table.get(states, at);
-      if (known === 0 && (table.isDisabled || table.size >= (limits[i] as number))) return plain(states, at);
-      outcome = Math.min(outcome, known || memoize(group, states, at));
+      const cached = table.isDisabled ? 0 : table.get(states, at);
+      if (cached === 0 && (table.isDisabled || table.size >= (limits[i] as number))) return plain(states, at);
+      outcome = Math.min(outcome, cached || memoize(group, states, at));
     }
     return outcome !== allFalse && (outcome % 2 === 1 || plain(states, at));
   };

@@ -38,8 +38,8 @@ function fieldFor(size: number, distinct: number): BitField | undefined {
 export function resizeField(bitLayout: BitLayout, variable: number, overflowed: boolean): BitLayout {
   const { words, bits, size } = bitLayout.get(variable) as BitField;
   const larger = overflowed ? fieldFor(size, size === 0 ? words * 64 : 2 ** (bits + 4) - 1) : undefined;
-  const others = [...bitLayout].filter(([other]) => other !== variable);
-  return new Map(larger === undefined ? others : [...others, [variable, larger]]);
+  const otherFields = [...bitLayout].filter(([other]) => other !== variable);
+  return new Map(larger === undefined ? otherFields : [...otherFields, [variable, larger]]);
 }
 
 /** The variables that the read-set analysis allows to be packed: as sets, or as functions. */
@@ -118,14 +118,14 @@ const maxSampledInitialStates = 1000;
 
 function firstInitialStates(plain: Engine, visit: () => void): readonly Int32Array[] {
   const states: Int32Array[] = [];
-  const enough = new Error('the sample is complete');
+  const sampleComplete = new Error('the sample is complete');
   try {
     plain.init(() => {
       visit();
-      if (states.push(plain.successor.slice()) === maxSampledInitialStates) throw enough;
+      if (states.push(plain.successor.slice()) === maxSampledInitialStates) throw sampleComplete;
     });
   } catch (error) {
-    if (error !== enough) throw error;
+    if (error !== sampleComplete) throw error;
   }
   return states;
 }

@@ -1,4 +1,4 @@
-import { withRoom } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec';
 import type { Engine } from '../engine.js';
 import type { WithTable } from '../values/intern-table.js';
 import type { ConcreteValue } from '../values/types.js';
@@ -24,9 +24,9 @@ export function memoizeChecks(
   withTable: WithTable,
 ): Pick<Engine, 'invariants' | 'constraints' | 'properties'> {
   const memoized = (tests: SplitChecks, holds: StateFunction<boolean>): StateFunction<boolean> => {
-    const known = memoizePredicate(tests, memoizer, withTable);
+    const passesMemoized = memoizePredicate(tests, memoizer, withTable);
     // Unless all memoized checks pass, evaluate the original formula.
-    return (states, at) => known(states, at) || holds(states, at);
+    return (states, at) => passesMemoized(states, at) || holds(states, at);
   };
   const memoizedAll = (predicates: Engine['invariants'], parts: typeof invariants): Engine['invariants'] =>
     predicates.map((item, index) => ({
@@ -67,11 +67,11 @@ interface Check {
 }
 
 interface CheckGroup extends Group<Check> {
-  /** Replaces the table once that has outgrown the CPU cache. */
+  /** Checks the parts separately. It replaces the table once the table has outgrown the CPU cache. */
   byParts: StateFunction<boolean> | undefined;
 }
 
-/** Beyond this size, several lookups in the small tables of a check's parts are faster than one in its own. */
+/** Beyond this size, several lookups in the small tables of a check's parts are faster than one lookup in its combined table. */
 const maxUnsplitEntries = 4096;
 
 /** Registers predicates on every element of a set variable. */
@@ -162,16 +162,16 @@ function memoizePerElement(
   memoizer: Memoizer,
   withTable: WithTable,
 ): StateFunction<boolean> {
-  const { from, count, elements } = set;
+  const { firstWord, count, elements } = set;
   const sites = new Map<string, Site>();
   let list: readonly Site[] = [];
   let prepared = 0;
   let isComplete = true;
   const prepare = (index: number): void =>
     write(elements[index] as ConcreteValue, (test, reads, siteId) => {
-      const known = sites.get(siteId);
-      if (known !== undefined) memoizer.addReads(known.table, reads);
-      const site = known ?? newSite(memoizer.createTable(reads), count);
+      const existing = sites.get(siteId);
+      if (existing !== undefined) memoizer.addReads(existing.table, reads);
+      const site = existing ?? newSite(memoizer.createTable(reads), count);
       site.predicates[index] = test;
       site.relevant[index >> 5] = (site.relevant[index >> 5] as number) | (1 << (index & 31));
       sites.set(siteId, site);
@@ -187,7 +187,7 @@ function memoizePerElement(
   const holdsAt = (site: Site, states: Int32Array, at: number): boolean => {
     const row = rowOf(site, states, at) * count;
     for (let word = 0; word < count; word++) {
-      const present = (states[at + from + word] as number) & (site.relevant[word] as number);
+      const present = (states[at + firstWord + word] as number) & (site.relevant[word] as number);
       for (
         let pending = present & ~(site.verified[row + word] as number);
         pending !== 0;
@@ -220,11 +220,11 @@ function rowOf(site: Site, states: Int32Array, at: number): number {
     verified.fill(0, 0, relevant.length);
     return 0;
   }
-  const known = table.get(states, at);
-  if (known !== 0) return known;
+  const cached = table.get(states, at);
+  if (cached !== 0) return cached;
   const row = table.size + 1;
   table.set(states, at, row);
-  site.verified = withRoom(verified, (row + 1) * relevant.length);
+  site.verified = ensureCapacity(verified, (row + 1) * relevant.length);
   return row;
 }
 

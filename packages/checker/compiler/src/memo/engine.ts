@@ -14,14 +14,14 @@ import { MemoizedSuccessors } from './successors.js';
  * bit-packed.
  *
  * @param plain the engine that has one word for each variable
- * @param make instantiates the program for a state layout
+ * @param instantiate instantiates the program for a state layout
  * @param shared the result of `share` in another thread, to use the same state encoding
  */
 export function createSearchEngine(
   plain: Engine,
   packable: Packable,
   withTable: WithTable,
-  make: (memoizer: Memoizer) => { readonly engine: Engine; readonly parts: MemoizableProgram },
+  instantiate: (memoizer: Memoizer) => { readonly engine: Engine; readonly parts: MemoizableProgram },
   shared?: SharedEncoding,
 ): Engine {
   const withLayout = (bitLayout: BitLayout, values: ReadonlyMap<number, InternedValue>): Engine => {
@@ -37,20 +37,20 @@ export function createSearchEngine(
     }
     sharedValues.catchUp();
     memoizer = new Memoizer(layout);
-    const instance = make(memoizer);
+    const instance = instantiate(memoizer);
     const successors = new MemoizedSuccessors(memoizer, instance.parts.leaves);
     const restartOnOverflow = <T>(work: () => T): T => {
       try {
         return withTable(work);
       } catch (error) {
         if (!(error instanceof LayoutOverflow)) throw error;
-        throw new RestartSearch(() => withTable(() => withLayout(error.change(bitLayout), values)));
+        throw new RestartSearch(() => withTable(() => withLayout(error.nextLayout(bitLayout), values)));
       }
     };
     const { representative } = instance.engine;
     return {
       ...instance.engine,
-      // The image of a state may have elements that no state has had.
+      // A permuted state may contain set elements that have not been seen before.
       representative:
         representative &&
         ((states, at, target, targetAt) =>
@@ -60,7 +60,7 @@ export function createSearchEngine(
         return successors.multiplicity;
       },
       init: (emit) => restartOnOverflow(() => instance.engine.init(emit)),
-      next: (states, at, emit) => restartOnOverflow(() => successors.find(states, at, emit)),
+      next: (states, at, emit) => restartOnOverflow(() => successors.generate(states, at, emit)),
       share: (): SharedEncoding => ({ rooms: bitLayout, ...withTable(() => sharedValues.share()) }),
       catchUp: () => restartOnOverflow(() => sharedValues.catchUp()),
     };

@@ -44,7 +44,7 @@ export class GuardTable {
   }
 }
 
-/** Some actions are all disabled in a state if none of these bits is set in `guards.mayHold`. */
+/** A group of actions is disabled in a state if none of these bits is set in `guards.mayHold`. */
 export interface GuardFilter {
   readonly guards: GuardTable;
   readonly bits: number;
@@ -57,12 +57,12 @@ export interface GuardFilter {
  */
 export function createGuardFilters(
   memoizer: Memoizer,
-  all: readonly (Guard | undefined)[],
+  allGuards: readonly (Guard | undefined)[],
 ): (guards: readonly (Guard | undefined)[], actions: MemoTable) => GuardFilter | undefined {
   const filters = new Map<Guard | undefined, GuardFilter>();
-  for (const similar of memoizer.partition(all.filter((guard) => guard !== undefined))) {
-    for (let from = 0; from < similar.length; from += maxGuards) {
-      const table = new GuardTable(memoizer, similar.slice(from, from + maxGuards));
+  for (const sameReadSet of memoizer.partition(allGuards.filter((guard) => guard !== undefined))) {
+    for (let from = 0; from < sameReadSet.length; from += maxGuards) {
+      const table = new GuardTable(memoizer, sameReadSet.slice(from, from + maxGuards));
       for (const [index, guard] of table.guards.entries())
         filters.set(guard, { guards: table, bits: 1 << index });
     }

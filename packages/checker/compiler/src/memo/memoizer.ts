@@ -40,9 +40,9 @@ export class Memoizer {
     const fields = [
       ...whole.flatMap(all),
       ...parts.flatMap((part) => (isPacked(part) ? [] : all(part.variable))),
-      ...applied.flatMap(({ variable, to }) => {
+      ...applied.flatMap(({ variable, argumentSet }) => {
         const f = functions.find((item) => item.variable === variable);
-        return (f && speculate(() => fieldsOf(f, to()))) ?? all(variable);
+        return (f && speculate(() => fieldsOf(f, argumentSet()))) ?? all(variable);
       }),
     ];
     return { fields, parts: parts.filter(isPacked) };
@@ -110,20 +110,20 @@ export class Memoizer {
   }
 
   /** Memoizes a function of the state by its read set. The function must return a positive number. */
-  part(reads: ReadSet, compute: StateFunction<number>): StateFunction<number> {
+  memoize(reads: ReadSet, compute: StateFunction<number>): StateFunction<number> {
     const table = this.createTable(reads);
     return (states, at) => {
       if (table.isDisabled) return compute(states, at);
-      const known = table.get(states, at);
-      if (known !== 0) return known;
-      const found = compute(this.masked(table, states, at), 0);
-      table.set(states, at, found);
-      return found;
+      const cached = table.get(states, at);
+      if (cached !== 0) return cached;
+      const result = compute(this.masked(table, states, at), 0);
+      table.set(states, at, result);
+      return result;
     };
   }
 }
 
-/** The part of a state that a function reads. The code generator spells out these property names. */
+/** The part of a state that a function reads. These property names also appear in the code generator. */
 export interface ReadSet {
   /** The variables that it reads as a whole. */
   readonly whole: readonly number[];
@@ -134,7 +134,7 @@ export interface ReadSet {
     readonly key: readonly unknown[];
   }[];
   /** For function variables, a set that contains the arguments they are applied to. Evaluating it may fail. */
-  readonly applied: readonly { readonly variable: number; readonly to: () => Value }[];
+  readonly applied: readonly { readonly variable: number; readonly argumentSet: () => Value }[];
 }
 
 /** More arguments than any packed function has. */
@@ -152,9 +152,9 @@ let lastIdentity = 0;
 
 function identity(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);
-  const known = identities.get(value) ?? ++lastIdentity;
-  identities.set(value, known);
-  return `#${known}`;
+  const cached = identities.get(value) ?? ++lastIdentity;
+  identities.set(value, cached);
+  return `#${cached}`;
 }
 
 /** A key that is equal for equal read sets. */
@@ -179,15 +179,15 @@ export function memoizeWords(
 ): (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void {
   const groups = memoizer.groupByReadSet(values.map((item, index) => ({ ...item, index })));
   /** The words of each table entry, consecutively. Offset 0 is unused, because it marks a missing entry. */
-  const found = [0];
+  const entryWords = [0];
   const evaluate = ({ items }: Group<MemoizedValue>, states: Int32Array, at: number): number[] =>
     items.map(({ word }) => word(states, at));
   /** @returns the offset of the group's words in `found`, or 0 if they cannot be memoized */
   const add = (group: Group<MemoizedValue>, states: Int32Array, at: number): number => {
     const words = speculate(() => evaluate(group, memoizer.masked(group.table, states, at), 0));
     if (words === undefined) return 0;
-    const offset = found.length;
-    for (const word of words) found.push(word);
+    const offset = entryWords.length;
+    for (const word of words) entryWords.push(word);
     group.table.set(states, at, offset);
     return offset;
   };
@@ -199,7 +199,7 @@ export function memoizeWords(
       const offset = isMemoized ? table.get(states, at) || add(group, states, at) : 0;
       for (let i = 0; i < items.length; i++) {
         const { index, word } = items[i] as (typeof items)[number];
-        target[targetAt + index] = offset === 0 ? word(states, at) : (found[offset + i] as number);
+        target[targetAt + index] = offset === 0 ? word(states, at) : (entryWords[offset + i] as number);
       }
     }
   };

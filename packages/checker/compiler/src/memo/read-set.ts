@@ -24,7 +24,7 @@ interface SymbolicReadSet {
   /** Other variables that hold sets. An element is read unless the filter `ignores` is TRUE for it. */
   readonly parts: readonly { readonly variable: number; readonly ignores: Formula<'lambda'> }[];
   /** Other variables that hold functions, each with a constant set that contains the arguments it is applied to. */
-  readonly applied: readonly { readonly variable: number; readonly to: Formula }[];
+  readonly applied: readonly { readonly variable: number; readonly argumentSet: Formula }[];
 }
 
 interface ReadSetContext {
@@ -158,11 +158,11 @@ class ReadSetBuilder implements SymbolicReadSet {
 
   #addCall(formula: Formula<'call'>): void {
     const { definition, arguments: operands } = formula;
-    const { facts } = this.#context.lowering;
-    const { now, next } = facts.reads(formula);
+    const { facts: analysis } = this.#context.lowering;
+    const { now, next } = analysis.reads(formula);
     if (now.size + next.size === 0) return;
     this.#calls += 1;
-    if (facts.isRecursive(definition) || this.#calls > maxInlinedCalls) return this.#addMentioned(formula);
+    if (analysis.isRecursive(definition) || this.#calls > maxInlinedCalls) return this.#addMentioned(formula);
     if (definition.parameters.length > 0) return this.add(inlineCall(definition, operands, this.#copier));
     if (this.#seen.has(definition)) return;
     this.#seen.add(definition);
@@ -205,17 +205,17 @@ class ReadSetBuilder implements SymbolicReadSet {
   /** Adds `DOMAIN f` for a variable f, which reads none of its values. @returns false for any other formula */
   #addDomain({ name, arguments: [f], span }: Formula<'builtin'>): boolean {
     if (name !== 'DOMAIN' || f?.op !== 'variable') return false;
-    this.applied.push({ variable: f.index, to: { op: 'set', elements: [], span } });
+    this.applied.push({ variable: f.index, argumentSet: { op: 'set', elements: [], span } });
     return true;
   }
 
   /** A filter may use names that range over constant sets: it must then be TRUE for all of their values. */
   #addFilter(variable: number, element: Local, filter: (scope: StaticScope) => Formula): void {
-    const { facts } = this.#context.lowering;
-    let body = filter({ facts, names: new Set([...this.#constants, ...this.#ranges.keys(), element]) });
+    const { facts: analysis } = this.#context.lowering;
+    let body = filter({ analysis, names: new Set([...this.#constants, ...this.#ranges.keys(), element]) });
     const { span } = body;
     if (body.op === 'constant' && body.value === false) return void this.whole.add(variable);
-    const free = facts.free(body);
+    const free = analysis.free(body);
     const bounds = [...this.#ranges]
       .filter(([local]) => free.has(local))
       .map(([local, set]) => ({ locals: [local], tuple: false, set, span }));
@@ -240,9 +240,9 @@ class ReadSetBuilder implements SymbolicReadSet {
     if (f.op !== 'variable') return false;
     const range = argument.op === 'local' ? this.#ranges.get(argument.local) : undefined;
     const singleton: Formula = { op: 'set', elements: [argument], span: argument.span };
-    const to = this.#isConstant(argument) ? singleton : range;
-    if (to !== undefined) this.applied.push({ variable: f.index, to });
-    return to !== undefined;
+    const argumentSet = this.#isConstant(argument) ? singleton : range;
+    if (argumentSet !== undefined) this.applied.push({ variable: f.index, argumentSet });
+    return argumentSet !== undefined;
   }
 }
 
@@ -259,13 +259,13 @@ interface Term {
  *
  * @returns undefined if the action contains anything that the analysis does not understand
  */
-export function actionTerms(action: Formula, { facts }: Lowering): readonly Term[] | undefined {
+export function actionTerms(action: Formula, { facts: analysis }: Lowering): readonly Term[] | undefined {
   const terms = new Map<Definition | number, Term>();
   const seen = new Set<string>();
-  const visit = (formula: Formula, when: 'now' | 'next'): boolean => {
-    const visitParts = (): boolean => subformulas(formula).every((part) => visit(part, when));
+  const visit = (formula: Formula, state: 'now' | 'next'): boolean => {
+    const visitParts = (): boolean => subformulas(formula).every((part) => visit(part, state));
     const addTerm = (key: Definition | number): true =>
-      (getOrCompute(terms, key, () => ({ formula, now: false, next: false }))[when] = true);
+      (getOrCompute(terms, key, () => ({ formula, now: false, next: false }))[state] = true);
     if (formula.op === 'variable') return addTerm(formula.index);
     if (formula.op === 'prime') return visit(formula.of, 'next');
     if (formula.op === 'unchanged') return visit(formula.of, 'next') && visitParts();
@@ -273,14 +273,14 @@ export function actionTerms(action: Formula, { facts }: Lowering): readonly Term
       return (compositional.has(formula.op) || formula.op === 'operator') && visitParts();
     const { definition, arguments: operands } = formula;
     const { id, inner, parameters, body } = definition;
-    const isStateLevel = facts.reads(formula).next.size === 0;
+    const isStateLevel = analysis.reads(formula).next.size === 0;
     if (formula.replaces !== undefined && !inner && parameters.length === 0 && isStateLevel)
       return addTerm(definition);
-    const primed = operands.filter((_, index) => facts.isPrimed(parameters[index] as Local));
+    const primed = operands.filter((_, index) => analysis.isPrimed(parameters[index] as Local));
     if (!visitParts() || !primed.every((operand) => visit(operand, 'next'))) return false;
-    if (seen.has(`${id} ${when}`)) return true;
-    seen.add(`${id} ${when}`);
-    return visit(body, when);
+    if (seen.has(`${id} ${state}`)) return true;
+    seen.add(`${id} ${state}`);
+    return visit(body, state);
   };
   return visit(action, 'now') ? [...terms.values()] : undefined;
 }
@@ -291,24 +291,24 @@ export function actionTerms(action: Formula, { facts }: Lowering): readonly Term
  */
 function assignmentReads(variable: number, value: Formula, sets: ReadonlySet<number>): readonly Formula[] {
   const { span } = value;
-  const itself: Formula = { op: 'variable', index: variable, span };
-  const isItself = (formula: Formula): boolean => formula.op === 'variable' && formula.index === variable;
-  if (isItself(value)) return [];
+  const target: Formula = { op: 'variable', index: variable, span };
+  const isTarget = (formula: Formula): boolean => formula.op === 'variable' && formula.index === variable;
+  if (isTarget(value)) return [];
   if (value.op === 'if') {
     const branches = [value.consequent, value.alternative];
     return [value.condition, ...branches.flatMap((branch) => assignmentReads(variable, branch, sets))];
   }
-  if (value.op === 'except' && isItself(value.function))
-    return value.updates.flatMap(({ path: [argument, ...path], value: changed }) => [
-      { op: 'apply', function: itself, argument: argument as Formula, span },
+  if (value.op === 'except' && isTarget(value.function))
+    return value.updates.flatMap(({ path: [argument, ...path], value: newValue }) => [
+      { op: 'apply', function: target, argument: argument as Formula, span },
       ...path,
-      changed,
+      newValue,
     ]);
   if (!sets.has(variable)) return [value];
-  const others = value.op === 'builtin' && value.name === '\\cup' ? value.arguments : [];
-  if (others.some(isItself)) return others.filter((operand) => !isItself(operand));
+  const operands = value.op === 'builtin' && value.name === '\\cup' ? value.arguments : [];
+  if (operands.some(isTarget)) return operands.filter((operand) => !isTarget(operand));
   // Any other update may remove elements, so it reads the whole set.
-  return [value, itself];
+  return [value, target];
 }
 
 /** Whether a value that is assigned to a variable is a set, judging by its syntax. */
@@ -325,8 +325,8 @@ export function growingSets(plans: readonly Plan[]): ReadonlySet<number> {
     ...subplans(plan).flatMap(assigned),
   ];
   const all = plans.flatMap(assigned);
-  const others = new Set(all.flatMap(([variable, value]) => (isSet(value, variable) ? [] : [variable])));
+  const nonSets = new Set(all.flatMap(([variable, value]) => (isSet(value, variable) ? [] : [variable])));
   const isAdded = ([variable, value]: readonly [number, Formula]): boolean =>
-    !others.has(variable) && value.op === 'builtin' && value.name === '\\cup';
+    !nonSets.has(variable) && value.op === 'builtin' && value.name === '\\cup';
   return new Set(all.filter(isAdded).map(([variable]) => variable));
 }

@@ -19,8 +19,8 @@ class GrowableWords {
     this.buffer = buffer;
   }
 
-  /** A view of at least this many words. Only the holder of the lock may ask for more than have been written. */
-  upTo(length: number): Int32Array {
+  /** A view of at least this many words. Only the lock holder may request more words than have been written. */
+  viewOf(length: number): Int32Array {
     if (length > this.#view.length) {
       const { buffer } = this;
       if (length * 4 > buffer.byteLength)
@@ -34,8 +34,8 @@ class GrowableWords {
 /** The words of the header. `elements` is read far more often than the others change, so it has its own cache line. */
 const header = { lock: 0, numbers: 1, entriesEnd: 2, slots: 3, elements: 32, end: 64 } as const;
 const spinsBeforeSleep = 200;
-/** More than a minute. A worker that runs out of memory is terminated wherever it is. */
-const maxTries = 2_000_000;
+/** Takes more than a minute. A worker that runs out of memory may be terminated while it holds the lock. */
+const maxLockAttempts = 2_000_000;
 
 /**
  * Numbers sequences of words, so that equal sequences have the same number in all threads. It also holds one
@@ -51,14 +51,14 @@ export class SharedTable {
   /** An open-addressing hash table. Each slot has a hash and a number, which is 0 if the slot is free. */
   readonly #slots: GrowableWords;
 
-  /** @param from the memory of another thread's table or, for a new table, the first number to give out */
+  /** @param from the memory of another thread's table or, for a new table, the first number to assign */
   constructor(from: SharedTableMemory | number) {
     const memory = typeof from === 'number' ? undefined : from;
     this.#list = new GrowableWords(memory?.memory);
     this.#entries = new GrowableWords(memory?.entries);
     this.#offsets = new GrowableWords(memory?.offsets);
     this.#slots = new GrowableWords(memory?.slots);
-    this.#header = this.#list.upTo(header.end);
+    this.#header = this.#list.viewOf(header.end);
     if (typeof from !== 'number') return;
     this.#header[header.numbers] = from;
     this.#header[header.slots] = 1 << 12;
@@ -75,7 +75,7 @@ export class SharedTable {
 
   element(index: number): readonly [variable: number, word: number] {
     const at = header.end + 2 * index;
-    const list = this.#list.upTo(at + 2);
+    const list = this.#list.viewOf(at + 2);
     return [list[at] as number, list[at + 1] as number];
   }
 
@@ -85,7 +85,7 @@ export class SharedTable {
     try {
       if (this.elementCount !== count) return;
       const at = header.end + 2 * count;
-      this.#list.upTo(at + 2).set([variable, word], at);
+      this.#list.viewOf(at + 2).set([variable, word], at);
       Atomics.store(this.#header, header.elements, count + 1);
     } finally {
       Atomics.store(this.#header, header.lock, 0);
@@ -94,15 +94,15 @@ export class SharedTable {
 
   /** The words that have this number. */
   read(number: number): number[] {
-    const at = this.#offsets.upTo(number + 1)[number] as number;
-    const length = this.#entries.upTo(at + 1)[at] as number;
-    const entries = this.#entries.upTo(at + 1 + length);
+    const at = this.#offsets.viewOf(number + 1)[number] as number;
+    const length = this.#entries.viewOf(at + 1)[at] as number;
+    const entries = this.#entries.viewOf(at + 1 + length);
     const words: number[] = [];
     for (let i = 0; i < length; i++) words.push(entries[at + 1 + i] as number);
     return words;
   }
 
-  /** The number of the first `length` words. @param reserved the number to give them if they are new */
+  /** The number of the first `length` words. @param reserved the number to assign if they are new */
   numberOf(words: Int32Array, length: number, reserved: number = 0): number {
     const hash = hashOf(words, 0, length);
     const head = this.#header;
@@ -110,10 +110,10 @@ export class SharedTable {
     try {
       while (2 * (head[header.numbers] as number) > (head[header.slots] as number)) this.#growSlots();
       const mask = (head[header.slots] as number) - 1;
-      const slots = this.#slots.upTo(2 * (mask + 1));
+      const slots = this.#slots.viewOf(2 * (mask + 1));
       let slot = hash & mask;
-      for (let known; (known = slots[2 * slot + 1] as number) !== 0; slot = (slot + 1) & mask)
-        if (slots[2 * slot] === hash && this.#matches(known, words, length)) return known;
+      for (let existing; (existing = slots[2 * slot + 1] as number) !== 0; slot = (slot + 1) & mask)
+        if (slots[2 * slot] === hash && this.#matches(existing, words, length)) return existing;
       const number = reserved || (head[header.numbers] as number);
       if (reserved === 0) head[header.numbers] = number + 1;
       this.#store(number, words, length);
@@ -126,8 +126,8 @@ export class SharedTable {
   }
 
   #matches(number: number, words: Int32Array, length: number): boolean {
-    const at = this.#offsets.upTo(number + 1)[number] as number;
-    const entries = this.#entries.upTo(this.#header[header.entriesEnd] as number);
+    const at = this.#offsets.viewOf(number + 1)[number] as number;
+    const entries = this.#entries.viewOf(this.#header[header.entriesEnd] as number);
     if (entries[at] !== length) return false;
     for (let i = 0; i < length; i++) if (entries[at + 1 + i] !== words[i]) return false;
     return true;
@@ -135,16 +135,16 @@ export class SharedTable {
 
   #store(number: number, words: Int32Array, length: number): void {
     const at = this.#header[header.entriesEnd] as number;
-    const entries = this.#entries.upTo(at + 1 + length);
+    const entries = this.#entries.viewOf(at + 1 + length);
     entries[at] = length;
     for (let i = 0; i < length; i++) entries[at + 1 + i] = words[i] as number;
-    this.#offsets.upTo(number + 1)[number] = at;
+    this.#offsets.viewOf(number + 1)[number] = at;
     this.#header[header.entriesEnd] = at + 1 + length;
   }
 
   #growSlots(): void {
     const count = this.#header[header.slots] as number;
-    const slots = this.#slots.upTo(4 * count);
+    const slots = this.#slots.viewOf(4 * count);
     const old = slots.slice(0, 2 * count);
     const mask = 2 * count - 1;
     slots.fill(0, 0, old.length);
@@ -160,9 +160,10 @@ export class SharedTable {
 
   /** The lock is held for less time than it takes to wake a thread, so a waiting thread polls it. */
   #lock(): void {
-    for (let tries = 0; Atomics.compareExchange(this.#header, header.lock, 0, 1) !== 0; tries++) {
-      if (tries === maxTries) throw new Error('a thread ended while it held the lock of the shared values');
-      if (tries >= spinsBeforeSleep) Atomics.wait(this.#header, header.lock, 1, 0.05);
+    for (let attempts = 0; Atomics.compareExchange(this.#header, header.lock, 0, 1) !== 0; attempts++) {
+      if (attempts === maxLockAttempts)
+        throw new Error('a thread terminated while holding the lock of the shared value table');
+      if (attempts >= spinsBeforeSleep) Atomics.wait(this.#header, header.lock, 1, 0.05);
     }
   }
 }

@@ -1,4 +1,4 @@
-import { withRoom } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec';
 import {
   internFunction,
   internModelValue,
@@ -14,8 +14,9 @@ import { type ConcreteValue, FUNCTION, InternedValue, MODEL, SET, STRING } from 
 import type { BitLayout } from './bit-fields.js';
 import { SharedTable, type SharedTableMemory } from './shared-table.js';
 
-/** What another thread needs in order to use the same state encoding. */
+/** The data that lets another thread use the same state encoding. */
 export interface SharedEncoding extends SharedTableMemory {
+  /** The bit layout: the field size of each bit-packed variable. */
   readonly rooms: BitLayout;
 }
 
@@ -24,17 +25,17 @@ const firstNumber = (maskedWord >> 1) + 1;
 
 /**
  * Maps values to state words consistently across threads. Each thread has its own intern table, so the values in states
- * are numbered by a table in shared memory. A thread builds a value that another has numbered only if it reads it.
+ * are numbered by a table in shared memory. A thread decodes another thread's value lazily, on first read.
  */
 export class SharedValues {
   /** Maps a shared number to the value's word in this thread's intern table, or 0 if it has not been built here. */
   #localWords: Int32Array = new Int32Array(1 << 12);
-  /** Maps a value's id in this thread's intern table to its shared number, or 0 if that is not known here. */
+  /** Maps a value's id in this thread's intern table to its shared number, or 0 if this thread has not looked it up. */
   #numbers: Int32Array = new Int32Array(1 << 12);
-  /** The elements of packed variables that this thread knows, in the order of the shared list. */
+  /** The elements of packed variables that this thread has imported, in the order of the shared list. */
   readonly #elements: (readonly [variable: number, element: ConcreteValue])[] = [];
   readonly #onElement: (variable: number, element: ConcreteValue) => void;
-  /** Undefined as long as there is only one thread, which numbers values by counting them. */
+  /** Undefined while there is only one thread, which numbers values with `#count`. */
   #table: SharedTable | undefined;
   #count = firstNumber;
   #scratch: Int32Array = new Int32Array(64);
@@ -48,7 +49,7 @@ export class SharedValues {
     this.#table = memory && new SharedTable(memory);
   }
 
-  /** The shared table, for passing to other threads. The first call writes the values so far to it. */
+  /** The shared table, for passing to other threads. The first call copies the existing values into it. */
   share(): SharedTableMemory {
     if (this.#table === undefined) {
       const table = new SharedTable(this.#count);
@@ -65,8 +66,8 @@ export class SharedValues {
     const local = wordOf(value);
     if ((local & 1) === 1 || local <= maskedWord) return local;
     const numbers = this.#numbers;
-    const known = local >> 1 < numbers.length ? (numbers[local >> 1] as number) : 0;
-    if (known !== 0) return known << 1;
+    const cached = local >> 1 < numbers.length ? (numbers[local >> 1] as number) : 0;
+    if (cached !== 0) return cached << 1;
     const number = this.#table === undefined ? this.#count++ : this.#publish(this.#table, value);
     this.#register(number, local);
     return number << 1;
@@ -104,8 +105,8 @@ export class SharedValues {
   }
 
   #register(number: number, local: number): void {
-    this.#numbers = withRoom(this.#numbers, (local >> 1) + 1);
-    this.#localWords = withRoom(this.#localWords, number + 1);
+    this.#numbers = ensureCapacity(this.#numbers, (local >> 1) + 1);
+    this.#localWords = ensureCapacity(this.#localWords, number + 1);
     this.#numbers[local >> 1] = number;
     this.#localWords[number] = local;
   }
@@ -122,7 +123,7 @@ export class SharedValues {
       if (value.kind === FUNCTION) contents.push(this.wordOf(valueOf(value.shape.id << 1)));
     }
     contents.push(value instanceof InternedValue ? value.kind : INTEGER);
-    const words = (this.#scratch = withRoom(this.#scratch, contents.length));
+    const words = (this.#scratch = ensureCapacity(this.#scratch, contents.length));
     for (let i = 0; i < contents.length; i++) words[i] = contents[i] as number;
     return table.numberOf(words, contents.length, reserved);
   }

@@ -22,11 +22,11 @@ export type StateFunction<Result> = (states: Int32Array, at: number) => Result;
  */
 export class LayoutOverflow extends Error {
   /** Computes the new layout from the current one. */
-  readonly change: (bitLayout: BitLayout) => BitLayout;
+  readonly nextLayout: (bitLayout: BitLayout) => BitLayout;
 
-  constructor(change: LayoutOverflow['change']) {
+  constructor(nextLayout: LayoutOverflow['nextLayout']) {
     super('the state layout must be resized');
-    this.change = change;
+    this.nextLayout = nextLayout;
   }
 }
 
@@ -49,7 +49,7 @@ export function speculate<Result>(evaluate: () => Result): Result | undefined {
 export interface PackedVariable {
   readonly variable: number;
   /** The index of its first word in a state. */
-  readonly from: number;
+  readonly firstWord: number;
   readonly count: number;
   /**
    * The set elements or function values seen so far, by number. For a function, entry 0 is the domain, and the number 0
@@ -60,7 +60,7 @@ export interface PackedVariable {
 
 /** A bit-packed set. */
 export interface PackedSet extends PackedVariable {
-  /** The number of an element, which it is given if it is new. */
+  /** The number of an element. A new element is assigned the next number. */
   readonly numberOf: (element: ConcreteValue) => number;
 }
 
@@ -121,14 +121,14 @@ export function createStateLayout(
   );
   const [sets, functions]: [PackedSet[], PackedFunction[]] = [[], []];
   const codecs = words.map((variableWords, variable): Pick<Codec<PackedVariable>, 'read' | 'write'> => {
-    const [from = 0] = variableWords;
-    const fieldBits = bits[from] as number;
+    const [firstWord = 0] = variableWords;
+    const fieldBits = bits[firstWord] as number;
     if (fieldBits === 32)
       return {
-        read: (states, at) => sharedValues.valueOf(states[at + from] as number),
-        write: (value) => void (out[from] = sharedValues.wordOf(value)),
+        read: (states, at) => sharedValues.valueOf(states[at + firstWord] as number),
+        write: (value) => void (out[firstWord] = sharedValues.wordOf(value)),
       };
-    const packed = { variable, from, count: variableWords.length, elements: [] };
+    const packed = { variable, firstWord, count: variableWords.length, elements: [] };
     if (fieldBits === 1) {
       const set = packedSetCodec(packed, out, sharedValues, onElement);
       packedCodecs.set(variable, set);
@@ -161,20 +161,20 @@ function numbering(
       return number;
     },
     numberOf: (part) => {
-      const known = numbers.get(part);
-      if (known !== undefined) return known;
+      const existing = numbers.get(part);
+      if (existing !== undefined) return existing;
       sharedValues.publishElement(variable, part, () => numbers.has(part));
       return numbers.get(part) as number;
     },
   };
 }
 
-/** The number of values that the codec of a packed variable remembers, in each direction. */
+/** The number of values that the codec of a packed variable caches, in each direction. */
 const codecCacheSlots = 1 << 10;
 
 /** Adds direct-mapped caches to the functions that decode and encode a packed variable. */
 function cachedCodec(
-  { from, count }: PackedVariable,
+  { firstWord, count }: PackedVariable,
   out: Int32Array,
   decode: StateFunction<ConcreteValue>,
   encode: (value: ConcreteValue) => void,
@@ -187,25 +187,25 @@ function cachedCodec(
     read: (states, at) => {
       let hash = 0;
       for (let i = 0; i < count; i++)
-        hash = Math.imul(hash ^ (hash >>> 15) ^ (states[at + from + i] as number), 0x9e3779b1);
+        hash = Math.imul(hash ^ (hash >>> 15) ^ (states[at + firstWord + i] as number), 0x9e3779b1);
       const slot = (hash >>> 22) & (codecCacheSlots - 1);
       let value = readValues[slot];
       for (let i = 0; i < count; i++)
-        if (states[at + from + i] !== readWords[slot * count + i]) value = undefined;
+        if (states[at + firstWord + i] !== readWords[slot * count + i]) value = undefined;
       if (value !== undefined) return value;
       value = decode(states, at);
-      for (let i = 0; i < count; i++) readWords[slot * count + i] = states[at + from + i] as number;
+      for (let i = 0; i < count; i++) readWords[slot * count + i] = states[at + firstWord + i] as number;
       return (readValues[slot] = value);
     },
     write: (value) => {
       const slot = typeof value === 'object' ? value.id & (codecCacheSlots - 1) : 0;
       if (writtenValues[slot] === value) {
-        for (let i = 0; i < count; i++) out[from + i] = writtenWords[slot * count + i] as number;
+        for (let i = 0; i < count; i++) out[firstWord + i] = writtenWords[slot * count + i] as number;
         return;
       }
-      for (let i = 0; i < count; i++) out[from + i] = 0;
+      for (let i = 0; i < count; i++) out[firstWord + i] = 0;
       encode(value);
-      for (let i = 0; i < count; i++) writtenWords[slot * count + i] = out[from + i] as number;
+      for (let i = 0; i < count; i++) writtenWords[slot * count + i] = out[firstWord + i] as number;
       writtenValues[slot] = value;
     },
   };
@@ -217,14 +217,14 @@ function packedSetCodec(
   sharedValues: SharedValues,
   onElement: Parameters<typeof createStateLayout>[2],
 ): Codec<PackedSet> {
-  const { variable, from, count, elements } = packed;
+  const { variable, firstWord, count, elements } = packed;
   const { add, numberOf } = numbering(packed, 32 * count, sharedValues);
   /** The numbers of the elements, sorted by element. */
   const order: number[] = [];
   const decode: StateFunction<ConcreteValue> = (states, at) => {
     const items: ConcreteValue[] = [];
     for (const number of order)
-      if (((states[at + from + (number >> 5)] as number) >>> (number & 31)) & 1)
+      if (((states[at + firstWord + (number >> 5)] as number) >>> (number & 31)) & 1)
         items.push(elements[number] as ConcreteValue);
     return sortedSet(items);
   };
@@ -233,7 +233,7 @@ function packedSetCodec(
       throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
     for (const element of value.items) {
       const number = numberOf(element);
-      const word = from + (number >> 5);
+      const word = firstWord + (number >> 5);
       out[word] = (out[word] as number) | (1 << (number & 31));
     }
   };
@@ -260,17 +260,17 @@ function packedFunctionCodec(
   out: Int32Array,
   sharedValues: SharedValues,
 ): Codec<PackedFunction> {
-  const { variable, from, elements } = packed;
+  const { variable, firstWord, elements } = packed;
   const { add, numberOf } = numbering(packed, 2 ** bits, sharedValues);
   const fieldsPerWord = Math.floor(32 / bits);
   const mask = 2 ** bits - 1;
   const unread = valueOf(maskedWord);
-  let known: InternedValue['shape'] | undefined;
-  const shape = (): InternedValue['shape'] => (known ??= shapeOn(elements[0] as InternedValue));
+  let cachedShape: InternedValue['shape'] | undefined;
+  const shape = (): InternedValue['shape'] => (cachedShape ??= shapeOn(elements[0] as InternedValue));
   const decode: StateFunction<ConcreteValue> = (states, at) => {
     const domain = shape();
     const items: ConcreteValue[] = [];
-    for (let word = at + from; items.length < domain.size; word++) {
+    for (let word = at + firstWord; items.length < domain.size; word++) {
       let rest = states[word] as number;
       for (let i = 0; i < fieldsPerWord && items.length < domain.size; i++) {
         const number = rest & mask;
@@ -286,7 +286,7 @@ function packedFunctionCodec(
     const { items } = value;
     for (let i = 0; i < items.length; i++) {
       const part = items[i] as ConcreteValue;
-      const word = from + Math.floor(i / fieldsPerWord);
+      const word = firstWord + Math.floor(i / fieldsPerWord);
       if (part !== unread)
         out[word] = (out[word] as number) | (numberOf(part) << ((i % fieldsPerWord) * bits));
     }
@@ -297,7 +297,7 @@ function packedFunctionCodec(
       field: (argument) => {
         const index = positionIn(shape(), argument);
         if (index < 0) return undefined;
-        return [from + Math.floor(index / fieldsPerWord), mask << ((index % fieldsPerWord) * bits)];
+        return [firstWord + Math.floor(index / fieldsPerWord), mask << ((index % fieldsPerWord) * bits)];
       },
     },
     // The domain is stored without a number, because the same set may also occur as a value.

@@ -1,4 +1,4 @@
-import { withRoom } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec';
 import type { Emit } from '../engine.js';
 import type { MemoTable } from '../memo/table.js';
 import { maskedWord } from '../values/intern-table.js';
@@ -91,7 +91,7 @@ export class MemoizedSuccessors {
     }
   }
 
-  find(states: Int32Array, at: number, emit: Emit): void {
+  generate(states: Int32Array, at: number, emit: Emit): void {
     for (let i = 0; i < this.#guardTables.length; i++) this.#guardTables[i]?.update(states, at);
     for (let i = 0; i < this.#segments.length; i++) {
       const { group, index, runs } = this.#segments[i] as Segment;
@@ -142,7 +142,7 @@ export class MemoizedSuccessors {
   #appendList(segments: readonly Segment[], row: Int32Array): number {
     const start = this.#end;
     this.#end += segments.length + 1;
-    this.#lists = withRoom(this.#lists, this.#end);
+    this.#lists = ensureCapacity(this.#lists, this.#end);
     for (const { index, runs } of segments) {
       this.#firstEntry = this.#end;
       this.#lists[start + index] = this.#end;
@@ -157,13 +157,13 @@ export class MemoizedSuccessors {
     const { width, bits, out } = this.#memoizer.layout;
     const entry = this.#end;
     const previous = entry - this.#entrySize;
-    const lists = (this.#lists = withRoom(this.#lists, entry + this.#entrySize));
+    const lists = (this.#lists = ensureCapacity(this.#lists, entry + this.#entrySize));
     lists[entry] = label;
     lists[entry + 1] = 1;
     for (let i = 0; i < width; i++) {
-      const kept = keptBits(out[i] as number, bits[i] as number, this.#mask[i] as number);
-      lists[entry + 2 + 2 * i] = kept;
-      lists[entry + 3 + 2 * i] = bits[i] === 32 ? (out[i] as number) & ~kept : (out[i] as number);
+      const unchanged = unchangedBits(out[i] as number, bits[i] as number, this.#mask[i] as number);
+      lists[entry + 2 + 2 * i] = unchanged;
+      lists[entry + 3 + 2 * i] = bits[i] === 32 ? (out[i] as number) & ~unchanged : (out[i] as number);
     }
     let isRepeated = entry > this.#firstEntry && lists[previous] === label;
     for (let i = 2; isRepeated && i < this.#entrySize; i++)
@@ -174,16 +174,16 @@ export class MemoizedSuccessors {
 }
 
 /** The bits of a word that a step leaves unchanged: those that it neither reads nor writes. */
-function keptBits(word: number, bits: number, mask: number): number {
+function unchangedBits(word: number, bits: number, mask: number): number {
   if (bits === 32) return word === maskedWord ? -1 : 0;
   // Unless a set is read as a whole, only its added elements are known.
   if (bits === 1) return mask === -1 ? 0 : -1;
-  let kept = 0;
+  let unchanged = 0;
   for (let shift = 0; shift + bits <= 32; shift += bits) {
     const field = (-1 >>> (32 - bits)) << shift;
-    if ((word & field) === 0) kept |= field;
+    if ((word & field) === 0) unchanged |= field;
   }
-  return kept;
+  return unchanged;
 }
 
 /** Writes a successor by applying a memoized entry to a state. */
@@ -196,8 +196,9 @@ function compileApply(out: Int32Array): Apply {
     (_, i) => `out[${i}] = (states[at + ${i}] & lists[from + ${2 * i}]) | lists[from + ${2 * i + 1}];`,
   );
   // oxlint-disable-next-line no-implied-eval, typescript/no-implied-eval -- It contains no text from a specification.
-  const make = new Function('out', `return (lists, from, states, at) => {\n${lines.join('\n')}\n}`) as (
-    target: Int32Array,
-  ) => Apply;
-  return make(out);
+  const instantiate = new Function(
+    'out',
+    `return (lists, from, states, at) => {\n${lines.join('\n')}\n}`,
+  ) as (target: Int32Array) => Apply;
+  return instantiate(out);
 }

@@ -4,7 +4,7 @@ const minEntriesToDisable = 20_000;
 const initialSlots = 32;
 
 /** Keys of up to this many words are looked up without a loop. */
-const shortKey = 4;
+const maxShortKeyWords = 4;
 
 /** A hash table from the masked words of a state to a non-zero result. */
 export class MemoTable {
@@ -31,7 +31,7 @@ export class MemoTable {
   constructor(width: number) {
     this.mask = new Int32Array(width);
     this.row = new Int32Array(width);
-    this.#fields = new Int32Array(2 * Math.max(width, shortKey));
+    this.#fields = new Int32Array(2 * Math.max(width, maxShortKeyWords));
   }
 
   /**
@@ -54,13 +54,17 @@ export class MemoTable {
     this.#lookups += 1;
     const width = this.#keyWidth;
     const slots = this.#slots;
-    if (width > shortKey || width === 0) return slots[this.#offsetOf(states, at)] as number;
+    if (width > maxShortKeyWords || width === 0) return slots[this.#offsetOf(states, at)] as number;
     const fields = this.#fields;
     const a = keyWord(fields, 0, states, at);
     const b = keyWord(fields, 1, states, at);
     const c = keyWord(fields, 2, states, at);
     const d = keyWord(fields, 3, states, at);
-    for (let slot = finish(term(a, 0) + term(b, 1) + term(c, 2) + term(d, 3)); ; slot++) {
+    for (
+      let slot = finalizeHash(hashTerm(a, 0) + hashTerm(b, 1) + hashTerm(c, 2) + hashTerm(d, 3));
+      ;
+      slot++
+    ) {
       const offset = (slot & this.#slotMask) * (width + 1);
       const result = slots[offset] as number;
       const isMatch =
@@ -88,8 +92,8 @@ export class MemoTable {
     const fields = this.#fields;
     const slots = this.#slots;
     let hash = 0;
-    for (let i = 0; i < width; i++) hash = (hash + term(keyWord(fields, i, states, at), i)) | 0;
-    for (let slot = finish(hash); ; slot++) {
+    for (let i = 0; i < width; i++) hash = (hash + hashTerm(keyWord(fields, i, states, at), i)) | 0;
+    for (let slot = finalizeHash(hash); ; slot++) {
       const offset = (slot & this.#slotMask) * (width + 1);
       if (slots[offset] === 0) return offset;
       let i = 0;
@@ -106,8 +110,8 @@ export class MemoTable {
     for (let from = 0; from < old.length; from += oldWidth + 1) {
       if (old[from] === 0) continue;
       let hash = 0;
-      for (let i = 0; i < oldWidth; i++) hash = (hash + term(old[from + 1 + i] as number, i)) | 0;
-      let slot = finish(hash) & (count - 1);
+      for (let i = 0; i < oldWidth; i++) hash = (hash + hashTerm(old[from + 1 + i] as number, i)) | 0;
+      let slot = finalizeHash(hash) & (count - 1);
       while (slots[slot * (width + 1)] !== 0) slot = (slot + 1) & (count - 1);
       for (let i = 0; i <= oldWidth; i++) slots[slot * (width + 1) + i] = old[from + i] as number;
     }
@@ -122,16 +126,16 @@ function keyWord(fields: Int32Array, index: number, states: Int32Array, at: numb
 }
 
 /**
- * What a word of the key adds to the hash, which is nothing for 0. A field may occupy only the high bits of its word, and
+ * The contribution of one key word to the hash, which is 0 for a zero word. A field may occupy only the high bits of its word, and
  * multiplication alone would not spread those.
  */
-function term(word: number, index: number): number {
+function hashTerm(word: number, index: number): number {
   const product = Math.imul(word ^ (word >>> 16), 0x9e3779b1);
   const rotation = 7 * index + 1;
   return (product << rotation) | (product >>> -rotation);
 }
 
-function finish(sum: number): number {
+function finalizeHash(sum: number): number {
   const hash = Math.imul(sum ^ (sum >>> 15), 0x2c1b3c6d);
   return (hash ^ (hash >>> 15)) & 0x3fffffff;
 }

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { loadSpec } from '../../test/support.js';
 import { type Bullet, bulletsOf, type Definition, linesOf, type Module } from '../index.js';
 
-async function definition(name: string): Promise<{ module: Module; found: Definition }> {
+async function definition(name: string): Promise<{ module: Module; parsed: Definition }> {
   const module = (await loadSpec('Paxos')).get('Paxos') as Module;
-  const found = module.units.find((unit) => unit.type === 'definition' && unit.name === name);
-  return { module, found: found as Definition };
+  const parsed = module.units.find((unit) => unit.type === 'definition' && unit.name === name);
+  return { module, parsed: parsed as Definition };
 }
 
 const outline = (bullets: readonly Bullet[], indent = ''): string[] =>
@@ -16,9 +16,9 @@ const outline = (bullets: readonly Bullet[], indent = ''): string[] =>
 
 describe('a definition of Paxos', () => {
   it('has its source lines', async () => {
-    const { module, found } = await definition('Phase1b');
-    expect(found.span).toMatchObject({ line: 80, column: 1, endLine: 87 });
-    const lines = linesOf(module, found.span);
+    const { module, parsed } = await definition('Phase1b');
+    expect(parsed.span).toMatchObject({ line: 80, column: 1, endLine: 87 });
+    const lines = linesOf(module, parsed.span);
     expect(lines.map(({ line }) => line)).toEqual([80, 81, 82, 83, 84, 85, 86, 87]);
     expect(lines[3]).toEqual({
       line: 83,
@@ -28,8 +28,8 @@ describe('a definition of Paxos', () => {
   });
 
   it('has its bulleted lists', async () => {
-    const { found } = await definition('Phase1b');
-    expect(outline(bulletsOf(found.body))).toEqual([
+    const { parsed } = await definition('Phase1b');
+    expect(outline(bulletsOf(parsed.body))).toEqual([
       '81 /\\ \\E m \\in msgs :',
       '  82 /\\ m.type = "1a"',
       '  83 /\\ m.bal > maxBal[a]',

@@ -23,8 +23,8 @@ export function catchStackOverflow<T>(location: Place | (() => Place), work: () 
   } catch (error) {
     if (!(error instanceof RangeError) || !error.message.includes('call stack')) throw error;
     const message = 'definitions or expressions are nested too deeply: split them up';
-    const where = typeof location === 'function' ? location() : location;
-    throw new InputError('tla-too-large', message, where, { cause: error });
+    const place = typeof location === 'function' ? location() : location;
+    throw new InputError('tla-too-large', message, place, { cause: error });
   }
 }
 

@@ -9,13 +9,13 @@ import type { TokenCursor } from './token-cursor.js';
 /**
  * Parses an expression by operator precedence, up to the first token that cannot continue it.
  *
- * @param before the operator whose right operand this is
+ * @param leftOperator the operator whose right operand this is
  * @throws InputError `tla-syntax`; `tla-precedence` where TLA+ requires parentheses, as in `a = b = c` and
  * `a /\ b \/ c`
  */
-export function parseExpression(cursor: TokenCursor, before?: Operator): Expression {
+export function parseExpression(cursor: TokenCursor, leftOperator?: Operator): Expression {
   const first = cursor.peek();
-  let value = parseUnary(cursor, before);
+  let value = parseUnary(cursor, leftOperator);
   let last: Operator | undefined;
   let operands: Expression[] = [];
   for (;;) {
@@ -28,11 +28,11 @@ export function parseExpression(cursor: TokenCursor, before?: Operator): Express
     } else if (
       operator === undefined ||
       operator.form === 'prefix' ||
-      endsOperand(before, operator, cursor)
+      endsOperand(leftOperator, operator, cursor)
     ) {
       return value;
     } else {
-      cursor.take();
+      cursor.consume();
       // `a /\ b /\ c` is one list.
       if (operator !== last || !listOperators.has(type)) operands = [value];
       if (operator.form === 'infix') operands.push(cursor.expression(operator));
@@ -43,13 +43,14 @@ export function parseExpression(cursor: TokenCursor, before?: Operator): Express
 }
 
 /** Parses the operand before the first infix operator. A minus sign in this position is unary. */
-function parseUnary(cursor: TokenCursor, before: Operator | undefined): Expression {
+function parseUnary(cursor: TokenCursor, leftOperator: Operator | undefined): Expression {
   const first = cursor.peek();
   const type = cursor.peekType();
   const prefix = type === '-' ? minus : operators.get(type);
   if (prefix?.form !== 'prefix' || type === minus.name) return parsePrimary(cursor);
-  if (prefix === minus && before && before.low > minus.high) throw ambiguous(before, minus, cursor);
-  cursor.take();
+  if (prefix === minus && leftOperator && leftOperator.low > minus.high)
+    throw precedenceError(leftOperator, minus, cursor);
+  cursor.consume();
   return buildApplication(prefix, [cursor.expression(prefix)], cursor.span(first));
 }
 
@@ -67,31 +68,31 @@ function buildApplication({ name, form }: Operator, operands: readonly Expressio
     : { type, bulleted: false, items: operands, span };
 }
 
-/** Whether the right operand of `before` ends at the next operator. */
-function endsOperand(before: Operator | undefined, operator: Operator, cursor: TokenCursor): boolean {
-  if (before === undefined || before.high < operator.low) return false;
-  const isChain = before === operator && operator.associative;
-  if (before.low <= operator.high && !isChain) throw ambiguous(before, operator, cursor);
+/** Whether the right operand of `leftOperator` ends at the next operator. */
+function endsOperand(leftOperator: Operator | undefined, operator: Operator, cursor: TokenCursor): boolean {
+  if (leftOperator === undefined || leftOperator.high < operator.low) return false;
+  const isChain = leftOperator === operator && operator.associative;
+  if (leftOperator.low <= operator.high && !isChain) throw precedenceError(leftOperator, operator, cursor);
   return true;
 }
 
-function ambiguous(before: Operator, { name }: Operator, cursor: TokenCursor): InputError {
-  const message = `precedence conflict between \`${before.name}\` and \`${name}\`: add parentheses`;
-  return errorAt(cursor.span(cursor.take()), message, 'tla-precedence');
+function precedenceError(leftOperator: Operator, { name }: Operator, cursor: TokenCursor): InputError {
+  const message = `precedence conflict between \`${leftOperator.name}\` and \`${name}\`: add parentheses`;
+  return errorAt(cursor.span(cursor.consume()), message, 'tla-precedence');
 }
 
 /** Parses a primary expression. */
 function parsePrimary(cursor: TokenCursor): Expression {
   const parse = constructs[cursor.peekType()];
   if (parse === undefined) return parseNameOrConstant(cursor);
-  const first = cursor.take();
+  const first = cursor.consume();
   return { ...parse(cursor, first), span: cursor.span(first) };
 }
 
 /** Parses a name with its arguments, a built-in constant, or a labelled expression `label :: x`. */
 function parseNameOrConstant(cursor: TokenCursor): Expression {
-  const found = parseQualifiedName(cursor);
-  const { name: text, path, arguments: operands, span } = found;
+  const application = parseQualifiedName(cursor);
+  const { name: text, path, arguments: operands, span } = application;
   if (path.length + operands.length === 0) {
     if (text === '@') return { type: 'old', span };
     if (text === 'TRUE' || text === 'FALSE') return { type: 'literal', value: text === 'TRUE', span };
@@ -99,7 +100,7 @@ function parseNameOrConstant(cursor: TokenCursor): Expression {
     if (operators.has(text) && next !== undefined && next.form !== 'prefix')
       throw errorAt(span, `\`${text}\` is missing its left operand`);
   }
-  if (cursor.peekType() !== '::') return found;
+  if (cursor.peekType() !== '::') return application;
   const names = operands.map(({ span: { text: name } }) => name);
   if (path.length > 0 || !names.every((name) => /^\w*[a-z]\w*$/i.test(name))) {
     throw cursor.unexpected('an operator (the preceding expression is not a valid label)');
@@ -187,27 +188,27 @@ const constructs: Readonly<Record<string, Parse | undefined>> = {
     const outerInstances = cursor.letInstances;
     do {
       const start = cursor.peek();
-      const found = cursor.definition();
-      if (found?.type === 'definition') definitions.push(found);
-      else if (found?.name !== undefined) {
-        const name = `${found.name} ${start.line}:${start.column}`;
-        instances.push({ ...found, name });
-        cursor.letInstances = new Map([...cursor.letInstances, [found.name, name]]);
-      } else if (found !== undefined) throw errorAt(cursor.span(start), 'an INSTANCE in a LET must be named');
+      const unit = cursor.definition();
+      if (unit?.type === 'definition') definitions.push(unit);
+      else if (unit?.name !== undefined) {
+        const name = `${unit.name} ${start.line}:${start.column}`;
+        instances.push({ ...unit, name });
+        cursor.letInstances = new Map([...cursor.letInstances, [unit.name, name]]);
+      } else if (unit !== undefined) throw errorAt(cursor.span(start), 'an INSTANCE in a LET must be named');
     } while (!cursor.skip('IN'));
-    const linked = instances.length === 0 ? {} : { instances };
+    const instanceFields = instances.length === 0 ? {} : { instances };
     const body = cursor.expression();
     cursor.letInstances = outerInstances;
-    return { type: 'let', definitions, ...linked, body };
+    return { type: 'let', definitions, ...instanceFields, body };
   },
 };
 
 /** Parses a construct and its closing bracket. The bracket of `[A]_v` and `<<A>>_v` is consumed with the subscript. */
 function bracketed(end: string, parse: Parse): Parse {
   return (cursor, first) => {
-    const found = parse(cursor, first);
-    if (end === ')' || (found.type !== 'box' && found.type !== 'angle')) cursor.expect(end, first);
-    return found;
+    const expression = parse(cursor, first);
+    if (end === ')' || (expression.type !== 'box' && expression.type !== 'angle')) cursor.expect(end, first);
+    return expression;
   };
 }
 

@@ -42,12 +42,12 @@ export async function parseModule(text: string, file: string): Promise<Module> {
 }
 
 class ModuleParser extends TokenCursor {
-  override expression(before?: Operator): Expression {
-    return parseExpression(this, before);
+  override expression(leftOperator?: Operator): Expression {
+    return parseExpression(this, leftOperator);
   }
 
   override definition(): Definition | Instance | undefined {
-    if (!this.skip('RECURSIVE')) return definition(this);
+    if (!this.skip('RECURSIVE')) return parseDefinition(this);
     this.recursive.push(...this.commaList(parseDeclaration));
     return undefined;
   }
@@ -109,7 +109,7 @@ function parseUnit(
   const first = cursor.peek();
   const type = cursor.peekType();
   if (type === 'USE' || type === 'HIDE') return skipProof(cursor);
-  if (cursor.skip('LOCAL')) return { ...definition(cursor), local: true };
+  if (cursor.skip('LOCAL')) return { ...parseDefinition(cursor), local: true };
   if (/^(?:ASSUM|AXIOM|THEOREM|LEMMA|PROPOSITION|COROLLARY)/.test(type)) return parseStatement(cursor);
   if (cursor.skip('CONSTANT') || cursor.skip('CONSTANTS')) {
     return { type: 'constants', names: cursor.commaList(parseDeclaration), span: cursor.span(first) };
@@ -132,10 +132,10 @@ function parseDeclaration(cursor: TokenCursor): Constants['names'][number] {
 
 /** Parses an ASSUME or a theorem. An AXIOM counts as a theorem, because TLC does not evaluate it. */
 function parseStatement(cursor: TokenCursor): Statement {
-  const first = cursor.take();
+  const first = cursor.consume();
   const type = first.type.startsWith('ASSUM') ? 'assume' : 'theorem';
   const name = cursor.peek(1).type === '==' ? cursor.name() : undefined;
-  if (name !== undefined) cursor.take();
+  if (name !== undefined) cursor.consume();
   const isProved = type === 'theorem' && first.type !== 'AXIOM';
   const content = isProved ? parseStatementBody(cursor) : { body: cursor.expression() };
   const span = cursor.span(first);
@@ -144,9 +144,9 @@ function parseStatement(cursor: TokenCursor): Statement {
 }
 
 /** `Op(a, F(_)) == e`, `f[x \in S] == e`, `a + b == e`, `-. a == e`, `a' == e` or `I(a) == INSTANCE M` */
-function definition(cursor: TokenCursor): Definition | Instance {
+function parseDefinition(cursor: TokenCursor): Definition | Instance {
   const first = cursor.peek();
-  const needed = cursor.needs.length;
+  const previousNeedCount = cursor.needs.length;
   if (cursor.peekType() === 'INSTANCE')
     return parseInstance(cursor, first, { name: undefined, parameters: [] });
   const isName = cursor.peekType() === 'name';
@@ -155,7 +155,7 @@ function definition(cursor: TokenCursor): Definition | Instance {
   let bounds: readonly Bound[] | undefined;
   if (operators.has(cursor.peekType())) {
     if (isName) parameters.push({ name, arity: 0 });
-    name = cursor.take().type;
+    name = cursor.consume().type;
     if (cursor.peekType() === 'name') parameters.push({ name: cursor.name(), arity: 0 });
   } else if (!isName) throw cursor.unexpected('a declaration or a definition');
   else if (cursor.skip('[')) {
@@ -176,17 +176,17 @@ function definition(cursor: TokenCursor): Definition | Instance {
     body: bounds === undefined ? body : { type: 'function', bounds, body, span },
     span,
     local: false,
-    ...(cursor.needs.length > needed ? { hasInstances: true } : {}),
+    ...(cursor.needs.length > previousNeedCount ? { hasInstances: true } : {}),
   };
 }
 
 /** @throws InputError `tla-arity` if RECURSIVE declared the name with a different number of parameters */
 function checkDeclared(name: string, arity: number, { recursive, defined }: TokenCursor): void {
-  const known = recursive.find((declaration) => declaration.name === name && !defined.has(declaration));
-  if (known !== undefined) defined.add(known);
-  if (known === undefined || known.arity === arity) return;
-  const message = `\`${name}\` is declared with ${counted(known.arity, 'parameter')}, but defined with ${arity}`;
-  throw errorAt(known.span, message, 'tla-arity');
+  const declared = recursive.find((declaration) => declaration.name === name && !defined.has(declaration));
+  if (declared !== undefined) defined.add(declared);
+  if (declared === undefined || declared.arity === arity) return;
+  const message = `\`${name}\` is declared with ${counted(declared.arity, 'parameter')}, but defined with ${arity}`;
+  throw errorAt(declared.span, message, 'tla-arity');
 }
 
 /** `INSTANCE M WITH x <- e` */
@@ -198,7 +198,7 @@ function parseInstance(
   cursor.expect('INSTANCE');
   const module = cursor.word().text;
   const substitution = (): Field => {
-    const name = operators.has(cursor.peekType()) ? cursor.take().type : cursor.name();
+    const name = operators.has(cursor.peekType()) ? cursor.consume().type : cursor.name();
     cursor.expect('<-');
     return { name, value: parseArgument(cursor) };
   };

@@ -28,16 +28,16 @@ export function parseQualifiedName(cursor: TokenCursor): Application {
   };
 }
 
-/** @param others the token types that are allowed besides names and operators */
-function parsePathSegment(cursor: TokenCursor, others: RegExp, expected: string): PathSegment {
+/** @param otherTypes the token types that are allowed besides names and operators */
+function parsePathSegment(cursor: TokenCursor, otherTypes: RegExp, expected: string): PathSegment {
   const type = cursor.peekType();
   if (type === 'name' || operators.has(type)) {
-    const name = type === 'name' ? cursor.name() : cursor.take().type;
+    const name = type === 'name' ? cursor.name() : cursor.consume().type;
     return { name, arguments: cursor.inParentheses(parseArgument) };
   }
-  if (!others.test(type)) throw cursor.unexpected(expected);
+  if (!otherTypes.test(type)) throw cursor.unexpected(expected);
   if (type === '(') return { name: '()', arguments: cursor.inParentheses(parseArgument) };
-  const { text } = cursor.take();
+  const { text } = cursor.consume();
   return { name: /^\w/.test(type) ? text : type, arguments: [] };
 }
 
@@ -48,8 +48,8 @@ export function parseArgument(cursor: TokenCursor): Expression {
     const parameters = cursor.commaList(() => ({ name: cursor.name(), arity: 0 }));
     return { type: 'lambda', parameters, body: cursor.expressionAfter(':'), span: cursor.span(first) };
   }
-  const isAlone = afterBareOperator.test(cursor.peek(1).type) || cursor.peek(2).type === '==';
-  return isAlone && operators.has(cursor.peekType()) ? parseQualifiedName(cursor) : cursor.expression();
+  const isBare = afterBareOperator.test(cursor.peek(1).type) || cursor.peek(2).type === '==';
+  return isBare && operators.has(cursor.peekType()) ? parseQualifiedName(cursor) : cursor.expression();
 }
 
 /** The tokens that can follow an operator symbol without operands: the end of a list, or the start of a unit. */
@@ -65,7 +65,7 @@ export function parseParameter(cursor: TokenCursor): Parameter {
   if (operator === undefined || (operator.form === 'prefix') === hasLeftOperand)
     throw cursor.unexpected('a name');
   const { name, form } = operator;
-  cursor.take();
+  cursor.consume();
   if (form !== 'postfix') cursor.expect('_');
   return { name, arity: form === 'infix' ? 2 : 1 };
 }
@@ -76,10 +76,10 @@ export function parseBound(cursor: TokenCursor): Bound {
   return { ...parseBoundNames(cursor, true), set: cursor.expressionAfter('\\in'), span: cursor.span(first) };
 }
 
-/** `x`, `<<x, y>>` or, if `several` is true, `x, y` */
-export function parseBoundNames(cursor: TokenCursor, several: boolean): Pick<Bound, 'names' | 'tuple'> {
+/** `x`, `<<x, y>>` or, if `allowsList` is true, `x, y` */
+export function parseBoundNames(cursor: TokenCursor, allowsList: boolean): Pick<Bound, 'names' | 'tuple'> {
   const tuple = cursor.skip('<<');
-  const names = tuple || several ? cursor.commaList(() => cursor.name()) : [cursor.name()];
+  const names = tuple || allowsList ? cursor.commaList(() => cursor.name()) : [cursor.name()];
   if (tuple) cursor.expect('>>');
   return { names, tuple };
 }

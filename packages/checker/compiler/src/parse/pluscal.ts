@@ -1,14 +1,14 @@
 import type { Module } from './syntax.js';
 
 /** Matches a block in braces, nested up to 30 deep. */
-const block = Array.from({ length: 30 }).reduce<string>(
+const blockPattern = Array.from({ length: 30 }).reduce<string>(
   (inner) => String.raw`\{(?:[^{}"]|"(?:\\.|[^"\\\n])*"|${inner})*\}`,
   '(?!)',
 );
 
 /** Matches a PlusCal algorithm, in C syntax or P syntax. */
 const algorithmPattern = new RegExp(
-  String.raw`--(?:fair\s+)?algorithm\s+\w+\s*(${block}|[^]*?(?=\bend\s+algorithm\b|$))`,
+  String.raw`--(?:fair\s+)?algorithm\s+\w+\s*(${blockPattern}|[^]*?(?=\bend\s+algorithm\b|$))`,
 );
 
 /** Matches a translation, and captures its checksum and its text. */
@@ -54,10 +54,13 @@ function stripComments(text: string): string {
   return result;
 }
 
-const macro = new RegExp(String.raw`\bmacro\s+(\w+)[^{]*?(?:${block}|\bbegin\b[^]*?\bend\s+macro\b)`, 'g');
+const macroPattern = new RegExp(
+  String.raw`\bmacro\s+(\w+)[^{]*?(?:${blockPattern}|\bbegin\b[^]*?\bend\s+macro\b)`,
+  'g',
+);
 
 /** The parts that the translator may copy more than once: for each process, into Init, and into calls. */
-const repeated =
+const repeatablePattern =
   /\bprocedure\b[^]*?(?=\bbegin\b|[);]\s*\{)|\bprocess\b[^]*?(?=\bvariables?\b|\bbegin\b|\)\s*\{)/g;
 
 const tokenPattern =
@@ -73,14 +76,16 @@ const keywords =
 function isInconsistent(algorithm: string, translation: string): boolean {
   // The signs in `fair+` and after labels are not operators.
   const plain = algorithm.replaceAll(/\bfair\s*\+|:\s*[+-]/g, ' : ');
-  const macros = [...plain.matchAll(macro)];
-  const body = plain.replaceAll(macro, ' ');
+  const macros = [...plain.matchAll(macroPattern)];
+  const body = plain.replaceAll(macroPattern, ' ');
   // Macros are expanded once for each use, which may be never.
-  const repeatable = countTokens([...macros, ...body.matchAll(repeated)].map(([part]) => part).join(';'));
+  const repeatable = countTokens(
+    [...macros, ...body.matchAll(repeatablePattern)].map(([part]) => part).join(';'),
+  );
   const [inAlgorithm, inTranslation] = [countTokens(body), countTokens(translation)];
   const calls = new Set(macros.map(([, name]) => name));
   // Skip labels, which the translation may drop.
-  const words = body.match(/\b[A-Za-z]\w*\b(?!\s*:(?!=))/g) ?? [];
+  const identifiers = body.match(/\b[A-Za-z]\w*\b(?!\s*:(?!=))/g) ?? [];
   return (
     [...inAlgorithm].some(([token, count]) => (inTranslation.get(token) ?? 0) < count) ||
     // Labels and messages are strings too.
@@ -88,8 +93,11 @@ function isInconsistent(algorithm: string, translation: string): boolean {
       ([token, count]) =>
         count > (inAlgorithm.get(token) ?? 0) && !repeatable.has(token) && !token.startsWith('"'),
     ) ||
-    words.some(
-      (word) => !keywords.test(word) && !calls.has(word) && !new RegExp(`\\b${word}`).test(translation),
+    identifiers.some(
+      (identifier) =>
+        !keywords.test(identifier) &&
+        !calls.has(identifier) &&
+        !new RegExp(`\\b${identifier}`).test(translation),
     )
   );
 }

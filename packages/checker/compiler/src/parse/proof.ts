@@ -8,14 +8,14 @@ import { TokenCursor } from './token-cursor.js';
 export function parseStatementBody(cursor: TokenCursor): Pick<Statement, 'body' | 'sequent'> {
   const first = cursor.peek();
   const types = [0, 1, 2].map((count) => cursor.peek(count).type);
-  const [before] = /^(?:name :: |\[\] )?(?=ASSUME\b)/.exec(types.join(' ')) ?? [];
-  if (before === undefined) return { body: cursor.expression() };
-  cursor.position += before.split(' ').length;
+  const [prefix] = /^(?:name :: |\[\] )?(?=ASSUME\b)/.exec(types.join(' ')) ?? [];
+  if (prefix === undefined) return { body: cursor.expression() };
+  cursor.position += prefix.split(' ').length;
   const assumptions = cursor.commaList(parseAssumption);
-  if (before === '[] ') cursor.expect('[]');
+  if (prefix === '[] ') cursor.expect('[]');
   const goal = cursor.expressionAfter('PROVE');
   const body: Expression = { type: 'opaque', construct: 'ASSUME ... PROVE', span: cursor.span(first) };
-  const isFirstOrder = before !== '[] ' && assumptions.every((item) => item !== undefined);
+  const isFirstOrder = prefix !== '[] ' && assumptions.every((item) => item !== undefined);
   return isFirstOrder ? { body, sequent: { assumptions, goal } } : { body };
 }
 
@@ -23,7 +23,7 @@ export function parseStatementBody(cursor: TokenCursor): Pick<Statement, 'body' 
 function parseAssumption(cursor: TokenCursor): Sequent['assumptions'][number] | undefined {
   const keywords: string[] = [];
   while (/^(?:NEW|CONSTANT|VARIABLE|STATE|ACTION|TEMPORAL)$/.test(cursor.peekType()))
-    keywords.push(cursor.take().type);
+    keywords.push(cursor.consume().type);
   if (keywords.length === 0) return parseStatementBody(cursor).body;
   const { name, arity } = parseParameter(cursor);
   const set = cursor.skip('\\in') ? cursor.expression() : undefined;
@@ -31,20 +31,24 @@ function parseAssumption(cursor: TokenCursor): Sequent['assumptions'][number] | 
   return isValue ? { type: 'new', name, set } : undefined;
 }
 
-export function parseProof(cursor: TokenCursor, outer = -1): void {
+export function parseProof(cursor: TokenCursor, outerLevel = -1): void {
   const hasKeyword = cursor.skip('PROOF');
   if (cursor.skip('OBVIOUS') || cursor.skip('OMITTED')) return;
   if (/^(?:BY|USE|HIDE)$/.test(cursor.peekType())) return parseFacts(cursor);
-  const mark = stepLevel(cursor);
-  const isDeeper = mark === '+' || (mark === '*' && (hasKeyword || outer < 0));
-  const level = isDeeper ? outer + 1 : mark === '*' || mark === undefined ? outer : Number(mark);
-  if (level <= outer && !hasKeyword) return;
+  const levelMark = stepLevel(cursor);
+  const isDeeper = levelMark === '+' || (levelMark === '*' && (hasKeyword || outerLevel < 0));
+  const level = isDeeper
+    ? outerLevel + 1
+    : levelMark === '*' || levelMark === undefined
+      ? outerLevel
+      : Number(levelMark);
+  if (level <= outerLevel && !hasKeyword) return;
   for (let isLast = false; !isLast; ) {
     const current = stepLevel(cursor);
     if (current === undefined || (/\d/.test(current) && Number(current) !== level)) {
       throw cursor.unexpected(`a level-${level} proof step or QED`);
     }
-    cursor.take();
+    cursor.consume();
     isLast = cursor.skip('QED');
     if (!isLast && !/^(?:USE|HIDE)$/.test(cursor.peekType())) parseProofStep(cursor);
     parseProof(cursor, level);
@@ -69,7 +73,7 @@ function parseProofStep(cursor: TokenCursor): void {
     if (type === 'PICK') cursor.expressionAfter(':');
   } else if (cursor.skip('WITNESS')) cursor.commaList(() => cursor.expression());
   else {
-    if (/^(?:CASE|HAVE|SUFFICES)$/.test(type)) cursor.take();
+    if (/^(?:CASE|HAVE|SUFFICES)$/.test(type)) cursor.consume();
     parseStatementBody(cursor);
   }
 }
@@ -92,11 +96,11 @@ function requireFactName(fact: Expression): void {
 
 /** `BY a, MODULE M DEF b`, USE and HIDE. */
 function parseFacts(cursor: TokenCursor): void {
-  const isHide = cursor.take().type === 'HIDE';
+  const isHide = cursor.consume().type === 'HIDE';
   cursor.skip('ONLY');
   const fact = (): unknown => (cursor.skip('MODULE') ? cursor.word() : parseArgument(cursor));
-  const hidden = (): unknown =>
+  const hiddenFact = (): unknown =>
     cursor.peekType() === 'MODULE' ? fact() : requireFactName(parseArgument(cursor));
-  if (!/^DEFS?$/.test(cursor.peekType())) cursor.commaList(isHide ? hidden : fact);
+  if (!/^DEFS?$/.test(cursor.peekType())) cursor.commaList(isHide ? hiddenFact : fact);
   if (cursor.skip('DEF') || cursor.skip('DEFS')) cursor.commaList(fact);
 }

@@ -241,16 +241,16 @@ export function boundBy(expression: Expression): readonly string[] {
 
 /** The direct subexpressions of an expression, in source order. */
 export function subexpressions(expression: object): readonly Expression[] {
-  const found: Expression[] = [];
-  addSubexpressions(expression, found);
-  return found;
+  const result: Expression[] = [];
+  addSubexpressions(expression, result);
+  return result;
 }
 
-function addSubexpressions(node: object, found: Expression[]): void {
+function addSubexpressions(node: object, result: Expression[]): void {
   for (const part of Object.values(node)) {
     if (!mayContainExpressions(part)) continue;
-    if ('type' in part && part.type !== 'definition') found.push(part as Expression);
-    else addSubexpressions(part, found);
+    if ('type' in part && part.type !== 'definition') result.push(part as Expression);
+    else addSubexpressions(part, result);
   }
 }
 

@@ -29,7 +29,7 @@ export abstract class TokenCursor {
   }
 
   /** Parses an expression, or the right operand of an operator. */
-  abstract expression(before?: Operator): Expression;
+  abstract expression(leftOperator?: Operator): Expression;
 
   /** Parses a definition. For a RECURSIVE declaration, records its names and returns undefined. */
   abstract definition(): Definition | Instance | undefined;
@@ -46,7 +46,7 @@ export abstract class TokenCursor {
     return indent > this.listColumn ? type : 'outside';
   }
 
-  take(): Token {
+  consume(): Token {
     const token = this.peek();
     this.position += 1;
     return token;
@@ -61,18 +61,18 @@ export abstract class TokenCursor {
   /**
    * Consumes a token of this type.
    *
-   * @param opened the token that this one closes, for the error message
+   * @param opener the token that this one closes, for the error message
    * @throws InputError `tla-syntax` if the next token has another type
    */
-  expect(type: string, opened?: Token): Token {
-    if (this.peekType() === type) return this.take();
+  expect(type: string, opener?: Token): Token {
+    if (this.peekType() === type) return this.consume();
     const expected = type === 'name' ? 'a name' : `\`${type}\``;
-    const to = opened === undefined ? '' : ` to match the \`${opened.text}\` on line ${opened.line}`;
-    throw this.unexpected(expected + to);
+    const matchHint = opener === undefined ? '' : ` to match the \`${opener.text}\` on line ${opener.line}`;
+    throw this.unexpected(expected + matchHint);
   }
 
-  expressionAfter(type: string, opened?: Token): Expression {
-    this.expect(type, opened);
+  expressionAfter(type: string, opener?: Token): Expression {
+    this.expect(type, opener);
     return this.expression();
   }
 
@@ -82,17 +82,17 @@ export abstract class TokenCursor {
    * @param end the token that follows an empty list
    */
   commaList<T>(parse: (cursor: this) => T, end = ''): T[] {
-    const found = this.peekType() === end ? [] : [parse(this)];
-    while (this.skip(',')) found.push(parse(this));
-    return found;
+    const items = this.peekType() === end ? [] : [parse(this)];
+    while (this.skip(',')) items.push(parse(this));
+    return items;
   }
 
   /** Parses a comma-separated list in parentheses. Returns an empty list if no parenthesis follows. */
   inParentheses<T>(parse: (cursor: this) => T): T[] {
     if (!this.skip('(')) return [];
-    const found = this.commaList(parse);
+    const items = this.commaList(parse);
     this.expect(')');
-    return found;
+    return items;
   }
 
   name(): string {
@@ -102,15 +102,15 @@ export abstract class TokenCursor {
   /** Parses a field or module name, for which keywords are allowed too. */
   word(): Token {
     const { text } = this.peek();
-    return this.peekType() === text && /^[A-Z]/.test(text) ? this.take() : this.expect('name');
+    return this.peekType() === text && /^[A-Z]/.test(text) ? this.consume() : this.expect('name');
   }
 
   unexpected(expected: string): InputError {
-    const token = this.take();
-    const what = token.type === 'end' ? 'end of input' : `\`${token.text.slice(0, 30)}\``;
-    const isLeft = token.indent <= this.listColumn;
-    const left = isLeft ? ', which is not indented enough to belong to the current list item' : '';
-    return errorAt(this.span(token), `expected ${expected}, got ${what}${left}`);
+    const token = this.consume();
+    const actual = token.type === 'end' ? 'end of input' : `\`${token.text.slice(0, 30)}\``;
+    const isOutdented = token.indent <= this.listColumn;
+    const indentHint = isOutdented ? ', which is not indented enough to belong to the current list item' : '';
+    return errorAt(this.span(token), `expected ${expected}, got ${actual}${indentHint}`);
   }
 
   /** The span from a token to the last consumed token. */

@@ -16,26 +16,26 @@ export interface UnassignedVariable {
  * Rewrites a formula so that reading a variable without a value is an evaluation error. Generated code would otherwise read a value left
  * over from another successor. Definitions that read such a variable are inlined, because calls pass variables by value.
  *
- * @param primed whether the open variables are those of the next state
+ * @param primed whether the `unassigned` variables are those of the next state
  * @returns undefined if one of them is read by a recursive operator, ENABLED or `\cdot`, which cannot be rewritten
  */
 export function withCheckedReads(
   root: Formula,
-  open: ReadonlyMap<number, UnassignedVariable>,
+  unassigned: ReadonlyMap<number, UnassignedVariable>,
   primed: boolean,
   lowering: Lowering,
 ): Formula | undefined {
-  const { facts } = lowering;
+  const { facts: analysis } = lowering;
   const unchecked: Formula[] = [];
-  const readsOpen = (reads: Reads, state: keyof Reads): boolean =>
-    [...reads[state]].some((index) => open.has(index));
+  const readsUnassigned = (reads: Reads, state: keyof Reads): boolean =>
+    [...reads[state]].some((index) => unassigned.has(index));
   const check = (formula: Formula, state: keyof Reads): Formula => {
-    if (!readsOpen(facts.reads(formula), state)) return formula;
+    if (!readsUnassigned(analysis.reads(formula), state)) return formula;
     const { span } = formula;
     switch (formula.op) {
       case 'variable':
       case 'instanceVariable': {
-        const variable = open.get(formula.index);
+        const variable = unassigned.get(formula.index);
         if (variable === undefined) break;
         const alternative = builtin('unassigned variable', [constant(variable.name, span)], span);
         if (variable.flag === undefined) return alternative;
@@ -47,9 +47,10 @@ export function withCheckedReads(
         return check(expandUnchanged(formula, lowering), state);
       case 'call': {
         const { definition, arguments: operands } = formula;
-        if (!facts.isRecursive(definition)) return check(inlineCall(definition, operands, lowering), state);
-        if (readsOpen(facts.readsOf(definition), state)) break;
-        if (definition.parameters.some((parameter) => facts.isPrimed(parameter))) break;
+        if (!analysis.isRecursive(definition))
+          return check(inlineCall(definition, operands, lowering), state);
+        if (readsUnassigned(analysis.readsOf(definition), state)) break;
+        if (definition.parameters.some((parameter) => analysis.isPrimed(parameter))) break;
         return { ...formula, arguments: operands.map((operand) => check(operand, state)) };
       }
       case 'enabled':

@@ -5,64 +5,64 @@ import { expandUnchanged } from '../ir/substitute.js';
 import type { Lowering } from '../lower/environment.js';
 
 /**
- * What a formula may do during successor generation: the variables that it may assign, and `ways` if it may be TRUE in
+ * The possible effects of a formula during successor generation: the variables that it may assign, and `branches` if it may be TRUE in
  * several ways that each generate a state, because it contains `\/` or `\E` or is unknown.
  */
 export type Effects = ReadonlySet<Effect>;
-type Effect = number | 'ways';
+type Effect = number | 'branches';
 
 /** The operators that can assign the variable on their left. */
 export const assignmentOperators: ReadonlySet<string> = new Set(['=', '\\in', '\\subseteq']);
 
-const nothing: Effects = new Set();
-const ways: Effects = new Set(['ways']);
+const noEffects: Effects = new Set();
+const branching: Effects = new Set(['branches']);
 
 /**
  * Returns a function that computes the effects of formulas, cached for definitions. @param primed whether the next
  * state is assigned
  */
 export function createEffectAnalysis(lowering: Lowering, primed: boolean): (formula: Formula) => Effects {
-  const { facts } = lowering;
-  const known = new Map<Definition, Effects>();
-  const all = (parts: readonly (Formula | undefined)[], ownEffects = nothing): Effects =>
-    new Set([...ownEffects, ...parts.flatMap((part) => (part === undefined ? [] : [...visit(part)]))]);
+  const { facts: analysis } = lowering;
+  const cache = new Map<Definition, Effects>();
+  const combine = (parts: readonly (Formula | undefined)[], directEffects = noEffects): Effects =>
+    new Set([...directEffects, ...parts.flatMap((part) => (part === undefined ? [] : [...visit(part)]))]);
   const visit = (formula: Formula): Effects => {
     switch (formula.op) {
       case 'or':
-        return all(formula.items, ways);
+        return combine(formula.items, branching);
       case 'exists':
-        return all([formula.body], ways);
+        return combine([formula.body], branching);
       case 'compose':
-        return all([formula.right], ways);
+        return combine([formula.right], branching);
       case 'and':
-        return all(formula.items);
+        return combine(formula.items);
       case 'forall':
       case 'let':
         return visit(formula.body);
       case 'if':
-        return all([formula.consequent, formula.alternative]);
+        return combine([formula.consequent, formula.alternative]);
       case 'case':
-        return all([...formula.arms.map(({ value }) => value), formula.other]);
+        return combine([...formula.arms.map(({ value }) => value), formula.other]);
       case 'local':
-        return formula.local.isParameter ? ways : nothing;
+        return formula.local.isParameter ? branching : noEffects;
       case 'operator':
-        return ways;
+        return branching;
       case 'call':
-        if (facts.isOnce(formula.definition)) return nothing;
+        if (analysis.isOnce(formula.definition)) return noEffects;
         // A recursive call adds nothing.
-        return getOrCompute(known, formula.definition, () => visit(formula.definition.body), nothing);
+        return getOrCompute(cache, formula.definition, () => visit(formula.definition.body), noEffects);
       case 'unchanged':
         return visit(expandUnchanged(formula, lowering));
       case 'apply':
-        return all([functionIn(formula.function, facts)?.body]);
+        return combine([functionIn(formula.function, analysis)?.body]);
       case 'builtin': {
         const [left, right] = formula.arguments as [Formula, Formula];
         if (formula.name === '=>') return visit(right);
         const variable = assignmentOperators.has(formula.name) ? variableIn(left, primed) : undefined;
-        return variable === undefined ? nothing : new Set([variable]);
+        return variable === undefined ? noEffects : new Set([variable]);
       }
       default:
-        return nothing;
+        return noEffects;
     }
   };
   return visit;
@@ -72,21 +72,22 @@ export function createEffectAnalysis(lowering: Lowering, primed: boolean): (form
  * The non-recursive function constructor that a formula denotes, directly or through definitions. Its body can assign
  * variables when applied.
  */
-export function functionIn(formula: Formula, facts: StaticAnalysis): Formula<'function'> | undefined {
+export function functionIn(formula: Formula, analysis: StaticAnalysis): Formula<'function'> | undefined {
   if (formula.op === 'function')
-    return formula.self !== undefined && facts.free(formula.body).has(formula.self) ? undefined : formula;
-  if (formula.op !== 'call' || formula.arguments.length > 0 || facts.isRecursive(formula.definition)) return;
-  return functionIn(formula.definition.body, facts);
+    return formula.self !== undefined && analysis.free(formula.body).has(formula.self) ? undefined : formula;
+  if (formula.op !== 'call' || formula.arguments.length > 0 || analysis.isRecursive(formula.definition))
+    return;
+  return functionIn(formula.definition.body, analysis);
 }
 
 /**
- * The variable that a formula denotes (`x'`, or `x` in Init), directly or through definitions. Returns `ways` for a
+ * The variable that a formula denotes (`x'`, or `x` in Init), directly or through definitions. Returns `branches` for a
  * parameter.
  */
 export function variableIn(
   formula: Formula,
   primed: boolean,
-  argumentFor: (parameter: Local, primed: boolean) => Effect | undefined = () => 'ways',
+  argumentFor: (parameter: Local, primed: boolean) => Effect | undefined = () => 'branches',
 ): Effect | undefined {
   switch (formula.op) {
     case 'variable':

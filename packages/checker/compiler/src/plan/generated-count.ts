@@ -14,40 +14,40 @@ import { subformulas, subplans } from '../ir/traverse.js';
  */
 export function uncountedReasons(
   plans: readonly Plan[],
-  facts: StaticAnalysis,
+  analysis: StaticAnalysis,
   replaced: ReadonlySet<string>,
 ): readonly string[] {
-  const found = new Set<string>();
+  const reasons = new Set<string>();
   const report = (reason: string, { span: { text, file, line } }: Formula | Plan): void => {
-    found.add(`${reason} \`${text.replaceAll(/\s+/g, ' ')}\` (${file}, line ${line})`);
+    reasons.add(`${reason} \`${text.replaceAll(/\s+/g, ' ')}\` (${file}, line ${line})`);
   };
   const visit = (plan: Plan): void => {
     const bounds = plan.step === 'each' ? [plan.bound] : plan.step === 'every' ? plan.bounds : [];
     for (const { set } of bounds)
-      if (mayRepeatElements(set, facts)) report('TLC may enumerate duplicate elements of', set);
-    if (plan.step === 'when' && hidesAlternatives(plan.condition, facts, replaced))
+      if (mayRepeatElements(set, analysis)) report('TLC may enumerate duplicate elements of', set);
+    if (plan.step === 'when' && hidesAlternatives(plan.condition, analysis, replaced))
       report('TLC may generate a state for each way to satisfy', plan.condition);
     if (plan.step === 'between' && plan.part === 'first')
       report('TLC counts the intermediate states of', plan);
     subplans(plan).forEach(visit);
   };
   plans.forEach(visit);
-  return [...found];
+  return [...reasons];
 }
 
 /** Whether a condition applies a recursive or overridden operator or function that contains `\/` or `\E`. */
 function hidesAlternatives(
   condition: Formula,
-  facts: StaticAnalysis,
+  analysis: StaticAnalysis,
   replaced: ReadonlySet<string>,
 ): boolean {
-  if (condition.op === 'apply') return hidesAlternatives(condition.function, facts, replaced);
+  if (condition.op === 'apply') return hidesAlternatives(condition.function, analysis, replaced);
   if (condition.op === 'function') return condition.self !== undefined && hasAlternatives(condition.body);
-  if (condition.op === 'let') return hidesAlternatives(condition.body, facts, replaced);
+  if (condition.op === 'let') return hidesAlternatives(condition.body, analysis, replaced);
   if (condition.op !== 'call') return false;
   const { name, body } = condition.definition;
-  const isOpaque = replaced.has(name) || facts.isRecursive(condition.definition);
-  return isOpaque ? hasAlternatives(body) : hidesAlternatives(body, facts, replaced);
+  const isOpaque = replaced.has(name) || analysis.isRecursive(condition.definition);
+  return isOpaque ? hasAlternatives(body) : hidesAlternatives(body, analysis, replaced);
 }
 
 function hasAlternatives(formula: Formula): boolean {
@@ -55,14 +55,14 @@ function hasAlternatives(formula: Formula): boolean {
 }
 
 /** Whether a set is a union with a part that TLC may iterate over without normalizing the result. */
-function mayRepeatElements(set: Formula, facts: StaticAnalysis): boolean {
+function mayRepeatElements(set: Formula, analysis: StaticAnalysis): boolean {
   if (set.op === 'call')
-    return !facts.isRecursive(set.definition) && mayRepeatElements(set.definition.body, facts);
-  if (set.op === 'filter') return mayRepeatElements(set.bound.set, facts);
+    return !analysis.isRecursive(set.definition) && mayRepeatElements(set.definition.body, analysis);
+  if (set.op === 'filter') return mayRepeatElements(set.bound.set, analysis);
   if (set.op !== 'builtin') return false;
   const [first] = set.arguments as [Formula];
   if (set.name === 'UNION') return !isNormalizedUnion(first);
-  if (set.name === '\\') return mayRepeatElements(first, facts);
+  if (set.name === '\\') return mayRepeatElements(first, analysis);
   return set.name === '\\cup' && set.arguments.some(isSymbolicSet);
 }
 

@@ -21,24 +21,24 @@ export function planJoin(
   span: Span,
   build: (then: Continuation) => Plan,
 ): Plan {
-  const { lowering, joins, ends } = planner;
+  const { lowering, joins, terminals } = planner;
   const enclosing = joins.get(then);
   // Nested branches use the join around them.
   if (enclosing !== undefined && enclosing.entry.label === entry.label) return build(then);
   const exits = new Map<string, Exit>();
   const next: Continuation = (end) => {
-    if (end.label !== entry.label || ends.has(then)) return then(end);
+    if (end.label !== entry.label || terminals.has(then)) return then(end);
     // Flags that were bound inside the branch are out of scope after it.
-    const passed = [...end.flags.keys()].filter((index) => end.flags.get(index) !== entry.flags.get(index));
-    const { id } = getOrCompute(exits, [[...end.assigned], [...end.flags.keys()], passed].join(' '), () => ({
+    const flagged = [...end.flags.keys()].filter((index) => end.flags.get(index) !== entry.flags.get(index));
+    const { id } = getOrCompute(exits, [[...end.assigned], [...end.flags.keys()], flagged].join(' '), () => ({
       id: lowering.nextId(),
-      ...withFlags(planner, end, passed, span),
+      ...withFlags(planner, end, flagged, span),
     }));
-    return { step: 'goto', id, arguments: flagsOf(end, passed, span), span };
+    return { step: 'goto', id, arguments: flagsOf(end, flagged, span), span };
   };
   const sharedPlans = new Map<string, SharedPlan>();
   joins.set(next, { entry, sharedPlans });
-  if (ends.has(then)) ends.add(next);
+  if (terminals.has(then)) terminals.add(next);
   const body = build(next);
   // A shared plan is declared before those that jump to it.
   const shared = [...planExits(planner, entry, [...exits.values()], then, span), ...sharedPlans.values()];
@@ -66,15 +66,15 @@ function planExits(
   const differs = (index: number): boolean =>
     paths.some((path) => path.assigned.has(index) || path.flags.get(index) !== entry.flags.get(index));
   const touched = new Set(paths.flatMap((path) => [...path.assigned, ...path.flags.keys()]));
-  const passed = [...touched].filter((index) => !assigned.has(index) && differs(index));
-  const merged = withFlags(planner, { ...first.path, assigned, flags: entry.flags }, passed, span);
+  const flagged = [...touched].filter((index) => !assigned.has(index) && differs(index));
+  const merged = withFlags(planner, { ...first.path, assigned, flags: entry.flags }, flagged, span);
   const id = planner.lowering.nextId();
   return [
     { id, parameters: merged.parameters, rest: then(merged.path) },
     ...exits.map(
       ({ path, ...exit }): SharedPlan => ({
         ...exit,
-        rest: { step: 'goto', id, arguments: flagsOf(path, passed, span), span },
+        rest: { step: 'goto', id, arguments: flagsOf(path, flagged, span), span },
       }),
     ),
   ];
@@ -98,7 +98,7 @@ export function inlinedSize(formula: Formula, effects: Planner['effects']): numb
  * @param plan inlines a call
  */
 export function planSharedCall(
-  { lowering: { facts, nextId }, isLarge, joins, effects, primed }: Planner,
+  { lowering: { facts: analysis, nextId }, isLarge, joins, effects, primed }: Planner,
   formula: Formula<'call'>,
   path: PlanPath,
   then: Continuation,
@@ -113,8 +113,8 @@ export function planSharedCall(
   const isValue = (operand: Formula, index: number): boolean =>
     operand.op !== 'lambda' &&
     effects(operand).size === 0 &&
-    !facts.isPrimed(definition.parameters[index] as Local) &&
-    [...facts.reads(operand)[primed ? 'next' : 'now']].every((variable) => path.assigned.has(variable));
+    !analysis.isPrimed(definition.parameters[index] as Local) &&
+    [...analysis.reads(operand)[primed ? 'next' : 'now']].every((variable) => path.assigned.has(variable));
   if (!operands.every((operand, index) => names[index] || isValue(operand, index))) return plan(formula);
   const { id } = getOrCompute(
     enclosing.sharedPlans,
@@ -147,11 +147,11 @@ function withFlags(
   span: Span,
 ): { readonly path: PlanPath; readonly parameters: readonly Local[] } {
   const locals = variables.map((variable) => [variable, newLocal(lowering, 'isAssigned')] as const);
-  const kept = [...path.flags].filter(([variable]) => !path.assigned.has(variable));
+  const retained = [...path.flags].filter(([variable]) => !path.assigned.has(variable));
   const flags = new Map([
-    ...kept,
+    ...retained,
     ...locals.map(([variable, local]) => [variable, localUse(local, span)] as const),
   ]);
-  const isSame = locals.length === 0 && kept.length === path.flags.size;
+  const isSame = locals.length === 0 && retained.length === path.flags.size;
   return { path: isSame ? path : { ...path, flags }, parameters: locals.map(([, local]) => local) };
 }

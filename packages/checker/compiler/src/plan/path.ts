@@ -26,16 +26,15 @@ export interface Planner extends PlannerInput {
     { readonly entry: PlanPath; readonly sharedPlans: Map<string, SharedPlan> }
   >;
   /** Continuations that only end a path. They are repeated in each branch instead of being shared. */
-  readonly ends: WeakSet<Continuation>;
+  readonly terminals: WeakSet<Continuation>;
 }
 
-/** What is known on a path through a plan. */
+/** The planner's state on one path through a plan. */
 export interface PlanPath {
   /** The variables that are certain to be assigned, in ascending order. */
   readonly assigned: ReadonlySet<number>;
   /**
-   * The variables that only some of the merged paths assign, each with a Boolean that says at run time whether it has a
-   * value.
+   * The variables that only some of the merged paths assign, each with a run-time Boolean that is true if it has a value.
    */
   readonly flags: ReadonlyMap<number, Formula>;
   readonly label: PlanLabel | undefined;
@@ -73,35 +72,35 @@ export function requireAssigned(
   then: Continuation,
   otherwise: (missing: readonly number[]) => Plan,
 ): Plan {
-  const open = variables.filter((variable) => !path.assigned.has(variable));
-  const missing = open.filter((variable) => !path.flags.has(variable));
+  const pending = variables.filter((variable) => !path.assigned.has(variable));
+  const missing = pending.filter((variable) => !path.flags.has(variable));
   if (missing.length > 0) return otherwise(missing);
-  return open.reduceRight<Plan>(
+  return pending.reduceRight<Plan>(
     (consequent, variable) => {
       const condition = path.flags.get(variable) as Formula;
       return { step: 'branch', condition, consequent, alternative: otherwise([variable]), span };
     },
-    then(withAssigned(path, open)),
+    then(withAssigned(path, pending)),
   );
 }
 
-/** Plans the rest once for each combination of flags, so that it knows exactly which variables have values. */
+/** Plans the rest once for each combination of flags, so that the assigned variables are statically known. */
 export function splitByFlags(path: PlanPath, span: Span, then: Continuation): Plan {
-  const [first, ...remainders] = path.flags;
+  const [first, ...otherFlags] = path.flags;
   if (first === undefined) return then(path);
   const [variable, condition] = first;
   const consequent = splitByFlags(withAssigned(path, [variable]), span, then);
-  const alternative = splitByFlags({ ...path, flags: new Map(remainders) }, span, then);
+  const alternative = splitByFlags({ ...path, flags: new Map(otherFlags) }, span, then);
   return { step: 'branch', condition, consequent, alternative, span };
 }
 
 /** The variables of the state under construction that the terms may read, and that may be unassigned. */
 export function unassignedReads(
-  { lowering: { facts }, primed }: Planner,
+  { lowering: { facts: analysis }, primed }: Planner,
   terms: readonly Formula[],
   { assigned }: PlanPath,
 ): readonly number[] {
-  const read = new Set(terms.flatMap((term) => [...facts.reads(term)[primed ? 'next' : 'now']]));
+  const read = new Set(terms.flatMap((term) => [...analysis.reads(term)[primed ? 'next' : 'now']]));
   return [...read].filter((index) => !assigned.has(index));
 }
 
@@ -130,13 +129,15 @@ export function withReads<const Terms extends readonly Formula[]>(
     const message = `${names} ${missing.some(isRead) ? 'is' : 'may be'} used before it is assigned`;
     return { step: 'incomplete', variables: missing, label: path.label, message, span };
   };
-  const evaluate: Continuation = (here) => {
-    const reads = unassignedReads(planner, terms, here);
-    const open = new Map(reads.map((index) => [index, { name: nameOf(index), flag: here.flags.get(index) }]));
-    const checked = terms.map((term) => withCheckedReads(term, open, primed, lowering));
+  const evaluate: Continuation = (current) => {
+    const reads = unassignedReads(planner, terms, current);
+    const pending = new Map(
+      reads.map((index) => [index, { name: nameOf(index), flag: current.flags.get(index) }]),
+    );
+    const checked = terms.map((term) => withCheckedReads(term, pending, primed, lowering));
     type Checked = Parameters<typeof then>[1];
-    if (!checked.includes(undefined)) return then(here, checked as Checked);
-    return requireAssigned(here, reads, span, (end) => then(end, terms as Checked), fail);
+    if (!checked.includes(undefined)) return then(current, checked as Checked);
+    return requireAssigned(current, reads, span, (end) => then(end, terms as Checked), fail);
   };
   return requireAssigned(path, unassignedReads(planner, terms, path).filter(isRead), span, evaluate, fail);
 }

@@ -50,7 +50,11 @@ export function buildPlan(
   const primed = defaultLabel !== undefined;
   const effects = createEffectAnalysis(input.lowering, primed);
   const isLarge = inlinedSize(formula, effects) > 20_000;
-  const tables = { remainders: new Set<Formula>(), joins: new WeakMap(), ends: new WeakSet<Continuation>() };
+  const tables = {
+    remainders: new Set<Formula>(),
+    joins: new WeakMap(),
+    terminals: new WeakSet<Continuation>(),
+  };
   const optional = new Set(defaultLabel === '\\cdot' ? input.variables.keys() : []);
   const planner: Planner = { ...input, primed, inEnabled, optional, effects, isLarge, ...tables };
   const path: PlanPath = {
@@ -68,13 +72,13 @@ export function buildPlan(
       label: end.label,
       span,
     }));
-  // The first action of `A \cdot B` may leave out variables, and its caller needs to know all of them.
+  // The first action of `A \cdot B` may leave out variables, and its caller needs the exact list of them.
   const last: Continuation = !assignsAll
     ? successor
     : defaultLabel === '\\cdot'
       ? (end) => splitByFlags(end, span, complete)
       : complete;
-  planner.ends.add(last);
+  planner.terminals.add(last);
   return planStep(planner, formula, path, last);
 }
 
@@ -92,9 +96,9 @@ function planStep(planner: Planner, formula: Formula, path: PlanPath, then: Cont
       return planAlternatives(planner, formula, path, then);
     case 'forall': {
       const sets = formula.bounds.map(({ set }) => set);
-      return withReads(planner, sets, unnamed, span, (here, checked) => {
+      return withReads(planner, sets, unnamed, span, (current, checked) => {
         const bounds = formula.bounds.map((bound, index) => ({ ...bound, set: checked[index] as Formula }));
-        return planForall(planner, formula, bounds, here, then);
+        return planForall(planner, formula, bounds, current, then);
       });
     }
     case 'if': {
@@ -115,7 +119,7 @@ function planStep(planner: Planner, formula: Formula, path: PlanPath, then: Cont
       return planStep(planner, expandUnchanged(formula, lowering), path, then);
     case 'compose':
       checkComposition(formula, lowering);
-      return splitByFlags(unnamed, span, (here) => planCompose(planner, formula, here, then));
+      return splitByFlags(unnamed, span, (current) => planCompose(planner, formula, current, then));
     case 'builtin':
       return planBuiltin(planner, formula, unnamed, then);
     case 'apply':
@@ -132,10 +136,10 @@ function planStep(planner: Planner, formula: Formula, path: PlanPath, then: Cont
 function isGuard(planner: Planner, formula: Formula, path: PlanPath): boolean {
   const { variables, effects, inEnabled } = planner;
   const { assigned } = path;
-  // ENABLED may leave variables unassigned. A condition that mentions one is taken apart, as its evaluation may not reach it.
+  // ENABLED may leave variables unassigned. A condition that mentions one is decomposed, because evaluation may never read it.
   if (inEnabled && unassignedReads(planner, [formula], path).length > 0) return false;
   if (!inEnabled && assigned.size === variables.length) return true;
-  return [...effects(formula)].every((effect) => effect !== 'ways' && assigned.has(effect));
+  return [...effects(formula)].every((effect) => effect !== 'branches' && assigned.has(effect));
 }
 
 /** `\/` and `\E`. If the state may already be complete, the flags decide at run time whether the formula is only tested. */
@@ -146,28 +150,28 @@ function planAlternatives(
   then: Continuation,
 ): Plan {
   const { span } = formula;
-  const search = (after: Continuation): Plan => {
+  const search = (continuation: Continuation): Plan => {
     if ('items' in formula) {
-      return planJoin(planner, path, after, span, (next) => ({
+      return planJoin(planner, path, continuation, span, (next) => ({
         step: 'either',
         branches: formula.items.map((item) => planStep(planner, item, path, next)),
         span,
       }));
     }
     const { bound, inner } = outermost(formula);
-    return withReads(planner, [bound.set], path, bound.span, (here, [set]) => ({
+    return withReads(planner, [bound.set], path, bound.span, (current, [set]) => ({
       step: 'each',
       bound: { ...bound, set },
-      next: planStep(planner, inner, here, after),
+      next: planStep(planner, inner, current, continuation),
       span,
     }));
   };
-  const open = unassigned(planner, path);
-  if (planner.inEnabled || open.some((index) => !path.flags.has(index))) return search(then);
+  const pending = unassigned(planner, path);
+  if (planner.inEnabled || pending.some((index) => !path.flags.has(index))) return search(then);
   return planJoin(planner, path, then, span, (next) => ({
     step: 'branch',
     condition: { op: 'and', items: [...path.flags.values()], span },
-    consequent: planGuard(planner, formula, withAssigned(path, open), next),
+    consequent: planGuard(planner, formula, withAssigned(path, pending), next),
     alternative: search(next),
     span,
   }));
@@ -175,11 +179,11 @@ function planAlternatives(
 
 /** Whether a formula may assign a variable that is still unassigned. */
 function mayAssign({ effects }: Planner, formula: Formula, { assigned }: PlanPath): boolean {
-  return [...effects(formula)].some((effect) => effect !== 'ways' && !assigned.has(effect));
+  return [...effects(formula)].some((effect) => effect !== 'branches' && !assigned.has(effect));
 }
 
 /**
- * A conjunct labels the step if the others are guards. Next to other primed conjuncts it is only a fragment of an
+ * A conjunct labels the step if the others are guards. Alongside other primed conjuncts, it is only a fragment of an
  * action.
  */
 function planConjunction(
@@ -192,23 +196,22 @@ function planConjunction(
   const actions = items.filter((item) => planner.lowering.facts.reads(item).next.size > 0);
   const named =
     labelDepth !== undefined && (labelDepth <= 0 || actions.length === 1) ? actions[0] : undefined;
-  const from = (index: number, here: PlanPath): Plan => {
+  const planFrom = (index: number, current: PlanPath): Plan => {
     const item = items[index];
-    if (item === undefined) return then(here);
-    const itemPath = { ...here, labelDepth: item === named ? labelDepth : undefined };
+    if (item === undefined) return then(current);
+    const itemPath = { ...current, labelDepth: item === named ? labelDepth : undefined };
     return planStep(
       planner,
       item,
       itemPath,
-      index + 1 === items.length ? then : (next) => from(index + 1, next),
+      index + 1 === items.length ? then : (next) => planFrom(index + 1, next),
     );
   };
-  return from(0, path);
+  return planFrom(0, path);
 }
 
 /**
- * TLC treats `\A x \in S : A` as the conjunction of its instances. @param bounds those of the formula, with their reads
- * checked
+ * TLC treats `\A x \in S : A` as the conjunction of its instances. @param bounds the formula's bounds, with their reads checked
  */
 function planForall(
   planner: Planner,
@@ -226,7 +229,7 @@ function planForall(
       exits.push(end);
       return { step: 'goto', id, arguments: [], span };
     };
-    planner.ends.add(repeat);
+    planner.terminals.add(repeat);
     const each = planStep(planner, body, path, repeat);
     // The body may still assign a variable that it passes to an operator.
     if (exits.every(({ assigned, flags }) => assigned.size === path.assigned.size && flags === path.flags))
@@ -253,12 +256,12 @@ function planCase(
     return { step: 'incomplete', variables: [], label: path.label, message, span };
   }
   const { value } = arm;
-  return withReads(planner, [arm.condition], path, span, (here, [condition]) =>
-    planJoin(planner, here, then, span, (next) => ({
+  return withReads(planner, [arm.condition], path, span, (current, [condition]) =>
+    planJoin(planner, current, then, span, (next) => ({
       step: 'branch',
       condition,
-      consequent: planStep(planner, value, here, next),
-      alternative: planCase(planner, { ...formula, arms }, here, next, message),
+      consequent: planStep(planner, value, current, next),
+      alternative: planCase(planner, { ...formula, arms }, current, next, message),
       span,
     })),
   );
@@ -267,10 +270,10 @@ function planCase(
 /** Inlines a definition, with its arguments as LET definitions. */
 function planCall(planner: Planner, formula: Formula<'call'>, path: PlanPath, then: Continuation): Plan {
   const { lowering } = planner;
-  const { facts } = lowering;
+  const { facts: analysis } = lowering;
   const { definition, arguments: operands, span } = formula;
   const { name, action, parameters, body } = definition;
-  if (facts.isRecursive(definition)) {
+  if (analysis.isRecursive(definition)) {
     // In an initial predicate, it may assign a variable through a parameter.
     const isUnassigned = (operand: Formula): boolean =>
       operand.op === 'variable' && !path.assigned.has(operand.index) && !path.flags.has(operand.index);
@@ -282,7 +285,7 @@ function planCall(planner: Planner, formula: Formula<'call'>, path: PlanPath, th
   const { values, definitions } = namedArguments(parameters, operands, lowering);
   const { label, labelDepth } = path;
   const isAction =
-    labelDepth !== undefined && action !== undefined && facts.readsOf(definition).next.size > 0;
+    labelDepth !== undefined && action !== undefined && analysis.readsOf(definition).next.size > 0;
   const formals = parameters.map((parameter) => parameter.name);
   const named = isAction
     ? {
@@ -322,24 +325,24 @@ function planCompose(
 ): Plan {
   const { left, right, span } = formula;
   const optional = new Set([...planner.optional, ...path.assigned]);
-  const second: Continuation = (middle) => {
-    const open = unassigned(planner, middle);
+  const second: Continuation = (intermediate) => {
+    const pending = unassigned(planner, intermediate);
     const { now, next } = planner.lowering.facts.reads(right);
     // A variable that the second action does not mention may get its value from a later conjunct.
     const isNeeded = (index: number): boolean => now.has(index) || (!planner.inEnabled && next.has(index));
-    const missing = open.filter((index) => !optional.has(index) && isNeeded(index));
+    const missing = pending.filter((index) => !optional.has(index) && isNeeded(index));
     if (missing.length > 0 && planner.inEnabled) {
       const message = `the first action of \`${span.text}\` does not assign a variable that the second action reads`;
       return { step: 'incomplete', variables: missing, label: path.label, message, span };
     }
     if (missing.length > 0) return { step: 'incomplete', variables: missing, label: path.label, span };
     const last: Continuation = (end) => ({ step: 'between', part: 'last', next: then(end), span });
-    const kept = open.filter((index) => now.has(index));
+    const kept = pending.filter((index) => now.has(index));
     return { step: 'between', part: 'second', kept, next: planStep(planner, right, path, last), span };
   };
   const start: PlanPath = { ...path, assigned: new Set(), label: undefined };
-  const first = planStep({ ...planner, optional }, left, start, (middle) =>
-    splitByFlags(middle, span, second),
+  const first = planStep({ ...planner, optional }, left, start, (intermediate) =>
+    splitByFlags(intermediate, span, second),
   );
   return { step: 'between', part: 'first', next: first, span };
 }
@@ -360,7 +363,9 @@ function planBuiltin(
   }
   if (name === '~' && left.op === 'unchanged' && planner.inEnabled) {
     // `<<A>>_v` is enabled if A changes one component of v, even if it leaves out others: those are tested last.
-    const changes = expandUnchanged(left, planner.lowering).items.map((same) => builtin('~', [same], span));
+    const changes = expandUnchanged(left, planner.lowering).items.map((equation) =>
+      builtin('~', [equation], span),
+    );
     const missing = (change: Formula): number => unassignedReads(planner, [change], path).length;
     const items = changes.toSorted((a, b) => missing(a) - missing(b));
     return planAlternatives(planner, { op: 'or', items, span }, path, then);
@@ -388,8 +393,8 @@ function planAssignment(
   then: Continuation,
 ): Plan {
   const { name, span } = formula;
-  return withReads(planner, [formula.arguments[1] as Formula], path, span, (here, [right]) => {
-    const next = then(withAssigned(here, [variable]));
+  return withReads(planner, [formula.arguments[1] as Formula], path, span, (current, [right]) => {
+    const next = then(withAssigned(current, [variable]));
     const assign = (value: Formula): Plan => ({ step: 'assign', variable, value, next, span });
     if (name === '=') return assign(right);
     const element = newLocal(planner.lowering, planner.variables[variable] ?? 'value');
@@ -427,31 +432,31 @@ function peelFirstElement(
   const { span } = formula;
   const { bound, inner } = outermost(formula);
   const { set, locals, tuple } = bound;
-  const any = { locals: [newLocal(lowering, 'element')], tuple: false, set, span: bound.span };
-  const body: Formula = { op: 'choose', bound: any, body: constant(true, span), span };
+  const anyElement = { locals: [newLocal(lowering, 'element')], tuple: false, set, span: bound.span };
+  const body: Formula = { op: 'choose', bound: anyElement, body: constant(true, span), span };
   const definition = newDefinition(lowering, 'first', body);
   const first = call(definition, span);
   const values = locals.map(
     (local, index) => [local, tuple ? applyToConstant(first, index + 1, span) : first] as const,
   );
-  const listed = (elements: readonly Formula[]): Formula => ({ op: 'set', elements, span });
-  const rest = { ...bound, set: builtin('\\', [set, listed([first])], span) };
+  const setLiteral = (elements: readonly Formula[]): Formula => ({ op: 'set', elements, span });
+  const rest = { ...bound, set: builtin('\\', [set, setLiteral([first])], span) };
   const remainder = substitute({ ...formula, bounds: [rest], body: inner }, new Map(), lowering);
   remainders.add(remainder);
   const items = [substitute(inner, new Map(values), lowering), remainder];
-  const none = { condition: builtin('=', [set, listed([])], span), value: constant(true, span) };
+  const emptyCase = { condition: builtin('=', [set, setLiteral([])], span), value: constant(true, span) };
   const other: Formula = { op: 'let', definitions: [definition], body: { op: 'and', items, span }, span };
-  return { op: 'case', arms: [none], other, span };
+  return { op: 'case', arms: [emptyCase], other, span };
 }
 
 /** A formula that is only tested. */
 function planGuard(planner: Planner, condition: Formula, path: PlanPath, then: Continuation): Plan {
   if (condition.op === 'constant' && condition.value === true) return then(path);
   const { span } = condition;
-  return withReads(planner, [condition], path, span, (here, [checked]) => ({
+  return withReads(planner, [condition], path, span, (current, [checked]) => ({
     step: 'when',
     condition: checked,
-    next: then(here),
+    next: then(current),
     span,
   }));
 }

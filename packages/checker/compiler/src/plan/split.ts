@@ -10,7 +10,7 @@ const maxParts = 32;
  */
 export function splitDisjuncts(plan: Plan): readonly Plan[] {
   const parts = partsOf(plan);
-  // Without any part, the conditions would not be evaluated, and could not fail.
+  // With no parts, the conditions would never be evaluated, which would hide their errors.
   return parts.length < 2 || parts.length > maxParts ? [plan] : parts;
 }
 

@@ -14,7 +14,7 @@ export interface PrintScope {
   readonly texts: ReadonlyMap<Local | Definition | string, string | ((scope: PrintScope) => string)>;
   readonly variables: readonly string[];
   /** Names that must not be bound. */
-  readonly taken: ReadonlySet<string>;
+  readonly reserved: ReadonlySet<string>;
   readonly lowering: Lowering;
 }
 
@@ -148,7 +148,7 @@ function withNames(bound: readonly (Local | Definition)[], names: PrintScope): P
   for (const item of bound) {
     // An operator may have a symbol as its name, and its parameters may be named `1!`.
     let name = /\W/.test(item.name) ? 'x' : item.name;
-    while (names.taken.has(name) || used.has(name)) name += '_';
+    while (names.reserved.has(name) || used.has(name)) name += '_';
     used.add(name);
     texts.set(item, name);
   }
@@ -157,8 +157,8 @@ function withNames(bound: readonly (Local | Definition)[], names: PrintScope): P
 
 /** Inside an EXCEPT update, `@` refers only to that update's old value. */
 function withOld(old: Local, names: PrintScope): PrintScope {
-  const others = [...names.texts].filter(([, text]) => text !== '@');
-  return { ...names, texts: new Map([...others, [old, '@']]) };
+  const otherTexts = [...names.texts].filter(([, text]) => text !== '@');
+  return { ...names, texts: new Map([...otherTexts, [old, '@']]) };
 }
 
 function printUse(formula: Formula<'local' | 'operator' | 'call' | 'builtin'>, names: PrintScope): string {

@@ -79,17 +79,17 @@ export function stepFormulas(
   names: SpecificationNames = {},
   reserved: Iterable<string> = [],
 ): StepFormulas {
-  const { linked, printScope, init, next, nextName, within, actions } = splitActions(
+  const { linked, printScope, init, next, nextName, nextBody, actions } = splitActions(
     modules,
     root,
     names,
     reserved,
   );
   const { lowering } = printScope;
-  const { facts } = lowering;
+  const { facts: analysis } = lowering;
   const text = lazily(() => print(next, printScope));
   const isStateFunction = ({ parameters, body }: Definition): boolean =>
-    parameters.length === 0 && facts.reads(body).next.size === 0 && !facts.isTemporal(body);
+    parameters.length === 0 && analysis.reads(body).next.size === 0 && !analysis.isTemporal(body);
   const operators = lazily(() =>
     [...lowering.names].flatMap(([entity, name]) =>
       entity.type === 'definition' && isStateFunction(lowerDefinition(entity, lowering)) ? [name] : [],
@@ -112,7 +112,7 @@ export function stepFormulas(
     occurrences: (action) => {
       if (nextName === action) return [{ arguments: [], step: text }];
       if (!actions.has(action)) return undefined;
-      return actionPaths(within, lowering)
+      return actionPaths(nextBody, lowering)
         .filter((path) => path.action === action)
         .map((path) => occurrenceOf(path, printScope));
     },
@@ -132,7 +132,7 @@ function splitActions(modules: Modules, root: string, names: SpecificationNames,
   for (const { action, call: use } of actionPaths(nextBody, lowering, new Set()))
     getOrCompute(actions, action, () => use.definition.parameters.map(({ name }) => name));
   if (nextName !== undefined) actions.set(nextName, []);
-  return { linked, printScope, init, next, nextName, within: nextBody, actions };
+  return { linked, printScope, init, next, nextName, nextBody, actions };
 }
 
 /**
@@ -168,7 +168,7 @@ function rootPrintScope({ scope, variables, constants }: Linked, reserved: Itera
     if (entity.type === 'unsupported') texts.set(name, name);
     if (entity.type === 'definition') texts.set(lowerDefinition(entity, lowering), name);
   }
-  return { texts, variables, taken: new Set([...scope.names.keys(), ...reserved]), lowering };
+  return { texts, variables, reserved: new Set([...scope.names.keys(), ...reserved]), lowering };
 }
 
 /**
@@ -177,8 +177,8 @@ function rootPrintScope({ scope, variables, constants }: Linked, reserved: Itera
  */
 function lowerLeniently(expression: Expression, env: Environment): Formula {
   const { type, span } = expression;
-  const isKnown = type !== 'apply' || env.scope.names.get(expression.name)?.type !== 'unsupported';
-  if (!isKnown && expression.path.length === 0) {
+  const isSupported = type !== 'apply' || env.scope.names.get(expression.name)?.type !== 'unsupported';
+  if (!isSupported && expression.path.length === 0) {
     const operands = expression.arguments.map((operand) => lowerLeniently(operand, env));
     return builtin(expression.name, operands, span);
   }
@@ -220,11 +220,14 @@ function initAndNext(
   const span = startOf(module.file);
   const top = moduleEnvironment(lowering, scope);
   const use = (name: string): Formula => {
-    const at = places?.has(name) ? { ...definitionNamed(name, scope, { places }).span, text: name } : span;
-    return lowerExpression(callOf(name, [], at), top);
+    const useSpan = places?.has(name)
+      ? { ...definitionNamed(name, scope, { places }).span, text: name }
+      : span;
+    return lowerExpression(callOf(name, [], useSpan), top);
   };
-  const bare = specification === undefined && init === undefined && next === undefined;
-  const specName = specification ?? (bare && !names.has('Next') && names.has('Spec') ? 'Spec' : undefined);
+  const hasNoNames = specification === undefined && init === undefined && next === undefined;
+  const specName =
+    specification ?? (hasNoNames && !names.has('Next') && names.has('Spec') ? 'Spec' : undefined);
   if (specName === undefined) return { init: [use(init ?? 'Init')], next: use(next ?? 'Next') };
   const property = splitProperty({ name: specName, body: use(specName) }, lowering);
   return { init: property.initial, next: nextStateRelation(property).action };
@@ -245,13 +248,13 @@ interface ActionPath {
  * @param seen if given, collects the visited definitions so that each is entered only once
  */
 function actionPaths(next: Formula, lowering: Lowering, seen?: Set<Definition>): readonly ActionPath[] {
-  const { facts } = lowering;
+  const { facts: analysis } = lowering;
   const paths: ActionPath[] = [];
   const visit = (formula: Formula, entered: readonly Definition[], rebuild: ActionPath['rebuild']): void => {
-    for (const [part, rebuildParent] of actionParts(formula, facts, entered.length === 0)) {
+    for (const [part, rebuildParent] of actionParts(formula, analysis, entered.length === 0)) {
       visit(part, entered, (step) => rebuild(rebuildParent(step)));
     }
-    if (formula.op !== 'call' || entered.includes(formula.definition) || !isAction(formula, facts)) return;
+    if (formula.op !== 'call' || entered.includes(formula.definition) || !isAction(formula, analysis)) return;
     const { definition, arguments: operands } = formula;
     const action = nameOf(definition);
     if (action !== undefined && !entered.some((outer) => nameOf(outer) === action))
@@ -268,14 +271,14 @@ function nameOf({ action, inner, name }: Definition): string | undefined {
   return action ?? (inner ? name : undefined);
 }
 
-function isAction(formula: Formula, facts: StaticAnalysis): boolean {
-  return facts.reads(formula).next.size > 0;
+function isAction(formula: Formula, analysis: StaticAnalysis): boolean {
+  return analysis.reads(formula).next.size > 0;
 }
 
 /** The subformulas that may contain actions, each with a function that rebuilds the formula around it. */
 function actionParts(
   formula: Formula,
-  facts: StaticAnalysis,
+  analysis: StaticAnalysis,
   isNext: boolean,
 ): readonly (readonly [Formula, ActionPath['rebuild']])[] {
   const { span } = formula;
@@ -291,9 +294,9 @@ function actionParts(
     case 'or':
       return formula.items.map((item) => [item, (step) => step]);
     case 'and': {
-      // A conjunct is an action if the others are guards. Next to other primed conjuncts it is only a fragment of the
+      // A conjunct is an action if the others are guards. Alongside other primed conjuncts, it is only a fragment of the
       // enclosing action, unless this is the next-state relation itself.
-      const actions = formula.items.filter((item) => isAction(item, facts));
+      const actions = formula.items.filter((item) => isAction(item, analysis));
       if (!isNext && actions.length > 1) return [];
       const items = (action: Formula, step: Formula): readonly Formula[] =>
         formula.items.map((item) => (item === action ? step : item));
@@ -304,15 +307,15 @@ function actionParts(
       return [[formula.body, (body) => ({ ...formula, body })]];
     case 'if': {
       const arms = [{ condition: formula.condition, value: formula.consequent }];
-      return actionParts({ op: 'case', arms, other: formula.alternative, span }, facts, isNext);
+      return actionParts({ op: 'case', arms, other: formula.alternative, span }, analysis, isNext);
     }
     case 'case': {
       // Like TLC, take the first arm whose condition is true.
-      const before = formula.arms.map(({ condition }) => not(condition));
+      const negations = formula.arms.map(({ condition }) => not(condition));
       const arms = formula.arms.map(({ condition, value }, index) =>
-        guardedBy([...before.slice(0, index), condition], value),
+        guardedBy([...negations.slice(0, index), condition], value),
       );
-      return formula.other === undefined ? arms : [...arms, guardedBy(before, formula.other)];
+      return formula.other === undefined ? arms : [...arms, guardedBy(negations, formula.other)];
     }
     default:
       return [];

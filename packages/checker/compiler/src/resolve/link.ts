@@ -79,17 +79,18 @@ export function link(modules: Modules, root: string, overrides: Overrides = {}):
   const assumptions = [...context.scopes.values()].flatMap((owner) =>
     owner.statements.flatMap((item) => (item.type === 'assume' ? { scope: owner, statement: item } : [])),
   );
-  const withValues = override(scope, overrides);
+  const assignedDefinitions = override(scope, overrides);
   const remaining = [...scope.names.values()].filter((entity) => entity.type === 'constant');
-  const constants = [...new Set([...remaining, ...withValues])];
+  const constants = [...new Set([...remaining, ...assignedDefinitions])];
   return { scope, variables, constants, assumptions };
 }
 
-function linkModule(name: string, from: Context): Scope {
-  const module = from.modules.get(name);
+function linkModule(name: string, parent: Context): Scope {
+  const module = parent.modules.get(name);
   if (module === undefined) throw new InputError('tla-unknown-module', `cannot find module ${name}`);
   // Library modules declare no constants or variables, so all instances share one scope.
-  const context = module.isBuiltIn === true ? { ...from, scopes: from.builtIn, formals: [], path: '' } : from;
+  const context =
+    module.isBuiltIn === true ? { ...parent, scopes: parent.builtIn, formals: [], path: '' } : parent;
   return context.scopes.get(module.name) ?? buildScope(module, context);
 }
 
@@ -115,9 +116,9 @@ function buildScope(module: Module, context: Context, outer: Names = []): Scope 
   return scope;
 }
 
-/** The names that a module exports. A nested module of `from` takes precedence. */
-function exportsOf(name: string, context: Context, from?: Scope): Names {
-  const inner = from?.nested.get(name);
+/** The names that a module exports. A nested module of `enclosing` takes precedence. */
+function exportsOf(name: string, context: Context, enclosing?: Scope): Names {
+  const inner = enclosing?.nested.get(name);
   const hasSource = inner !== undefined || context.modules.has(name);
   if (!hasSource && standardModules.has(name)) return standardNames(name);
   const { names, local } = inner ? buildScope(inner.module, context, inner.names) : linkModule(name, context);
@@ -125,8 +126,8 @@ function exportsOf(name: string, context: Context, from?: Scope): Names {
 }
 
 function standardNames(module: string): readonly (readonly [string, Entity])[] {
-  const ownNames = [...standardOperators].filter(([, operator]) => operator.module === module);
-  return (standardModules.get(module)?.extends ?? []).flatMap(standardNames).concat(ownNames);
+  const nativeNames = [...standardOperators].filter(([, operator]) => operator.module === module);
+  return (standardModules.get(module)?.extends ?? []).flatMap(standardNames).concat(nativeNames);
 }
 
 function addUnit(scope: Scope, unit: Unit): void {
@@ -134,8 +135,8 @@ function addUnit(scope: Scope, unit: Unit): void {
   switch (unit.type) {
     case 'constants':
     case 'variables':
-      for (const written of unit.names) {
-        const name = { arity: 0, ...written };
+      for (const declaration of unit.names) {
+        const name = { arity: 0, ...declaration };
         const kind = unit.type === 'constants' ? 'constant' : 'variable';
         const key = `${kind} ${name.name} ${name.arity}`;
         const entity = getOrCompute(given, key, () => declared(kind, name));
@@ -160,15 +161,15 @@ function addUnit(scope: Scope, unit: Unit): void {
   }
 }
 
-function entityFor(scope: Scope, written: Definition): Entity {
-  const { name, parameters } = written;
+function entityFor(scope: Scope, definition: Definition): Entity {
+  const { name, parameters } = definition;
   const { name: module } = scope.module;
   const standard = standardOperators.get(name);
   if (standard?.module === module && standard.arity === parameters.length) return standard;
   if (isUnsupportedOperator(module, name))
     return { type: 'unsupported', construct: `\`${name}\` of ${module}` };
-  if (written.hasInstances === true) addInstancesInLets(scope, written);
-  return liftDefinition(written, scope);
+  if (definition.hasInstances === true) addInstancesInLets(scope, definition);
+  return liftDefinition(definition, scope);
 }
 
 /**
@@ -196,14 +197,14 @@ function addInstance(scope: Scope, instance: Instance, locals: readonly Paramete
   inner.instances.push(inner);
   if (name === undefined) {
     // The module's constants and variables are substituted, and not imported.
-    const others = [...exported].filter(([, entity]) => !substituted.has(entity));
-    return importNames(scope, others, span, instance);
+    const imported = [...exported].filter(([, entity]) => !substituted.has(entity));
+    return importNames(scope, imported, span, instance);
   }
   if (local) scope.local.add(name);
-  const inside = newScope(scope.module, inner, exported);
+  const instanceScope = newScope(scope.module, inner, exported);
   const ofInstances = scope.context.formals.length;
-  const takes = { arity: parameters.length, ofInstances, locals: locals.map((item) => item.name) };
-  declare(scope, name, { type: 'instance', name, scope: inside, ...takes }, span);
+  const signature = { arity: parameters.length, ofInstances, locals: locals.map((item) => item.name) };
+  declare(scope, name, { type: 'instance', name, scope: instanceScope, ...signature }, span);
 }
 
 /**
@@ -228,28 +229,32 @@ function instanceContext(
     path,
     given: new Map(),
     declared: (kind, { name, arity }) => {
-      const written = substitutions.find((item) => item.name === name)?.value;
+      const explicit = substitutions.find((item) => item.name === name)?.value;
       if (
-        written === undefined &&
+        explicit === undefined &&
         !outerScope.names.has(name) &&
         !parameters.some((item) => item.name === name)
       ) {
         throw unknownName(name, span, `, but it is a ${kind} of ${module}: add it to WITH`);
       }
-      const value = written ?? callOf(name, [], span);
+      const value = explicit ?? callOf(name, [], span);
       const operator = arity === 0 ? { parameters: [], body: value } : asLambda(value, arity);
       if (operator?.parameters.length !== arity) {
         const message = `\`${name}\` has ${counted(arity, 'parameter')}, so WITH must substitute an operator for it`;
         throw errorAt(value.span, message, 'tla-arity');
       }
       const definition = newDefinition(name, operator.body, operator.parameters);
-      const isFixed = ![...namesIn(value)].some((used) => {
+      const isUnparameterized = ![...namesIn(value)].some((used) => {
         const entity = outerScope.names.get(used);
         const isLifted = entity !== undefined && 'ofInstances' in entity && entity.ofInstances > 0;
         return isLifted || parameters.some((item) => item.name === used);
       });
-      const entity = liftDefinition(definition, outerScope, isFixed ? [] : [...outer.formals, ...parameters]);
-      const type = isFixed && arity === 0 ? 'substituted' : 'definition';
+      const entity = liftDefinition(
+        definition,
+        outerScope,
+        isUnparameterized ? [] : [...outer.formals, ...parameters],
+      );
+      const type = isUnparameterized && arity === 0 ? 'substituted' : 'definition';
       return { ...entity, type, standsFor: kind };
     },
   };
@@ -283,9 +288,9 @@ function addInstancesInLets(
       return subexpressions(expression).forEach((part) => visit(part, inner));
     }
     const { definitions, instances = [] } = expression;
-    const visibleAt = (user: Span): readonly Parameter[] => {
-      const before = definitions.filter(({ span }) => isBefore(span, user));
-      return [...outer, ...before.map((item) => ({ name: item.name, arity: item.parameters.length }))];
+    const visibleAt = (use: Span): readonly Parameter[] => {
+      const preceding = definitions.filter(({ span }) => isBefore(span, use));
+      return [...outer, ...preceding.map((item) => ({ name: item.name, arity: item.parameters.length }))];
     };
     for (const instance of instances) {
       const inner = visibleAt(instance.span);

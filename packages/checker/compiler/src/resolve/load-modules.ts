@@ -47,12 +47,12 @@ export async function loadModules(
     if (name.startsWith(libraryPrefix)) return libraryModule(name.slice(libraryPrefix.length));
     const isStandard = standardModules.has(name);
     const source = await (isStandard ? readStandard : read)(name);
-    const found = typeof source === 'string' ? { text: source, file: `${name}.tla` } : source;
-    if (name === root) rootText = found;
-    if (found !== undefined && found.hasJava !== true) return parseCached(found, name, parse);
+    const sourceFile = typeof source === 'string' ? { text: source, file: `${name}.tla` } : source;
+    if (name === root) rootText = sourceFile;
+    if (sourceFile !== undefined && sourceFile.hasJava !== true) return parseCached(sourceFile, name, parse);
     const builtIn = await libraryModule(name);
     if (builtIn !== undefined || isStandard) return builtIn;
-    const text = found ?? (rootText && findInFile(rootText, name));
+    const text = sourceFile ?? (rootText && findInFile(rootText, name));
     return text === undefined ? undefined : parseCached(text, name, parse);
   };
   const loading = new Set<string>();
@@ -70,8 +70,8 @@ export async function loadModules(
       if (standardModules.has(name)) return;
       if (name === '_Possible')
         throw new InputError('tla-unsupported', "TLC's module _Possible is not supported", place);
-      const where = `: it is not built in, and ${name}.tla is not in the specification's directory or in a --library`;
-      const message = `cannot find module ${name}${place.line === undefined ? '' : where}`;
+      const hint = `: it is not built in, and ${name}.tla is not in the specification's directory or in a --library`;
+      const message = `cannot find module ${name}${place.line === undefined ? '' : hint}`;
       throw new InputError('tla-unknown-module', message, place);
     }
     loading.add(name);

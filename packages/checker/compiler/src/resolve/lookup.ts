@@ -20,7 +20,7 @@ export interface Resolution {
 export function lookUp(expression: Application, scope: Scope, isBare = false): Resolution | undefined {
   const { path, span, pathArguments = [] } = expression;
   const implicit = scope.context.formals.map(({ name }) => name);
-  let [found, explicitCount] = [scope, 0];
+  let [currentScope, explicitCount] = [scope, 0];
   const resolution = (entity: Entity): Resolution => {
     const needed = entity.type === 'definition' ? entity.ofInstances : 0;
     if (needed === explicitCount) return { entity, call: expression };
@@ -32,7 +32,7 @@ export function lookUp(expression: Application, scope: Scope, isBare = false): R
     return { entity, call: { ...expression, arguments: [...operands, ...explicit] } };
   };
   for (const [index, step] of path.entries()) {
-    const entity = found.names.get(step);
+    const entity = currentScope.names.get(step);
     const next = path[index + 1] ?? expression.name;
     // A subexpression of an enclosing LET definition.
     if (entity === undefined && !/^[A-Za-z_]/.test(next)) return resolution(unsupportedPart(span.text));
@@ -44,14 +44,15 @@ export function lookUp(expression: Application, scope: Scope, isBare = false): R
     if (entity.type !== 'instance') throw unknownName(`${step}!`, span);
     const argumentCount = pathArguments[index] ?? 0;
     if (argumentCount !== entity.arity && !isBare) {
-      const takes = `expects ${counted(entity.arity, 'argument')}, got ${argumentCount}`;
-      throw errorAt(span, `\`${sourceName(step)}!\` ${takes}`, 'tla-arity');
+      const expectation = `expects ${counted(entity.arity, 'argument')}, got ${argumentCount}`;
+      throw errorAt(span, `\`${sourceName(step)}!\` ${expectation}`, 'tla-arity');
     }
     explicitCount += argumentCount;
     implicit.push(...entity.locals);
-    found = entity.scope;
+    currentScope = entity.scope;
   }
-  const entity = found.names.get(expression.name) ?? found.names.get(asciiName(expression.name));
+  const entity =
+    currentScope.names.get(expression.name) ?? currentScope.names.get(asciiName(expression.name));
   return entity && resolution(entity);
 }
 
@@ -73,6 +74,6 @@ export function asLambda(operand: Expression, arity: number): Of<'lambda'> | und
 }
 
 export function namesIn(expression: Expression): ReadonlySet<string> {
-  const own = expression.type === 'apply' ? [expression.path[0] ?? expression.name] : boundBy(expression);
-  return new Set([...own, ...subexpressions(expression).flatMap((inner) => [...namesIn(inner)])]);
+  const direct = expression.type === 'apply' ? [expression.path[0] ?? expression.name] : boundBy(expression);
+  return new Set([...direct, ...subexpressions(expression).flatMap((inner) => [...namesIn(inner)])]);
 }

@@ -18,7 +18,7 @@ interface Target {
   readonly matches: (entity: Entity, scope: Scope) => boolean;
 }
 
-type Replacement = Target & { readonly by: Entity };
+type Replacement = Target & { readonly substitute: Entity };
 
 /**
  * Applies the overrides of a cfg file as TLC does. An unqualified override replaces the root's entity of that name
@@ -33,49 +33,55 @@ export function override(
 ): readonly Constant[] {
   const values = new Map<Entity, Constant>();
   const valueReplacements = Object.keys(constants).flatMap((name): readonly Replacement[] => {
-    const old = find(name, root);
-    if (old?.entity.type !== 'definition' && old?.entity.type !== 'standard') return [];
-    const { entity } = old;
+    const original = find(name, root);
+    if (original?.entity.type !== 'definition' && original?.entity.type !== 'standard') return [];
+    const { entity } = original;
     const span = entity.type === 'definition' ? entity.definition.span : startOf(root.module.file, name);
-    const by: Constant = { type: 'constant', name, arity: 0, span };
-    values.set(entity, by);
-    return [{ ...old, by: valueFor(name, entity, by, root) }];
+    const substitute: Constant = { type: 'constant', name, arity: 0, span };
+    values.set(entity, substitute);
+    return [{ ...original, substitute: valueFor(name, entity, substitute, root) }];
   });
   const operatorReplacements = substitutions.map((substitution): Replacement => {
     const { constant: name, operator, module, place } = substitution;
-    const old = module === undefined ? find(name, root) : findIn(module, name, root, place);
-    if (old === undefined) {
+    const original = module === undefined ? find(name, root) : findIn(module, name, root, place);
+    if (original === undefined) {
       const message = `cannot override ${name}: the module has no constant or definition with that name`;
       throw new InputError('cfg', message, place);
     }
     if (operator === 'TRUE' || operator === 'FALSE') {
-      return { ...old, by: valueFor(name, old.entity, operator === 'TRUE', root) };
+      return { ...original, substitute: valueFor(name, original.entity, operator === 'TRUE', root) };
     }
     const named = operatorOf(substitution, root, substitutions);
     // The operator may itself be assigned a value: `MyC = 5` together with `C <- MyC`.
-    const by = values.get(named) ?? named;
-    if (by.type === 'constant' && by.arity === 0) return { ...old, by: valueFor(name, old.entity, by, root) };
-    checkArity(name, old.entity, operator, arityOf(by), place);
-    return { ...old, by };
+    const substitute = values.get(named) ?? named;
+    if (substitute.type === 'constant' && substitute.arity === 0)
+      return { ...original, substitute: valueFor(name, original.entity, substitute, root) };
+    checkArity(name, original.entity, operator, arityOf(substitute), place);
+    return { ...original, substitute };
   });
   const replacements = [...operatorReplacements, ...valueReplacements];
   for (const scope of root.context.all) {
     for (const [name, entity] of scope.names) {
       const replacement = replacements.find(({ matches }) => matches(entity, scope));
-      if (replacement !== undefined) scope.names.set(name, replacement.by);
+      if (replacement !== undefined) scope.names.set(name, replacement.substitute);
     }
   }
   return [...values.values()];
 }
 
 /**
- * The entity that replaces `old` with a value. As in TLC, an operator then has that value for all arguments, so `Jump <- FALSE`
+ * The entity that replaces `original` with a value. As in TLC, an operator then has that value for all arguments, so `Jump <- FALSE`
  * disables the action `Jump(k)`.
  */
-function valueFor(name: string, old: Entity, value: Constant | boolean, { module, context }: Scope): Entity {
-  const parameters = parametersOf(old);
+function valueFor(
+  name: string,
+  original: Entity,
+  value: Constant | boolean,
+  { module, context }: Scope,
+): Entity {
+  const parameters = parametersOf(original);
   if (typeof value !== 'boolean' && parameters.length === 0) return value;
-  const span = old.type === 'definition' ? old.definition.span : startOf(module.file, name);
+  const span = original.type === 'definition' ? original.definition.span : startOf(module.file, name);
   const scope = newScope(module, context);
   let body: Expression;
   if (typeof value === 'boolean') body = { type: 'literal', value, span };
@@ -110,8 +116,9 @@ function operatorOf(substitution: Substitution, { names }: Scope, all: readonly 
       place,
     );
   }
-  const by = names.get(operator);
-  if (by !== undefined && by.type !== 'variable' && by.type !== 'instance') return by;
+  const substitute = names.get(operator);
+  if (substitute !== undefined && substitute.type !== 'variable' && substitute.type !== 'instance')
+    return substitute;
   const message = `cannot override ${name} with ${operator}, which is not an operator of the module`;
   throw new InputError('cfg', message, place);
 }
@@ -124,21 +131,22 @@ function find(name: string, root: Scope): Target | undefined {
   const { all, scopes } = root.context;
   const path = /.!./.test(name) ? name.split('!') : [name];
   const last = path.pop() as string;
-  let [owner, users]: [Scope, readonly Scope[]] = [root, [...scopes.values()]];
+  let [owner, referrers]: [Scope, readonly Scope[]] = [root, [...scopes.values()]];
   for (const step of path) {
     const instance = owner.names.get(step);
     if (instance?.type !== 'instance') return undefined;
     const { module, context, names } = instance.scope;
     const sharing = all.filter((scope) => [...scope.names.values()].includes(instance));
     owner = instance.scope;
-    if (sharing.some((scope) => !users.includes(scope))) {
+    if (sharing.some((scope) => !referrers.includes(scope))) {
       owner = newScope(module, context, new Map(names));
       const copy = { ...instance, scope: owner };
-      for (const user of users) {
-        for (const [alias, entity] of user.names) if (entity === instance) user.names.set(alias, copy);
+      for (const referrer of referrers) {
+        for (const [alias, entity] of referrer.names)
+          if (entity === instance) referrer.names.set(alias, copy);
       }
     }
-    users = [owner];
+    referrers = [owner];
   }
   const entity = owner.names.get(last);
   if (entity === undefined || entity.type === 'variable' || entity.type === 'instance') return undefined;
@@ -167,17 +175,17 @@ function findIn(module: string, name: string, root: Scope, place: Place): Target
  * including those inside instances of its module, but not `I!Name` itself. For a name from an INSTANCE, only the uses
  * in the root's scopes are, unless its module declares nothing.
  */
-function replacedUses(name: string, old: Entity, { context }: Scope): Target['matches'] {
-  if (old.type !== 'definition') return (entity) => entity === old;
-  const declaresNothing = declaredBy(old.scope.module, context.modules).length === 0;
-  if (!declaresNothing && old.scope.context !== context) {
-    return (entity, scope) => entity === old && scope.context === context;
+function replacedUses(name: string, original: Entity, { context }: Scope): Target['matches'] {
+  if (original.type !== 'definition') return (entity) => entity === original;
+  const declaresNothing = declaredBy(original.scope.module, context.modules).length === 0;
+  if (!declaresNothing && original.scope.context !== context) {
+    return (entity, scope) => entity === original && scope.context === context;
   }
   return (entity, scope) => {
-    if (entity === old) return true;
+    if (entity === original) return true;
     // The names after `I!` are not in any module's scope.
     const isModuleScope = scope.context.scopes.get(scope.module.name) === scope;
-    if (entity.type !== 'definition' || !isSame(entity, old) || !isModuleScope) return false;
+    if (entity.type !== 'definition' || !isSame(entity, original) || !isModuleScope) return false;
     return entity.scope.context === scope.context || (declaresNothing && !scope.local.has(name));
   };
 }
@@ -188,16 +196,24 @@ function isSame(candidate: Entity, other: Entity): boolean {
   return candidate.definition.span === other.definition.span;
 }
 
-function checkArity(name: string, old: Entity, by: string, actual: number | undefined, place?: Place): void {
-  const expected = arityOf(old);
+function checkArity(
+  name: string,
+  original: Entity,
+  substitute: string,
+  actual: number | undefined,
+  place?: Place,
+): void {
+  const expected = arityOf(original);
   if (expected === undefined || actual === undefined || expected === actual) return;
-  const message = `cannot override ${name}, which has ${counted(expected, 'parameter')}, with ${by}, which has ${actual}`;
+  const message = `cannot override ${name}, which has ${counted(expected, 'parameter')}, with ${substitute}, which has ${actual}`;
   throw new InputError('cfg', message, place);
 }
 
 /** The names of the constants and variables that a module declares or inherits through EXTENDS. */
 export function declaredBy(module: Module | undefined, modules: Modules): string[] {
   if (module === undefined) return [];
-  const own = module.units.flatMap((unit) => ('names' in unit ? unit.names.map(({ name }) => name) : []));
-  return [...own, ...module.extends.flatMap(({ name }) => declaredBy(modules.get(name), modules))];
+  const declared = module.units.flatMap((unit) =>
+    'names' in unit ? unit.names.map(({ name }) => name) : [],
+  );
+  return [...declared, ...module.extends.flatMap(({ name }) => declaredBy(modules.get(name), modules))];
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { moduleText, others, preamble, rejectedLines } from '../../test/shadowing.js';
+import { moduleText, otherModules, preamble, rejectedLines } from '../../test/shadowing.js';
 import { checkLevels } from '../level/check.js';
 import { link } from './link.js';
 import { loadModules } from './load-modules.js';
@@ -11,7 +11,7 @@ const first = preamble.split('\n').length - 1;
 async function check(lines: readonly string[]): Promise<void> {
   const text = [...texts.slice(0, first), ...lines, ...texts.slice(-3)].join('\n');
   const modules = await loadModules('Hidden', (name) =>
-    Promise.resolve(name === 'Hidden' ? text : others[name]),
+    Promise.resolve(name === 'Hidden' ? text : otherModules[name]),
   );
   checkLevels(link(modules, 'Hidden'));
 }

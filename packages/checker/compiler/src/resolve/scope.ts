@@ -46,7 +46,7 @@ export interface DefinitionEntity {
   readonly type: 'definition' | 'substituted';
   readonly definition: Definition;
   readonly scope: Scope;
-  /** The number of leading parameters that belong to enclosing instances. */
+  /** The number of leading parameters that were lambda-lifted from enclosing instances. */
   readonly ofInstances: number;
   /** For an explicit or implicit substitution, the kind of declaration that it replaces. */
   readonly standsFor?: 'constant' | 'variable';
@@ -60,7 +60,7 @@ export interface Scope {
   readonly context: Context;
   readonly names: Map<string, Entity>;
   /**
-   * Where each name is introduced. It is undefined before the end of that span. Names of an enclosing module are not
+   * The declaration site of each name. A name is not in scope before the end of that span. Names of an enclosing module are not
    * listed.
    */
   readonly since: Map<string, Span>;
@@ -79,7 +79,7 @@ export interface Context {
   /** The instance path from the root, which TLC prefixes to action names: `J!K!`. Empty for the root. */
   readonly path: string;
   /**
-   * Its constants and variables by kind, name and arity, such as `constant N 0`. Declarations in several modules refer
+   * Its declared constants and variables by kind, name and arity, such as `constant N 0`. Declarations in several modules refer
    * to one entity.
    */
   readonly given: Map<string, Entity>;
@@ -101,7 +101,7 @@ export interface Context {
 export interface InstanceContext extends Context {
   readonly given: Map<string, DefinitionEntity>;
   readonly instance: Instance;
-  /** The scope in which the INSTANCE is written. */
+  /** The enclosing scope, in which the INSTANCE is written. */
   readonly around: Scope;
 }
 
@@ -183,12 +183,12 @@ export function declare(scope: Scope, name: string, entity: Entity, span: Span):
   if (languageOperators.has(name)) {
     throw errorAt(span, `\`${name}\` is built into TLA+: choose another name`, 'tla-duplicate');
   }
-  const known = scope.names.get(name);
-  if (known !== undefined && known !== entity && !isTransitiveImport(known, scope.context.named)) {
+  const existing = scope.names.get(name);
+  if (existing !== undefined && existing !== entity && !isTransitiveImport(existing, scope.context.named)) {
     throw errorAt(span, `\`${name}\` is declared or defined twice`, 'tla-duplicate');
   }
   // A name is in scope from its first introduction.
-  if (known !== entity) scope.since.set(name, span);
+  if (existing !== entity) scope.since.set(name, span);
   scope.names.set(name, entity);
 }
 
@@ -202,25 +202,29 @@ export function declare(scope: Scope, name: string, entity: Entity, span: Span):
 export function importNames(scope: Scope, names: Names, span: Span, instance?: Instance): void {
   const { named, warnings } = scope.context;
   for (const [name, entity] of names) {
-    const known = scope.names.get(name);
-    if (known === undefined || known === entity) {
-      if (instance?.local === true && known === undefined) scope.local.add(name);
+    const existing = scope.names.get(name);
+    if (existing === undefined || existing === entity) {
+      if (instance?.local === true && existing === undefined) scope.local.add(name);
       declare(scope, name, entity, span);
     } else if (isTransitiveImport(entity, named)) continue;
-    else if (isTransitiveImport(known, named)) scope.names.set(name, entity);
+    else if (isTransitiveImport(existing, named)) scope.names.set(name, entity);
     else {
-      if (!isToleratedDuplicate(known, entity, instance === undefined)) declare(scope, name, entity, span);
-      if (fileOf(known) === fileOf(entity)) continue;
-      const kept = `${scope.module.name} uses the definition from ${fileOf(known)}`;
-      warnings.add(`${name} is defined twice: ${kept}, not the one from ${fileOf(entity)}`);
+      if (!isToleratedDuplicate(existing, entity, instance === undefined)) declare(scope, name, entity, span);
+      if (fileOf(existing) === fileOf(entity)) continue;
+      const choice = `${scope.module.name} uses the definition from ${fileOf(existing)}`;
+      warnings.add(`${name} is defined twice: ${choice}, not the one from ${fileOf(entity)}`);
     }
   }
 }
 
 /** Whether SANY tolerates two operators with one name. Through EXTENDS it does, even if their parameters differ. */
-function isToleratedDuplicate(known: Entity, entity: Entity, isExtended: boolean): boolean {
-  const areOperators = [known, entity].every(({ type }) => /^(?:definition|standard|instance)$/.test(type));
-  return areOperators && (isExtended || (known.type === entity.type && arityOf(known) === arityOf(entity)));
+function isToleratedDuplicate(existing: Entity, entity: Entity, isExtended: boolean): boolean {
+  const areOperators = [existing, entity].every(({ type }) =>
+    /^(?:definition|standard|instance)$/.test(type),
+  );
+  return (
+    areOperators && (isExtended || (existing.type === entity.type && arityOf(existing) === arityOf(entity)))
+  );
 }
 
 function fileOf(entity: Entity): string {
@@ -244,15 +248,15 @@ export function checkDefinedBeforeUse(
   { names, since, module }: Scope,
 ): void {
   const first = path[0] ?? name;
-  const known = since.get(first);
-  if (known === undefined || isBefore(known, span)) return;
+  const existing = since.get(first);
+  if (existing === undefined || isBefore(existing, span)) return;
   if (module.recursive.some((item) => item.name === first && isBefore(item.span, span))) return;
-  const where = known.line <= span.line ? ' inside its own definition' : ` until line ${known.line}`;
+  const hint = existing.line <= span.line ? ' inside its own definition' : ` until line ${existing.line}`;
   const isDeclared = /^(?:constant|variable)$/.test(names.get(first)?.type ?? '');
   throw unknownName(
     sourceName(first),
     span,
-    isDeclared ? where : `${where} (declare it RECURSIVE to use it here)`,
+    isDeclared ? hint : `${hint} (declare it RECURSIVE to use it here)`,
   );
 }
 
@@ -268,27 +272,27 @@ export interface BindingScope {
  * Rejects shadowing, as SANY does. Otherwise `\A level \in 0..2 : level < 3` could be misread as a statement about a
  * variable `level`.
  *
- * @param of the definition whose parameters these are, or the bounds that introduce them
+ * @param owner the definition whose parameters these are, or the bounds that introduce them
  * @throws InputError `tla-duplicate`
  */
 export function checkNoShadowing(
   names: readonly string[],
   span: Span,
   { scope, names: enclosing, isUserCode }: BindingScope,
-  of: string | readonly Bound[] = [],
+  owner: string | readonly Bound[] = [],
 ): void {
   if (!isUserCode) return;
   names.forEach((name, index) => {
-    const known = scope.names.get(name);
+    const existing = scope.names.get(name);
     const start = scope.since.get(name);
-    const isKnown = known !== undefined && (start === undefined || isBefore(start, span));
-    let meaning = enclosing.has(name) || names.indexOf(name) < index ? 'bound' : undefined;
-    if (name === of) meaning = 'a parameter';
-    if (isKnown && !isTransitiveImport(known, scope.context.named)) meaning = describeEntity(known);
-    if (languageOperators.has(name)) meaning = 'built into TLA+';
-    if (meaning === undefined) return;
-    const message = `\`${name}\` is already ${meaning} and cannot be redefined here: choose another name`;
-    const bound = typeof of === 'string' ? undefined : of.findLast((item) => item.names.includes(name));
+    const isInScope = existing !== undefined && (start === undefined || isBefore(start, span));
+    let conflict = enclosing.has(name) || names.indexOf(name) < index ? 'bound' : undefined;
+    if (name === owner) conflict = 'a parameter';
+    if (isInScope && !isTransitiveImport(existing, scope.context.named)) conflict = describeEntity(existing);
+    if (languageOperators.has(name)) conflict = 'built into TLA+';
+    if (conflict === undefined) return;
+    const message = `\`${name}\` is already ${conflict} and cannot be redefined here: choose another name`;
+    const bound = typeof owner === 'string' ? undefined : owner.findLast((item) => item.names.includes(name));
     throw errorAt(bound?.span ?? span, message, 'tla-duplicate');
   });
 }

@@ -43,11 +43,17 @@ export interface StandardOperator {
   readonly arity: number;
 }
 
-const operators: readonly StandardOperator[] = Object.entries(nativeOperators).flatMap(([module, words]) =>
-  words.split(' ').map((word) => {
-    const end = word.lastIndexOf('/');
-    return { type: 'standard', module, name: word.slice(0, end), arity: Number(word.slice(end + 1)) };
-  }),
+const operators: readonly StandardOperator[] = Object.entries(nativeOperators).flatMap(
+  ([module, signatures]) =>
+    signatures.split(' ').map((signature) => {
+      const end = signature.lastIndexOf('/');
+      return {
+        type: 'standard',
+        module,
+        name: signature.slice(0, end),
+        arity: Number(signature.slice(end + 1)),
+      };
+    }),
 );
 
 export const standardOperators: ReadonlyMap<string, StandardOperator> = new Map(

@@ -13,9 +13,9 @@ export type Of<Type extends Expression['type']> = Extract<Expression, { type: Ty
 const subexpressionCache = new WeakMap<Entity, Map<string, Entity>>();
 
 export function subexpressionEntity(parent: DefinitionEntity, selectors: readonly string[]): Entity {
-  const known = getOrCompute(subexpressionCache, parent, () => new Map<string, Entity>());
+  const cache = getOrCompute(subexpressionCache, parent, () => new Map<string, Entity>());
   const name = [parent.definition.name, ...selectors].join('!');
-  return getOrCompute(known, name, () => {
+  return getOrCompute(cache, name, () => {
     const definition = selectSubexpression(parent.definition, selectors, name);
     return definition ? { ...parent, definition } : unsupportedPart(name);
   });
@@ -142,10 +142,10 @@ function selectArm(
 }
 
 function selectLetDefinition(part: Selection, name: string): Selection | undefined {
-  const found =
+  const match =
     part.body.type === 'let' && part.body.definitions.find((definition) => definition.name === name);
-  if (!found) return undefined;
-  return { ...descend(part, found.body), parameters: [...part.parameters, ...found.parameters] };
+  if (!match) return undefined;
+  return { ...descend(part, match.body), parameters: [...part.parameters, ...match.parameters] };
 }
 
 /** Finds a labelled subexpression. A nested label can be reached only through the enclosing label. */
@@ -153,8 +153,8 @@ function selectLabel(part: Selection, name: string): Selection | undefined {
   const { label, ...body } = part.body;
   if (label !== undefined) return label.name === name ? descend(part, body, label.names) : undefined;
   for (const inner of body.type === 'let' ? [body.body] : subexpressions(body)) {
-    const found = selectLabel(descend(part, inner), name);
-    if (found !== undefined) return found;
+    const match = selectLabel(descend(part, inner), name);
+    if (match !== undefined) return match;
   }
   return undefined;
 }

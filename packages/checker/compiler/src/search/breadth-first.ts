@@ -8,13 +8,13 @@ import { Scheduler } from './scheduler.js';
 import { GraphRecorder } from './state-graph.js';
 import { hasSharedKeys, reductionsOf } from './state-keys.js';
 import { type SearchEnd, StateSearch } from './state-search.js';
-import { stepTarget, type TaskResult, takeResult } from './tasks.js';
+import { acceptResult, stepTarget, type TaskResult } from './tasks.js';
 import type { TlcRuntime } from './tlc-runtime.js';
 import type { EngineExploration, EngineExploreOptions, ThreadOptions } from './types.js';
 import { RowCost, WorkerPool } from './worker-pool.js';
 import { workerStartTimer } from './worker-start.js';
 
-/** The sizes at which the partial graph is offered grow geometrically, so checking them all takes linear time. */
+/** The sizes at which the partial graph is reported grow geometrically, so checking them all takes linear time. */
 const firstGraphSize = 100_000;
 const graphSizeGrowth = 8;
 
@@ -66,17 +66,17 @@ export class BreadthFirstSearch extends StateSearch {
       this.#end = this.seen.rows;
       if (this.#next === this.#end) return 'complete';
       if (this.depth === 0 && this.#deferred !== undefined) this.#deferred.initialRows = this.#end;
-      const end = this.#offerPartialGraph();
+      const end = this.#reportPartialGraph();
       if (end !== undefined) return end;
       this.depth++;
       this.#levelStarts.push(this.#end);
     }
     if (this.tlcRuntime !== undefined) return this.expandOne(this.#next++);
-    const problem = this.#expandBatch();
+    const failure = this.#expandBatch();
     // The states that are still unchecked were found before the failure.
-    return problem === undefined || problem.counts !== undefined
-      ? problem
-      : (this.#deferred?.finish() ?? problem);
+    return failure === undefined || failure.counts !== undefined
+      ? failure
+      : (this.#deferred?.finish() ?? failure);
   }
 
   override reserve(count: number): SearchFailure | undefined {
@@ -104,11 +104,11 @@ export class BreadthFirstSearch extends StateSearch {
     const { threads } = this.#options;
     if (this.#scheduler !== undefined || threads === undefined || threads.count < 2) return;
     if (nodeProcess === undefined || this.tlcRuntime !== undefined) return;
-    const { worth } = threads;
+    const { worth: minStates } = threads;
     if (
-      worth === undefined
+      minStates === undefined
         ? this.#shouldStartWorkers((elapsedMs) => this.#remainingMs(elapsedMs))
-        : this.seen.rows >= worth
+        : this.seen.rows >= minStates
     )
       this.#startWorkers(threads);
   }
@@ -132,7 +132,7 @@ export class BreadthFirstSearch extends StateSearch {
     return rows - 1;
   }
 
-  /** A cautious estimate. Levels grow and then shrink, so a search whose levels still grow is not half done. */
+  /** A conservative estimate of the remaining time. Levels grow and then shrink, so a search whose levels still grow is not half done. */
   #remainingMs(elapsedMs: number): number {
     if (this.depth === 0) return elapsedMs;
     const [previous, start] = [this.#levelStarts.at(-3), this.#levelStarts.at(-2) as number];
@@ -169,13 +169,13 @@ export class BreadthFirstSearch extends StateSearch {
     return this.#scheduler?.advance(next, this.#end);
   }
 
-  #offerPartialGraph(): SearchEnd | undefined {
+  #reportPartialGraph(): SearchEnd | undefined {
     const { seen } = this;
     if (seen.rows < this.#nextGraphSize || this.#recorder === undefined || this.tlcRuntime !== undefined)
       return undefined;
     this.#nextGraphSize = seen.rows * graphSizeGrowth;
-    const problem = this.#deferred?.finish();
-    if (problem !== undefined) return problem;
+    const failure = this.#deferred?.finish();
+    if (failure !== undefined) return failure;
     return this.#options.onPartialGraph?.(this.#recorder.graph(this.engine, seen)) === false
       ? 'cancelled'
       : undefined;
@@ -185,15 +185,15 @@ export class BreadthFirstSearch extends StateSearch {
   #expandBatch(): SearchFailure | undefined {
     const from = this.#next;
     if (from < 0) return this.#expandTo(0);
-    const problem = this.#schedule(from);
-    if (problem !== undefined) return problem;
+    const failure = this.#schedule(from);
+    if (failure !== undefined) return failure;
     const task = this.#scheduler?.takeExpansion(from);
     if (task === undefined) {
       const end = this.#scheduler?.batchEnd(from, this.#rowCost) ?? from + this.#rowCost.batchRows;
       return end === from ? this.#deferred?.acceptNext() : this.#expandTo(Math.min(end, this.#end));
     }
-    this.pool?.await(task, 2 * (task.end - from) * this.#rowCost.msPerRow);
-    const result = takeResult(task);
+    this.pool?.waitFor(task, 2 * (task.end - from) * this.#rowCost.msPerRow);
+    const result = acceptResult(task);
     if (result === undefined) return this.#expandTo(task.end);
     this.#next = task.end;
     return this.#merge(result);
@@ -203,9 +203,9 @@ export class BreadthFirstSearch extends StateSearch {
     const from = this.#next;
     const startedAt = performance.now();
     this.#next = end;
-    const problem = this.expand(from, end);
+    const failure = this.expand(from, end);
     if (from >= 0) this.#rowCost.record({ kind: 'expand', from, end }, performance.now() - startedAt);
-    return problem;
+    return failure;
   }
 
   /** Inserts the successors that a worker found. It has applied the constraints and checked the steps. */

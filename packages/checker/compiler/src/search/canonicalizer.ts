@@ -13,7 +13,7 @@ type Canonicalize = NonNullable<Engine['representative']>;
 type Narrow = (coset: Coset, ...states: Parameters<Canonicalize>) => Coset;
 
 /** Up to this many permutations, it is faster to apply each of them to a packed set than to decode the set. */
-const maxTriedPermutations = 128;
+const maxEnumeratedPermutations = 128;
 
 /**
  * Returns a function that maps all symmetric states to one representative. Each variable in turn is mapped to the
@@ -34,18 +34,18 @@ export function createCanonicalizer(
     const action = new GroupAction(symmetry(), hasView ? 'first' : 'least');
     // Packed sets take the most distinct values, so they come last, when few permutations remain.
     const sets = hasView ? [] : layout.sets;
-    const others = [...layout.words.keys()].filter(
+    const unpacked = [...layout.words.keys()].filter(
       (index) => !sets.some(({ variable }) => variable === index),
     );
-    const steps = [...others.toReversed(), ...sets.map(({ variable }) => variable)].map((variable) =>
-      narrowing(action, layout, variable),
+    const steps = [...unpacked.toReversed(), ...sets.map(({ variable }) => variable)].map((variable) =>
+      createNarrower(action, layout, variable),
     );
     const minimize = sets.map((_, index) => setMinimizer(sets.slice(index), layout.width));
     return (states, at, target, targetAt) => {
       let coset = action.whole;
       for (let i = 0; i < steps.length; i++) {
-        if (i >= others.length && coset.size <= maxTriedPermutations)
-          return minimize[i - others.length]?.(coset.members(), states, at, target, targetAt);
+        if (i >= unpacked.length && coset.size <= maxEnumeratedPermutations)
+          return minimize[i - unpacked.length]?.(coset.members(), states, at, target, targetAt);
         coset = (steps[i] as Narrow)(coset, states, at, target, targetAt);
       }
     };
@@ -54,8 +54,8 @@ export function createCanonicalizer(
 }
 
 /** Caches its results by the coset and the words of the variable. */
-function narrowing(action: GroupAction, { out, read, write, words }: Layout, variable: number): Narrow {
-  const [from = 0] = words[variable] ?? [];
+function createNarrower(action: GroupAction, { out, read, write, words }: Layout, variable: number): Narrow {
+  const [firstWord = 0] = words[variable] ?? [];
   const count = words[variable]?.length ?? 0;
   // A row has a coset and the words of a value, followed by the remaining coset and the words of the representative.
   const half = 1 + count;
@@ -65,11 +65,11 @@ function narrowing(action: GroupAction, { out, read, write, words }: Layout, var
     const [representative, rest] = action.narrow(coset, read[variable]?.(states, at) as ConcreteValue);
     entry[half] = rest.id;
     // Encoding overwrites the engine's successor, which may be the state that is being read.
-    for (let i = 0; i < count; i++) entry[half + 1 + i] = out[from + i] as number;
+    for (let i = 0; i < count; i++) entry[half + 1 + i] = out[firstWord + i] as number;
     write[variable]?.(representative);
     for (let i = 0; i < count; i++) {
-      const word = out[from + i] as number;
-      out[from + i] = entry[half + 1 + i] as number;
+      const word = out[firstWord + i] as number;
+      out[firstWord + i] = entry[half + 1 + i] as number;
       entry[half + 1 + i] = word;
     }
     if (cache.rows === cache.capacity) cache.grow();
@@ -77,24 +77,26 @@ function narrowing(action: GroupAction, { out, read, write, words }: Layout, var
   };
   return (coset, states, at, target, targetAt) => {
     entry[0] = coset.id;
-    for (let i = 0; i < count; i++) entry[1 + i] = states[at + from + i] as number;
+    for (let i = 0; i < count; i++) entry[1 + i] = states[at + firstWord + i] as number;
     const hash = hashOf(entry, 0, half);
     let row = cache.find(entry, 0, hash);
     if (row < 0) row = compute(coset, states, at, hash);
-    const found = cache.segment(row);
+    const segment = cache.segment(row);
     const start = cache.start(row) + half;
-    for (let i = 0; i < count; i++) target[targetAt + from + i] = found[start + 1 + i] as number;
-    return action.cosets[found[start] as number] as Coset;
+    for (let i = 0; i < count; i++) target[targetAt + firstWord + i] = segment[start + 1 + i] as number;
+    return action.cosets[segment[start] as number] as Coset;
   };
 }
 
-/** Writes the least image of some packed sets under a list of permutations. All threads number elements alike. */
+/** Writes the minimal image of some packed sets under a list of permutations. Elements have the same numbers in all threads. */
 function setMinimizer(
   sets: readonly PackedSet[],
   width: number,
 ): (candidates: readonly Renaming[], ...states: Parameters<Canonicalize>) => void {
   const image = new Int32Array(width);
-  const words = sets.flatMap(({ from, count }) => Array.from({ length: count }, (_, i) => from + i));
+  const words = sets.flatMap(({ firstWord, count }) =>
+    Array.from({ length: count }, (_, i) => firstWord + i),
+  );
   const permuters = sets.map((set) => setPermuter(set, image));
   return (candidates, states, at, target, targetAt) => {
     for (let index = 0; index < candidates.length; index++) {
@@ -109,20 +111,20 @@ function setMinimizer(
 
 /** Writes the image of a packed set to its words in `image`, by moving its bits. */
 function setPermuter(
-  { from, count, elements, numberOf }: PackedSet,
+  { firstWord, count, elements, numberOf }: PackedSet,
   image: Int32Array,
 ): (renaming: Renaming, states: Int32Array, at: number) => void {
   /** For each renaming and element: one more than the number of the element's image, or 0 if it is not known yet. */
   const tables: Int32Array[] = [];
   return (renaming, states, at) => {
     const table = (tables[renaming.id] ??= new Int32Array(32 * count));
-    for (let i = 0; i < count; i++) image[from + i] = 0;
+    for (let i = 0; i < count; i++) image[firstWord + i] = 0;
     for (let i = 0; i < count; i++) {
-      for (let bits = states[at + from + i] as number; bits !== 0; bits &= bits - 1) {
+      for (let bits = states[at + firstWord + i] as number; bits !== 0; bits &= bits - 1) {
         const element = 32 * i + 31 - Math.clz32(bits & -bits);
         const moved =
           (table[element] ||= 1 + numberOf(renaming.apply(elements[element] as ConcreteValue))) - 1;
-        image[from + (moved >> 5)] = (image[from + (moved >> 5)] as number) | (1 << (moved & 31));
+        image[firstWord + (moved >> 5)] = (image[firstWord + (moved >> 5)] as number) | (1 << (moved & 31));
       }
     }
   };

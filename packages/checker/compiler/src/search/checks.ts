@@ -1,7 +1,7 @@
 import { EvaluationError, key, TlaSet } from '@synod/tla';
 import type { Engine, EngineProperty, StatePredicate, StepPredicate } from '../engine.js';
 
-/** What to check during a search. */
+/** The checks to run during a search. */
 export interface CheckOptions {
   readonly invariants?: boolean | undefined;
   readonly properties?: boolean | undefined;
@@ -12,7 +12,7 @@ export interface CheckOptions {
 }
 
 /** A violation of an invariant or a property. */
-export interface Complaint {
+export interface CheckViolation {
   readonly type: 'invariant' | 'property';
   readonly name: string;
   /** For a property: whether it is violated in an initial state, in a later state, or by the last step. */
@@ -20,13 +20,13 @@ export interface Complaint {
 }
 
 /** The goal named by `until` was reached. */
-export interface Reached {
+export interface GoalReached {
   readonly type: 'reached';
   readonly name: string;
 }
 
 export interface StateCheck {
-  readonly violation: Complaint | Reached;
+  readonly violation: CheckViolation | GoalReached;
   readonly holds: StatePredicate['holds'];
 }
 
@@ -37,7 +37,7 @@ export interface Checks extends Pick<Engine, 'constraints' | 'actionConstraints'
   /** Checked in every other new state. */
   readonly always: readonly StateCheck[];
   /** Checked over every step, including steps to states that have been seen. */
-  readonly step: readonly { readonly violation: Complaint; readonly holds: StepPredicate['holds'] }[];
+  readonly step: readonly { readonly violation: CheckViolation; readonly holds: StepPredicate['holds'] }[];
 }
 
 /** The violation of the first check that fails in a state. */
@@ -45,7 +45,7 @@ export function firstViolation(
   checks: readonly StateCheck[],
   states: Int32Array,
   at: number,
-): Complaint | Reached | undefined {
+): CheckViolation | GoalReached | undefined {
   for (let i = 0; i < checks.length; i++) {
     const check = checks[i] as StateCheck;
     if (!check.holds(states, at)) return check.violation;
@@ -56,9 +56,9 @@ export function firstViolation(
 export function selectChecks(engine: Engine, options: CheckOptions = {}): Checks {
   const { constraints, actionConstraints } = engine;
   const { invariants = true, properties = true, deadlock = engine.checkDeadlock, until } = options;
-  const propertyChecks = <Part extends Complaint['part']>(
+  const propertyChecks = <Part extends CheckViolation['part']>(
     part: Part,
-  ): { violation: Complaint; holds: NonNullable<EngineProperty[Part]> }[] =>
+  ): { violation: CheckViolation; holds: NonNullable<EngineProperty[Part]> }[] =>
     (properties ? engine.properties : []).flatMap(({ name, [part]: holds }) =>
       holds === undefined ? [] : [{ violation: { type: 'property', name, part }, holds }],
     );

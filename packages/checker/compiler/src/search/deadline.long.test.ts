@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { grid, predicate, toyEngine } from '../../test/toy-engine.js';
-import { inTime } from './deadline.js';
+import { withTimeLimit } from './deadline.js';
 import { exploreEngine } from './explore.js';
 
 const forever = (): never => {
@@ -20,8 +20,8 @@ describe('the deadline interrupts', () => {
   });
 });
 
-it('inTime returns the result or rethrows the error before the deadline', () => {
-  const run = inTime({ deadline: performance.now() + 60_000 });
+it('withTimeLimit returns the result or rethrows the error before the deadline', () => {
+  const run = withTimeLimit({ deadline: performance.now() + 60_000 });
   expect(run(() => run(() => 7))).toEqual({ value: { value: 7 } });
   const thrown = new RangeError('mine');
   expect(() =>
@@ -29,5 +29,5 @@ it('inTime returns the result or rethrows the error before the deadline', () => 
       throw thrown;
     }),
   ).toThrow(thrown);
-  expect(inTime({ deadline: 0 })(() => 7)).toBeUndefined();
+  expect(withTimeLimit({ deadline: 0 })(() => 7)).toBeUndefined();
 });

@@ -11,7 +11,7 @@ export interface TimeLimit {
 }
 
 /** Runs a function under a time limit. Returns undefined if it was interrupted. */
-export type InTime = <T>(work: () => T) => { readonly value: T } | undefined;
+export type TimeLimitedRunner = <T>(work: () => T) => { readonly value: T } | undefined;
 
 let script: Script | undefined;
 let context: (Context & { work?: (() => unknown) | undefined }) | undefined;
@@ -22,7 +22,10 @@ let context: (Context & { work?: (() => unknown) | undefined }) | undefined;
  * interrupted work may be inspected, but must not be resumed. Browsers cannot interrupt, so there the deadline is
  * checked only before the work starts.
  */
-export function inTime({ deadline = Number.POSITIVE_INFINITY, onInterrupt }: TimeLimit): InTime {
+export function withTimeLimit({
+  deadline = Number.POSITIVE_INFINITY,
+  onInterrupt,
+}: TimeLimit): TimeLimitedRunner {
   if (deadline === Number.POSITIVE_INFINITY && onInterrupt === undefined)
     return (work) => ({ value: work() });
   return (work) => {
@@ -73,9 +76,9 @@ export async function runTimeSliced<Result>(
   for (;;) {
     beforeSlice();
     if (options.signal?.aborted === true) return 'cancelled';
-    const done = inContext(() => inTime(options)(work));
-    if (done === undefined) return 'cancelled';
-    if (done.value !== undefined) return done.value;
+    const outcome = inContext(() => withTimeLimit(options)(work));
+    if (outcome === undefined) return 'cancelled';
+    if (outcome.value !== undefined) return outcome.value;
     await new Promise((resolve) => {
       (nodeProcess === undefined ? setTimeout : setImmediate)(resolve);
     });

@@ -1,13 +1,13 @@
 import type { Checks } from './checks.js';
 import type { SearchFailure } from './failure.js';
 import type { Rows } from './seen-set.js';
-import { checkRows, runSpeculatively, type Task, takeResult } from './tasks.js';
+import { acceptResult, checkRows, runSpeculatively, type Task } from './tasks.js';
 import { type Assignment, type PoolWorker, RowCost, type WorkerPool } from './worker-pool.js';
 
 /**
  * The new states of a parallel search that are still to be checked. Checking a state only after its insertion means
  * that it is checked once, however many threads generate it. Results are accepted in row order, and a failure is
- * reported with the counts at which its state was found, so it is the failure of a single-threaded search.
+ * reported with the counts at which its state was found, so it is the same failure that a single-threaded search reports.
  */
 export class DeferredChecks {
   /** The rows below this one have passed. */
@@ -64,8 +64,8 @@ export class DeferredChecks {
   /** Accepts the results that have arrived. */
   accept(): SearchFailure | undefined {
     while (this.#tasks.length > 0 && this.#tasks[0]?.worker === undefined) {
-      const problem = this.acceptNext();
-      if (problem !== undefined) return problem;
+      const failure = this.acceptNext();
+      if (failure !== undefined) return failure;
     }
     return undefined;
   }
@@ -74,11 +74,11 @@ export class DeferredChecks {
   acceptNext(): SearchFailure | undefined {
     if (this.#tasks.length === 0) this.checkSpeculatively();
     const task = this.#tasks.shift() as Assignment;
-    this.#pool.await(task, 2 * (task.end - task.from) * this.rowCost.msPerRow);
-    const problem = takeResult(task) === undefined ? checkRows(this.#seen, this.#checks, task) : undefined;
-    if (problem !== undefined) {
-      const generated = this.#generated[problem.row & (this.#generated.length - 1)] as number;
-      return { ...problem, counts: { distinct: problem.row + 1, generated } };
+    this.#pool.waitFor(task, 2 * (task.end - task.from) * this.rowCost.msPerRow);
+    const failure = acceptResult(task) === undefined ? checkRows(this.#seen, this.#checks, task) : undefined;
+    if (failure !== undefined) {
+      const generated = this.#generated[failure.row & (this.#generated.length - 1)] as number;
+      return { ...failure, counts: { distinct: failure.row + 1, generated } };
     }
     this.passed = task.end;
     return undefined;
@@ -86,9 +86,9 @@ export class DeferredChecks {
 
   /** Checks all remaining states. */
   finish(): SearchFailure | undefined {
-    let problem: SearchFailure | undefined;
-    while (problem === undefined && this.passed < this.#seen.rows) problem = this.acceptNext();
-    return problem;
+    let failure: SearchFailure | undefined;
+    while (failure === undefined && this.passed < this.#seen.rows) failure = this.acceptNext();
+    return failure;
   }
 
   #nextTask(rows: number): Task {

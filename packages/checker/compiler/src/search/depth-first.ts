@@ -73,7 +73,7 @@ export class DepthFirstSearch extends StateSearch {
 
   /**
    * A state is expanded only at the level where it was first found. If the specification reads the level, for example
-   * to bound it, a shorter path may have successors that the search has missed, so it must not pass.
+   * to bound it, a shorter path may have successors that the search has missed, so the search must not report success.
    */
   #levelError(): SearchEnd | undefined {
     if (this.#shorterPath === undefined || this.tlcRuntime?.hasReadLevel !== true) return undefined;

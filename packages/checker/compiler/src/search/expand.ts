@@ -42,12 +42,12 @@ export function createExpander(
   const viewMayReadLevel = engine.hasEffects === true && engine.view !== undefined;
   let [generated, parent, parentAt] = [0, -1, 0];
   let parentStates: Int32Array = successor;
-  let problem: SearchFailure | undefined;
+  let failure: SearchFailure | undefined;
 
   const flush = (): SearchFailure | undefined => {
-    if (filled > 0) problem ??= insert(entries, filled);
+    if (filled > 0) failure ??= insert(entries, filled);
     filled = 0;
-    return problem;
+    return failure;
   };
   const emit: Emit = () => {
     // A search that stops at this state has generated only the first of its copies.
@@ -71,12 +71,12 @@ export function createExpander(
   };
   return {
     get generated() {
-      return problem?.generated ?? generated;
+      return failure?.generated ?? generated;
     },
     expand(from, end) {
-      [filled, generated, problem] = [0, 0, undefined];
-      for (parent = from; parent < end && problem === undefined; parent++) {
-        const before = generated;
+      [filled, generated, failure] = [0, 0, undefined];
+      for (parent = from; parent < end && failure === undefined; parent++) {
+        const previousCount = generated;
         try {
           if (parent < 0) engine.init(emit);
           else {
@@ -86,10 +86,10 @@ export function createExpander(
           }
         } catch (error) {
           // A failure in an earlier successor takes precedence.
-          if (flush() === undefined) problem = failureFromError(error, { row: parent, generated });
+          if (flush() === undefined) failure = failureFromError(error, { row: parent, generated });
         }
-        if (checks.deadlock && parent >= 0 && generated === before && flush() === undefined) {
-          problem = { reason: { type: 'deadlock' }, row: parent, generated };
+        if (checks.deadlock && parent >= 0 && generated === previousCount && flush() === undefined) {
+          failure = { reason: { type: 'deadlock' }, row: parent, generated };
         }
       }
       return flush();

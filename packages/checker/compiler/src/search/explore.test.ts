@@ -45,7 +45,7 @@ describe('exploreEngine', () => {
   it('gives the same result with two threads as with one', async () => {
     const module = new URL('../../test/toy-grid.mjs', import.meta.url).href;
     const { load } = (await import(module)) as { readonly load: (from: object) => Promise<Engine> };
-    const from = { size: 24, wrong: 5040 };
+    const from = { size: 24, violatingProduct: 5040 };
     const [one, two] = [1, 2].map(async (count) =>
       exploreBuilt(await load(from), { threads: { count, module, from, worth: 0 } }),
     );

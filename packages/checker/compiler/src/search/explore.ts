@@ -2,7 +2,7 @@ import { InputError } from '@synod/tla';
 import { type Engine, RestartSearch } from '../engine.js';
 import { collectWarnings, type InContext } from '../values/context.js';
 import { BreadthFirstSearch } from './breadth-first.js';
-import { inTime, runTimeSliced } from './deadline.js';
+import { runTimeSliced, withTimeLimit } from './deadline.js';
 import { DepthFirstSearch } from './depth-first.js';
 import { checkAssumptions } from './failure.js';
 import { reductionsOf, withReductionsOf } from './state-keys.js';
@@ -31,37 +31,38 @@ export async function exploreEngine(
     );
   const tlcRuntime = new TlcRuntime(engine);
   return collectWarnings({ print: options.onPrint, ...tlcRuntime.context }, async (inContext) => {
-    const assumed = inContext(() => inTime(options)(() => checkAssumptions(engine)));
-    const earlyEnding = assumed === undefined ? ({ type: 'cancelled' } as const) : assumed.value;
+    const assumptionCheck = inContext(() => withTimeLimit(options)(() => checkAssumptions(engine)));
+    const earlyEnding =
+      assumptionCheck === undefined ? ({ type: 'cancelled' } as const) : assumptionCheck.value;
     if (earlyEnding !== undefined) {
       return { ending: earlyEnding, distinct: 0, generated: 0, depth: 0, threads: 1, bytes: 0 };
     }
     if (engine.forSearch === undefined) return search(engine, options, inContext, tlcRuntime);
     const { threads: _, limit = Number.POSITIVE_INFINITY, ...singleThreaded } = options;
-    const small = await search(
+    const smallRun = await search(
       engine,
       { ...singleThreaded, limit: Math.min(limit, smallModelStates) },
       inContext,
       tlcRuntime,
     );
-    if (small.ending.type !== 'limit' || limit <= smallModelStates) return small;
-    for (let memoizing = inContext(engine.forSearch); ; ) {
+    if (smallRun.ending.type !== 'limit' || limit <= smallModelStates) return smallRun;
+    for (let searchEngine = inContext(engine.forSearch); ; ) {
       try {
         return await search(
-          withReductionsOf(reductionsOf(engine), memoizing),
+          withReductionsOf(reductionsOf(engine), searchEngine),
           options,
           inContext,
           tlcRuntime,
         );
       } catch (error) {
         if (!(error instanceof RestartSearch)) throw error;
-        memoizing = inContext(error.engine);
+        searchEngine = inContext(error.engine);
       }
     }
   });
 }
 
-/** Above this many states, the memoizing engine is worth its start-up cost. */
+/** Above this many states, the memoizing engine repays its start-up cost. */
 const smallModelStates = 300;
 
 async function search(
@@ -89,6 +90,6 @@ async function search(
     if (end === 'complete' && options.steps === true) await parallel?.pool?.drain();
     return run.result(end);
   } finally {
-    await parallel?.pool?.end();
+    await parallel?.pool?.terminate();
   }
 }

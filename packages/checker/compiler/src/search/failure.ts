@@ -1,14 +1,14 @@
 import { EvaluationError, isOutOfMemory } from '@synod/tla';
 import { FailedAssertion } from '../builtins/tlc.js';
 import type { Engine } from '../engine.js';
-import type { Complaint, Reached } from './checks.js';
+import type { CheckViolation, GoalReached } from './checks.js';
 import type { Ending, PathState } from './types.js';
 
 /** A reason to stop a search before it is complete. */
 export interface SearchFailure {
   readonly reason:
-    | Complaint
-    | Reached
+    | CheckViolation
+    | GoalReached
     | { readonly type: 'deadlock' }
     | { readonly type: 'error'; readonly error: EvaluationError }
     /** The state limit or the memory limit was reached. */
@@ -29,12 +29,12 @@ export interface SearchFailure {
  *
  * @throws the exception itself, unless it is an evaluation error, a stack overflow or an allocation failure
  */
-export function failureFromError(thrown: unknown, where: Omit<SearchFailure, 'reason'>): SearchFailure {
-  if (isOutOfMemory(thrown)) return { ...where, reason: { type: 'memory' } };
-  if (thrown instanceof EvaluationError) return { ...where, reason: { type: 'error', error: thrown } };
+export function failureFromError(thrown: unknown, position: Omit<SearchFailure, 'reason'>): SearchFailure {
+  if (isOutOfMemory(thrown)) return { ...position, reason: { type: 'memory' } };
+  if (thrown instanceof EvaluationError) return { ...position, reason: { type: 'error', error: thrown } };
   if (!(thrown instanceof RangeError)) throw thrown;
   const error = new EvaluationError('the recursion is too deep to evaluate', {}, { cause: thrown });
-  return { ...where, reason: { type: 'error', error } };
+  return { ...position, reason: { type: 'error', error } };
 }
 
 /** The outcome if an ASSUME is FALSE or cannot be evaluated. */

@@ -1,4 +1,4 @@
-import { type Checks, type Complaint, firstViolation, type Reached } from './checks.js';
+import { type Checks, type CheckViolation, firstViolation, type GoalReached } from './checks.js';
 import { failureFromError, type SearchFailure } from './failure.js';
 import type { Rows } from './seen-set.js';
 
@@ -11,17 +11,17 @@ export const batchEntry = { hash: 0, parent: 1, generated: 2, row: 3 } as const;
  */
 export type InsertAndCheck = (entries: Int32Array, end: number) => SearchFailure | undefined;
 
-/** Where generated states go. */
+/** Receives generated states. */
 export interface StateSink {
   /** Whether new states are checked later. Otherwise they are checked as they are added. */
   readonly defersChecks: boolean;
   /** The maximum number of states. */
   readonly limit: number;
-  /** Makes room for this many more states. Returns a failure if the search cannot continue. */
+  /** Reserves capacity for this many more states. Returns a failure if the search cannot continue. */
   reserve(count: number): SearchFailure | undefined;
   /** Adds a state. @returns its row if it is new, or `~row` if it has been seen */
   add(entries: Int32Array, at: number): number;
-  /** Notes that a constraint excludes a successor of this row. */
+  /** Records that a constraint excludes a successor of this row. */
   exclude(parent: number): void;
 }
 
@@ -48,7 +48,7 @@ export function createInserter(seen: Rows, checks: Checks, sink: StateSink): Ins
       if (!holds(seen.segment(parent), seen.start(parent) + stateAt, to, toAt)) return false;
     return true;
   };
-  const checkStep = (parent: number, to: Int32Array, toAt: number): Complaint | undefined => {
+  const checkStep = (parent: number, to: Int32Array, toAt: number): CheckViolation | undefined => {
     for (const { holds, violation } of step)
       if (!holds(seen.segment(parent), seen.start(parent) + stateAt, to, toAt)) return violation;
     return undefined;
@@ -69,7 +69,7 @@ export function createInserter(seen: Rows, checks: Checks, sink: StateSink): Ins
           row = sink.add(entries, at);
           needsCheck = row >= 0 && !defersChecks;
         } else sink.exclude(parent);
-        let reason: Complaint | Reached | undefined;
+        let reason: CheckViolation | GoalReached | undefined;
         if (needsCheck) reason = firstViolation(parent < 0 ? initial : always, entries, toAt);
         if (step.length > 0 && parent >= 0) reason ??= checkStep(parent, entries, toAt);
         if (reason !== undefined) return { ...failureAt(seen, entries, at), reason };

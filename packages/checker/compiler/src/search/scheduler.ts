@@ -3,17 +3,17 @@ import type { SearchFailure } from './failure.js';
 import type { Rows } from './seen-set.js';
 import type { Assignment, PoolWorker, RowCost, WorkerPool } from './worker-pool.js';
 
-/** A worker's tasks last for a few milliseconds, so that it stays busy while the main thread is. */
+/** Each worker has a few milliseconds of tasks queued, so that it does not go idle while the main thread is busy. */
 const tasksPerWorker = 6;
-/** The batches that the main thread runs before it needs a worker's result. They outlast a garbage collection there. */
+/** How many batches the main thread runs before it needs a worker's result: enough to cover a GC pause in the worker. */
 const leadBatches = 50;
 /** A shorter task costs the main thread more to send and receive than to run. */
 const minTaskMs = 0.05;
 
 /**
  * Divides the work of a breadth-first search among its threads. Workers check new states if there are any, because that
- * leaves nothing to merge. Otherwise they expand rows some way ahead of the main thread, which expands the rows in
- * between and reaches theirs after the results have arrived.
+ * leaves nothing to merge. Otherwise they expand rows well ahead of the main thread. It expands the rows in
+ * between, so their results have arrived by the time it needs them.
  */
 export class Scheduler {
   readonly pool: WorkerPool;
@@ -59,7 +59,7 @@ export class Scheduler {
   }
 
   /**
-   * Collects results and hands out tasks. If the workers fall behind with the checks, this thread takes a share.
+   * Collects results and assigns tasks. If the backlog of checks grows too large, this thread runs some of them.
    *
    * @param next the next row that the main thread expands
    * @param levelEnd the end of its level
@@ -71,8 +71,8 @@ export class Scheduler {
     const queue = this.#seen.rows - next;
     for (;;) {
       pool.receive();
-      const problem = checks?.accept();
-      if (problem !== undefined) return problem;
+      const failure = checks?.accept();
+      if (failure !== undefined) return failure;
       pool.skipBelow(next, this.#expandable);
       for (let round = 1; round <= tasksPerWorker; round++)
         if (
@@ -92,8 +92,8 @@ export class Scheduler {
     const queue = this.#seen.rows - next;
     // A short queue is divided finely enough for all the tasks to fit into it.
     const share = Math.ceil(queue / (4 * tasksPerWorker * workers));
-    const rows = Math.min(worker.checking.batchRows, share);
-    if (checks !== undefined && checks.backlog >= rows && isWorthSending(worker.checking, share)) {
+    const rows = Math.min(worker.checkCost.batchRows, share);
+    if (checks !== undefined && checks.backlog >= rows && isWorthSending(worker.checkCost, share)) {
       checks.assign(worker, rows);
       return true;
     }
@@ -102,9 +102,9 @@ export class Scheduler {
     if (expansions.length >= 4 * leadBatches * workers) return false;
     const lead = Math.min(leadBatches * mainCost.batchRows, Math.ceil(queue / (2 + 2 * workers)));
     const from = Math.max(expansions.at(-1)?.end ?? next, next + this.#assignedRows + lead);
-    // The next level is known to end only when the main thread has reached the end of this one.
+    // The end of the next level is not known until the main thread has finished this one.
     const boundary = from < levelEnd ? Math.min(levelEnd, this.#expandable) : this.#expandable;
-    const end = Math.min(from + Math.min(worker.expanding.batchRows, share), boundary);
+    const end = Math.min(from + Math.min(worker.expandCost.batchRows, share), boundary);
     if (from >= end) return false;
     expansions.push(this.pool.assign(worker, { kind: 'expand', from, end }));
     this.#assignedRows += end - from;

@@ -83,15 +83,15 @@ export class SeenSet {
 
   /** Inserts a state. There must be capacity for it. @returns its row if it is new, or `~row` if it has been seen */
   add(source: Int32Array, at: number, hash: number): number {
-    const found = this.find(source, at, hash);
-    if (found >= 0) return ~found;
+    const lookup = this.find(source, at, hash);
+    if (lookup >= 0) return ~lookup;
     const row = this.rows++;
     const segment = this.segment(row);
     const start = this.start(row);
     const { stride } = this.layout;
     for (let i = 0; i < stride; i++) segment[start + i] = source[at + i] as number;
     // The atomic store publishes the slot only after the row has been written.
-    Atomics.store(this.#slots, ~found, (hash & ~this.#mask) | (row + 1));
+    Atomics.store(this.#slots, ~lookup, (hash & ~this.#mask) | (row + 1));
     return row;
   }
 

@@ -7,7 +7,7 @@ import { createExpander, type Expander } from './expand.js';
 import { checkAssumptions, outcomeOf } from './failure.js';
 import { batchEntry } from './insert.js';
 import type { Rows } from './seen-set.js';
-import { type FoundGraph, graphOfWalks } from './state-graph.js';
+import { type ExploredGraph, graphOfWalks } from './state-graph.js';
 import { stateKeys } from './state-keys.js';
 import type { Ending, EngineExploreOptions } from './types.js';
 
@@ -19,12 +19,12 @@ export interface SimulationOptions
   readonly walks?: number | undefined;
   readonly depth?: number | undefined;
   /** Receives the graph of each batch of finished walks, for checking temporal properties. Returning false ends the simulation. */
-  readonly onWalks?: ((graph: FoundGraph) => boolean) | undefined;
+  readonly onWalks?: ((graph: ExploredGraph) => boolean) | undefined;
   /** Called several times per second. */
   readonly onProgress?: ((progress: Pick<Simulation, 'walks' | 'states'>) => void) | undefined;
 }
 
-/** The result of a simulation. It says nothing about states that no walk visited. */
+/** The result of a simulation. It does not cover states that no walk visited. */
 export interface Simulation {
   /** Never `complete`. */
   readonly ending: Ending;
@@ -150,9 +150,9 @@ class RandomWalks {
     this.#choices = 0;
     this.#stats.generated += this.#expander.generated;
     const { length } = this.#walk;
-    const problem = this.#expander.expand(length - 1, length);
-    if (problem === undefined) return undefined;
+    const failure = this.#expander.expand(length - 1, length);
+    if (failure === undefined) return undefined;
     const path = this.#walk.map((state) => this.#engine.decode(state, 0));
-    return outcomeOf(this.#engine, problem, path);
+    return outcomeOf(this.#engine, failure, path);
   }
 }

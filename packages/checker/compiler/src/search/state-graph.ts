@@ -1,4 +1,4 @@
-import { withRoom } from '@synod/spec';
+import { ensureCapacity } from '@synod/spec';
 import type { Engine } from '../engine.js';
 import type { SeenSet } from './seen-set.js';
 
@@ -6,7 +6,7 @@ import type { SeenSet } from './seen-set.js';
  * The state graph that a search found, for later analyses such as liveness checking. States are numbered from 0 in the
  * order in which they were found. States and steps that violate a constraint are omitted.
  */
-export interface FoundGraph {
+export interface ExploredGraph {
   readonly size: number;
   readonly initial: readonly number[];
   /** The successors of a state are `targets` from index `offsets[state]` up to `offsets[state + 1]`. */
@@ -43,22 +43,22 @@ export class GraphRecorder {
 
   #markCut(state: number): void {
     const word = state >>> 5;
-    this.#cut = withRoom(this.#cut, word + 1);
+    this.#cut = ensureCapacity(this.#cut, word + 1);
     this.#cut[word] = (this.#cut[word] as number) | (1 << (state & 31));
   }
 
   #addStep(from: number, to: number): void {
-    this.#lastSources = withRoom(this.#lastSources, to + 1);
+    this.#lastSources = ensureCapacity(this.#lastSources, to + 1);
     if (this.#lastSources[to] === from + 1) return;
     this.#lastSources[to] = from + 1;
-    this.#offsets = withRoom(this.#offsets, from + 1);
+    this.#offsets = ensureCapacity(this.#offsets, from + 1);
     while (this.#sources <= from) this.#offsets[this.#sources++] = this.#steps;
-    this.#targets = withRoom(this.#targets, this.#steps + 1);
+    this.#targets = ensureCapacity(this.#targets, this.#steps + 1);
     this.#targets[this.#steps++] = to;
   }
 
   /** The graph so far. Steps are only ever appended, so it shares their array with the recorder. */
-  graph(engine: Engine, seen: SeenSet): FoundGraph {
+  graph(engine: Engine, seen: SeenSet): ExploredGraph {
     const offsets = new Int32Array(seen.rows + 1).fill(this.#steps, this.#sources);
     offsets.set(this.#offsets.subarray(0, this.#sources));
     const cut = this.#cut;
@@ -79,7 +79,7 @@ export class GraphRecorder {
  * The states and steps that some random walks took. It is a subgraph of the model's state graph, so each of its cycles is a cycle
  * of the model.
  */
-export function graphOfWalks(engine: Engine, walks: readonly (readonly Int32Array[])[]): FoundGraph {
+export function graphOfWalks(engine: Engine, walks: readonly (readonly Int32Array[])[]): ExploredGraph {
   const numbers = new Map<string, number>();
   const states: Int32Array[] = [];
   const successors: Set<number>[] = [];

@@ -109,17 +109,17 @@ export abstract class StateSearch implements StateSink {
   /** Expands consecutive rows. Row -1 generates the initial states. */
   protected expand(from: number, end: number): SearchFailure | undefined {
     this.#isExpanding = true;
-    const problem = this.#expander.expand(from, end);
+    const failure = this.#expander.expand(from, end);
     this.generatedBefore = this.generated;
     this.#isExpanding = false;
-    return problem;
+    return failure;
   }
 
   /** Expands one row, and then applies the side effects of the model. */
   protected expandOne(row: number): SearchEnd | undefined {
     const { seen, tlcRuntime } = this;
-    const problem = this.expand(row, row + 1);
-    if (problem !== undefined || row < 0 || tlcRuntime === undefined) return problem;
+    const failure = this.expand(row, row + 1);
+    if (failure !== undefined || row < 0 || tlcRuntime === undefined) return failure;
     const violation = tlcRuntime.checkExpanded(seen.segment(row), seen.start(row) + seen.layout.stateAt);
     if (violation !== undefined) return { reason: violation, row, generated: 0 };
     return tlcRuntime.exitRequested ? 'complete' : undefined;

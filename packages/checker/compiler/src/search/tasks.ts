@@ -1,4 +1,4 @@
-// The work that a search hands to its worker threads.
+// The tasks that a search assigns to its worker threads.
 import { evaluationContext, withContext } from '../values/context.js';
 import { type Checks, firstViolation } from './checks.js';
 import { failureFromError, type SearchFailure } from './failure.js';
@@ -11,9 +11,9 @@ export interface Task {
   readonly end: number;
 }
 
-/** The result of a task that ran before its turn. */
+/** The result of a task that ran speculatively, ahead of the main thread. */
 export interface TaskResult {
-  /** False if the task failed or printed. The main thread then runs it again in its turn. */
+  /** False if the task failed or printed. The main thread then reruns it when it reaches those rows. */
   readonly isUsable: boolean;
   /** The warnings that it raised, by source location. Running it again might not raise them, because of memoization. */
   readonly warnings: ReadonlyMap<string, string>;
@@ -43,21 +43,25 @@ export function checkRows(seen: Rows, checks: Checks, { kind, from, end }: Task)
   return undefined;
 }
 
-/** Runs a task before its turn. Its output is held back, so that it appears as in a single-threaded search. */
+/** Runs a task ahead of the search order. Its output is deferred, so that it appears in single-threaded order. */
 export function runSpeculatively(work: () => SearchFailure | undefined): TaskResult {
   const warnings = new Map<string, string>();
   const printed: string[] = [];
   try {
-    const problem = withContext({ print: (text) => void printed.push(text), warnings }, work);
-    return { isUsable: problem === undefined && printed.length === 0, warnings };
+    const failure = withContext({ print: (text) => void printed.push(text), warnings }, work);
+    return { isUsable: failure === undefined && printed.length === 0, warnings };
   } catch {
     // The main thread will hit the same exception.
     return { isUsable: false, warnings };
   }
 }
 
-/** Reports the warnings of a task whose turn has come. @returns its result, unless the main thread must run it */
-export function takeResult({ result }: { readonly result: TaskResult | undefined }): TaskResult | undefined {
+/** Reports a speculative task's warnings, once the search reaches its rows. @returns its result, unless it must be rerun */
+export function acceptResult({
+  result,
+}: {
+  readonly result: TaskResult | undefined;
+}): TaskResult | undefined {
   const { warnings } = evaluationContext;
   for (const [location, text] of result?.warnings ?? [])
     if (warnings?.has(location) === false) warnings.set(location, text);

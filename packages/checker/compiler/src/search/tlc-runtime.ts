@@ -1,7 +1,7 @@
 import { InputError, type TlaRecord, type TlaValue } from '@synod/tla';
 import type { Engine, StatePredicate, Temporal } from '../engine.js';
 import { type EvaluationContext, withContext } from '../values/context.js';
-import type { Complaint } from './checks.js';
+import type { CheckViolation } from './checks.js';
 import type { EngineExploration } from './types.js';
 
 interface SearchCounters {
@@ -49,8 +49,10 @@ export class TlcRuntime {
 
   /** The fields that it contributes to the search's result. */
   get resultFields(): Pick<EngineExploration, 'judged' | 'registers'> {
-    const judged = this.#queueProperties.map(({ name }) => name).filter((name) => !this.#undecided.has(name));
-    return { judged, registers: this.context.registers };
+    const decided = this.#queueProperties
+      .map(({ name }) => name)
+      .filter((name) => !this.#undecided.has(name));
+    return { judged: decided, registers: this.context.registers };
   }
 
   /** Wraps an engine so that checks of a new state see the next level. */
@@ -85,7 +87,7 @@ export class TlcRuntime {
   }
 
   /** Checks the queue properties in a state, after it has been expanded. */
-  checkExpanded(states: Int32Array, at: number): Complaint | undefined {
+  checkExpanded(states: Int32Array, at: number): CheckViolation | undefined {
     for (const { name, check } of this.#queueProperties) {
       const verdict = check(states, at);
       if (verdict === 'violated') return { type: 'property', name, part: 'always' };
@@ -124,12 +126,12 @@ export function tlcGetValues(
  */
 function findQueueProperties({ behaviour, queueProperties }: Engine): readonly QueueProperty[] {
   try {
-    const found = behaviour?.();
+    const formulas = behaviour?.();
     const check = (formula: Temporal, states: Int32Array, at: number): ReturnType<QueueProperty['check']> => {
       const underAlways: boolean[] = [];
       // No short-circuiting: `[]B` can be replaced by B only if B holds in every state.
       const holds = (node: Temporal): boolean => {
-        if (node.type === 'state') return found?.atoms.state(node.atom, states, at) === true;
+        if (node.type === 'state') return formulas?.atoms.state(node.atom, states, at) === true;
         if (node.type === 'and') return node.items.map(holds).every(Boolean);
         if (node.type === 'or') return node.items.map(holds).some(Boolean);
         const operand = 'of' in node && holds(node.of);
@@ -140,7 +142,7 @@ function findQueueProperties({ behaviour, queueProperties }: Engine): readonly Q
       if (!holds(formula)) return 'violated';
       return underAlways.every(Boolean) ? 'holds' : 'undecided';
     };
-    return (found?.liveness ?? [])
+    return (formulas?.liveness ?? [])
       .filter(
         ({ name, formula }) => queueProperties?.includes(name) ?? /TLCGet\("queue"\)/.test(formula.span.text),
       )

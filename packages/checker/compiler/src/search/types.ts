@@ -1,8 +1,8 @@
 import type { EvaluationError, TlaValue } from '@synod/tla';
 import type { Engine } from '../engine.js';
-import type { CheckOptions, Complaint, Reached } from './checks.js';
+import type { CheckOptions, CheckViolation, GoalReached } from './checks.js';
 import type { TimeLimit } from './deadline.js';
-import type { FoundGraph } from './state-graph.js';
+import type { ExploredGraph } from './state-graph.js';
 
 /** The result of exploring a compiled model. */
 export interface EngineExploration {
@@ -26,9 +26,9 @@ export interface EngineExploration {
   readonly threads: number;
   /** The memory that the seen set occupies, in bytes. */
   readonly bytes: number;
-  /** The number of unexpanded states when `TLCSet("exit", TRUE)` stopped the search. */
+  /** The size of the queue (unexpanded states) when `TLCSet("exit", TRUE)` stopped the search. */
   readonly left?: number;
-  /** The temporal properties that the search has already checked: those that read `TLCGet("queue")`. */
+  /** The names of the temporal properties that the search has already decided: those that read `TLCGet("queue")`. */
   readonly judged?: readonly string[];
   /** For trace specifications: the path to the last state found at the deepest level. */
   readonly furthest?: () => readonly PathState[];
@@ -44,7 +44,7 @@ export interface EngineExploration {
   /** The registers that `TLCSet` wrote, for POSTCONDITION. */
   readonly registers?: ReadonlyMap<string, TlaValue>;
   /** The state graph, if `steps` was set and the search is complete. */
-  readonly graph?: FoundGraph;
+  readonly graph?: ExploredGraph;
 }
 
 /** The outcome of a search. Only `complete` means that the checked properties hold. */
@@ -57,11 +57,11 @@ export type Ending =
   | { readonly type: 'cancelled' }
   /** An ASSUME is FALSE, so nothing was explored. */
   | { readonly type: 'assumption'; readonly name: string }
-  /** From `simulateEngine` only: the random walks found no violation, which says nothing about other states. */
+  /** From `simulateEngine` only: the random walks found no violation. Unvisited states may still have one. */
   | { readonly type: 'walked' }
   /** The goal named by `until` was reached. */
-  | (Reached & { readonly path: readonly PathState[] })
-  | (Complaint & { readonly path: readonly PathState[] })
+  | (GoalReached & { readonly path: readonly PathState[] })
+  | (CheckViolation & { readonly path: readonly PathState[] })
   | { readonly type: 'deadlock'; readonly path: readonly PathState[] }
   /** An evaluation error in the last state of the path, or in a step from it. */
   | {
@@ -85,7 +85,7 @@ export interface StopSignal {
 }
 
 export interface EngineExploreOptions extends TimeLimit {
-  /** What to check. The default is everything. */
+  /** The checks to run. The default is all of them. */
   readonly check?: CheckOptions;
   /**
    * Expands the most recently found state first, as TLC does with `StateDeque`. Counterexamples are then not the
@@ -98,7 +98,7 @@ export interface EngineExploreOptions extends TimeLimit {
    * With `steps`, receives the graph found so far, at the end of a level: first at 100,000 states, then whenever their
    * number has grown eightfold. Returning false cancels the search. It is not called for a model with side effects.
    */
-  readonly onPartialGraph?: ((graph: FoundGraph) => boolean) | undefined;
+  readonly onPartialGraph?: ((graph: ExploredGraph) => boolean) | undefined;
   /** Stops the search once it has found more states than this. */
   readonly limit?: number;
   /** The memory limit for the seen set, in bytes. The default is half of the machine's memory. */
@@ -130,9 +130,8 @@ export interface ThreadOptions {
   readonly module: string;
   readonly from: unknown;
   /**
-   * Workers start once there are this many states. By default they start once the search looks long enough to
-   * repay their warm-up. With 0, the
-   * search waits for them.
+   * The number of distinct states at which the workers start. By default they start once the estimated remaining time
+   * exceeds their warm-up cost. With 0, the search waits for them.
    */
   readonly worth?: number;
 }

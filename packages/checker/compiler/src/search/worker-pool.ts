@@ -18,7 +18,7 @@ export interface WorkerData {
   readonly seen: SeenSetMemory;
 }
 
-/** The number of replies, which the main thread can wait on, and the rows below which it needs no more results. */
+/** Indices of the shared counters: the reply count, on which the main thread waits, and the rows below which results are obsolete. */
 export const signal = { replies: 0, expanded: 1, checked: 2 } as const;
 
 export interface WorkerRequest extends Task {
@@ -26,13 +26,13 @@ export interface WorkerRequest extends Task {
   readonly seen?: SeenSetMemory;
 }
 
-/** Empty if the task was skipped. A worker's first reply is empty too, and says that it is ready. */
+/** Empty if the task was skipped. A worker's first reply is empty too, and signals that it is ready. */
 export interface WorkerReply {
   readonly result?: TaskResult | undefined;
   readonly elapsedMs?: number;
 }
 
-/** A task that runs before its turn. */
+/** A task that runs speculatively, ahead of the main thread. */
 export interface Assignment extends Task {
   /** The worker that has yet to reply. */
   worker: PoolWorker | undefined;
@@ -43,7 +43,7 @@ export interface Assignment extends Task {
 export class RowCost {
   msPerRow = 0.1;
 
-  /** The rows that take about a millisecond, which is long enough to outweigh the cost of a message. */
+  /** The number of rows that take about a millisecond, which outweighs the cost of a message. */
   get batchRows(): number {
     return Math.min(Math.ceil(1 / this.msPerRow), 4096);
   }
@@ -60,8 +60,8 @@ export interface PoolWorker {
   readonly port: MessagePort;
   /** Its tasks, of which the first is running. */
   readonly tasks: Assignment[];
-  readonly expanding: RowCost;
-  readonly checking: RowCost;
+  readonly expandCost: RowCost;
+  readonly checkCost: RowCost;
   /** The capacity of the seen set that it is attached to. */
   capacity: number;
   isReady: boolean;
@@ -94,7 +94,7 @@ export class WorkerPool {
       thread.on('error', (error) => {
         this.failure ??= { error };
       });
-      const costs = { expanding: new RowCost(), checking: new RowCost() };
+      const costs = { expandCost: new RowCost(), checkCost: new RowCost() };
       return { thread, port, tasks: [], ...costs, capacity: seen.capacity, isReady: false };
     });
     const events = process.getBuiltinModule('node:events');
@@ -141,23 +141,23 @@ export class WorkerPool {
     task.worker = undefined;
     task.result = result;
     if (elapsedMs !== undefined)
-      (task.kind === 'expand' ? worker.expanding : worker.checking).record(task, elapsedMs);
+      (task.kind === 'expand' ? worker.expandCost : worker.checkCost).record(task, elapsedMs);
   }
 
-  /** Waits for an assignment, but only if it is running, and for no longer than this. */
-  await(task: Assignment, timeoutMs: number): void {
+  /** Waits up to `timeoutMs` for an assignment, but only if it is already running. */
+  waitFor(task: Assignment, timeoutMs: number): void {
     const deadline = performance.now() + timeoutMs;
     for (
-      let left = timeoutMs;
-      task.worker?.tasks[0] === task && left > 0;
-      left = deadline - performance.now()
+      let remainingMs = timeoutMs;
+      task.worker?.tasks[0] === task && remainingMs > 0;
+      remainingMs = deadline - performance.now()
     ) {
-      Atomics.wait(this.#signals, signal.replies, this.#replies, left);
+      Atomics.wait(this.#signals, signal.replies, this.#replies, remainingMs);
       this.receive();
     }
   }
 
-  /** Waits until no worker is running a task. One that is terminated in a task may leave the shared values locked. */
+  /** Waits until no worker is running a task. A worker that is terminated during a task may leave the shared values locked. */
   async drain(): Promise<void> {
     this.skipBelow(2 ** 31 - 1, 2 ** 31 - 1);
     for (
@@ -168,7 +168,7 @@ export class WorkerPool {
       await new Promise((resolve) => setTimeout(resolve, 1));
   }
 
-  async end(): Promise<void> {
+  async terminate(): Promise<void> {
     await Promise.all(this.#workers.map(async ({ thread }) => thread.terminate()));
   }
 }

@@ -1,8 +1,8 @@
 import { nodeProcess } from '../platform.js';
 
-/** The time in which a worker loads the model, roughly. */
+/** The approximate time that a worker takes to load the model. */
 const loadMs = 250;
-/** Reading the CPU time takes a system call. */
+/** The minimum time between two decisions, because reading the CPU time takes a system call. */
 const intervalMs = 20;
 
 /**
@@ -10,16 +10,16 @@ const intervalMs = 20;
  * fills its own memo tables. On a machine with few cores that takes time from the main thread, so the rest of the search
  * must outlast it.
  *
- * @returns a function that is given an estimate of the remaining time
+ * @returns a function that takes an estimator of the remaining time, and returns whether to start the workers
  */
 export function workerStartTimer(): (remainingMs: (elapsedMs: number) => number) => boolean {
   const startedAt = performance.now();
   const startUsage = nodeProcess?.cpuUsage();
-  let askedAt = startedAt;
+  let checkedAt = startedAt;
   return (remainingMs) => {
     const now = performance.now();
-    if (nodeProcess === undefined || now - askedAt < intervalMs) return false;
-    askedAt = now;
+    if (nodeProcess === undefined || now - checkedAt < intervalMs) return false;
+    checkedAt = now;
     const elapsedMs = now - startedAt;
     // CPU time beyond the elapsed time was spent in V8's compiler threads. Until they are done, the code runs slowly for
     // about as long again.

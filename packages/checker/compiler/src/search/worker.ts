@@ -1,5 +1,5 @@
 import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
-import { IntList, withRoom } from '@synod/spec';
+import { ensureCapacity, IntList } from '@synod/spec';
 import { selectChecks } from './checks.js';
 import { createExpander } from './expand.js';
 import { batchEntry, type StateSink } from './insert.js';
@@ -22,11 +22,11 @@ let filled = 0;
 let steps: IntList | undefined;
 
 const sink: StateSink = {
-  // Only the main thread knows which states are new. It has each of them checked once.
+  // Only the main thread can determine which states are new. It schedules one check for each.
   defersChecks: true,
   limit: 2 ** 31 - 1,
   reserve(count) {
-    unseen = withRoom(unseen, filled + count * width);
+    unseen = ensureCapacity(unseen, filled + count * width);
     return undefined;
   },
   add(entries, at) {
@@ -62,9 +62,9 @@ function run(task: Task): TaskResult {
 function serve(request: WorkerRequest): void {
   if (request.seen !== undefined) seen.attach(request.seen);
   const startedAt = performance.now();
-  const isWanted =
+  const isNeeded =
     request.from >= Atomics.load(signals, request.kind === 'expand' ? signal.expanded : signal.checked);
-  const reply: WorkerReply = isWanted
+  const reply: WorkerReply = isNeeded
     ? { result: run(request), elapsedMs: performance.now() - startedAt }
     : {};
   const { entries } = reply.result ?? {};

@@ -18,13 +18,13 @@ export interface EvaluationContext {
 export let evaluationContext: EvaluationContext = { registers: new Map() };
 
 /** Runs a function with some fields of the evaluation context replaced. The context applies to all engines. */
-export function withContext<Result>(next: Partial<EvaluationContext>, work: () => Result): Result {
-  const before = evaluationContext;
-  evaluationContext = { ...before, ...next };
+export function withContext<Result>(overrides: Partial<EvaluationContext>, work: () => Result): Result {
+  const previous = evaluationContext;
+  evaluationContext = { ...previous, ...overrides };
   try {
     return work();
   } finally {
-    evaluationContext = before;
+    evaluationContext = previous;
   }
 }
 
@@ -36,7 +36,7 @@ export function warn({ file, line, column }: Span, message: () => string): void 
 }
 
 /** Runs a function in a search's evaluation context. Searches of other models may run between two calls. */
-export type InContext = <Result>(act: () => Result) => Result;
+export type InContext = <Result>(work: () => Result) => Result;
 
 /**
  * Adds the warnings that evaluation raises to a result. @param body must do all evaluation through the function that it
@@ -47,6 +47,6 @@ export async function collectWarnings<T extends object>(
   body: (inContext: InContext) => Promise<T>,
 ): Promise<T & { readonly warnings?: readonly string[] }> {
   const warnings = new Map<string, string>();
-  const done = await body((work) => withContext({ ...overrides, warnings }, work));
-  return warnings.size === 0 ? done : { ...done, warnings: [...warnings.values()] };
+  const result = await body((work) => withContext({ ...overrides, warnings }, work));
+  return warnings.size === 0 ? result : { ...result, warnings: [...warnings.values()] };
 }

@@ -57,8 +57,8 @@ const entries = new WeakMap<InternedValue, RankedEntry>();
 
 /** Converts a set element, and computes its key and hash. */
 function entryOf(element: ConcreteValue): RankedEntry {
-  const known = typeof element === 'object' ? entries.get(element) : undefined;
-  if (known !== undefined) return known;
+  const cached = typeof element === 'object' ? entries.get(element) : undefined;
+  if (cached !== undefined) return cached;
   const value = toTla(element);
   const text = key(value);
   const entry = { value, key: text, hash: hashOfKey(text), rank: Number.NaN };

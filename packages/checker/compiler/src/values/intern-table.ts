@@ -24,17 +24,17 @@ export const maskedWord: number = masked.id << 1;
 
 /**
  * The order of strings and model values, which determines the result of CHOOSE and the order of successors. TLC orders
- * them by first occurrence: in the cfg file, then in the modules. `known` lists them in that order, and all others
+ * them by first occurrence: in the cfg file, then in the modules. `orderedTexts` lists them in that order, and all others
  * follow lexicographically.
  */
-export function stringOrder(known: readonly string[]): (left: string, right: string) => number {
-  const rank = stringRanks(known);
+export function stringOrder(orderedTexts: readonly string[]): (left: string, right: string) => number {
+  const rank = stringRanks(orderedTexts);
   return (left, right) => rank(left) - rank(right) || (left < right ? -1 : left > right ? 1 : 0);
 }
 
-/** The position of a text among the known ones. All other texts share the last rank. */
-function stringRanks(known: readonly string[]): (text: string) => number {
-  const ranks = new Map(Array.from(new Set(known), (text, index) => [text, index]));
+/** The position of a text in `orderedTexts`. All other texts share the last rank. */
+function stringRanks(orderedTexts: readonly string[]): (text: string) => number {
+  const ranks = new Map(Array.from(new Set(orderedTexts), (text, index) => [text, index]));
   return (text) => ranks.get(text) ?? ranks.size;
 }
 
@@ -117,14 +117,14 @@ export function internModelValue(text: string): InternedValue {
   return internTable.models.get(text) ?? newText(MODEL, text, internTable.models);
 }
 
-function newText(kind: number, text: string, known: Map<string, InternedValue>): InternedValue {
+function newText(kind: number, text: string, byText: Map<string, InternedValue>): InternedValue {
   // A typed model value such as `A_1` is not comparable with everything.
   const isTyped = kind === MODEL && text.length > 2 && text[1] === '_';
   const rank = 2 * internTable.rank(text) + (isTyped ? 1 : 0);
   const item = new InternedValue(kind, internTable.values.length, rank, [], noShape);
   internTable.values.push(item);
   internTable.texts[item.id] = text;
-  known.set(text, item);
+  byText.set(text, item);
   return item;
 }
 
@@ -151,9 +151,9 @@ function intern(kind: number, items: readonly ConcreteValue[], shape: Shape): In
   let slot = firstSlot(hash, slots);
   for (let id = slots[slot] as number; id !== 0; id = slots[slot] as number) {
     if (slots[slot + 1] === hash) {
-      const known = values[id] as InternedValue;
+      const existing = values[id] as InternedValue;
       // All sets have `noShape`, so they never match a function.
-      if (known.shape === shape && sameItems(known.items, items)) return known;
+      if (existing.shape === shape && sameItems(existing.items, items)) return existing;
     }
     slot = (slot + 2) & mask;
   }
@@ -166,7 +166,7 @@ function intern(kind: number, items: readonly ConcreteValue[], shape: Shape): In
   return item;
 }
 
-/** The copy has no spare capacity, and all copies come to share one of V8's array representations, so code that reads them is monomorphic. */
+/** The copy has no spare capacity, and all copies end up with the same V8 elements kind, so code that reads them is monomorphic. */
 function uniformCopy(items: readonly ConcreteValue[]): readonly ConcreteValue[] {
   const copy = new Array<ConcreteValue>(items.length);
   for (let i = 0; i < items.length; i++) copy[i] = items[i] as ConcreteValue;
@@ -201,8 +201,8 @@ function grow(): void {
 }
 
 export function shapeOn({ id, items }: InternedValue): Shape {
-  const known = internTable.shapes.get(id);
-  if (known !== undefined) return known;
+  const existing = internTable.shapes.get(id);
+  if (existing !== undefined) return existing;
   const low = items.length === 0 ? 1 : Number(items[0]);
   const isInterval = items.every((value, index) => value === low + index);
   const shape: Shape = {

@@ -75,11 +75,11 @@ export class PermutationGroup {
     const pending = Array.from(transversal.values(), (member) => compose(member, generator));
     for (const member of pending) {
       const image = member[point] as number;
-      const known = transversal.get(image);
-      if (known === undefined) {
+      const existing = transversal.get(image);
+      if (existing === undefined) {
         transversal.set(image, member);
         pending.push(...generators.map((next) => compose(member, next)));
-      } else this.#addAt(point + 1, compose(member, invert(known)));
+      } else this.#addAt(point + 1, compose(member, invert(existing)));
     }
   }
 }

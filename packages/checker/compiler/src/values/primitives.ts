@@ -35,8 +35,8 @@ export function setOf(values: readonly ConcreteValue[], span: Span): InternedVal
   const sorted = values.slice(0, count);
   for (; count < values.length; count++) {
     const value = values[count] as ConcreteValue;
-    const found = binarySearch(sorted, value, span);
-    if (found < 0) insertAt(sorted, -1 - found, value);
+    const position = binarySearch(sorted, value, span);
+    if (position < 0) insertAt(sorted, -1 - position, value);
   }
   return sortedSet(sorted);
 }
@@ -99,10 +99,10 @@ function has({ items }: InternedValue, value: ConcreteValue, span: Span): boolea
 export function insert(set: InternedValue, value: ConcreteValue, span: Span): InternedValue {
   const { items } = set;
   if (items.length <= maxLinearScan && items.includes(value)) return set;
-  const found = binarySearch(items, value, span);
-  if (found >= 0) return set;
+  const position = binarySearch(items, value, span);
+  if (position >= 0) return set;
   const larger = items.slice();
-  insertAt(larger, -1 - found, value);
+  insertAt(larger, -1 - position, value);
   return sortedSet(larger);
 }
 
@@ -143,8 +143,8 @@ function enumerateSet(value: LazySet, span: Span, isIteration = false): Interned
   if (count > maxEnumeratedSize && !isExempt)
     fail(span, `${show(value)} is too large to enumerate: it has more than ${maxEnumeratedSize} elements`);
   if (value.enumerated === undefined && count > maxIteratedSize) {
-    const what = `iterating over ${show(value)}, which has more than ${maxIteratedSize} elements,`;
-    throw new InputError('unsupported', `${what} is not supported`, placeOf(span));
+    const construct = `iterating over ${show(value)}, which has more than ${maxIteratedSize} elements,`;
+    throw new InputError('unsupported', `${construct} is not supported`, placeOf(span));
   }
   // An empty product may have an infinite factor.
   return (value.enumerated ??= setOf(count === 0 ? [] : enumerate(), span));

@@ -8,7 +8,7 @@ let lastLazyKey = uncacheable;
 
 /**
  * The cache key of an operand: the word of a concrete value, or a serial number for a lazy one. Serial numbers are even and
- * negative, which no word is.
+ * negative, so they never collide with a word.
  *
  * @param value may be the thunk of an argument, or undefined for an unassigned variable
  */
@@ -33,8 +33,8 @@ const disabledMisses = 1 << 20;
 const noKeys = new Int32Array(0);
 
 /**
- * A direct-mapped cache for the results of one pure expression, by the {@link keyOf} its operands. It grows while it misses, and
- * is disabled for a while if it mostly misses at its full size.
+ * A direct-mapped cache for the results of one pure expression, by the {@link keyOf} its operands. It grows on misses, and
+ * is temporarily disabled if its hit rate is low at its maximum size.
  */
 export class ResultCache {
   readonly #width: number;

@@ -165,8 +165,8 @@ export class GroupAction {
     for (const member of members) {
       if (stabilizer.order === order) break;
       for (const generator of group.generators) {
-        const back = invert(pathTo(this.#renaming(generator).apply(member)));
-        stabilizer.add(compose(compose(pathTo(member), generator), back));
+        const inverse = invert(pathTo(this.#renaming(generator).apply(member)));
+        stabilizer.add(compose(compose(pathTo(member), generator), inverse));
       }
     }
     return this.#shared(stabilizer);
@@ -174,8 +174,8 @@ export class GroupAction {
 
   #shared(group: PermutationGroup): Subgroup {
     const candidates = getOrCompute(this.#subgroups, group.order, () => []);
-    const known = candidates.find((other) => group.generators.every((item) => other.group.has(item)));
-    if (known !== undefined) return known;
+    const existing = candidates.find((other) => group.generators.every((item) => other.group.has(item)));
+    if (existing !== undefined) return existing;
     const subgroup: Subgroup = { group, orbits: new Map(), cosets: new Map() };
     candidates.push(subgroup);
     return subgroup;
@@ -225,11 +225,11 @@ export function symmetryOfConstants(constants: ReadonlyMap<string, TlaValue>): T
     const renaming = new Renaming(permutation);
     return values.every((value) => renaming.apply(value) === value);
   };
-  const kept = (allPermutations(sets) ?? swaps(sets)).filter(preservesConstants);
-  if (!kept.some((permutation) => [...permutation].some(([from, to]) => from !== to))) return undefined;
+  const symmetries = (allPermutations(sets) ?? swaps(sets)).filter(preservesConstants);
+  if (!symmetries.some((permutation) => [...permutation].some(([from, to]) => from !== to))) return undefined;
   return toTla(
     setOf(
-      kept.map((permutation) => functionOf(permutation, nowhere)),
+      symmetries.map((permutation) => functionOf(permutation, nowhere)),
       nowhere,
     ),
   );

@@ -165,7 +165,7 @@ export const naturals: LazySet = infiniteSet(
 export const integers: LazySet = infiniteSet(() => 'Int', isNumber);
 export const strings: LazySet = infiniteSet(() => 'STRING', isString);
 /** `Any`, which contains every value. */
-export const anything: LazySet = infiniteSet(
+export const anySet: LazySet = infiniteSet(
   () => 'Any',
   () => true,
 );

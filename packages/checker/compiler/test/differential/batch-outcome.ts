@@ -8,7 +8,7 @@ export interface Line {
 }
 
 interface StateGraphPart {
-  readonly kept: readonly string[];
+  readonly distinctStates: readonly string[];
   readonly levels: ReadonlyMap<string, number>;
 }
 
@@ -19,35 +19,37 @@ interface StateGraphPart {
 export function endingOf(
   { checksDeadlock }: Pick<Specification, 'checksDeadlock'>,
   lines: readonly Line[],
-  { kept, levels }: StateGraphPart,
+  { distinctStates, levels }: StateGraphPart,
 ): string {
   const text = (line: Line): string => key(line.values[0] as TlaValue);
   const violation = firstViolation(lines);
   // An initial state is not followed by the line of a step.
   const source = violation?.source === undefined ? undefined : text(violation.source);
-  const at = violation === undefined ? Infinity : source === undefined ? -1 : kept.indexOf(source);
+  const violationIndex =
+    violation === undefined ? Infinity : source === undefined ? -1 : distinctStates.indexOf(source);
   if (checksDeadlock) {
     const withSuccessors = new Set(lines.flatMap((line) => (line.kind === 'T' ? [text(line)] : [])));
-    const stuck = kept.findIndex((state) => !withSuccessors.has(state));
-    if (stuck >= 0 && stuck < at) return `deadlock, ${levels.get(kept[stuck] as string)} states`;
+    const deadlockIndex = distinctStates.findIndex((state) => !withSuccessors.has(state));
+    if (deadlockIndex >= 0 && deadlockIndex < violationIndex)
+      return `deadlock, ${levels.get(distinctStates[deadlockIndex] as string)} states`;
   }
   if (violation === undefined) return 'complete';
-  return `${violation.what}, ${source === undefined ? 1 : (levels.get(source) ?? Number.NaN) + 1} states`;
+  return `${violation.description}, ${source === undefined ? 1 : (levels.get(source) ?? Number.NaN) + 1} states`;
 }
 
 /** The first violation and, unless it is in an initial state, the line of the step that leads to it. */
 function firstViolation(
   lines: readonly Line[],
-): { readonly what: string; readonly source: Line | undefined } | undefined {
+): { readonly description: string; readonly source: Line | undefined } | undefined {
   for (const [index, { kind, values }] of lines.entries()) {
     const initial = kind === 'S' && lines[index - 1]?.kind === 'I' ? lines[index - 1] : undefined;
     if (kind === 'S') {
       const name = values[1] === false ? 'InvA' : values[2] === false ? 'InvB' : undefined;
       const source = initial === undefined ? lines[index + 1] : undefined;
-      if (name !== undefined) return { what: `invariant ${name}`, source };
+      if (name !== undefined) return { description: `invariant ${name}`, source };
     }
-    if (initial?.values[1] === false) return { what: 'property', source: undefined };
-    if (kind === 'P' && values[2] === false) return { what: 'property', source: lines[index] };
+    if (initial?.values[1] === false) return { description: 'property', source: undefined };
+    if (kind === 'P' && values[2] === false) return { description: 'property', source: lines[index] };
   }
   return undefined;
 }

@@ -64,26 +64,26 @@ async function behavioursIn(
 /** One specification's part of the state graph that TLC dumps. */
 interface Part {
   /** The distinct states, in the order in which TLC found them. */
-  readonly kept: readonly string[];
+  readonly distinctStates: readonly string[];
   readonly edges: readonly Edge[];
   /** For each distinct state, the number of states on a shortest path to it. */
   readonly levels: ReadonlyMap<string, number>;
 }
 
-const empty: Part = { kept: [], edges: [], levels: new Map() };
+const empty: Part = { distinctStates: [], edges: [], levels: new Map() };
 
 function behaviourOf(specification: Specification, lines: readonly Line[], part: Part): Behaviour {
   const texts = (kind: Line['kind'], length: number): readonly string[] =>
     lines.flatMap((line) => (line.kind === kind ? [key(line.values.slice(0, length))] : [])).toSorted();
   const [initial, steps] = [texts('I', 1), texts('T', 5)];
   const depth = Math.max(1, ...part.levels.values());
-  const counts = formatCounts(initial.length + steps.length, part.kept.length, depth);
+  const counts = formatCounts(initial.length + steps.length, part.distinctStates.length, depth);
   const ending = endingOf(specification, lines, part);
   return {
     initial,
     steps,
     states: [...new Set(texts('S', 3))],
-    kept: part.kept.toSorted(),
+    distinctStates: part.distinctStates.toSorted(),
     edges: part.edges,
     ending: ending === 'complete' ? `complete, ${counts}` : ending,
     counts,
@@ -120,10 +120,10 @@ async function partsOf(graph: string): Promise<ReadonlyMap<number, Part>> {
       return [
         id,
         {
-          kept: specNodes.map(([, node]) => node.text),
+          distinctStates: specNodes.map(([, node]) => node.text),
           edges: edges
             .filter(({ from }) => nodes.get(from)?.id === id)
-            .map(({ from, to, action }) => ({ between: `${text(from)} ${text(to)}`, action })),
+            .map(({ from, to, action }) => ({ endpoints: `${text(from)} ${text(to)}`, action })),
           levels: new Map(specNodes.map(([node]) => [text(node), levels.get(node) ?? Number.NaN])),
         },
       ];

@@ -10,12 +10,12 @@ import { type Behaviour, type Edge, endingText, type Verdict } from './verdict.j
 /** The behaviour of a specification according to an engine, explored in TLC's order. */
 export async function engineVerdict(engine: Engine): Promise<Verdict> {
   try {
-    const found = behaviourOf(engine);
-    const ended = await searchOutcome(engine, {});
+    const recording = behaviourOf(engine);
+    const outcome = await searchOutcome(engine, {});
     const unchecked = await searchOutcome(engine, { invariants: false, properties: false, deadlock: false });
-    if (!('ending' in ended)) return ended;
+    if (!('ending' in outcome)) return outcome;
     if (!('ending' in unchecked)) return unchecked;
-    return { ...found, ending: ended.ending, counts: unchecked.ending.replace('complete, ', '') };
+    return { ...recording, ending: outcome.ending, counts: unchecked.ending.replace('complete, ', '') };
   } catch (error) {
     if (error instanceof EvaluationError) return resultOfError(error) as Verdict;
     throw error;
@@ -47,35 +47,42 @@ interface Recording {
   readonly states: Set<string>;
   readonly edges: Edge[];
   /** The distinct states, by key. */
-  readonly known: Map<string, Int32Array>;
+  readonly distinctStates: Map<string, Int32Array>;
 }
 
 function behaviourOf(engine: Engine): Omit<Behaviour, 'ending' | 'counts'> {
-  const found: Recording = { initial: [], steps: [], states: new Set(), edges: [], known: new Map() };
+  const recording: Recording = {
+    initial: [],
+    steps: [],
+    states: new Set(),
+    edges: [],
+    distinctStates: new Map(),
+  };
   const at = (words: Int32Array): readonly TlaValue[] => engine.decode(words, 0);
   const name = keyFormatter(engine);
   engine.init(() => {
     const words = engine.successor.slice();
-    found.initial.push(key([at(words)]));
-    record(engine, name(words), words, found);
+    recording.initial.push(key([at(words)]));
+    record(engine, name(words), words, recording);
   });
-  for (const from of found.known.values()) {
+  for (const from of recording.distinctStates.values()) {
     engine.next(from, 0, (number) => {
       const to = engine.successor.slice();
       const allowed = engine.properties.every(({ step }) => step === undefined || step(from, 0, to, 0));
       const { action, parameters } = engine.label(number);
       const text = key([at(from), at(to), allowed, action, parameters]);
-      const kept = record(engine, name(to), to, found, from);
-      found.steps.push(text);
-      if (kept !== undefined) found.edges.push({ between: `${key(at(from))} ${key(at(kept))}`, action });
+      const target = record(engine, name(to), to, recording, from);
+      recording.steps.push(text);
+      if (target !== undefined)
+        recording.edges.push({ endpoints: `${key(at(from))} ${key(at(target))}`, action });
     });
   }
   return {
-    initial: found.initial.toSorted(),
-    steps: found.steps.toSorted(),
-    states: [...found.states].toSorted(),
-    kept: [...found.known.values()].map((words) => key(at(words))).toSorted(),
-    edges: found.edges,
+    initial: recording.initial.toSorted(),
+    steps: recording.steps.toSorted(),
+    states: [...recording.states].toSorted(),
+    distinctStates: [...recording.distinctStates.values()].map((words) => key(at(words))).toSorted(),
+    edges: recording.edges,
   };
 }
 
@@ -95,16 +102,16 @@ function record(
   engine: Engine,
   name: string,
   words: Int32Array,
-  found: Recording,
+  recording: Recording,
   from?: Int32Array,
 ): Int32Array | undefined {
-  const inside =
+  const satisfiesConstraints =
     engine.constraints.every(({ holds }) => holds(words, 0)) &&
     (from === undefined || engine.actionConstraints.every(({ holds }) => holds(from, 0, words, 0)));
-  const known = inside ? found.known.get(name) : undefined;
-  if (known !== undefined) return known;
-  if (inside) found.known.set(name, words);
+  const existing = satisfiesConstraints ? recording.distinctStates.get(name) : undefined;
+  if (existing !== undefined) return existing;
+  if (satisfiesConstraints) recording.distinctStates.set(name, words);
   const invariants = engine.invariants.map(({ holds }) => holds(words, 0));
-  found.states.add(key([engine.decode(words, 0), ...invariants]));
-  return inside ? words : undefined;
+  recording.states.add(key([engine.decode(words, 0), ...invariants]));
+  return satisfiesConstraints ? words : undefined;
 }

@@ -16,23 +16,23 @@ const equivalentKinds: readonly (readonly [ErrorKind, ErrorKind])[] = [
   ['too large', 'not enumerable'],
 ];
 
-export function difference(tlc: EvalResult, ours: EvalResult): Difference | undefined {
-  if ('rejected' in ours) return 'rejected';
+export function difference(tlc: EvalResult, actual: EvalResult): Difference | undefined {
+  if ('rejected' in actual) return 'rejected';
   if ('value' in tlc) {
-    if ('error' in ours) return 'an error instead of a value';
-    return isSame(tlc.value, ours.value) ? undefined : 'a different value';
+    if ('error' in actual) return 'an error instead of a value';
+    return isSame(tlc.value, actual.value) ? undefined : 'a different value';
   }
-  if (!('error' in tlc) || 'value' in ours) return 'a value instead of an error';
+  if (!('error' in tlc) || 'value' in actual) return 'a value instead of an error';
   const same =
     tlc.error === 'unprinted' ||
-    tlc.error === ours.error ||
-    equivalentKinds.some((pair) => pair.includes(tlc.error) && pair.includes(ours.error));
+    tlc.error === actual.error ||
+    equivalentKinds.some((pair) => pair.includes(tlc.error) && pair.includes(actual.error));
   return same ? undefined : 'a different error';
 }
 
 /** The compiler does not always know the generated count. */
-function isSame(tlc: string, ours: string): boolean {
-  return tlc === ours || tlc.replace(/\d+(?= generated)/u, '?') === ours;
+function isSame(tlc: string, actual: string): boolean {
+  return tlc === actual || tlc.replace(/\d+(?= generated)/u, '?') === actual;
 }
 
 /**
@@ -44,15 +44,15 @@ const tlcOnlyErrors = /Evaluating action property|action constraint of \w+ is eq
 /**
  * The differences between the verdicts of TLC and of an engine, as text.
  *
- * @param coarse the labels that TLC uses for actions whose own names it does not see
+ * @param coarseLabels the enclosing action's label, for each action that TLC does not label by name
  */
 export function compareVerdicts(
   tlc: Verdict,
-  ours: Verdict,
-  coarse: ReadonlyMap<string, string>,
+  actual: Verdict,
+  coarseLabels: ReadonlyMap<string, string>,
 ): string | undefined {
-  if (!('steps' in tlc) || !('steps' in ours)) {
-    const [a, b] = [resultOf(tlc), resultOf(ours)];
+  if (!('steps' in tlc) || !('steps' in actual)) {
+    const [a, b] = [resultOf(tlc), resultOf(actual)];
     // The compiler checks constant invariants in the first state, so an error in Init comes first.
     if ('isConstant' in tlc && tlc.isConstant && 'error' in b) return undefined;
     if ('error' in a && 'value' in b && tlcOnlyErrors.test(a.message)) return undefined;
@@ -60,38 +60,40 @@ export function compareVerdicts(
       ? undefined
       : `  TLC: ${formatResult(a)}\n  here: ${formatResult(b)}`;
   }
-  const lists = (['initial', 'steps', 'states', 'kept'] as const).map(
-    (part) => [part, tlc[part], ours[part]] as const,
+  const lists = (['initial', 'steps', 'states', 'distinctStates'] as const).map(
+    (part) => [part, tlc[part], actual[part]] as const,
   );
   // If the generated count is unknown, ignore duplicates.
-  const isCounted = !ours.counts.startsWith('?');
+  const isCounted = !actual.counts.startsWith('?');
   const counted = (list: readonly string[]): readonly string[] => (isCounted ? list : [...new Set(list)]);
-  const lines = [...lists, ['labels', ...labels(tlc, ours, coarse)] as const].flatMap(([part, a, b]) => [
-    ...without(counted(a), counted(b))
-      .slice(0, 3)
-      .map((text) => `  ${part}: only TLC has ${text}`),
-    ...without(counted(b), counted(a))
-      .slice(0, 3)
-      .map((text) => `  ${part}: only the compiler has ${text}`),
-  ]);
+  const lines = [...lists, ['labels', ...labels(tlc, actual, coarseLabels)] as const].flatMap(
+    ([part, a, b]) => [
+      ...without(counted(a), counted(b))
+        .slice(0, 3)
+        .map((text) => `  ${part}: only TLC has ${text}`),
+      ...without(counted(b), counted(a))
+        .slice(0, 3)
+        .map((text) => `  ${part}: only the compiler has ${text}`),
+    ],
+  );
   for (const part of ['ending', 'counts'] as const) {
-    if (!isSame(tlc[part], ours[part])) lines.push(`  TLC: ${tlc[part]}\n  here: ${ours[part]}`);
+    if (!isSame(tlc[part], actual[part])) lines.push(`  TLC: ${tlc[part]}\n  here: ${actual[part]}`);
   }
   return lines.length === 0 ? undefined : lines.join('\n');
 }
 
-/** The labelled edges of both sides. Where TLC does not see the compiler's label, the coarser label is used. */
+/** The labelled edges of both sides. Where TLC labels a step with the enclosing action, that label is used. */
 function labels(
   tlc: Behaviour,
-  ours: Behaviour,
-  coarse: ReadonlyMap<string, string>,
+  actual: Behaviour,
+  coarseLabels: ReadonlyMap<string, string>,
 ): readonly [readonly string[], readonly string[]] {
   const texts = (of: Behaviour): readonly string[] =>
-    of.edges.map(({ between, action }) => `${between} ${action}`);
-  const unmatched = new Set(without(texts(ours), texts(tlc)));
-  const named = ours.edges.map(({ between, action }) => {
-    const text = `${between} ${action}`;
-    return unmatched.has(text) ? `${between} ${coarse.get(action) ?? action}` : text;
+    of.edges.map(({ endpoints, action }) => `${endpoints} ${action}`);
+  const unmatched = new Set(without(texts(actual), texts(tlc)));
+  const named = actual.edges.map(({ endpoints, action }) => {
+    const text = `${endpoints} ${action}`;
+    return unmatched.has(text) ? `${endpoints} ${coarseLabels.get(action) ?? action}` : text;
   });
   return [texts(tlc), named];
 }
@@ -105,8 +107,8 @@ function without(list: readonly string[], other: readonly string[]): readonly st
   const counts = new Map<string, number>();
   for (const text of other) counts.set(text, (counts.get(text) ?? 0) + 1);
   return list.filter((text) => {
-    const left = counts.get(text) ?? 0;
-    counts.set(text, left - 1);
-    return left <= 0;
+    const remaining = counts.get(text) ?? 0;
+    counts.set(text, remaining - 1);
+    return remaining <= 0;
   });
 }

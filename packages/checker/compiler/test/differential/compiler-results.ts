@@ -6,7 +6,7 @@ import { loadModules, type Modules } from '../../src/resolve/load-modules.js';
 import { engineVerdict, searchOutcome } from './behaviour.js';
 import type { Specification } from './generate/specification.js';
 import type { Model } from './model.js';
-import { aloneModel } from './modules.js';
+import { standaloneModel } from './modules.js';
 import { type EvalResult, resultOfError } from './result.js';
 import { expressionModel } from './tlc-results.js';
 import type { Verdict } from './verdict.js';
@@ -71,20 +71,23 @@ function resultOf(evaluate: () => TlaValue): EvalResult {
   }
 }
 
-/** The behaviour of a specification or, with `isAlone`, only its outcome. */
-export async function compilerVerdict(specification: Specification, isAlone: boolean): Promise<Verdict> {
-  const model = aloneModel(specification);
+/** The behaviour of a specification or, with `isStandalone`, only its outcome. */
+export async function compilerVerdict(specification: Specification, isStandalone: boolean): Promise<Verdict> {
+  const model = standaloneModel(specification);
   try {
     const modules = await modulesOf(model);
     const engineOf = (labels: boolean): Engine =>
       compileModel({ modules, root: model.root, config: configOf(model), labels }).engine;
-    const verdict = await (isAlone ? searchOutcome(engineOf(false), {}) : engineVerdict(engineOf(true)));
+    const verdict = await (isStandalone ? searchOutcome(engineOf(false), {}) : engineVerdict(engineOf(true)));
     // The memoizing engine must have the same outcome.
-    const memoizing = engineOf(false).forSearch?.();
-    const ended = memoizing && (await searchOutcome(memoizing, {}));
-    const isAlike =
-      !ended || !('ending' in ended) || !('ending' in verdict) || ended.ending === verdict.ending;
-    return isAlike ? verdict : { ending: `${verdict.ending}, but ${ended.ending} with memoization` };
+    const searchEngine = engineOf(false).forSearch?.();
+    const memoizedOutcome = searchEngine && (await searchOutcome(searchEngine, {}));
+    const isSame =
+      !memoizedOutcome ||
+      !('ending' in memoizedOutcome) ||
+      !('ending' in verdict) ||
+      memoizedOutcome.ending === verdict.ending;
+    return isSame ? verdict : { ending: `${verdict.ending}, but ${memoizedOutcome.ending} with memoization` };
   } catch (error) {
     return resultOfError(error) as Verdict;
   }

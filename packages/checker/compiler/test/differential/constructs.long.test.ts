@@ -1,13 +1,13 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { constructs, folder, moduleOf, type Outcome, recordedOutcomes, textOf } from '../constructs.js';
-import { theTlc, tlcRun } from './tlc/tlc.js';
+import { installedTlc, tlcRun } from './tlc/tlc.js';
 
 // `SYNOD_CORPUS=write` records TLC's outcomes in test/constructs/outcomes.json. That needs a TLC from 2026
 // (`TLA2TOOLS_JAR`): older ones lack `\cdot`, do not name the violated property, and count TLCGet("level") differently.
-const tlc = await theTlc();
+const tlc = await installedTlc();
 const isWriting = process.env['SYNOD_CORPUS'] === 'write';
-const live =
+const sampled =
   isWriting || process.env['SYNOD_DIFFERENTIAL'] !== undefined ? constructs : ['Parts', 'Strongly'];
 
 async function outcomeOf(name: string): Promise<Outcome> {
@@ -29,7 +29,7 @@ async function outcomeOf(name: string): Promise<Outcome> {
 }
 
 describe.skipIf(tlc === undefined)('TLC', () => {
-  it.each(live)('still has the recorded outcome for %s', async (name) => {
+  it.each(sampled)('still has the recorded outcome for %s', async (name) => {
     const found = await outcomeOf(name);
     if (isWriting) write(name, found);
     expect(found).toEqual(recordedOutcomes()[name]);

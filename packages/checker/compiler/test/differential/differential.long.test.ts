@@ -3,14 +3,14 @@ import { random } from '../../../tla/fuzz/random.js';
 import type { Tlc } from '../../../tlc/src/index.js';
 import { compareVerdicts, type Difference, difference } from './compare.js';
 import { compilerResults, compilerVerdict } from './compiler-results.js';
-import { evaluatorDisagrees } from './evaluator-agrees.js';
+import { evaluatorMismatches } from './evaluator-mismatches.js';
 import { expression } from './generate/expression.js';
 import { specification } from './generate/specification.js';
 import { anyType } from './generate/type.js';
 import { textOf } from './modules.js';
 import { type EvalResult, formatResult } from './result.js';
 import { partsOf } from './shrink.js';
-import { theTlc } from './tlc/tlc.js';
+import { installedTlc } from './tlc/tlc.js';
 import { tlcResults } from './tlc-results.js';
 import { tlcVerdicts } from './tlc-verdicts.js';
 import type { Verdict } from './verdict.js';
@@ -20,15 +20,15 @@ import type { Verdict } from './verdict.js';
 const count = Number(process.env['SYNOD_DIFFERENTIAL'] ?? 300);
 const seed = Number(process.env['SYNOD_DIFFERENTIAL_SEED'] ?? 1);
 /** Every Nth specification gets its own TLC run, without the instrumentation of a batch. */
-const aloneEvery = 50;
+const standaloneInterval = 50;
 const timeoutMs = 30 * 60_000;
-const tlc = await theTlc();
+const tlc = await installedTlc();
 
 function expressions(isWellTyped: boolean, length: number): readonly string[] {
   return Array.from({ length }, (_, run) => {
     const rng = random(isWellTyped ? seed : -seed, run);
     const [depth, illTypedOneIn] = [1 + rng.below(3), isWellTyped ? 0 : 8];
-    const writer = { random: rng, known: [], depth, illTypedOneIn, safe: false, names: { count: 0 } };
+    const writer = { random: rng, terms: [], depth, illTypedOneIn, avoidsErrors: false, names: { count: 0 } };
     return expression(writer, anyType(rng, 2));
   });
 }
@@ -67,12 +67,12 @@ describe.skipIf(tlc === undefined)(`seed ${seed}: comparison with TLC`, { timeou
   describe('specifications', async () => {
     const all = Array.from({ length: Math.ceil(count / 10) }, (_, number) => specification(seed, number));
     /** The specifications that get their own run: those that stop TLC with an error, and a sample of the others. */
-    const alone = new Set<number>();
+    const standalone = new Set<number>();
     for (const item of tlc === undefined ? [] : all) {
       const verdict = await compilerVerdict(item, false);
-      if (item.number % aloneEvery === 0 || !('steps' in verdict)) alone.add(item.number);
+      if (item.number % standaloneInterval === 0 || !('steps' in verdict)) standalone.add(item.number);
     }
-    const expected = tlc === undefined ? new Map<number, Verdict>() : await tlcVerdicts(tlc, all, alone);
+    const expected = tlc === undefined ? new Map<number, Verdict>() : await tlcVerdicts(tlc, all, standalone);
 
     it('all have a verdict, and many have more than a few steps', () => {
       const verdict = [...expected.values()];
@@ -83,22 +83,25 @@ describe.skipIf(tlc === undefined)(`seed ${seed}: comparison with TLC`, { timeou
     });
 
     it('have the same verdicts in the compiler', async () => {
-      const wrong: string[] = [];
+      const mismatches: string[] = [];
       for (const item of all) {
         const a = expected.get(item.number) as Verdict;
-        const b = await compilerVerdict(item, alone.has(item.number));
-        const report = compareVerdicts(a, b, item.coarse);
-        if (report !== undefined) wrong.push(`${textOf(item)}\n${report}`);
+        const b = await compilerVerdict(item, standalone.has(item.number));
+        const report = compareVerdicts(a, b, item.coarseLabels);
+        if (report !== undefined) mismatches.push(`${textOf(item)}\n${report}`);
       }
-      expect(wrong.slice(0, 3).join('\n'), `${wrong.length} of ${all.length} differ (seed ${seed})`).toBe('');
+      expect(
+        mismatches.slice(0, 3).join('\n'),
+        `${mismatches.length} of ${all.length} differ (seed ${seed})`,
+      ).toBe('');
     });
 
     it('have the same steps and invariant values in the evaluator', async () => {
       for (const item of all) {
         const verdict = expected.get(item.number);
         if (verdict === undefined || !('steps' in verdict)) continue;
-        const wrong = await evaluatorDisagrees(item, verdict);
-        expect(wrong.slice(0, 3).join('\n'), textOf(item)).toBe('');
+        const mismatches = await evaluatorMismatches(item, verdict);
+        expect(mismatches.slice(0, 3).join('\n'), textOf(item)).toBe('');
       }
     });
   });
@@ -126,25 +129,25 @@ async function differences(
   expected: readonly EvalResult[],
   tolerated: Tolerated,
 ): Promise<string> {
-  const ours = await compilerResults(all);
+  const actual = await compilerResults(all);
   const found = all.flatMap((text, index) => {
-    const [a, b] = [expected[index] as EvalResult, ours[index] as EvalResult];
+    const [a, b] = [expected[index] as EvalResult, actual[index] as EvalResult];
     const kind = difference(a, b);
     return kind === undefined ? [] : [{ text, a, b, kind }];
   });
-  const wrong = found.filter(({ kind }) => {
+  const mismatches = found.filter(({ kind }) => {
     const maxCount = Math.max(1, ((tolerated[kind] ?? 0) * all.length) / 100);
     return tolerated[kind] === undefined || found.filter((item) => item.kind === kind).length > maxCount;
   });
   const shown = await Promise.all(
-    wrong.slice(0, 10).map(async (item) => (await smallest(item.text)) ?? item),
+    mismatches.slice(0, 10).map(async (item) => (await smallest(item.text)) ?? item),
   );
   const lines = shown.map(
     ({ text, a, b }) => `${text}\n  TLC: ${formatResult(a)}\n  here: ${formatResult(b)}`,
   );
-  return wrong.length === 0
+  return mismatches.length === 0
     ? ''
-    : `${wrong.length} of ${all.length} differ (seed ${seed}):\n${lines.join('\n')}`;
+    : `${mismatches.length} of ${all.length} differ (seed ${seed}):\n${lines.join('\n')}`;
 }
 
 async function smallest(source: string): Promise<{ text: string; a: EvalResult; b: EvalResult } | undefined> {

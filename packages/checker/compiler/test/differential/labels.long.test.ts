@@ -2,9 +2,9 @@ import { parseConfig } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { compileModel } from '../../src/compile.js';
 import { loadModules } from '../../src/resolve/load-modules.js';
-import { theTlc, tlcRun } from './tlc/tlc.js';
+import { installedTlc, tlcRun } from './tlc/tlc.js';
 
-const tlc = await theTlc();
+const tlc = await installedTlc();
 
 const counter = `EXTENDS Naturals
 VARIABLE z

@@ -7,7 +7,7 @@ import {
   type Engine,
   exploreEngine,
   loadModules,
-  searching,
+  withSearchEngine,
 } from '../../src/index.js';
 import { type Protocol, protocol } from './generate/protocol.js';
 
@@ -103,13 +103,16 @@ it('memoization changes no successor, verdict or error in generated specificatio
     expect(memoized.forSearch).toBeDefined();
     const expected = transcript(plain, 60);
     // The first engine memoizes checks only; the one for long searches also packs states and memoizes actions.
-    for (const actual of [transcript(memoized, 60), searching(memoized, (engine) => transcript(engine, 60))])
+    for (const actual of [
+      transcript(memoized, 60),
+      withSearchEngine(memoized, (engine) => transcript(engine, 60)),
+    ])
       expect.soft(firstDifference(expected, actual), spec.modules['T']).toBeUndefined();
     for (const line of expected)
       seen.add(/ (Inv|Asked|Prop|Refines|Next)\d?: (\w+)/.exec(line)?.slice(1).join(': '));
     if (expected.some((line) => /Next: error.*Assert/.test(line))) seen.add('failed assertion');
   }
-  // The comparison means something only if each kind of check passes, fails and throws somewhere.
+  // The comparison is meaningful only if each kind of check passes, fails and throws somewhere.
   const kinds = ['Inv', 'Asked', 'Prop'].flatMap((name) =>
     ['true', 'false', 'error'].map((result) => `${name}: ${result}`),
   );

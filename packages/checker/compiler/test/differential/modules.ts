@@ -35,16 +35,16 @@ function modelOf(
     ...parts.units,
     '====',
   ].join('\n');
-  const others = specifications.map(({ modules }) => modules);
+  const instanceModules = specifications.map(({ modules }) => modules);
   return {
     root,
-    texts: Object.assign({ [root]: text, Helpers: helperModule }, ...others) as Model['texts'],
+    texts: Object.assign({ [root]: text, Helpers: helperModule }, ...instanceModules) as Model['texts'],
     cfg: [constants, ...specifications.flatMap(({ cfg }) => cfg), ...parts.cfg].join('\n'),
   };
 }
 
 /** One specification without instrumentation, with all its checks in the cfg file. */
-export function aloneModel(specification: Specification): Model {
+export function standaloneModel(specification: Specification): Model {
   const { number: n, units, symmetry, hasView, checksDeadlock } = specification;
   const property = `Property_${n} == First_${n} /\\ [][Step_${n}]_${vars}`;
   const spec = `Spec_${n} == Init_${n} /\\ [][Next_${n}]_${vars}`;
@@ -116,6 +116,6 @@ function instrumented({ number: n, units }: Specification): readonly string[] {
 
 /** A specification for a failure message: its modules other than the shared one, and its cfg file. */
 export function textOf(specification: Specification): string {
-  const { Helpers: _, ...texts } = aloneModel(specification).texts;
-  return [...Object.values(texts), aloneModel(specification).cfg].join('\n');
+  const { Helpers: _, ...texts } = standaloneModel(specification).texts;
+  return [...Object.values(texts), standaloneModel(specification).cfg].join('\n');
 }

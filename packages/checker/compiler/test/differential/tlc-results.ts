@@ -23,7 +23,7 @@ export const helpers: readonly string[] = [
 
 const preamble: readonly string[] = [...helpers, 'VARIABLE x', 'Init == x = 0', "Next == x' = x"];
 
-const first = preamble.length + 2;
+const firstLine = preamble.length + 2;
 
 function moduleOf(units: readonly string[]): string {
   return ['---- MODULE Expressions ----', ...preamble, ...units, '===='].join('\n');
@@ -33,11 +33,11 @@ const cfg = `CONSTANTS ${modelValuesInOrder.map((name) => `${name} = ${name}`).j
 
 /** A module in which expression number n is the operator `E<n>`, and its cfg. */
 export function expressionModel(expressions: readonly string[]): Model {
-  const text = moduleOf(expressions.map((one, index) => `E${index} == ${one}`));
+  const text = moduleOf(expressions.map((expression, index) => `E${index} == ${expression}`));
   return { root: 'Expressions', texts: { Expressions: text }, cfg };
 }
 
-const failed = /^Evaluating assumption line (\d+), .*failed\.\n(?<why>.*)$/su;
+const failedAssumption = /^Evaluating assumption line (\d+), .*failed\.\n(?<reason>.*)$/su;
 const printedLine = /^<<(\d+), (.*)>>$/su;
 
 /** TLC's results, from a single run: TLC continues after an ASSUME that it cannot evaluate. */
@@ -51,8 +51,8 @@ export async function tlcResults(tlc: Tlc, expressions: readonly string[]): Prom
     if (match !== null) results.set(Number(match[1]), valueOf(match[2] as string));
   }
   for (const message of outcome.errors) {
-    const match = failed.exec(message);
-    if (match !== null) results.set(Number(match[1]) - first, tlcError(match.groups?.['why'] ?? ''));
+    const match = failedAssumption.exec(message);
+    if (match !== null) results.set(Number(match[1]) - firstLine, tlcError(match.groups?.['reason'] ?? ''));
   }
   return expressions.map((expression, index) => {
     const result = results.get(index);

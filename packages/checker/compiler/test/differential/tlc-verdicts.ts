@@ -1,22 +1,22 @@
 import type { Tlc } from '../../../tlc/src/index.js';
 import { runTlcOnBatch } from './batch.js';
 import type { Specification } from './generate/specification.js';
-import { aloneModel } from './modules.js';
+import { standaloneModel } from './modules.js';
 import { tlcError } from './result.js';
 import { summarizeRun } from './summary.js';
 import { filesOf, tlcRun } from './tlc/tlc.js';
 import { endingText, type Verdict } from './verdict.js';
 
-/** TLC's verdicts. The specifications in `alone` get a run each, and the others run in batches. */
+/** TLC's verdicts. The specifications in `standalone` get a run each, and the others run in batches. */
 export async function tlcVerdicts(
   tlc: Tlc,
   specifications: readonly Specification[],
-  alone: ReadonlySet<number>,
+  standalone: ReadonlySet<number>,
 ): Promise<ReadonlyMap<number, Verdict>> {
   const verdicts = new Map<number, Verdict>();
   const batches = new Map<string, Specification[]>();
   for (const spec of specifications) {
-    if (alone.has(spec.number)) verdicts.set(spec.number, await runTlcAlone(tlc, spec));
+    if (standalone.has(spec.number)) verdicts.set(spec.number, await runTlcStandalone(tlc, spec));
     else {
       const name = spec.symmetry ?? String(spec.hasView);
       batches.set(name, [...(batches.get(name) ?? []), spec]);
@@ -28,8 +28,8 @@ export async function tlcVerdicts(
   return verdicts;
 }
 
-async function runTlcAlone(tlc: Tlc, specification: Specification): Promise<Verdict> {
-  const run = await tlcRun(tlc, 'Specification', filesOf(aloneModel(specification)));
+async function runTlcStandalone(tlc: Tlc, specification: Specification): Promise<Verdict> {
+  const run = await tlcRun(tlc, 'Specification', filesOf(standaloneModel(specification)));
   const summary = summarizeRun(run);
   if (summary !== undefined) {
     return { ending: endingText(summary), isConstant: summary.isConstant === true };

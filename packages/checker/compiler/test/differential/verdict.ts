@@ -1,15 +1,15 @@
 import type { EvalResult } from './result.js';
 import type { RunSummary } from './summary.js';
 
-/** Everything that a specification does, as strings that can be compared. Duplicates are significant. */
+/** The full behaviour of a specification, as strings that can be compared. Duplicates are significant. */
 export interface Behaviour {
   readonly initial: readonly string[];
   /** For each step: both states, whether it satisfies `Step`, and its action with parameters. */
   readonly steps: readonly string[];
   /** Each state with the values of the invariants in it, sorted and without duplicates. */
   readonly states: readonly string[];
-  /** The distinct states. Of those that VIEW or SYMMETRY merges, the first one found. */
-  readonly kept: readonly string[];
+  /** The distinct states. Where VIEW or SYMMETRY merges several, the first one found is listed. */
+  readonly distinctStates: readonly string[];
   /** The steps between distinct states that satisfy the constraints, with their action names. */
   readonly edges: readonly Edge[];
   /** `complete` with the counts, or the first violation with the length of its shortest counterexample. */
@@ -19,16 +19,16 @@ export interface Behaviour {
 }
 
 export interface Edge {
-  /** Both states. */
-  readonly between: string;
+  /** The source state and the target state. */
+  readonly endpoints: string;
   readonly action: string;
 }
 
 /** The behaviour of a specification, its error, or only its outcome. */
-export type Verdict = Behaviour | Exclude<EvalResult, { readonly value: string }> | Ended;
+export type Verdict = Behaviour | Exclude<EvalResult, { readonly value: string }> | StandaloneOutcome;
 
 /** The outcome of a specification that was run by itself. `isConstant` if TLC reported it before generating states. */
-export interface Ended {
+export interface StandaloneOutcome {
   readonly ending: string;
   readonly isConstant?: boolean;
 }

@@ -14,39 +14,39 @@ import { sortedSet, textOf } from '../../values/intern-table.js';
 import { elementsOf, isIn, setOf, sizeOf } from '../../values/primitives.js';
 import { type InternedValue, LazySet, type Value } from '../../values/types.js';
 
-/** What is known about a value before its step is generated. */
+/** The candidates for a value, as far as they are known before its step is generated. */
 export interface KnownValue {
   /** The candidate values. */
   readonly values: readonly TlaValue[];
   /** Whether the value may have more arguments or fields than the candidates. */
   readonly partial: boolean;
-  /** What is known about its entry for an argument. If absent, it is derived from `values`. */
+  /** The candidates for its entry at an argument. If absent, it is derived from `values`. */
   readonly at?: (argument: TlaValue) => KnownValue | undefined;
   /** Receives the elements of the set that the value is drawn from, if that set is small. */
   readonly range?: (elements: readonly TlaValue[]) => void;
 }
 
 /** A query for an engine compiled with the `asked` option. The engine may omit steps that contradict it. */
-export interface AskedSteps {
+export interface SuccessorQuery {
   /** The index of the action in `Engine.actions`, or undefined for all actions. */
   readonly action: number | undefined;
-  /** What is known about each parameter of the action. */
+  /** The candidates for each parameter of the action. */
   readonly parameters: readonly (KnownValue | undefined)[];
-  /** What is known about each variable in the next state. */
+  /** The candidates for each variable in the next state. */
   readonly after: readonly (KnownValue | undefined)[];
-  /** If a sample of the steps is enough: the total number of set elements to enumerate. Infinite sets are skipped. */
+  /** The enumeration budget, if a sample of the steps is enough: the total number of set elements. Infinite sets are skipped. */
   readonly some?: number | undefined;
-  /** Collects the reasons why there are no further steps. */
-  readonly notes?: StepNotes | undefined;
+  /** Collects diagnostics that explain why there are no further steps. */
+  readonly notes?: QueryDiagnostics | undefined;
 }
 
-/** Why a query did not find more steps. */
-export interface StepNotes {
-  /** Whether some sets were not enumerated. */
+/** Diagnostics that explain why a query did not find more steps. */
+export interface QueryDiagnostics {
+  /** Whether the enumeration budget ran out, so that some sets were skipped. */
   leftOut: boolean;
   /**
-   * For each location at which the specification draws from a set: a known value that is not in that set, or undefined
-   * if one is. A location may be evaluated several times, with different sets.
+   * The results of membership tests. For each location at which the specification draws from a set: a candidate value that is not
+   * in that set, or undefined if any candidate is in it. A location may be evaluated several times, with different sets.
    */
   readonly taken: Map<
     string,
@@ -54,18 +54,18 @@ export interface StepNotes {
   >;
 }
 
-interface ActiveQuery extends AskedSteps {
+interface ActiveQuery extends SuccessorQuery {
   budget: number;
 }
 
 let activeQuery: ActiveQuery = { action: undefined, parameters: [], after: [], budget: 0 };
 
-/** While `find` runs, restricts engines compiled with the `asked` option to the steps that match a query. */
-export function askFor<T>(steps: AskedSteps, find: () => T): T {
+/** While `generate` runs, restricts engines compiled with the `asked` option to the steps that match a query. */
+export function withSuccessorQuery<T>(query: SuccessorQuery, generate: () => T): T {
   const outer = activeQuery;
-  activeQuery = { ...steps, budget: steps.some ?? 0 };
+  activeQuery = { ...query, budget: query.some ?? 0 };
   try {
-    return find();
+    return generate();
   } finally {
     activeQuery = outer;
   }
@@ -74,13 +74,13 @@ export function askFor<T>(steps: AskedSteps, find: () => T): T {
 type Known = KnownValue | undefined;
 
 /** The operators through which a specialized plan reads the query. */
-export type QueryOperator = 'isAsked' | 'among' | 'parameter' | 'after' | 'tuple' | PartOperator;
-/** The operators that derive what is known about a component of a value. */
-type PartOperator = 'element' | 'negative' | 'at' | 'entry' | 'less';
+export type QueryOperator = 'isQueriedAction' | 'restrict' | 'parameter' | 'after' | 'tuple' | PartOperator;
+/** The operators that derive the candidates for a component of a value. */
+type PartOperator = 'element' | 'negative' | 'at' | 'entry' | 'minus';
 
 const operators: Readonly<Record<QueryOperator, (...operands: never[]) => unknown>> = {
-  isAsked: (action: number) => action === (activeQuery.action ?? -1),
-  among,
+  isQueriedAction: (action: number) => action === (activeQuery.action ?? -1),
+  restrict,
   parameter: (index: number) => activeQuery.parameters[index],
   after: (index: number) => activeQuery.after[index],
   tuple: knownTuple,
@@ -89,10 +89,10 @@ const operators: Readonly<Record<QueryOperator, (...operands: never[]) => unknow
   at: withFallibleOperand((known, argument) => knownEntry(known, toTla(argument))),
   /** Like `at`, but nothing is known if the argument is outside the domain. */
   entry: withFallibleOperand((known, argument) => {
-    const found = knownEntry(known, toTla(argument));
-    return found?.values.length === 0 && !found.partial ? undefined : found;
+    const entry = knownEntry(known, toTla(argument));
+    return entry?.values.length === 0 && !entry.partial ? undefined : entry;
   }),
-  less: withFallibleOperand((known, other) => mapKnown(known, (value) => difference(value, other))),
+  minus: withFallibleOperand((known, other) => mapKnown(known, (value) => difference(value, other))),
 };
 
 /** The name of a query operator in the IR. It cannot clash with a TLA+ name. */
@@ -124,7 +124,7 @@ function mapKnown(known: Known, change: (value: TlaValue) => readonly TlaValue[]
   return { values: known.values.flatMap(change), partial: false };
 }
 
-/** @param parts what is known about each component, followed by a span */
+/** @param parts the candidates for each component, followed by a span */
 function knownTuple(...parts: readonly unknown[]): Known {
   const candidates = (parts.slice(0, -1) as readonly Known[]).map((known) =>
     known?.partial === false ? known.values : undefined,
@@ -144,14 +144,14 @@ function knownEntry(known: KnownValue, argument: TlaValue): Known {
 
 function valueAt(value: TlaValue, argument: TlaValue): readonly TlaValue[] {
   if (typeof value !== 'object' || value instanceof TlaSet) return [];
-  const found = isTuple(value)
+  const entry = isTuple(value)
     ? value[Number(argument) - 1]
     : value instanceof TlaFunction
       ? value.values[value.indexOf(argument)]
       : typeof argument === 'string' && Object.hasOwn(value, argument)
         ? value[argument]
         : undefined;
-  return found === undefined ? [] : [found];
+  return entry === undefined ? [] : [entry];
 }
 
 /** Larger sets are not enumerated if something is known about the element. */
@@ -161,10 +161,10 @@ const maxScannedElements = 10_000;
  * The elements of a set that may lead to a matching step.
  *
  * @param name the name of the bound variable
- * @param rest what is known about it from each source, followed by the span of the set
+ * @param rest its candidates from each source, followed by the span of the set
  * @throws InputError `limit` if the set is too large to enumerate and the element cannot be inferred
  */
-function among(name: Value, set: Value, ...rest: readonly unknown[]): Value {
+function restrict(name: Value, set: Value, ...rest: readonly unknown[]): Value {
   const span = rest.at(-1) as Span;
   const known = (rest.slice(0, -1) as readonly Known[]).filter((source) => source !== undefined);
   const exact = known.find(({ partial }) => !partial);
@@ -173,10 +173,10 @@ function among(name: Value, set: Value, ...rest: readonly unknown[]): Value {
   const [part] = known;
   if (size <= maxScannedElements) part?.range?.(elementsOf(set, span).map((element) => toTla(element)));
   if (part !== undefined && part.range === undefined && size > maxScannedElements) {
-    const found = membersIn(part.values, name, set, span);
-    const isExact = part.values.length > 0 && !part.values.some((value) => mayHaveMore(value, set, span));
+    const members = membersIn(part.values, name, set, span);
+    const isExact = part.values.length > 0 && !part.values.some((value) => mayBePartial(value, set, span));
     // If the set cannot be enumerated, assume that an element equal to the recorded value is the intended one.
-    if (isExact || (found.items.length > 0 && size > maxEnumeratedElements)) return found;
+    if (isExact || (members.items.length > 0 && size > maxEnumeratedElements)) return members;
   }
   if (activeQuery.some !== undefined) return withinBudget(set, size);
   if (size <= maxEnumeratedElements) return set;
@@ -195,16 +195,16 @@ function among(name: Value, set: Value, ...rest: readonly unknown[]): Value {
 }
 
 /** Whether a value may be a partial record of an element of the set, with arguments or fields missing at any depth. */
-function mayHaveMore(value: TlaValue, set: Value, span: Span): boolean {
+function mayBePartial(value: TlaValue, set: Value, span: Span): boolean {
   if (!(value instanceof TlaFunction)) return false;
   const { parts, ranges: rangesOf } = set instanceof LazySet ? set.description : {};
-  if (parts !== undefined) return parts.some((part) => mayHaveMore(value, part, span));
+  if (parts !== undefined) return parts.some((part) => mayBePartial(value, part, span));
   if (rangesOf === undefined) return true;
   const ranges = rangesOf();
   const isPart = value.domain.every((argument, index) => {
     const range = ranges.get(fromTla(argument, span));
     const inner = value.values[index] as TlaValue;
-    return range !== undefined && (isMember(inner, range, span) || mayHaveMore(inner, range, span));
+    return range !== undefined && (isMember(inner, range, span) || mayBePartial(inner, range, span));
   });
   return isPart && !isMember(value, set, span);
 }
@@ -222,16 +222,16 @@ function withinBudget(set: Value, size: number): Value {
 
 /** The values that are members of a set. */
 function membersIn(values: readonly TlaValue[], name: Value, set: Value, span: Span): InternedValue {
-  const found = values.filter((value) => isMember(value, set, span)).map((value) => fromTla(value, span));
+  const members = values.filter((value) => isMember(value, set, span)).map((value) => fromTla(value, span));
   const [value] = values;
   if (value !== undefined && activeQuery.notes !== undefined) {
-    const { taken } = activeQuery.notes;
+    const { taken: locations } = activeQuery.notes;
     const text = textOf(name as InternedValue);
     const location = `${text} ${span.line}:${span.column}`;
-    if (found.length > 0) taken.set(location, undefined);
-    else if (!taken.has(location)) taken.set(location, { name: text, value, span });
+    if (members.length > 0) locations.set(location, undefined);
+    else if (!locations.has(location)) locations.set(location, { name: text, value, span });
   }
-  return setOf(found, span);
+  return setOf(members, span);
 }
 
 /**

@@ -9,20 +9,23 @@ import { type QueryOperator, queryOperatorName } from './operators.js';
 /**
  * Specializes a specification for goal-directed successor generation. Its engine can then generate the steps of a
  * single action, using known parameter values instead of enumerating their sets: `\E n \in Nat : Add(n)` has one step
- * for a known n. `askFor` sets the query.
+ * for a known n. `withSuccessorQuery` sets the query.
  *
  * A step can be selected by its own action (`Change`), or by an enclosing one, as in `Fill(n) == n > 0 /\ Change(n)`.
  *
  * @param formals the parameter names of each action
  */
-export function askable(lowered: Lowered, formals: ReadonlyMap<string, readonly string[]>): Lowered {
+export function specializeForQueries(
+  lowered: Lowered,
+  formals: ReadonlyMap<string, readonly string[]>,
+): Lowered {
   const { next, lowering } = lowered;
   if (next === undefined) return lowered;
   const { span } = next;
   const actions = actionsOf(next, lowered.actions, formals);
   const plans = [next, ...actions.map(({ name }) => sliceToAction(next, name, new Set()) ?? emptyPlan(next))];
   const branches = plans.map((plan, index): Plan => {
-    const condition = queryCall('isAsked', constant(index - 1, span));
+    const condition = queryCall('isQueriedAction', constant(index - 1, span));
     return { step: 'when', condition, next: restrictLoops(plan, lowering), span };
   });
   return { ...lowered, actions, next: { step: 'either', branches, span } };
@@ -35,19 +38,19 @@ function emptyPlan({ span }: Plan): Plan {
 /** The actions that label steps and those that enclose them, except the next-state relation itself. */
 function actionsOf(
   next: Plan,
-  known: readonly ActionName[],
+  labelling: readonly ActionName[],
   formals: ReadonlyMap<string, readonly string[]>,
 ): readonly ActionName[] {
-  const found = new Map(known.map((action) => [action.name, action]));
+  const actions = new Map(labelling.map((action) => [action.name, action]));
   for (const labels of labelsIn(next).map(enclosingLabels)) {
     for (const { action, parameters } of labels) {
       const names = formals.get(action);
-      if (action === labels.at(-1)?.action || found.has(action) || names?.length !== parameters.length)
+      if (action === labels.at(-1)?.action || actions.has(action) || names?.length !== parameters.length)
         continue;
-      found.set(action, { name: action, formals: names });
+      actions.set(action, { name: action, formals: names });
     }
   }
-  return [...found.values()];
+  return [...actions.values()];
 }
 
 /**
@@ -63,9 +66,9 @@ function sliceToAction(plan: Plan, action: string, dead: ReadonlySet<number>): P
   if (plan.step === 'goto') return dead.has(plan.id) ? undefined : plan;
   const rest = plan.step === 'join' ? plan.rest : plan.step === 'every' ? plan.next : undefined;
   const steps = rest && sliceToAction(rest, action, dead);
-  const within = rest && !steps && 'id' in plan ? new Set([...dead, plan.id]) : dead;
+  const deadInside = rest && !steps && 'id' in plan ? new Set([...dead, plan.id]) : dead;
   const parts = new Map(
-    subplans(plan).map((part) => [part, part === rest ? steps : sliceToAction(part, action, within)]),
+    subplans(plan).map((part) => [part, part === rest ? steps : sliceToAction(part, action, deadInside)]),
   );
   const hasSteps = [...parts.values()].some((part) => part !== undefined);
   return hasSteps ? withSubplans(plan, (part) => parts.get(part) ?? emptyPlan(part)) : undefined;
@@ -73,7 +76,7 @@ function sliceToAction(plan: Plan, action: string, dead: ReadonlySet<number>): P
 
 /** Restricts each loop of a plan to the elements that the query allows. */
 function restrictLoops(plan: Plan, lowering: Lowering): Plan {
-  // The query says nothing about the intermediate state of `A \cdot B`.
+  // The query does not constrain the intermediate state of `A \cdot B`.
   if (plan.step === 'between') return plan;
   const inner = withSubplans(plan, (part) => restrictLoops(part, lowering));
   return inner.step === 'each' ? restrictLoop(inner, lowering) : inner;
@@ -95,7 +98,7 @@ function restrictLoop(plan: Plan<'each'>, lowering: Lowering): Plan {
   }
   const names = locals.map(({ name }) => name).join(', ');
   const name = constant(tuple ? `<<${names}>>` : names, span);
-  return { ...plan, bound: { ...bound, set: queryCall('among', name, set, ...inferred) } };
+  return { ...plan, bound: { ...bound, set: queryCall('restrict', name, set, ...inferred) } };
 }
 
 /**
@@ -104,13 +107,11 @@ function restrictLoop(plan: Plan<'each'>, lowering: Lowering): Plan {
  * be inferred.
  */
 function inferBindings({ locals, tuple }: FormulaBound, next: Plan, lowering: Lowering): readonly Formula[] {
-  const initial = { lowering, later: new Set(locals), aliases: new Map(), jumpTargets: new Map() };
+  const initial = { lowering, innerNames: new Set(locals), aliases: new Map(), jumpTargets: new Map() };
   const parts = locals.map((local) => infer(next, { ...initial, local }) ?? []);
   if (!tuple) return parts[0] ?? [];
-  const [first, ...others] = parts.flatMap(([item]) => item ?? []);
-  return first === undefined || others.length + 1 < parts.length
-    ? []
-    : [queryCall('tuple', first, ...others)];
+  const [first, ...rest] = parts.flatMap(([item]) => item ?? []);
+  return first === undefined || rest.length + 1 < parts.length ? [] : [queryCall('tuple', first, ...rest)];
 }
 
 /** The formulas that infer a local. Undefined if no step is reachable. */
@@ -120,8 +121,8 @@ interface InferenceScope {
   readonly lowering: Lowering;
   readonly local: Local;
   /** The names that are bound together with the local, or inside its scope. */
-  readonly later: ReadonlySet<Name>;
-  /** The names in `later` that are aliases of a formula: definitions, and `c` in `\E c \in {x}`. */
+  readonly innerNames: ReadonlySet<Name>;
+  /** The names in `innerNames` that are aliases of a formula: definitions, and `c` in `\E c \in {x}`. */
   readonly aliases: ReadonlyMap<Name, Formula>;
   /** The result for each jump target. */
   readonly jumpTargets: ReadonlyMap<number, Inferences>;
@@ -136,9 +137,11 @@ function infer(plan: Plan, scope: InferenceScope): Inferences {
       );
     }
     case 'assign': {
-      const others = infer(plan.next, scope);
+      const otherInferences = infer(plan.next, scope);
       const known = queryCall('after', constant(plan.variable, plan.span));
-      return others && [...others, ...solve(expandAliases(plan.value, scope), known, scope)];
+      return (
+        otherInferences && [...otherInferences, ...solve(expandAliases(plan.value, scope), known, scope)]
+      );
     }
     case 'either':
       return onAllPaths(plan.branches.map((branch) => infer(branch, scope)));
@@ -153,8 +156,8 @@ function infer(plan: Plan, scope: InferenceScope): Inferences {
       return scope.jumpTargets.get(plan.id);
     case 'each': {
       const { locals, set, tuple } = plan.bound;
-      const [only, another] = tuple ? [] : elementsOf(set);
-      return infer(plan.next, enterScope(scope, locals, another === undefined ? only : undefined));
+      const [first, second] = tuple ? [] : elementsOf(set);
+      return infer(plan.next, enterScope(scope, locals, second === undefined ? first : undefined));
     }
     case 'bind': {
       const inner = plan.definitions.reduce((outer, definition) => {
@@ -182,7 +185,7 @@ function enterScope(
   const added = formula === undefined ? [] : names.map((name) => [name, formula] as const);
   return {
     ...scope,
-    later: new Set([...scope.later, ...names]),
+    innerNames: new Set([...scope.innerNames, ...names]),
     aliases: new Map([...scope.aliases, ...added]),
   };
 }
@@ -224,8 +227,8 @@ function solveBuiltin(value: Formula<'builtin'>, known: Formula, scope: Inferenc
   const { name, arguments: operands, span } = value;
   const [left, right] = operands as [Formula, Formula];
   /** Solves for one operand of a sum, if the other can be evaluated before the loop. */
-  const without = (other: Formula, part: Formula): readonly Formula[] =>
-    isLoopInvariant(other, scope) ? solve(part, lazyQueryCall('less', known, other), scope) : [];
+  const solveOperand = (other: Formula, part: Formula): readonly Formula[] =>
+    isLoopInvariant(other, scope) ? solve(part, lazyQueryCall('minus', known, other), scope) : [];
   switch (name) {
     case '\\cup':
       // Each element of an added literal set is in the union. Nothing follows for the other operand.
@@ -235,7 +238,7 @@ function solveBuiltin(value: Formula<'builtin'>, known: Formula, scope: Inferenc
       return isLoopInvariant(left, scope) ? solve(right, lazyQueryCall('at', known, last), scope) : [];
     }
     case '+':
-      return [...without(left, right), ...without(right, left)];
+      return [...solveOperand(left, right), ...solveOperand(right, left)];
     case '-':
       return solve(builtin('+', [left, builtin('-.', [right], span)], span), known, scope);
     case '-.':
@@ -248,9 +251,9 @@ function solveBuiltin(value: Formula<'builtin'>, known: Formula, scope: Inferenc
 /** `[f EXCEPT ![k] = e]`, if f and k can be evaluated before the loop. */
 function solveExcept(formula: Formula<'except'>, known: Formula, scope: InferenceScope): readonly Formula[] {
   const { function: f, updates, span } = formula;
-  const [update, another] = updates;
-  const [argument, deeper] = update?.path ?? [];
-  if (update === undefined || another !== undefined || argument === undefined || deeper !== undefined)
+  const [update, second] = updates;
+  const [argument, secondArgument] = update?.path ?? [];
+  if (update === undefined || second !== undefined || argument === undefined || secondArgument !== undefined)
     return [];
   if (!isLoopInvariant(argument, scope) || !isLoopInvariant(f, scope)) return [];
   const old: Formula = { op: 'apply', function: f, argument, span };
@@ -260,23 +263,25 @@ function solveExcept(formula: Formula<'except'>, known: Formula, scope: Inferenc
 }
 
 /** Whether a formula can be evaluated before the local is bound. */
-function isLoopInvariant(formula: Formula, { lowering, local, later }: InferenceScope): boolean {
-  const isLater = [...lowering.facts.free(formula)].some((name) => name === local || later.has(name));
-  return !isLater && lowering.facts.reads(formula).next.size === 0;
+function isLoopInvariant(formula: Formula, { lowering, local, innerNames }: InferenceScope): boolean {
+  const usesInnerName = [...lowering.facts.free(formula)].some(
+    (name) => name === local || innerNames.has(name),
+  );
+  return !usesInnerName && lowering.facts.reads(formula).next.size === 0;
 }
 
 /** The elements of a literal set, even if its loop has already been restricted. */
 function elementsOf(set: Formula): readonly Formula[] {
-  if (set.op === 'builtin' && set.name === queryOperatorName('among'))
+  if (set.op === 'builtin' && set.name === queryOperatorName('restrict'))
     return elementsOf(set.arguments[1] as Formula);
   return set.op === 'set' ? set.elements : [];
 }
 
 /** The formulas that infer the local on all paths. */
 function onAllPaths(paths: readonly Inferences[]): Inferences {
-  const [first, ...others] = paths.filter((path) => path !== undefined);
-  const texts = others.map((other) => new Set(other.map(structuralKey)));
-  return first?.filter((formula) => texts.every((known) => known.has(structuralKey(formula))));
+  const [first, ...rest] = paths.filter((path) => path !== undefined);
+  const texts = rest.map((other) => new Set(other.map(structuralKey)));
+  return first?.filter((formula) => texts.every((keys) => keys.has(structuralKey(formula))));
 }
 
 /** A call of a query operator. */
@@ -285,7 +290,7 @@ function queryCall(name: QueryOperator, ...operands: readonly [Formula, ...Formu
 }
 
 /** Applies a query operator to an operand that is evaluated lazily. */
-function lazyQueryCall(name: 'at' | 'entry' | 'less', known: Formula, body: Formula): Formula {
+function lazyQueryCall(name: 'at' | 'entry' | 'minus', known: Formula, body: Formula): Formula {
   return queryCall(name, known, { op: 'lambda', parameters: [], body, span: body.span });
 }
 

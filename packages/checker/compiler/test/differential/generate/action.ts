@@ -44,14 +44,14 @@ const forms: readonly ((writer: Writer, goal: Goal) => string)[] = [
     const [name, type] = [newName(writer, 'd'), someType(expressions(writer))];
     return `(LET ${name} == ${expression(expressions(writer), type)} IN ${action(withTerms(writer, { text: name, type }), goal)})`;
   },
-  partly,
-  partly,
-  optionally,
+  assignInSequence,
+  assignInSequence,
+  assignOptionally,
   assignments,
 ];
 
 /** Assigns one variable, and then the rest, which may read it. */
-function partly(writer: Writer, goal: Goal): string {
+function assignInSequence(writer: Writer, goal: Goal): string {
   const [variable, ...remaining] = shuffled(writer, goal.remaining);
   if (variable === undefined) return guard(writer);
   const first = action(writer, { ...goal, remaining: [variable] });
@@ -60,7 +60,7 @@ function partly(writer: Writer, goal: Goal): string {
 }
 
 /** Assignments that only some paths make, followed by an action that either compares or assigns these variables. */
-function optionally(writer: Writer, goal: Goal): string {
+function assignOptionally(writer: Writer, goal: Goal): string {
   const optional = goal.remaining.map((variable) => {
     const [condition, assigned] = [guard(writer), assignment(expressions(writer), variable, goal)];
     return writer.random.pick([

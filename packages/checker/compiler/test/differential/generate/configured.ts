@@ -4,39 +4,39 @@ import { integer, modelValue, scalars, string, type Type } from './type.js';
 import { newName, oneIn, type Term, type Writer, withTerms } from './writer.js';
 
 /** Constants and definitions that the cfg file sets or overrides. */
-export interface Configured {
+export interface CfgOverrides {
   readonly units: readonly string[];
   readonly cfg: readonly string[];
   /** The names that expressions may use. */
-  readonly known: readonly Term[];
+  readonly terms: readonly Term[];
 }
 
-const none: Configured = { units: [], cfg: [], known: [] };
+const noOverrides: CfgOverrides = { units: [], cfg: [], terms: [] };
 
 /**
  * A random selection of: a constant with a value or a definition, a constant operator, and definitions that are
  * overridden.
  */
-export function configured(writer: Writer, number: number): Configured {
-  const found = forms.flatMap((form) => (oneIn(writer, 4) ? [form(writer, number)] : []));
-  return found.reduce(
+export function cfgOverrides(writer: Writer, number: number): CfgOverrides {
+  const selected = forms.flatMap((form) => (oneIn(writer, 4) ? [form(writer, number)] : []));
+  return selected.reduce(
     (all, part) => ({
       units: [...all.units, ...part.units],
       cfg: [...all.cfg, ...part.cfg],
-      known: [...all.known, ...part.known],
+      terms: [...all.terms, ...part.terms],
     }),
-    none,
+    noOverrides,
   );
 }
 
-const forms: readonly ((writer: Writer, number: number) => Configured)[] = [
+const forms: readonly ((writer: Writer, number: number) => CfgOverrides)[] = [
   (writer, number) => {
     const [value, type] = writer.random.pick(configValues);
     const name = `C_${number}`;
     return {
       units: [`CONSTANT ${name}`],
       cfg: [`CONSTANT ${name} = ${value}`],
-      known: [{ text: name, type }],
+      terms: [{ text: name, type }],
     };
   },
   (writer, number) => {
@@ -44,7 +44,7 @@ const forms: readonly ((writer: Writer, number: number) => Configured)[] = [
     return {
       units: [`CONSTANT ${name}`, `${replacement} == ${constant(writer, type)}`],
       cfg: [`CONSTANT ${name} <- ${replacement}`],
-      known: [{ text: name, type }],
+      terms: [{ text: name, type }],
     };
   },
   (writer, number) => operator(writer, { name: `F_${number}`, isConstant: true }),
@@ -55,7 +55,7 @@ const forms: readonly ((writer: Writer, number: number) => Configured)[] = [
     return {
       units: [`${name} == ${leaf({ ...writer, depth: 0 }, type, expression)}`],
       cfg: [`CONSTANT ${name} = ${value}`],
-      known: [{ text: name, type }],
+      terms: [{ text: name, type }],
     };
   },
 ];
@@ -74,7 +74,7 @@ const configValues: readonly (readonly [string, Type])[] = [
 function operator(
   writer: Writer,
   { name, isConstant }: { readonly name: string; readonly isConstant: boolean },
-): Configured {
+): CfgOverrides {
   const [from, to] = [writer.random.pick(scalars), writer.random.pick(scalars)];
   const parameter = newName(writer);
   const body = (): string => constant(withTerms(writer, { text: parameter, type: from }), to);
@@ -85,7 +85,7 @@ function operator(
       `${replacement}(${parameter}) == ${body()}`,
     ],
     cfg: [`CONSTANT ${name} <- ${replacement}`],
-    known: [{ text: `${name}(${argument})`, type: to }],
+    terms: [{ text: `${name}(${argument})`, type: to }],
   };
 }
 

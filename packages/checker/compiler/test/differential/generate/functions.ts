@@ -32,7 +32,7 @@ const unsafeSequenceForms: readonly Form[] = [
 ];
 
 export function sequences(writer: Writer, of: Type, write: Write): string {
-  return writer.random.pick(writer.safe ? sequenceForms : unsafeSequenceForms)(
+  return writer.random.pick(writer.avoidsErrors ? sequenceForms : unsafeSequenceForms)(
     writer,
     { kind: 'sequence', of },
     of,

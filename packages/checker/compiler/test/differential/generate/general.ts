@@ -4,18 +4,31 @@ import { newName, someType, type Writer, withTerms } from './writer.js';
 
 /** Forms that exist for every type: IF, CASE, LET, CHOOSE, a component of a tuple, and operator calls. */
 export function general(writer: Writer, type: Type, write: Write): string {
-  return writer.random.pick(writer.safe ? safeForms : [...safeForms, choice, part])(writer, type, write);
+  return writer.random.pick(writer.avoidsErrors ? safeForms : [...safeForms, choice, component])(
+    writer,
+    type,
+    write,
+  );
 }
 
-const safeForms = [conditional, cases, local, localOperator, applied, higherOrder, recursiveLocal];
+const safeForms = [
+  conditional,
+  caseExpression,
+  local,
+  localOperator,
+  operatorCall,
+  higherOrder,
+  recursiveLocal,
+];
 
 function conditional(writer: Writer, type: Type, write: Write): string {
   return `(IF ${write(writer, boolean)} THEN ${write(writer, type)} ELSE ${write(writer, type)})`;
 }
 
-function cases(writer: Writer, type: Type, write: Write): string {
+function caseExpression(writer: Writer, type: Type, write: Write): string {
   const arm = (): string => `${write(writer, boolean)} -> ${write(writer, type)}`;
-  const other = !writer.safe && writer.random.below(4) === 0 ? '' : ` [] OTHER -> ${write(writer, type)}`;
+  const other =
+    !writer.avoidsErrors && writer.random.below(4) === 0 ? '' : ` [] OTHER -> ${write(writer, type)}`;
   return `(CASE ${arm()} [] ${arm()}${other})`;
 }
 
@@ -55,7 +68,7 @@ function choice(writer: Writer, type: Type, write: Write): string {
 }
 
 /** Selects a component of this type from a tuple, record, sequence or function. */
-function part(writer: Writer, type: Type, write: Write): string {
+function component(writer: Writer, type: Type, write: Write): string {
   const { random } = writer;
   switch (random.below(4)) {
     case 0:
@@ -71,7 +84,7 @@ function part(writer: Writer, type: Type, write: Write): string {
   }
 }
 
-function applied(writer: Writer, type: Type, write: Write): string {
+function operatorCall(writer: Writer, type: Type, write: Write): string {
   return writer.random.pick([
     () => `Second(${write(writer, someType(writer))}, ${write(writer, type)})`,
     () => `If(${write(writer, boolean)}, ${write(writer, type)}, ${write(writer, type)})`,

@@ -6,28 +6,28 @@ import { boolean, scalars, type Type } from './type.js';
 import { newName, oneIn, someType, type Term, type Writer, withTerms } from './writer.js';
 
 /** A constant or variable of an instantiated module, and its substitution. */
-export interface Declared {
+export interface Declaration {
   readonly name: string;
   readonly replacement: string;
   /** The terms through which the module's expressions can read it. */
-  readonly known: (name: string) => readonly Term[];
+  readonly termsOf: (name: string) => readonly Term[];
   /** Set if the module's action assigns it. */
   readonly variable?: Variable;
 }
 
 /** An instantiated module, the module that it instantiates in turn, and the terms and action that it offers. */
-export interface Inner {
+export interface InnerModule {
   readonly modules: { readonly [name: string]: string };
-  readonly ofStates: (prefix: string) => readonly Term[];
-  readonly ofSteps: (prefix: string) => readonly Term[];
+  readonly stateTerms: (prefix: string) => readonly Term[];
+  readonly stepTerms: (prefix: string) => readonly Term[];
   readonly action: Pick<ActionUse, 'parameter'>;
   readonly term: Type;
 }
 
-export interface Outline {
+export interface ModuleOutline {
   readonly number: number;
-  readonly constant: Declared;
-  readonly declared: readonly Declared[];
+  readonly constant: Declaration;
+  readonly declared: readonly Declaration[];
   readonly hasAction: boolean;
 }
 
@@ -38,17 +38,19 @@ function moduleText(name: string, units: readonly string[]): string {
 }
 
 /** Module `I_n`, in which `K_n` is an instance of `N_n`. */
-export function innerModule(writer: Writer, { number, constant, declared, hasAction }: Outline): Inner {
+export function innerModule(
+  writer: Writer,
+  { number, constant, declared, hasAction }: ModuleOutline,
+): InnerModule {
   const state = (prime: '' | "'"): readonly Term[] =>
-    declared.flatMap(({ name, known }) => known(`${name}${prime}`));
-  const base: Writer = { ...writer, known: [...constant.known(constant.name), ...state('')] };
+    declared.flatMap(({ name, termsOf }) => termsOf(`${name}${prime}`));
+  const base: Writer = { ...writer, terms: [...constant.termsOf(constant.name), ...state('')] };
   const deep = deepModule(base, number);
-  const within = withTerms(base, ...deep.known);
-  const after = withTerms(within, ...state("'"));
+  const stateWriter = withTerms(base, ...deep.terms);
+  const stepWriter = withTerms(stateWriter, ...state("'"));
   const parameter = newName(writer, 'u');
   const [parameterType, term] = [writer.random.pick(scalars), someType({ ...writer, depth: 1 })];
-  const knowsParameter = (outer: Writer): Writer =>
-    withTerms(outer, { text: parameter, type: parameterType });
+  const withParameter = (outer: Writer): Writer => withTerms(outer, { text: parameter, type: parameterType });
   const remaining = declared.flatMap(({ variable }) => (variable === undefined ? [] : [variable]));
   const goal = { prime: "'", remaining } as const;
   const units = [
@@ -56,25 +58,25 @@ export function innerModule(writer: Writer, { number, constant, declared, hasAct
     `CONSTANT ${constant.name}`,
     `VARIABLES ${declared.map(({ name }) => name).join(', ')}`,
     deep.unit,
-    `Test_${number}(${parameter}) == ${expression({ ...knowsParameter(within), depth: 2 }, boolean)}`,
-    `Term_${number} == ${expression({ ...within, depth: 2 }, term)}`,
-    `Move_${number}(${parameter}) == ${expression({ ...knowsParameter(after), depth: 2 }, boolean)}`,
+    `Test_${number}(${parameter}) == ${expression({ ...withParameter(stateWriter), depth: 2 }, boolean)}`,
+    `Term_${number} == ${expression({ ...stateWriter, depth: 2 }, term)}`,
+    `Move_${number}(${parameter}) == ${expression({ ...withParameter(stepWriter), depth: 2 }, boolean)}`,
     ...(hasAction
-      ? [`Act_${number}(${parameter}) == ${action({ ...knowsParameter(within), depth: 2 }, goal)}`]
+      ? [`Act_${number}(${parameter}) == ${action({ ...withParameter(stateWriter), depth: 2 }, goal)}`]
       : []),
   ];
-  const simple = leaf({ ...writer, depth: 0, known: [] }, parameterType, expression);
+  const simple = leaf({ ...writer, depth: 0, terms: [] }, parameterType, expression);
   return {
     modules: { [`I_${number}`]: moduleText(`I_${number}`, units), ...deep.modules },
-    ofStates: (prefix) => [
+    stateTerms: (prefix) => [
       {
         text: `${prefix}Test_${number}(${expression({ ...writer, depth: 1 }, parameterType)})`,
         type: boolean,
       },
       { text: `${prefix}Term_${number}`, type: term },
-      ...deep.known.map(({ text, type }) => ({ text: `${prefix}${text}`, type })),
+      ...deep.terms.map(({ text, type }) => ({ text: `${prefix}${text}`, type })),
     ],
-    ofSteps: (prefix) => [
+    stepTerms: (prefix) => [
       { text: `${prefix}Move_${number}(${simple})`, type: boolean },
       { text: `(${prefix}Term_${number})'`, type: term },
     ],
@@ -87,7 +89,7 @@ export function innerModule(writer: Writer, { number, constant, declared, hasAct
 function deepModule(
   writer: Writer,
   number: number,
-): { readonly modules: Inner['modules']; readonly unit: string; readonly known: readonly Term[] } {
+): { readonly modules: InnerModule['modules']; readonly unit: string; readonly terms: readonly Term[] } {
   const [type, parameterType, variableType] = [
     writer.random.pick(scalars),
     writer.random.pick(scalars),
@@ -96,7 +98,7 @@ function deepModule(
   const parameter = newName(writer, 'u');
   const isParameterised = oneIn(writer, 3);
   const inner = withTerms(
-    { ...writer, known: [] },
+    { ...writer, terms: [] },
     { text: 'vx', type: variableType },
     { text: parameter, type: parameterType },
   );
@@ -105,7 +107,7 @@ function deepModule(
     { ...(name === undefined ? writer : withTerms(writer, { text: name, type })), depth: 1 },
     variableType,
   );
-  const simple = (of: Type): string => leaf({ ...writer, depth: 0, known: [] }, of, expression);
+  const simple = (of: Type): string => leaf({ ...writer, depth: 0, terms: [] }, of, expression);
   const units = [
     ...head,
     'VARIABLE vx',
@@ -114,7 +116,7 @@ function deepModule(
   return {
     modules: { [`N_${number}`]: moduleText(`N_${number}`, units) },
     unit: `K_${number}${name === undefined ? '' : `(${name})`} == INSTANCE N_${number} WITH vx <- ${replacement}`,
-    known: [
+    terms: [
       {
         text: `K_${number}${name === undefined ? '' : `(${simple(type)})`}!Deep_${number}(${simple(parameterType)})`,
         type: boolean,

@@ -1,19 +1,19 @@
 import type { Variable } from './action.js';
 import { termsFor } from './domain.js';
 import { expression } from './expression.js';
-import { type Declared, innerModule } from './inner-module.js';
+import { type Declaration, innerModule } from './inner-module.js';
 import { leaf } from './leaf.js';
 import type { ActionUse } from './next.js';
 import { scalars, type Type } from './type.js';
 import { newName, oneIn, someType, type Term, type Writer } from './writer.js';
 
 /** An INSTANCE with its modules, and the terms that it offers to the root module. */
-export interface Instanced {
+export interface GeneratedInstance {
   readonly modules: { readonly [name: string]: string };
   readonly units: readonly string[];
   readonly cfg: readonly string[];
-  readonly ofStates: readonly Term[];
-  readonly ofSteps: readonly Term[];
+  readonly stateTerms: readonly Term[];
+  readonly stepTerms: readonly Term[];
   /** An action that assigns every variable. */
   readonly action: ActionUse | undefined;
 }
@@ -27,35 +27,37 @@ interface Root {
  * An INSTANCE in a random form: named, parameterized or unnamed; LOCAL or not; with explicit or implicit substitutions.
  * Its module instantiates another.
  */
-export function instanced(writer: Writer, root: Root): Instanced {
+export function generateInstance(writer: Writer, root: Root): GeneratedInstance {
   const { number } = root;
   const form = writer.random.pick(['named', 'named', 'parameterised', 'unnamed'] as const);
   const parameter = form === 'parameterised' ? newName(writer, 'w') : undefined;
   const type = writer.random.pick(scalars);
   const hasAction = oneIn(writer, 2);
   const isImplicit = hasAction && oneIn(writer, 3);
-  const constant: Declared = {
+  const constant: Declaration = {
     name: 'kk',
-    replacement: parameter ?? expression({ ...writer, known: [], depth: 1 }, type),
-    known: (name) => [{ text: name, type }],
+    replacement: parameter ?? expression({ ...writer, terms: [], depth: 1 }, type),
+    termsOf: (name) => [{ text: name, type }],
   };
-  const declared = hasAction ? renamed(writer, root, isImplicit) : expressed(writer);
+  const declared = hasAction
+    ? variableSubstitutions(writer, root, isImplicit)
+    : expressionSubstitutions(writer);
   const inner = innerModule(writer, { number, constant, declared, hasAction });
   const substituted = [constant, ...(isImplicit ? [] : declared)];
-  const withs = substituted.map(({ name, replacement }) => `${name} <- ${replacement}`).join(', ');
+  const substitutions = substituted.map(({ name, replacement }) => `${name} <- ${replacement}`).join(', ');
   const local = oneIn(writer, 4) ? 'LOCAL ' : '';
   const name = form === 'unnamed' ? '' : `J_${number}${parameter === undefined ? '' : `(${parameter})`} == `;
-  const argument = leaf({ ...writer, depth: 0, known: [] }, type, expression);
+  const argument = leaf({ ...writer, depth: 0, terms: [] }, type, expression);
   const prefix = form === 'unnamed' ? '' : `J_${number}${parameter === undefined ? '' : `(${argument})`}!`;
   // If the INSTANCE has a parameter, TLC 2.18 fails on reaching the override.
   const { units, cfg } =
-    parameter === undefined ? overridden(writer, number, inner.term) : { units: [], cfg: [] };
+    parameter === undefined ? definitionOverride(writer, number, inner.term) : { units: [], cfg: [] };
   return {
     modules: inner.modules,
-    units: [`${local}${name}INSTANCE I_${number} WITH ${withs}`, ...units],
+    units: [`${local}${name}INSTANCE I_${number} WITH ${substitutions}`, ...units],
     cfg,
-    ofStates: inner.ofStates(prefix),
-    ofSteps: inner.ofSteps(prefix),
+    stateTerms: inner.stateTerms(prefix),
+    stepTerms: inner.stepTerms(prefix),
     action: hasAction
       ? {
           ...inner.action,
@@ -70,34 +72,38 @@ export function instanced(writer: Writer, root: Root): Instanced {
 }
 
 /** Substitutes variables for variables, either rotated or under the same names. */
-function renamed(writer: Writer, { variables }: Root, isImplicit: boolean): readonly Declared[] {
-  const by = isImplicit ? 0 : 1 + writer.random.below(2);
+function variableSubstitutions(
+  writer: Writer,
+  { variables }: Root,
+  isImplicit: boolean,
+): readonly Declaration[] {
+  const shift = isImplicit ? 0 : 1 + writer.random.below(2);
   return variables.map((_, index) => {
-    const { name: replacement, domain } = variables[(index + by) % variables.length] as Variable;
+    const { name: replacement, domain } = variables[(index + shift) % variables.length] as Variable;
     const name = isImplicit ? replacement : `v${'abc'[index] ?? ''}`;
     return {
       name,
       replacement,
-      known: (text) => termsFor(text, domain),
+      termsOf: (text) => termsFor(text, domain),
       variable: { name, domain },
     };
   });
 }
 
 /** Substitutes expressions for variables. */
-function expressed(writer: Writer): readonly Declared[] {
+function expressionSubstitutions(writer: Writer): readonly Declaration[] {
   return ['va', 'vb'].map((name) => {
     const type = someType({ ...writer, depth: 1 });
     return {
       name,
       replacement: expression({ ...writer, depth: 1 }, type),
-      known: (text) => [{ text, type }],
+      termsOf: (text) => [{ text, type }],
     };
   });
 }
 
 /** Sometimes overrides a definition of the module with one of the root, in the cfg file. */
-function overridden(
+function definitionOverride(
   writer: Writer,
   number: number,
   term: Type,
@@ -105,7 +111,7 @@ function overridden(
   if (!oneIn(writer, 4)) return { units: [], cfg: [] };
   const replacement = `TermInstead_${number}`;
   return {
-    units: [`${replacement} == ${expression({ ...writer, known: [], depth: 1 }, term)}`],
+    units: [`${replacement} == ${expression({ ...writer, terms: [], depth: 1 }, term)}`],
     cfg: [`CONSTANT Term_${number} <- [I_${number}] ${replacement}`],
   };
 }

@@ -26,25 +26,25 @@ export interface ActionUse {
 /** `Next_n`, and a named part of it. */
 export interface Relation {
   readonly units: (instrument: Instrumentation) => readonly string[];
-  readonly coarse: ReadonlyMap<string, string>;
+  readonly coarseLabels: ReadonlyMap<string, string>;
 }
 
 type Text = (instrument: Instrumentation) => string;
 
 /** A next-state relation that uses each action once: alone, under a guard, under `\E`, or in a LET. */
 export function next(writer: Writer, number: number, used: readonly ActionUse[]): Relation {
-  const coarse = new Map<string, string>();
+  const coarseLabels = new Map<string, string>();
   const inner = used.filter(() => oneIn(writer, 3));
   const outer = used.filter((item) => !inner.includes(item));
   const [mid, nextName] = [`Mid_${number}`, `Next_${number}`];
-  const disjuncts = (some: readonly ActionUse[], enclosing: string): readonly Text[] =>
-    some.map((item) => useOf(writer, item, (name) => coarse.set(name, enclosing)));
+  const disjuncts = (uses: readonly ActionUse[], enclosing: string): readonly Text[] =>
+    uses.map((item) => useOf(writer, item, (name) => coarseLabels.set(name, enclosing)));
   const [innerDisjuncts, outerDisjuncts] = [disjuncts(inner, mid), disjuncts(outer, nextName)];
   const either = (texts: readonly Text[], instrument: Instrumentation): string =>
     texts.map((text) => `(${text(instrument)})`).join(' \\/ ');
   const all: readonly Text[] = innerDisjuncts.length === 0 ? outerDisjuncts : [...outerDisjuncts, () => mid];
   return {
-    coarse,
+    coarseLabels,
     units: (instrument) => [
       ...(innerDisjuncts.length === 0 ? [] : [`${mid} == ${either(innerDisjuncts, instrument)}`]),
       `${nextName} == ${either(all, instrument)}`,

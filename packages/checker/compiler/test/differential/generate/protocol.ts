@@ -124,7 +124,7 @@ function conditionOf(scope: Scope): string {
   if (scope.depth <= 0) return choose(scope, ...simple);
   const inner = (): string => conditionOf(deeper(scope));
   const quantifier = scope.random.pick(['\\A', '\\E']);
-  const ofMessages = (write: (m: string, match: string, within: Scope) => string): string =>
+  const overMessages = (write: (m: string, match: string, within: Scope) => string): string =>
     withMessage(scope, (m, within) => write(m, matchOf(m, within).join(' /\\ '), within));
   return choose(
     scope,
@@ -137,9 +137,9 @@ function conditionOf(scope: Scope): string {
         scope,
         (p, within) => `(\\E Q${p} \\in Quorum : ${quantifier} ${p} \\in Q${p} : ${conditionOf(within)})`,
       ),
-    () => ofMessages((m, match) => `(\\E ${m} \\in msgs : ${match})`),
-    () => ofMessages((m, match, within) => `(\\A ${m} \\in msgs : (${match}) => ${conditionOf(within)})`),
-    () => ofMessages((m, match) => `Cardinality({${m} \\in msgs : ${match}}) < 2`),
+    () => overMessages((m, match) => `(\\E ${m} \\in msgs : ${match})`),
+    () => overMessages((m, match, within) => `(\\A ${m} \\in msgs : (${match}) => ${conditionOf(within)})`),
+    () => overMessages((m, match) => `Cardinality({${m} \\in msgs : ${match}}) < 2`),
     () => `${numberOf(scope)} \\in Above`,
     () => `f \\in [S -> 0..${numberOf(deeper(scope))}]`,
     () =>

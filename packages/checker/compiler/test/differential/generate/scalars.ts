@@ -13,9 +13,10 @@ const integerForms: readonly Form[] = [
   ...['+', '-', '*', '+', '-'].map((operator) => binary(operator, integer)),
   ...['\\div', '%'].map((operator): Form => {
     return (writer, write) =>
-      `(${write(writer, integer)} ${operator} ${!writer.safe && oneIn(writer, 6) ? write(writer, integer) : 2 + writer.random.below(3)})`;
+      `(${write(writer, integer)} ${operator} ${!writer.avoidsErrors && oneIn(writer, 6) ? write(writer, integer) : 2 + writer.random.below(3)})`;
   }),
-  (writer, write) => `(${write(writer, integer)} ^ ${(writer.safe ? 1 : 0) + writer.random.below(3)})`,
+  (writer, write) =>
+    `(${write(writer, integer)} ^ ${(writer.avoidsErrors ? 1 : 0) + writer.random.below(3)})`,
   (writer, write) => `(-${write(writer, integer)})`,
   (writer, write) => `Cardinality(${write(writer, { kind: 'set', of: someType(writer) })})`,
   (writer, write) => `Len(${write(writer, { kind: 'sequence', of: someType(writer) })})`,
@@ -29,7 +30,7 @@ const unsafeIntegerForms: readonly Form[] = [
 ];
 
 export function integers(writer: Writer, write: Write): string {
-  return writer.random.pick(writer.safe ? integerForms : unsafeIntegerForms)(writer, write);
+  return writer.random.pick(writer.avoidsErrors ? integerForms : unsafeIntegerForms)(writer, write);
 }
 
 const comparison: Form = (writer, write) => {
@@ -122,13 +123,13 @@ export function booleans(writer: Writer, write: Write): string {
 }
 
 export function strings(writer: Writer, write: Write): string {
-  return !writer.safe && oneIn(writer, 3)
+  return !writer.avoidsErrors && oneIn(writer, 3)
     ? `Pick(${write(writer, { kind: 'set', of: string })})`
     : leaf(writer, string, write);
 }
 
 export function modelValues(writer: Writer, write: Write): string {
-  return !writer.safe && oneIn(writer, 3)
+  return !writer.avoidsErrors && oneIn(writer, 3)
     ? `Pick(${write(writer, { kind: 'set', of: modelValue })})`
     : leaf(writer, modelValue, write);
 }

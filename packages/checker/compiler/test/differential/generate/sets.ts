@@ -36,14 +36,14 @@ const forms: readonly Form[] = [
 ];
 
 export function sets(writer: Writer, of: Type, write: Write): string {
-  const special = ofElements(writer, of, write);
+  const special = typeSpecificForm(writer, of, write);
   return special === undefined || writer.random.below(3) > 0
     ? writer.random.pick(forms)(writer, of, write)
     : special;
 }
 
 /** The forms specific to this element type. Exponentially large sets are built from small ones. */
-function ofElements(writer: Writer, of: Type, write: Write): string | undefined {
+function typeSpecificForm(writer: Writer, of: Type, write: Write): string | undefined {
   const small = (type: Type): string => write(simple(writer), { kind: 'set', of: type });
   const set = (type: Type): string => write(writer, { kind: 'set', of: type });
   switch (of.kind) {

@@ -1,9 +1,9 @@
 import { type Random, random } from '../../../../tla/fuzz/random.js';
 import { action, type Variable } from './action.js';
-import { type Configured, configured } from './configured.js';
+import { type CfgOverrides, cfgOverrides } from './configured.js';
 import { anyDomain, argumentSets, termsFor, value } from './domain.js';
 import { expression } from './expression.js';
-import { type Instanced, instanced } from './instance.js';
+import { type GeneratedInstance, generateInstance } from './instance.js';
 import { type Instrumentation, next } from './next.js';
 import { boolean } from './type.js';
 import { newName, oneIn, someType, type Writer, withTerms } from './writer.js';
@@ -21,8 +21,8 @@ export interface Specification {
   readonly symmetry: string | undefined;
   readonly hasView: boolean;
   readonly checksDeadlock: boolean;
-  /** The labels that TLC uses for actions whose own names it does not see. */
-  readonly coarse: ReadonlyMap<string, string>;
+  /** The enclosing action's label, for each action that TLC does not label by name. */
+  readonly coarseLabels: ReadonlyMap<string, string>;
 }
 
 /** The variables of every generated specification. */
@@ -44,29 +44,29 @@ export function specification(seed: number, number: number): Specification {
   const variables: readonly Variable[] = variableNames.map((name) => ({ name, domain: anyDomain(rng) }));
   const writer: Writer = {
     random: rng,
-    known: [],
+    terms: [],
     depth: 2,
     illTypedOneIn: 0,
-    safe: number % 6 > 0,
+    avoidsErrors: number % 6 > 0,
     names: { count: 0 },
   };
-  const overrides = configured(writer, number);
-  const before = withTerms(
+  const overrides = cfgOverrides(writer, number);
+  const baseWriter = withTerms(
     writer,
     ...variables.flatMap(({ name, domain }) => termsFor(name, domain)),
-    ...overrides.known,
+    ...overrides.terms,
   );
-  const instance = oneIn(writer, 3) ? undefined : instanced(before, { number, variables });
-  const state = withTerms(before, ...(instance?.ofStates ?? []));
+  const instance = oneIn(writer, 3) ? undefined : generateInstance(baseWriter, { number, variables });
+  const state = withTerms(baseWriter, ...(instance?.stateTerms ?? []));
   const step = withTerms(
     state,
     ...variables.flatMap(({ name, domain }) => termsFor(`${name}'`, domain)),
-    ...(instance?.ofSteps ?? []),
+    ...(instance?.stepTerms ?? []),
   );
   const kind = number % 4;
   const parts = { number, variables, rng, writer, overrides, instance, state, step };
   const hasView = kind === 2 || (kind === 3 && oneIn(writer, 3));
-  const { units, coarse } = definitionsOf(parts, hasView);
+  const { units, coarseLabels } = definitionsOf(parts, hasView);
   return {
     number,
     units,
@@ -75,7 +75,7 @@ export function specification(seed: number, number: number): Specification {
     symmetry: kind === 3 ? symmetries[Math.floor(number / 48) % symmetries.length]?.[0] : undefined,
     hasView,
     checksDeadlock: oneIn(writer, 3),
-    coarse,
+    coarseLabels,
   };
 }
 
@@ -84,8 +84,8 @@ interface Parts {
   readonly variables: readonly Variable[];
   readonly rng: Random;
   readonly writer: Writer;
-  readonly overrides: Configured;
-  readonly instance: Instanced | undefined;
+  readonly overrides: CfgOverrides;
+  readonly instance: GeneratedInstance | undefined;
   readonly state: Writer;
   readonly step: Writer;
 }
@@ -93,42 +93,42 @@ interface Parts {
 function definitionsOf(
   { number, variables, rng, writer, overrides, instance, state, step }: Parts,
   hasView: boolean,
-): Pick<Specification, 'units' | 'coarse'> {
+): Pick<Specification, 'units' | 'coarseLabels'> {
   const goal = { prime: "'", remaining: variables } as const;
   const parameter = newName(writer, 'p');
   const { text, type } = argumentSets[rng.pick(['m', 'n'] as const)];
-  const acting = { ...state, depth: 2 + rng.below(2) };
+  const actionWriter = { ...state, depth: 2 + rng.below(2) };
   const invariant = (): string => expression({ ...state, depth: 2 }, boolean);
-  const ofStep = (): string => expression({ ...step, depth: 2 }, boolean);
+  const stepCondition = (): string => expression({ ...step, depth: 2 }, boolean);
   const rarely = (write: () => string): string => (rng.below(3) === 0 ? write() : 'TRUE');
   const start = { prime: '', remaining: variables } as const;
   // The second disjunct ensures that there is an initial state.
   const initial = `${action({ ...writer, depth: 1 + rng.below(2) }, start)} \\/ ${action({ ...writer, depth: 0 }, start)}`;
   const bodies = {
-    A: action(withTerms(acting, { text: parameter, type }), goal),
-    B: action(acting, goal),
+    A: action(withTerms(actionWriter, { text: parameter, type }), goal),
+    B: action(actionWriter, goal),
   };
   const relation = next(state, number, [
     { name: `A_${number}`, parameter: { text, type } },
     { name: `B_${number}` },
     ...(instance?.action === undefined ? [] : [instance.action]),
   ]);
-  const more = {
+  const predicates = {
     InvA: oneIn(writer, 3) ? invariant() : seldomFalse(state, variables),
     InvB: `(${invariant()} \\/ ${invariant()} \\/ ${seldomFalse(state, variables)})`,
     Constraint: rarely(() => `(${invariant()} \\/ ${invariant()})`),
-    StepConstraint: rarely(ofStep),
-    Step: oneIn(writer, 3) ? ofStep() : `(${ofStep()} \\/ ${ofStep()})`,
+    StepConstraint: rarely(stepCondition),
+    Step: oneIn(writer, 3) ? stepCondition() : `(${stepCondition()} \\/ ${stepCondition()})`,
     First: oneIn(writer, 8) ? invariant() : 'TRUE',
     ...(hasView ? { View: view(state) } : {}),
   };
   const define = (name: string, body: string): string => `${name.replace(/^\w+/, `$&_${number}`)} == ${body}`;
   return {
-    coarse: relation.coarse,
+    coarseLabels: relation.coarseLabels,
     units: (instrument) => [
       ...overrides.units,
       ...(instance?.units ?? []),
-      ...Object.entries(more).map(([name, body]) => define(name, body)),
+      ...Object.entries(predicates).map(([name, body]) => define(name, body)),
       define('Init', initial),
       define(`A(${parameter})`, instrument.action(bodies.A, `A_${number}`, [parameter])),
       define('B', instrument.action(bodies.B, `B_${number}`, [])),
@@ -139,12 +139,12 @@ function definitionsOf(
 
 /** A condition that few states violate, so that a violation is several steps deep. */
 function seldomFalse(writer: Writer, variables: readonly Variable[]): string {
-  const shallow = { ...writer, depth: 0, known: [] };
+  const shallow = { ...writer, depth: 0, terms: [] };
   return `(${variables.map(({ name, domain }) => `${name} # ${value(shallow, domain)}`).join(' \\/ ')})`;
 }
 
 function view(writer: Writer): string {
-  const some = variableNames.filter(() => !oneIn(writer, 3));
-  const more = oneIn(writer, 2) ? [expression({ ...writer, depth: 1 }, someType(writer))] : [];
-  return `<<${[...some, ...more].join(', ')}>>`;
+  const viewVariables = variableNames.filter(() => !oneIn(writer, 3));
+  const extra = oneIn(writer, 2) ? [expression({ ...writer, depth: 1 }, someType(writer))] : [];
+  return `<<${[...viewVariables, ...extra].join(', ')}>>`;
 }

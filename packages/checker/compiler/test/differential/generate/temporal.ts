@@ -2,7 +2,7 @@ import { type Random, random } from '../../../../tla/fuzz/random.js';
 import type { Model } from '../model.js';
 
 /** A small specification with fairness, and a temporal property. */
-export interface Live {
+export interface LivenessSpec {
   readonly number: number;
   readonly actions: readonly string[];
   readonly fairness: readonly string[];
@@ -16,7 +16,7 @@ const states = ['x = 0', 'x = 1', 'y = 1', 'x > y', 'x + y = 2', 'ENABLED <<A>>_
 const subscripts = ['vars', 'vars', 'x', 'y'] as const;
 
 /** @param number distinguishes the specifications of one seed */
-export function live(seed: number, number: number): Live {
+export function livenessSpec(seed: number, number: number): LivenessSpec {
   const rng = random(seed, number);
   return {
     number,
@@ -26,8 +26,8 @@ export function live(seed: number, number: number): Live {
   };
 }
 
-/** Like {@link live}, but the property is a fairness condition or an ENABLED of an instantiated module. */
-export function liveWithInstance(seed: number, number: number): Live {
+/** Like {@link livenessSpec}, but the property is a fairness condition or an ENABLED of an instantiated module. */
+export function livenessSpecWithInstance(seed: number, number: number): LivenessSpec {
   const rng = random(-seed, number);
   const renamed = (text: string): string => text.replaceAll(/\bx\b/g, 'a').replaceAll(/\by\b/g, 'b');
   const mapped = (): string => rng.pick(['x', 'x', 'y', '0', '1', '(x + y) % 2']);
@@ -47,7 +47,7 @@ export function liveWithInstance(seed: number, number: number): Live {
     '====',
   ].join('\n');
   const unit = `I${number} == INSTANCE Abstract${number} WITH a <- ${mapped()}, b <- ${mapped()}`;
-  return { ...live(seed, number), property: `I${number}!Claim`, instance: { unit, text } };
+  return { ...livenessSpec(seed, number), property: `I${number}!Claim`, instance: { unit, text } };
 }
 
 function action(rng: Random): string {
@@ -73,20 +73,20 @@ function fair(rng: Random): string {
  */
 function formula(rng: Random, depth: number, isOutside = true): string {
   if (depth === 0) return rng.pick(states);
-  const inside = (): string => `(${formula(rng, depth - 1, false)})`;
-  const beside = (): string => `(${formula(rng, depth - 1, isOutside)})`;
+  const temporalOperand = (): string => `(${formula(rng, depth - 1, false)})`;
+  const booleanOperand = (): string => `(${formula(rng, depth - 1, isOutside)})`;
   const [step, bound] = [rng.pick(names), `i${depth}`];
   const forms = [
-    () => `[]${inside()}`,
-    () => `<>${inside()}`,
-    () => `[]<>${inside()}`,
-    () => `<>[]${inside()}`,
-    () => `${inside()} ~> ${inside()}`,
-    () => `${beside()} => ${beside()}`,
-    () => `${beside()} /\\ ${beside()}`,
-    () => `${beside()} \\/ ${beside()}`,
-    () => `~${beside()}`,
-    () => `\\A ${bound} \\in 0..1 : ((x = ${bound}) ~> ${inside()})`,
+    () => `[]${temporalOperand()}`,
+    () => `<>${temporalOperand()}`,
+    () => `[]<>${temporalOperand()}`,
+    () => `<>[]${temporalOperand()}`,
+    () => `${temporalOperand()} ~> ${temporalOperand()}`,
+    () => `${booleanOperand()} => ${booleanOperand()}`,
+    () => `${booleanOperand()} /\\ ${booleanOperand()}`,
+    () => `${booleanOperand()} \\/ ${booleanOperand()}`,
+    () => `~${booleanOperand()}`,
+    () => `\\A ${bound} \\in 0..1 : ((x = ${bound}) ~> ${temporalOperand()})`,
     () => `\\E ${bound} \\in 0..1 : <>[](x = ${bound} \\/ ${rng.pick(states)})`,
   ];
   const withActions = [
@@ -98,8 +98,8 @@ function formula(rng: Random, depth: number, isOutside = true): string {
 }
 
 /** Combines specifications in one module, each with its own states. */
-export function liveModel(all: readonly Live[]): Model {
-  const choice = (of: (spec: Live, index: number) => string): string =>
+export function livenessModel(all: readonly LivenessSpec[]): Model {
+  const choice = (of: (spec: LivenessSpec, index: number) => string): string =>
     all.map((spec, index) => `(id = ${index} /\\ ${of(spec, index)})`).join(' \\/ ');
   const text = [
     '---- MODULE Live ----',

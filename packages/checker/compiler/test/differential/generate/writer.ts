@@ -13,13 +13,13 @@ export interface Term {
  */
 export interface Writer {
   readonly random: Random;
-  readonly known: readonly Term[];
+  readonly terms: readonly Term[];
   /** The remaining nesting depth. */
   readonly depth: number;
   /** One in this many expressions has a random type instead of the requested one. 0 for none. */
   readonly illTypedOneIn: number;
   /** Avoids partial operations, such as Head of an arbitrary sequence or an argument outside a domain. */
-  readonly safe: boolean;
+  readonly avoidsErrors: boolean;
   /** Counts the generated names, so that none is bound twice. */
   readonly names: { count: number };
 }
@@ -31,13 +31,13 @@ export function deeper(writer: Writer): Writer {
 
 /** A generator of simple subexpressions, for the operands of sets that are expensive to enumerate. */
 export function simple(writer: Writer): Writer {
-  const known = writer.known.filter(({ type }) => scalars.includes(type));
-  return { ...writer, depth: 0, illTypedOneIn: 0, known };
+  const terms = writer.terms.filter(({ type }) => scalars.includes(type));
+  return { ...writer, depth: 0, illTypedOneIn: 0, terms };
 }
 
 /** The generator with more terms in scope. */
-export function withTerms(writer: Writer, ...known: readonly Term[]): Writer {
-  return { ...writer, known: [...known, ...writer.known] };
+export function withTerms(writer: Writer, ...terms: readonly Term[]): Writer {
+  return { ...writer, terms: [...terms, ...writer.terms] };
 }
 
 export function newName(writer: Writer, prefix = 'v'): string {
@@ -47,7 +47,7 @@ export function newName(writer: Writer, prefix = 'v'): string {
 
 /** A random term of this type, if one is in scope. */
 export function pickTerm(writer: Writer, type: Type): string | undefined {
-  const candidates = writer.known.filter((known) => sameType(known.type, type));
+  const candidates = writer.terms.filter((term) => sameType(term.type, type));
   return candidates.length === 0 ? undefined : writer.random.pick(candidates).text;
 }
 

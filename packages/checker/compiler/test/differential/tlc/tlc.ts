@@ -6,7 +6,7 @@ import { findTlc, runTlc, type Tlc } from '../../../../tlc/src/index.js';
 import type { Model } from '../model.js';
 
 /** TLC, if it is installed: tests download nothing. Otherwise prints a warning, because the comparison is skipped. */
-export async function theTlc(): Promise<Tlc | undefined> {
+export async function installedTlc(): Promise<Tlc | undefined> {
   try {
     return await findTlc({ offline: true });
   } catch (error) {

@@ -3,7 +3,7 @@ import { random } from '../../../tla/fuzz/random.js';
 import { type Evaluator, evaluator, type State } from '../../src/index.js';
 import { configOf, modulesOf } from './compiler-results.js';
 import { type Specification, variableNames } from './generate/specification.js';
-import { aloneModel } from './modules.js';
+import { standaloneModel } from './modules.js';
 import type { Behaviour } from './verdict.js';
 
 /**
@@ -11,11 +11,11 @@ import type { Behaviour } from './verdict.js';
  * so it is run on those that TLC found: TLC's steps must satisfy Next, other pairs must not, and the invariants must
  * agree.
  */
-export async function evaluatorDisagrees(
+export async function evaluatorMismatches(
   specification: Specification,
   behaviour: Behaviour,
 ): Promise<readonly string[]> {
-  const model = aloneModel(specification);
+  const model = standaloneModel(specification);
   // Here the evaluator is not given the strings of the cfg file, so its order matches TLC's only if the cfg file has
   // none.
   if (model.cfg.includes('"')) return [];
@@ -26,31 +26,32 @@ export async function evaluatorDisagrees(
 }
 
 function stepMismatches(spec: Evaluator, number: number, { steps }: Behaviour): readonly string[] {
-  const known = new Map<
+  const tlcSteps = new Map<
     string,
     { readonly from: TlaValue; readonly to: TlaValue; readonly allowed: boolean }
   >();
   for (const text of steps) {
     const [from, to, allowed] = parts(text);
-    known.set(key([from as TlaValue, to as TlaValue]), {
+    tlcSteps.set(key([from as TlaValue, to as TlaValue]), {
       from: from as TlaValue,
       to: to as TlaValue,
       allowed: allowed === true,
     });
   }
   const mismatches: string[] = [];
-  for (const [text, { from, to, allowed }] of known) {
-    if (!spec.holds(`Next_${number}`, [], stateOf(from), stateOf(to))) mismatches.push(`no step: ${text}`);
+  for (const [text, { from, to, allowed }] of tlcSteps) {
+    if (!spec.holds(`Next_${number}`, [], stateOf(from), stateOf(to)))
+      mismatches.push(`rejects a step of TLC: ${text}`);
     const isStep = spec.holds(`Step_${number}`, [], stateOf(from), stateOf(to)) || key(from) === key(to);
     if (isStep !== allowed) mismatches.push(`Step is ${isStep}: ${text}`);
   }
-  const all = [...known.values()];
+  const all = [...tlcSteps.values()];
   const rng = random(1, number);
   for (let i = 0; i < 20 && all.length > 0; i++) {
     const [from, to] = [rng.pick(all).from, rng.pick(all).to];
     const text = key([from, to]);
-    if (!known.has(text) && spec.holds(`Next_${number}`, [], stateOf(from), stateOf(to)))
-      mismatches.push(`a step: ${text}`);
+    if (!tlcSteps.has(text) && spec.holds(`Next_${number}`, [], stateOf(from), stateOf(to)))
+      mismatches.push(`accepts a step that TLC does not have: ${text}`);
   }
   return mismatches;
 }
@@ -58,12 +59,12 @@ function stepMismatches(spec: Evaluator, number: number, { steps }: Behaviour): 
 function stateMismatches(spec: Evaluator, number: number, { states }: Behaviour): readonly string[] {
   return states.flatMap((text) => {
     const [state, a, b] = parts(text);
-    const ours = ['InvA', 'InvB'].map((name) =>
+    const actual = ['InvA', 'InvB'].map((name) =>
       spec.evaluate(`${name}_${number}`, stateOf(state as TlaValue)),
     );
-    return key(ours) === key([a as TlaValue, b as TlaValue])
+    return key(actual) === key([a as TlaValue, b as TlaValue])
       ? []
-      : [`the invariants are ${key(ours)}: ${text}`];
+      : [`the invariants are ${key(actual)}: ${text}`];
   });
 }
 

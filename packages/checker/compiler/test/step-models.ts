@@ -1,21 +1,21 @@
-import { text } from './models-of-values.js';
+import { text } from './value-models.js';
 
 /** D0 to D18, each of which calls the previous one several times. Inlined, they would have a million nodes. */
 const levels = (
   parameters: string,
   first: string,
-  next: (before: string) => string,
+  next: (previous: string) => string,
   ...units: string[]
 ): string =>
   Array.from({ length: 19 }, (_, i) => `D${i}(${parameters}) == ${i === 0 ? first : next(`D${i - 1}`)}`)
     .concat(units)
     .join('\n');
 
-const half = (before: string): string =>
-  `IF n % 2 = 0 THEN ${before}(n \\div 2) ELSE ${before}(n \\div 2 + 1)`;
+const half = (previous: string): string =>
+  `IF n % 2 = 0 THEN ${previous}(n \\div 2) ELSE ${previous}(n \\div 2 + 1)`;
 
-/** Like `modelsOfValues`, for the ways in which successors are generated. */
-export const modelsOfSteps: readonly (readonly [name: string, counts: string, units: string])[] = [
+/** Like `valueModels`, for the ways in which successors are generated. */
+export const stepModels: readonly (readonly [name: string, counts: string, units: string])[] = [
   [
     'distinct successors after duplicate ones',
     'complete 5 17 3',
@@ -235,8 +235,8 @@ export const modelsOfSteps: readonly (readonly [name: string, counts: string, un
     levels(
       'v, w, n',
       String.raw`v' = n % 5 /\ w' = v`,
-      (before) => String.raw`LET h == n \div 2 IN
-        (n % 2 = 0 /\ ${before}(v, w, h)) \/ (n % 2 = 1 /\ ${before}(w, v, h + 1)) \/ (n = 30 /\ v' = 7 /\ w' = v)`,
+      (previous) => String.raw`LET h == n \div 2 IN
+        (n % 2 = 0 /\ ${previous}(v, w, h)) \/ (n % 2 = 1 /\ ${previous}(w, v, h + 1)) \/ (n = 30 /\ v' = 7 /\ w' = v)`,
       String.raw`Next == D18(x, y, x * 500009 + y * 300001 + 77)`,
     ),
   ],

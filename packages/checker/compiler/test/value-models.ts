@@ -5,7 +5,7 @@ export const text = (parts: TemplateStringsArray): string => String.raw(parts).t
  * For each model: a name, TLC's result, and its definitions. A result has the outcome, the distinct and the generated
  * states (`?` if the compiler cannot count them), and the depth.
  */
-export const modelsOfValues: readonly (readonly [name: string, counts: string, units: string])[] = [
+export const valueModels: readonly (readonly [name: string, counts: string, units: string])[] = [
   ['integers', 'deadlock 6 6 6', String.raw`Next == x < 5 /\ x' = x + 1 /\ y' = (x * 7) % 3`],
   [
     'a disjunction that leads to one state twice',
