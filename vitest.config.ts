@@ -29,7 +29,7 @@ export default defineConfig(({ mode }) => {
       setupFiles: ['./tools/dev/setup/seed.mjs'],
       globalSetup: runsLongTests ? ['./tools/dev/setup/quick-java.mjs'] : [],
       // Starting a process per file takes as long as many tests. Files therefore share a process, and a test must compare open
-      // handles and environment variables with what it found, and restore what it changes.
+      // handles and environment variables with their initial state, and restore what it changes.
       isolate: false,
       // By default vitest leaves one core idle, even out of two. Long tests often wait for disks and processes.
       maxWorkers: availableParallelism() + (runsLongTests ? 1 : 0),

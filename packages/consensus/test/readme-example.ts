@@ -12,4 +12,4 @@ export function agreement(): readonly [states: number, holds: boolean] {
 }
 
 /** The successors of the state in which nothing is chosen. */
-export const first: readonly State[] = [...Next(k, { chosen: set([]) })];
+export const successors: readonly State[] = [...Next(k, { chosen: set([]) })];

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { key } from '@synod/tla';
 import { expect, it } from 'vitest';
-import { agreement, first } from './readme-example.js';
+import { agreement, successors } from './readme-example.js';
 
 it('the README contains the tested example', () => {
   const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
@@ -11,5 +11,5 @@ it('the README contains the tested example', () => {
 
 it('the example behaves as the README says', () => {
   expect(agreement()).toEqual([3, true]);
-  expect(first.map((state) => key(state.chosen))).toEqual(['{v1}', '{v2}']);
+  expect(successors.map((state) => key(state.chosen))).toEqual(['{v1}', '{v2}']);
 });

@@ -1,4 +1,4 @@
-import { nearest } from '@synod/conformance/internal';
+import { closestMatch } from '@synod/conformance/internal';
 import {
   checkLiveness,
   consensusClaim,
@@ -70,7 +70,7 @@ export function chooseLiveModels(names: readonly string[]): readonly LiveEntry[]
     const model = liveModels.find((candidate) => candidate.name === name);
     if (model !== undefined) return model;
     const known = liveModels.map((candidate) => candidate.name);
-    const suggestion = nearest(name, known);
+    const suggestion = closestMatch(name, known);
     const hint = suggestion === undefined ? `expected ${known.join(' or ')}` : `did you mean ${suggestion}?`;
     throw new InputError('unknown-model', `unknown liveness model ${name}; ${hint}`);
   });

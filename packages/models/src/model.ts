@@ -1,5 +1,11 @@
 import { join } from 'node:path';
-import { type Constants, instantiate, type PickStates, startWhere, type TransitionSystem } from '@synod/spec';
+import {
+  type Constants,
+  instantiate,
+  type StateFilter,
+  type TransitionSystem,
+  withInitialPredicate,
+} from '@synod/spec';
 import { type Config, InputError, key, parseConfig } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import { folderOf, type ModelEntry, type Project } from './project.js';
@@ -15,9 +21,9 @@ export interface Model {
   readonly transcription: TranscriptionSource;
   readonly system: TransitionSystem;
   /** Whether the cfg file replaces the module's `Init` with another predicate. */
-  readonly startsAnywhere: boolean;
+  readonly hasCustomInit: boolean;
   /** False for a model with `NEXT NoStep`. */
-  readonly steps: boolean;
+  readonly hasTransitions: boolean;
 }
 
 /**
@@ -31,7 +37,7 @@ export async function openModel(
   project: Project,
   entry: ModelEntry,
   transcription: TranscriptionSource = transcriptionOf(entry.module),
-  pick?: PickStates,
+  pick?: StateFilter,
 ): Promise<Model> {
   const { file, text } = await readCfg(project, entry);
   return inFile(file, () => {
@@ -96,8 +102,8 @@ export function constantsOf({ constants, substitutions }: Config): Constants {
 function applyConfig(
   system: TransitionSystem,
   { init = 'Init', next = 'Next', invariants, places }: Config,
-  pick: PickStates | undefined,
-): Pick<Model, 'system' | 'startsAnywhere' | 'steps'> {
+  pick: StateFilter | undefined,
+): Pick<Model, 'system' | 'hasCustomInit' | 'hasTransitions'> {
   if (next !== 'Next' && next !== 'NoStep') {
     throw new InputError(
       'unknown-next',
@@ -105,8 +111,8 @@ function applyConfig(
       places.get(next),
     );
   }
-  const startsAnywhere = init !== 'Init';
-  const withInit = startsAnywhere ? startWhere(system, init, next === 'Next', pick) : system;
+  const hasCustomInit = init !== 'Init';
+  const withInit = hasCustomInit ? withInitialPredicate(system, init, next === 'Next', pick) : system;
   // A cfg file cannot name a theorem: the model's module defines an alias with the suffix `Holds`.
   const names = invariants.map((name) => name.replace(/Holds$/, ''));
   const unknown = names.find((name) => !system.operators.some((operator) => operator.name === name));
@@ -114,5 +120,5 @@ function applyConfig(
     const message = `invariant ${unknown} is not defined in the TypeScript transcription of ${system.name}`;
     throw new InputError('unknown-invariant', message, places.get(unknown));
   }
-  return { system: { ...withInit, invariants: names }, startsAnywhere, steps: next === 'Next' };
+  return { system: { ...withInit, invariants: names }, hasCustomInit, hasTransitions: next === 'Next' };
 }

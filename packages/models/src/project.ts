@@ -17,7 +17,7 @@ export interface ModelEntry {
   readonly depth: number;
   /** Whether its TLC export is committed in `traces/tlc`. */
   readonly committed: boolean;
-  /** Whether only `synod explore` can handle the model: it is too large for an export or a certificate. */
+  /** Whether the model is explore-only: it is too large for an export or a certificate. */
   readonly explored: boolean;
   /** Whether `synod check` skips the model unless it is named, because its module is not part of the transcribed Paxos. */
   readonly byName: boolean;

@@ -12,7 +12,7 @@ import {
   state,
   type Variables,
   vote,
-} from '../test/two.js';
+} from '../test/fixtures.js';
 import { MultiPaxos } from './MultiPaxos/index.js';
 import { MultiPaxosLeader } from './MultiPaxosLeader/index.js';
 import { ReplicatedLog } from './ReplicatedLog/index.js';

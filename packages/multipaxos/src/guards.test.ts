@@ -12,7 +12,7 @@ import {
   state,
   type Variables,
   vote,
-} from '../test/two.js';
+} from '../test/fixtures.js';
 import { MultiPaxos } from './MultiPaxos/index.js';
 import { MultiPaxosLeader } from './MultiPaxosLeader/index.js';
 import { ReplicatedLog } from './ReplicatedLog/index.js';
@@ -31,13 +31,13 @@ function countSuccessors(
 }
 
 /** A conjunct, its action, a state in which the action is enabled, and a state in which only that conjunct is false. */
-type Row = readonly [conjunct: string, call: string, possible: Variables, not: Variables];
+type Row = readonly [conjunct: string, call: string, enabled: Variables, disabled: Variables];
 
 const promises = [m1b('a1', 1), m1b('a2', 1)];
 const voted = [m1b('a1', 2, [vote(0, 'v1'), none]), m1b('a2', 2, [vote(1, 'v2'), none])];
 const chosen = [m2b('a1', 0, 1, 'v1'), m2b('a2', 0, 1, 'v1')];
 
-const phases: readonly Row[] = [
+const phaseRows: readonly Row[] = [
   ['[type |-> "1a", bal |-> b] \\in msgs', 'Phase1b(a1, 1)', { msgs: [m1a(1)] }, { msgs: [m1a(0)] }],
   ['b > maxBal[a]', 'Phase1b(a1, 1)', { msgs: [m1a(1)] }, { maxBal: [1, -1], msgs: [m1a(1)] }],
   [
@@ -54,7 +54,7 @@ const phases: readonly Row[] = [
   ],
 ];
 
-const proposing: readonly Row[] = [
+const proposalRows: readonly Row[] = [
   ['~ Named(b, s)', 'Phase2a(1, 1, v1)', { msgs: promises }, { msgs: [...promises, m2a(1, 1, 'v2')] }],
   ['Answered(b, Q)', 'Phase2a(1, 1, v1)', { msgs: promises }, { msgs: [m1b('a1', 1), m1b('a2', 2)] }],
   [
@@ -71,7 +71,7 @@ const proposing: readonly Row[] = [
   ],
 ];
 
-const order: readonly Row[] = [
+const slotOrderRows: readonly Row[] = [
   [
     'v # Noop',
     'Phase2a(1, 1, noop)',
@@ -92,7 +92,7 @@ const order: readonly Row[] = [
   ],
 ];
 
-const executing: readonly Row[] = [
+const executionRows: readonly Row[] = [
   [
     '~ Forgotten(b, Q, s)',
     'Phase2a(1, 1, v1)',
@@ -134,9 +134,9 @@ const executing: readonly Row[] = [
 ];
 
 describe.each([
-  ['MultiPaxos', MultiPaxos, [...phases, ...proposing]],
-  ['MultiPaxosLeader', MultiPaxosLeader, [...phases, ...proposing, ...order]],
-  ['ReplicatedLog', ReplicatedLog, [...phases, ...proposing, ...order, ...executing]],
+  ['MultiPaxos', MultiPaxos, [...phaseRows, ...proposalRows]],
+  ['MultiPaxosLeader', MultiPaxosLeader, [...phaseRows, ...proposalRows, ...slotOrderRows]],
+  ['ReplicatedLog', ReplicatedLog, [...phaseRows, ...proposalRows, ...slotOrderRows, ...executionRows]],
 ] as const)('each guard of %s alone disables its action', (_, specification: Specification, rows) => {
   it.each(rows)('%s: %s', (_conjunct, call, enabled, disabled) => {
     expect([

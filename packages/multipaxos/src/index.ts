@@ -4,16 +4,17 @@
  * @packageDocumentation
  */
 
+export * from './deprecated.js';
 export { Log, LogByOne } from './Log/index.js';
 export { MultiPaxos } from './MultiPaxos/index.js';
 export { MultiPaxosLeader } from './MultiPaxosLeader/index.js';
 export { ReplicatedLog } from './ReplicatedLog/index.js';
 export { type CheckpointWindow, newCheckpointWindow } from './window/checkpoints.js';
 export {
+  type BoundaryViolation,
+  findBoundaryViolation,
   type LogEnd,
   type LogStart,
-  type SeamProblem,
-  seamProblem,
 } from './window/configuration-boundary.js';
 export type {
   AcceptorCheckpoint,

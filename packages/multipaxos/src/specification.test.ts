@@ -1,7 +1,7 @@
 import { depth, explore, instantiate, type Specification, shortestPaths } from '@synod/spec';
 import { parseValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { constantsFor } from '../test/two.js';
+import { constantsFor } from '../test/fixtures.js';
 import { Log, MultiPaxos, MultiPaxosLeader, ReplicatedLog } from './index.js';
 
 const small = { Command: '{v1, noop}', Ballot: '{0, 1}' };

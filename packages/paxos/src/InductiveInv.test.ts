@@ -1,7 +1,7 @@
 import { explore, instantiate } from '@synod/spec';
 import type { Ballot, Value } from '@synod/voting';
 import { describe, expect, it } from 'vitest';
-import { constants, m1a, m1b, m2a, m2b, state, type Variables } from '../test/three.js';
+import { constants, m1a, m1b, m2a, m2b, state, type Variables } from '../test/fixtures.js';
 import { InductiveInv, LastVote } from './InductiveInv.js';
 import { Inv } from './Inv.js';
 import { Phase2a } from './Phase2a.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { constants, m1a, m1b, m2a, m2b, state, type Variables } from '../test/three.js';
+import { constants, m1a, m1b, m2a, m2b, state, type Variables } from '../test/fixtures.js';
 import { Inv } from './Inv.js';
 
 const k = constants();

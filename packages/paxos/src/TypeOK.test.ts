@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { constants, m1a, m1b, m2a, m2b, message, state, type Variables } from '../test/three.js';
+import { constants, m1a, m1b, m2a, m2b, message, state, type Variables } from '../test/fixtures.js';
 import { isMessage, TypeOK } from './TypeOK.js';
 
 const k = constants();

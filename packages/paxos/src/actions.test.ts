@@ -12,7 +12,7 @@ import {
   state,
   texts,
   type Variables,
-} from '../test/three.js';
+} from '../test/fixtures.js';
 import { Init } from './Init.js';
 import { Phase1a } from './Phase1a.js';
 import { Phase1b } from './Phase1b.js';
@@ -94,25 +94,25 @@ describe('Phase1b', () => {
 describe('Phase2a', () => {
   const phase2a = (b: number, v: string, msgs: readonly string[]): readonly string[] =>
     texts(Phase2a(k, state({ maxBal: [2, 2, 2], msgs }), b as Ballot, parseValue(v) as Value));
-  const free = [m1b('a1', 1), m1b('a2', 1)];
+  const promisesWithoutVotes = [m1b('a1', 1), m1b('a2', 1)];
 
   it('proposes any value if a quorum reports no votes, and changes nothing else', () => {
     for (const v of ['v1', 'v2', 'v3']) {
-      const after: Variables = { maxBal: [2, 2, 2], msgs: [...free, m2a(1, v)] };
-      expect(phase2a(1, v, free)).toEqual(expected(after));
+      const after: Variables = { maxBal: [2, 2, 2], msgs: [...promisesWithoutVotes, m2a(1, v)] };
+      expect(phase2a(1, v, promisesWithoutVotes)).toEqual(expected(after));
     }
   });
 
   it('yields one successor for each quorum that has promised', () => {
-    expect(phase2a(1, 'v1', [...free, m1b('a3', 1)])).toHaveLength(3);
+    expect(phase2a(1, 'v1', [...promisesWithoutVotes, m1b('a3', 1)])).toHaveLength(3);
   });
 
   it('an earlier proposal alone disables it: /\\ ~ \\E m \\in msgs : m.type = "2a" /\\ m.bal = b', () => {
-    expect(phase2a(1, 'v1', [...free, m2a(1, 'v1')])).toEqual([]);
-    expect(phase2a(1, 'v1', [...free, m2a(1, 'v2')])).toEqual([]);
+    expect(phase2a(1, 'v1', [...promisesWithoutVotes, m2a(1, 'v1')])).toEqual([]);
+    expect(phase2a(1, 'v1', [...promisesWithoutVotes, m2a(1, 'v2')])).toEqual([]);
     // Neither a proposal in another ballot nor a vote in this ballot disables it.
-    expect(phase2a(1, 'v1', [...free, m2a(0, 'v1')])).toHaveLength(1);
-    expect(phase2a(1, 'v1', [...free, m2b('a1', 1, 'v1')])).toHaveLength(1);
+    expect(phase2a(1, 'v1', [...promisesWithoutVotes, m2a(0, 'v1')])).toHaveLength(1);
+    expect(phase2a(1, 'v1', [...promisesWithoutVotes, m2b('a1', 1, 'v1')])).toHaveLength(1);
   });
 
   it.each<[string, number, string, readonly string[]]>([

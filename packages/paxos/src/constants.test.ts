@@ -1,6 +1,6 @@
 import { parseValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { type Assignment, constants } from '../test/three.js';
+import { type Assignment, constants } from '../test/fixtures.js';
 import { NoneAssumption, constants as read } from './constants.js';
 
 describe('Paxos rejects invalid constants', () => {

@@ -1,7 +1,7 @@
 import { depth, explore, instantiate, shortestPaths } from '@synod/spec';
 import { key } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { type Assignment, constants, m1a, m1b, m2a, state, texts } from '../test/three.js';
+import { type Assignment, constants, m1a, m1b, m2a, state, texts } from '../test/fixtures.js';
 import { Next } from './Next.js';
 import { Paxos } from './specification.js';
 
@@ -25,10 +25,10 @@ describe('the Paxos specification', () => {
 
   it('Next yields every step of every action, with its label', () => {
     const s = state({ msgs: [m1a(1), m1b('a2', 0), m1b('a3', 0), m2a(1, 'v1')] });
-    const taken = Array.from(Next(constants(tiny), s), ({ action, parameters }) =>
+    const labels = Array.from(Next(constants(tiny), s), ({ action, parameters }) =>
       [action, ...parameters.map(key)].join(' '),
     );
-    expect(taken).toEqual([
+    expect(labels).toEqual([
       'Phase1a 0',
       'Phase2a 0 v1',
       'Phase2a 0 v2',
@@ -42,8 +42,8 @@ describe('the Paxos specification', () => {
     const s = state({ msgs: [m1b('a2', 0), m1b('a3', 0)] });
     const after = [...system.perform(s, 'Phase2a', [0, Symbol.for('v2')])];
     expect(texts(after)).toEqual(texts([state({ msgs: [m1b('a2', 0), m1b('a3', 0), m2a(0, 'v2')] })]));
-    const answers = [...system.perform(state({ msgs: [m1a(0)] }), 'Phase1b', [Symbol.for('a1')])];
-    expect(texts(answers)).toEqual(texts([state({ maxBal: [0, -1, -1], msgs: [m1a(0), m1b('a1', 0)] })]));
+    const successors = [...system.perform(state({ msgs: [m1a(0)] }), 'Phase1b', [Symbol.for('a1')])];
+    expect(texts(successors)).toEqual(texts([state({ maxBal: [0, -1, -1], msgs: [m1a(0), m1b('a1', 0)] })]));
   });
 
   it('maps to Voting', () => {

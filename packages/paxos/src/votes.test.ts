@@ -1,6 +1,6 @@
 import { key } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { constants, m1a, m1b, m2a, m2b, state } from '../test/three.js';
+import { constants, m1a, m1b, m2a, m2b, state } from '../test/fixtures.js';
 import { V, votes } from './votes.js';
 
 const k = constants();

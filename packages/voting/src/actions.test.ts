@@ -1,5 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { acceptor, ballot, constants, type PerAcceptor, state, text, texts, value } from '../test/three.js';
+import {
+  acceptor,
+  ballot,
+  constants,
+  type PerAcceptor,
+  state,
+  text,
+  texts,
+  value,
+} from '../test/fixtures.js';
 import { IncreaseMaxBal, Init, Next, VoteFor } from './actions.js';
 
 const k = constants();
@@ -34,8 +43,8 @@ describe('VoteFor', () => {
   it('casts a vote', () => {
     const after = text(['{<<0, v1>>}', '{}', '{}'], [0, 0, -1]);
     expect(voteFor(none, [0, 0, -1], 0)).toEqual([after]);
-    const further = text(['{<<0, v1>>, <<1, v1>>}', '{<<0, v1>>}', '{}'], [1, 1, -1]);
-    expect(voteFor(['{<<0, v1>>}', '{<<0, v1>>}', '{}'], [1, 1, -1], 1)).toEqual([further]);
+    const afterSecondVote = text(['{<<0, v1>>, <<1, v1>>}', '{<<0, v1>>}', '{}'], [1, 1, -1]);
+    expect(voteFor(['{<<0, v1>>}', '{<<0, v1>>}', '{}'], [1, 1, -1], 1)).toEqual([afterSecondVote]);
   });
 
   it('raises maxBal to the ballot of the vote', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { constants, type PerAcceptor, state } from '../test/three.js';
+import { constants, type PerAcceptor, state } from '../test/fixtures.js';
 import { Inv, OneValuePerBallot, OneVote, TypeOK, VotesSafe } from './invariants.js';
 
 const k = constants();

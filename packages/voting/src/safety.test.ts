@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { acceptor, ballot, constants, type PerAcceptor, quorum, state, value } from '../test/three.js';
+import { acceptor, ballot, constants, type PerAcceptor, quorum, state, value } from '../test/fixtures.js';
 import { CannotVoteAt, DidNotVoteAt, NoneOtherChoosableAt, SafeAt, ShowsSafeAt } from './safety.js';
 
 const k = constants();

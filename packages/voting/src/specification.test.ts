@@ -1,7 +1,7 @@
-import { depth, explore, instantiate, shortestPaths, startWhere } from '@synod/spec';
+import { depth, explore, instantiate, shortestPaths, withInitialPredicate } from '@synod/spec';
 import { key } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { type Assignment, constants, state } from '../test/three.js';
+import { type Assignment, constants, state } from '../test/fixtures.js';
 import { Voting } from './specification.js';
 
 const one: Assignment = { Value: '{v1}', Acceptor: '{a1}', Quorum: '{{a1}}', Ballot: '{0, 1}' };
@@ -49,13 +49,13 @@ describe('the type-correct states', () => {
   const system = instantiate(Voting, constants(two));
 
   it('are complete and distinct, and satisfy TypeOK', () => {
-    const { graph } = explore(startWhere(system, 'TypeOK', false));
+    const { graph } = explore(withInitialPredicate(system, 'TypeOK', false));
     // Each of the two acceptors has any set of the four votes, and one of two ballots or none.
     expect([graph.size, graph.initial.length]).toEqual([(2 ** 4 * 3) ** 2, (2 ** 4 * 3) ** 2]);
   });
 
   it('show that Inv is inductive', () => {
-    const { graph } = explore(startWhere(system, 'Inv', true));
+    const { graph } = explore(withInitialPredicate(system, 'Inv', true));
     expect(graph.size).toBe(graph.initial.length);
   });
 });

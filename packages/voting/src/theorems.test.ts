@@ -1,6 +1,6 @@
 import { explore, instantiate } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
-import { type Assignment, constants, type PerAcceptor, state } from '../test/three.js';
+import { type Assignment, constants, type PerAcceptor, state } from '../test/fixtures.js';
 import { Voting } from './specification.js';
 import { AllSafeAtZero, ChoosableThm, ShowsSafety, VotesSafeImpliesConsistency } from './theorems.js';
 

@@ -1,6 +1,6 @@
 import { key } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { acceptor, ballot, constants, state, value } from '../test/three.js';
+import { acceptor, ballot, constants, state, value } from '../test/fixtures.js';
 import { ChosenAt, chosen, VotedFor } from './votes.js';
 
 const k = constants();

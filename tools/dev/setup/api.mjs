@@ -22,7 +22,7 @@ import {
 import { entryPoints, publishedPackages, rootManifest } from './packages.mjs';
 
 const root = resolve(import.meta.dirname, '../../..');
-let parsed;
+let cachedCompilerState;
 
 process.exitCode = process.argv.includes('--check') ? check() : write();
 
@@ -82,8 +82,8 @@ function reports() {
 /** Parses the declarations of all entry points once. Parsing them for each report would take most of the time. */
 function compilerState(config) {
   const additionalEntryPoints = reports().map(({ declarations }) => declarations);
-  parsed ??= CompilerState.create(config, { additionalEntryPoints });
-  return parsed;
+  cachedCompilerState ??= CompilerState.create(config, { additionalEntryPoints });
+  return cachedCompilerState;
 }
 
 /** Writes the report of an entry point to a directory, and returns the problems in its declarations. */

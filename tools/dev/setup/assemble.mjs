@@ -20,24 +20,24 @@ import { isAssembled, markAssembled } from './stamps.mjs';
 export async function assemble(root) {
   if (isAssembled(root)) return;
   // Reports refer to source lines of the specifications in TypeScript, so these keep their source maps.
-  const table = pathToFileURL(join(root, 'packages/models/dist/transcriptions.js')).href;
-  const withMaps = new Set((await import(table)).transcribedPackages);
+  const registry = pathToFileURL(join(root, 'packages/models/dist/transcriptions.js')).href;
+  const packagesWithMaps = new Set((await import(registry)).transcribedPackages);
   const packages = publishedPackages(root);
   const manifests = new Map(packages.map(({ manifest }) => [manifest.name, manifest]));
   // Staged elsewhere, because another process may be packing dist/.
   const staged = join(root, `node_modules/.synod/dist-${process.pid}`);
   for (const { folder, manifest } of packages) {
     const name = basename(folder);
-    const mapped = withMaps.has(name);
+    const hasSourceMaps = packagesWithMaps.has(name);
     const types = typesOf(join(root, folder), manifest);
-    for (const file of filesOf(join(root, folder, 'dist'), mapped)) {
+    for (const file of filesOf(join(root, folder, 'dist'), hasSourceMaps)) {
       if (file.endsWith('.d.ts') && !types.has(join(root, folder, 'dist', file))) continue;
       const from = join(root, folder, 'dist', file);
       const to = join(staged, name, 'dist', file);
       mkdirSync(dirname(to), { recursive: true });
       const isText = /\.(?:[cm]?js|d\.ts|map)$/.test(file);
       if (isText)
-        writeFileSync(to, relocate(readFileSync(from, 'utf8'), { file, folder, manifests, mapped }));
+        writeFileSync(to, relocate(readFileSync(from, 'utf8'), { file, folder, manifests, hasSourceMaps }));
       else copyFileSync(from, to);
     }
     const library = join(root, folder, 'library');
@@ -66,9 +66,9 @@ function replace(folder, staged) {
   for (const leftover of [old, staged]) rmSync(leftover, { recursive: true, force: true });
 }
 
-function filesOf(folder, maps) {
+function filesOf(folder, hasSourceMaps) {
   if (!existsSync(folder)) throw new Error(`${folder} has not been built`);
-  const excluded = maps ? /\.tsbuildinfo$|\.d\.ts\.map$/ : /\.tsbuildinfo$|\.map$/;
+  const excluded = hasSourceMaps ? /\.tsbuildinfo$|\.d\.ts\.map$/ : /\.tsbuildinfo$|\.map$/;
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && !excluded.test(entry.name))
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll('\\', '/'));
@@ -96,12 +96,14 @@ function innerManifest({ version, type, sideEffects, imports, dependencies = {} 
 }
 
 /** Rewrites a compiled file or its source map for its place in `synod`. */
-function relocate(text, { file, folder, manifests, mapped }) {
+function relocate(text, { file, folder, manifests, hasSourceMaps }) {
   /** The relative path from the file to the directory that contains all packages. */
   const up = '../'.repeat(file.split('/').length + 1);
   if (file.endsWith('.map')) return text.replace(/"(?:\.\.\/)+src\//g, `"${up}../${folder}/src/`);
   const moved = rewriteImports(text, up, manifests);
-  return mapped && !file.endsWith('.d.ts') ? moved : moved.replace(/\n\/\/# sourceMappingURL=.*\n?$/, '\n');
+  return hasSourceMaps && !file.endsWith('.d.ts')
+    ? moved
+    : moved.replace(/\n\/\/# sourceMappingURL=.*\n?$/, '\n');
 }
 
 /** Makes imports of sibling packages relative, and renames other mentions to `synod/…`. */

@@ -36,7 +36,7 @@ function main() {
   }
 }
 
-/** Injects a bug, and runs the test named for it and then all quick tests of its package. */
+/** Injects a bug, and runs the test that is listed for it and then all quick tests of its package. */
 function verdictOf(folder, { file, before, after, test }) {
   const path = join(folder, file);
   const text = readFileSync(path, 'utf8');

@@ -62,7 +62,7 @@ const installFingerprint = (root) =>
 
 const buildFingerprint = (root) => `${sourceFingerprint(root)} ${outputFingerprint(root)}`;
 
-/** Covers the inputs in turbo.json. A false alarm costs one run of Turborepo that hits its cache. */
+/** Covers the inputs in turbo.json. A false positive costs one run of Turborepo that hits its cache. */
 function sourceFingerprint(root) {
   const inPackages = packageFolders(root).flatMap((folder) =>
     readdirSync(join(root, folder))

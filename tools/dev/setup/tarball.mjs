@@ -69,7 +69,7 @@ function tryLock(lock) {
 }
 
 async function pack(fingerprint) {
-  const staged = mkdtempSync(join(cache, 'making-'));
+  const staged = mkdtempSync(join(cache, 'packing-'));
   // npm exports its configuration to scripts, which would change the behaviour of a nested npm.
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name)));
   try {

@@ -1,7 +1,7 @@
 import { type LogConstants, newWindow, type WindowLimits } from '@synod/multipaxos';
 import { InputError, thousands } from '@synod/tla';
 import { type DisabledEvent, EventMerger, type LaneExcerpt } from './merge.js';
-import type { LogFile, LoggedEvent } from './read.js';
+import type { RecordedEvent, TraceFile } from './read.js';
 
 /** The result of matching a run against the specification. */
 export interface MatchResult {
@@ -22,43 +22,44 @@ export interface MatchOptions {
 }
 
 interface Source {
-  readonly log: LogFile;
-  /** The weight of the last event that was read. */
-  weight: number;
+  readonly trace: TraceFile;
+  /** The highest clock sum among the events read so far. */
+  clockSum: number;
   readonly processes: Set<string>;
 }
 
 /**
- * Matches a run, recorded in one or more files, against the specification. The files are read in step, so only a few thousand
+ * Matches a run, recorded in one or more files, against the specification. The files are read in lockstep, so only a few thousand
  * events are in memory at a time.
  *
  * @throws InputError if a file is invalid
  */
-export async function matchLog(
-  logs: readonly LogFile[],
+export async function matchRun(
+  traces: readonly TraceFile[],
   constants: LogConstants,
   { limits, maxPending = 1_000_000, onProgress }: MatchOptions = {},
 ): Promise<MatchResult> {
   const window = newWindow(constants, limits);
-  let open = logs.map((log): Source => ({ log, weight: 0, processes: new Set() }));
+  let open = traces.map((trace): Source => ({ trace, clockSum: 0, processes: new Set() }));
   // The set of processes is unknown until every file has yielded an event.
   const isOpen = (process: string): boolean =>
-    open.some(({ weight, processes }) => weight === 0 || processes.has(process));
+    open.some(({ clockSum, processes }) => clockSum === 0 || processes.has(process));
   const merger = new EventMerger((event) => window.take(event), isOpen);
-  const isFull = (): boolean => merger.pendingCount > maxPending && open.every(({ weight }) => weight > 0);
+  const isFull = (): boolean =>
+    merger.pendingCount > maxPending && open.every(({ clockSum }) => clockSum > 0);
   while (open.length > 0 && !isFull()) {
-    const source = open.reduce((one, other) => (other.weight < one.weight ? other : one));
-    const events = await source.log.next();
+    const source = open.reduce((one, other) => (other.clockSum < one.clockSum ? other : one));
+    const events = await source.trace.next();
     if (events === undefined) open = open.filter((one) => one !== source);
-    else for (const event of events) addTo(merger, source, event);
-    merger.applyEnabled(open.length === 0 ? Infinity : Math.min(...open.map(({ weight }) => weight)));
+    else for (const event of events) addEvent(merger, source, event);
+    merger.applyEnabled(open.length === 0 ? Infinity : Math.min(...open.map(({ clockSum }) => clockSum)));
     onProgress?.(merger.appliedCount);
   }
   if (open.length === 0) merger.finish();
-  const [awaited] = merger.awaited();
+  const [awaited] = merger.awaitedProcesses();
   if (open.length > 0 && awaited !== undefined) {
     const message = `more than ${thousands(maxPending)} events are waiting for the next event of ${awaited}: write each process's trace to a separate file.`;
-    throw new InputError('limit', message, { file: logs[0]?.file });
+    throw new InputError('limit', message, { file: traces[0]?.file });
   }
   const disabled = merger.pendingCount === 0 ? [] : merger.disabledEvents();
   return {
@@ -66,12 +67,12 @@ export async function matchLog(
     matched: merger.appliedCount,
     disabled,
     lanes: disabled.length === 0 ? [] : merger.lanes(),
-    unread: open.map(({ log }) => log.file),
+    unread: open.map(({ trace }) => trace.file),
   };
 }
 
-function addTo(merger: EventMerger, source: Source, event: LoggedEvent): void {
+function addEvent(merger: EventMerger, source: Source, event: RecordedEvent): void {
   merger.add(event);
   source.processes.add(event.process);
-  source.weight = Math.max(source.weight, event.weight);
+  source.clockSum = Math.max(source.clockSum, event.clockSum);
 }

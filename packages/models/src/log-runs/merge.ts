@@ -1,16 +1,16 @@
-import { getOrCreate, logPositions } from '@synod/conformance/internal';
+import { createSequenceChecker, getOrCreate } from '@synod/conformance/internal';
 import type { LogEvent, Problem } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
-import type { LoggedEvent } from './read.js';
+import type { RecordedEvent } from './read.js';
 
 /** The events of one process that have been read so far. */
 interface Lane {
   readonly process: string;
   /** Events in order. Those from `cursor` on are pending; some earlier ones are kept for the report. */
-  events: LoggedEvent[];
+  events: RecordedEvent[];
   cursor: number;
   /** Events that were read before their predecessors, by `seq`. */
-  readonly outOfOrder: Map<number, LoggedEvent>;
+  readonly outOfOrder: Map<number, RecordedEvent>;
   /** The `seq` that follows the last of `events`. */
   nextSeq: number;
   /** The process's own clock entry in the last applied event. */
@@ -19,17 +19,17 @@ interface Lane {
 
 /** A candidate for the next event, and the reason why it is disabled. */
 export interface DisabledEvent {
-  readonly event: LoggedEvent;
+  readonly event: RecordedEvent;
   readonly problem: Problem;
 }
 
 /** The events of a process around the point of divergence. */
 export interface LaneExcerpt {
   readonly process: string;
-  /** The number of applied events, and how many of them are omitted from `context`. */
+  /** The number of applied events. `earlier` counts those that are omitted from `context`. */
   readonly appliedCount: number;
   readonly earlier: number;
-  readonly context: readonly LoggedEvent[];
+  readonly context: readonly RecordedEvent[];
   /** The number of events read after `context`. */
   readonly later: number;
 }
@@ -41,19 +41,19 @@ const contextEvents = 20;
  * Merges the events of several processes into an order that their vector clocks allow, and checks each event.
  *
  * Checking one order suffices, because the guards of ReplicatedLog.tla are of two kinds. The first kind reads only the state of
- * the acceptor `a` that takes the step: `b > maxBal[a]`, `s > base[a]`, `s = Len(done[a]) + 1`. The process of `a` logs every
+ * the acceptor `a` that takes the step: `b > maxBal[a]`, `s > base[a]`, `s = Len(done[a]) + 1`. The process of `a` records every
  * step that changes this state, and these events are totally ordered; runs that break this rule are rejected. The second kind
  * tests membership in `msgs`, which only grows, so such a guard stays true once it holds. `Allows(b, Q, s, v)` is of this kind,
- * because an acceptor answers each ballot only once. The one negative guard is `~ Named(b, s)`. A ballot has a single leader, and
+ * because an acceptor promises each ballot only once. The one negative guard is `~ Named(b, s)`. A ballot has a single leader, and
  * if two processes propose for the same slot in it, every order rejects one of them.
  *
- * An enabled event therefore stays enabled, and taking it disables no other. A disabled event waits while others are taken. If
- * events remain at the end, no order can take them all.
+ * An enabled event therefore stays enabled, and applying it disables no other. A disabled event waits while others are applied. If
+ * events remain at the end, no order can apply them all.
  */
 export class EventMerger {
   readonly #apply: (event: LogEvent) => Problem | undefined;
   readonly #isOpen: (process: string) => boolean;
-  readonly #positions = logPositions('clock');
+  readonly #positions = createSequenceChecker('clock');
   readonly #lanes = new Map<string, Lane>();
   /** For each acceptor, the process that recorded its last step, and that process's clock entry at the time. */
   readonly #recorders = new Map<string, { process: string; ownClock: number }>();
@@ -75,7 +75,7 @@ export class EventMerger {
    *
    * @throws InputError if a `seq` is duplicated or a clock does not increase
    */
-  add(event: LoggedEvent): void {
+  add(event: RecordedEvent): void {
     const { process, seq, clock } = event;
     this.#positions.add({ process, seq, clock: new Map([[process, clock[process] ?? 0]]), place: event });
     const newLane = (): Lane => ({
@@ -93,7 +93,7 @@ export class EventMerger {
       return;
     }
     for (
-      let next: LoggedEvent | undefined = event;
+      let next: RecordedEvent | undefined = event;
       next !== undefined;
       next = lane.outOfOrder.get(lane.nextSeq)
     ) {
@@ -104,40 +104,40 @@ export class EventMerger {
   }
 
   /**
-   * Applies all enabled events in order of weight, which keeps the slot window small.
+   * Applies all enabled events in order of their clock sums, which keeps the slot window small.
    *
-   * @param weight heavier events wait, because their predecessors may not have been read yet
+   * @param maxClockSum events with a higher clock sum wait, because their predecessors may not have been read yet
    * @throws InputError if an event's clock refers to events that are missing from all files
    */
-  applyEnabled(weight: number): void {
-    while (this.#applyLightest(weight) || this.#applyAny(weight)) this.appliedCount += 1;
+  applyEnabled(maxClockSum: number): void {
+    while (this.#applyEarliest(maxClockSum) || this.#applyAny(maxClockSum)) this.appliedCount += 1;
   }
 
-  /** Fast path: the lightest event is usually enabled. */
-  #applyLightest(weight: number): boolean {
-    let [lightest, minWeight]: [Lane | undefined, number] = [undefined, weight];
+  /** Fast path: the event with the lowest clock sum is usually enabled. */
+  #applyEarliest(maxClockSum: number): boolean {
+    let [earliest, minClockSum]: [Lane | undefined, number] = [undefined, maxClockSum];
     for (const lane of this.#lanes.values()) {
       const head = lane.events[lane.cursor];
-      if (head === undefined || head.weight > minWeight) continue;
-      lightest = lane;
-      minWeight = head.weight;
+      if (head === undefined || head.clockSum > minClockSum) continue;
+      earliest = lane;
+      minClockSum = head.clockSum;
     }
-    return lightest !== undefined && this.#applyHead(lightest);
+    return earliest !== undefined && this.#applyHead(earliest);
   }
 
-  #applyAny(weight: number): boolean {
+  #applyAny(maxClockSum: number): boolean {
     const lanes = [...this.#lanes.values()].flatMap((lane) => {
       const head = lane.events[lane.cursor];
-      return head === undefined || head.weight > weight ? [] : [{ lane, head }];
+      return head === undefined || head.clockSum > maxClockSum ? [] : [{ lane, head }];
     });
     return lanes
-      .toSorted((one, other) => one.head.weight - other.head.weight)
+      .toSorted((one, other) => one.head.clockSum - other.head.clockSum)
       .some(({ lane }) => this.#applyHead(lane));
   }
 
   #applyHead(lane: Lane): boolean {
-    const event = lane.events[lane.cursor] as LoggedEvent;
-    if (this.#awaited(event) !== undefined) return false;
+    const event = lane.events[lane.cursor] as RecordedEvent;
+    if (this.#awaitedProcess(event) !== undefined) return false;
     const recorder = this.#recorderOf(event);
     if (this.#apply(event.event) !== undefined) return false;
     lane.cursor += 1;
@@ -154,14 +154,14 @@ export class EventMerger {
     return true;
   }
 
-  /** Rejects concurrent steps of the same acceptor. */
+  /** Returns the entry of `#recorders` for the event's acceptor. Rejects concurrent steps of the same acceptor. */
   #recorderOf({
     event: { params },
     process,
     clock,
     file,
     line,
-  }: LoggedEvent): { process: string; ownClock: number } | undefined {
+  }: RecordedEvent): { process: string; ownClock: number } | undefined {
     if (!('a' in params)) return undefined;
     const recorder = getOrCreate(this.#recorders, params.a, () => ({ process, ownClock: 0 }));
     if (recorder.process === process || (clock[recorder.process] ?? 0) >= recorder.ownClock) return recorder;
@@ -170,7 +170,7 @@ export class EventMerger {
   }
 
   /** The process that an event waits for, because its clock covers a pending event of that process. */
-  #awaited({ process, clock, file, line }: LoggedEvent): string | undefined {
+  #awaitedProcess({ process, clock, file, line }: RecordedEvent): string | undefined {
     for (const other in clock) {
       const required = clock[other] as number;
       const lane = this.#lanes.get(other);
@@ -193,14 +193,14 @@ export class EventMerger {
    * @throws InputError if a `seq` is missing or events depend on each other
    */
   disabledEvents(): readonly DisabledEvent[] {
-    const heads = this.#sorted().flatMap((lane) => lane.events[lane.cursor] ?? []);
+    const heads = this.#sortedLanes().flatMap((lane) => lane.events[lane.cursor] ?? []);
     const next = heads.flatMap((event): readonly DisabledEvent[] => {
-      const problem = this.#awaited(event) === undefined ? this.#apply(event.event) : undefined;
+      const problem = this.#awaitedProcess(event) === undefined ? this.#apply(event.event) : undefined;
       return problem === undefined ? [] : [{ event, problem }];
     });
     const [first] = heads;
     if (next.length > 0 || first === undefined) return next;
-    const message = `this event and an event of ${this.#awaited(first)} form a causal cycle: correct their clock and seq fields.`;
+    const message = `this event and an event of ${this.#awaitedProcess(first)} form a causal cycle: correct their clock and seq fields.`;
     throw new InputError('trace-order', message, first);
   }
 
@@ -214,15 +214,15 @@ export class EventMerger {
   }
 
   /** The processes whose unread events could still change the result. */
-  awaited(): readonly string[] {
-    return this.#sorted().flatMap(({ process, events, cursor }) =>
+  awaitedProcesses(): readonly string[] {
+    return this.#sortedLanes().flatMap(({ process, events, cursor }) =>
       events[cursor] === undefined && this.#isOpen(process) ? [process] : [],
     );
   }
 
   /** The events of each process around the current position, sorted by process name. */
   lanes(): readonly LaneExcerpt[] {
-    return this.#sorted().map(({ process, events, cursor, nextSeq, outOfOrder }) => {
+    return this.#sortedLanes().map(({ process, events, cursor, nextSeq, outOfOrder }) => {
       const [from, to] = [
         Math.max(0, cursor - contextEvents),
         Math.min(events.length, cursor + contextEvents),
@@ -238,7 +238,7 @@ export class EventMerger {
     });
   }
 
-  #sorted(): readonly Lane[] {
+  #sortedLanes(): readonly Lane[] {
     return [...this.#lanes.values()].toSorted((one, other) => (one.process < other.process ? -1 : 1));
   }
 }

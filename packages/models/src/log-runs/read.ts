@@ -2,9 +2,9 @@ import {
   didYouMean,
   graphBytes,
   isMidRun,
-  type LeftOut,
   type Line,
   recogniseExecution,
+  type SkippedLines,
   splitLines,
   standardInput,
   type TraceEvent,
@@ -15,13 +15,13 @@ import { formals, type LogEvent } from '@synod/multipaxos';
 import { InputError, type Json } from '@synod/tla';
 
 /** An event of a replicated-log trace. */
-export interface LoggedEvent {
+export interface RecordedEvent {
   readonly event: LogEvent;
   readonly process: string;
   readonly seq: number;
   readonly clock: Clock;
-  /** The sum of the clock's entries. It exceeds the weight of every event that happens before this one. */
-  readonly weight: number;
+  /** The sum of the clock's entries. It exceeds the sum of every event that happens before this one. */
+  readonly clockSum: number;
   readonly file: string;
   readonly line: number;
   /** The zero-based position among the events of its file. */
@@ -31,18 +31,18 @@ export interface LoggedEvent {
 export type Clock = Readonly<Record<string, number>>;
 
 /** A trace that is read incrementally. */
-export interface LogFile {
+export interface TraceFile {
   readonly file: string;
   readonly header: TraceHeader;
   readonly warnings: readonly string[];
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly SkippedLines[];
   /** The next events, or undefined at the end of the file. */
-  next(): Promise<readonly LoggedEvent[] | undefined>;
-  /** How many events were read. */
+  next(): Promise<readonly RecordedEvent[] | undefined>;
+  /** The number of events read so far. */
   readonly count: number;
-  /** The `meta` of these events, where they have one. */
+  /** The `meta` fields of the events read so far. */
   readonly metadata: readonly unknown[];
-  /** The first line read that is marked with `midRun`. */
+  /** The position of the first line marked with `midRun`, which shows that earlier events are missing. */
   readonly gap: TraceHeader['gap'];
 }
 
@@ -50,17 +50,17 @@ export interface LogFile {
  * Opens a replicated-log trace. It accepts the same input as the general trace reader, but has a fast path for lines in the form
  * that members write.
  *
- * @param part whether it is one of several files of one run
+ * @param isPart whether the file is one of several that record the same run
  * @throws InputError if the header is invalid; `next` throws for invalid lines
  */
-export async function openLog(name: string, part: boolean): Promise<LogFile> {
+export async function openTrace(name: string, isPart: boolean): Promise<TraceFile> {
   const file = name === '-' ? standardInput : name;
   const { kind, chunks } = await recogniseExecution(graphBytes(name), file);
   if (kind !== 'trace') {
     const message = `--engine window reads only Synod's trace format: ${otherEngineHint}.`;
     throw new InputError('window', message, { file });
   }
-  const reader = new TraceLineReader({ file, part });
+  const reader = new TraceLineReader({ file, part: isPart });
   const lines = splitLines(file);
   let count = 0;
   let isDone = false;
@@ -70,14 +70,14 @@ export async function openLog(name: string, part: boolean): Promise<LogFile> {
     metadata.push(meta);
     if (isMidRun(meta)) gap ??= place;
   };
-  const convertAll = (events: readonly TraceEvent[]): readonly LoggedEvent[] => {
+  const convertAll = (events: readonly TraceEvent[]): readonly RecordedEvent[] => {
     gap ??= events.find(({ midRun }) => midRun)?.place;
     return events.map((event) => convertEvent(event, count++, reader.header?.order === 'total'));
   };
-  const read = function* (input: Iterable<Line>): Generator<LoggedEvent> {
+  const read = function* (input: Iterable<Line>): Generator<RecordedEvent> {
     for (const line of input) {
       const { header: before } = reader;
-      const isPlain = reader.header?.order === 'clock' && !reader.inside;
+      const isPlain = reader.header?.order === 'clock' && !reader.isInsideValue;
       const plain = isPlain ? parsePlainEvent(line, count, onMeta) : undefined;
       if (plain === undefined) {
         const events = reader.line(line);
@@ -86,20 +86,20 @@ export async function openLog(name: string, part: boolean): Promise<LogFile> {
         yield* convertAll(events);
       } else {
         count += 1;
-        reader.counted(plain.process, plain.seq, line.place);
+        reader.addFastPathEvent(plain.process, plain.seq, line.place);
         yield plain;
       }
     }
   };
-  const next = async (): Promise<readonly LoggedEvent[] | undefined> => {
+  const next = async (): Promise<readonly RecordedEvent[] | undefined> => {
     if (isDone) return undefined;
     const chunk = await chunks.next();
     if (chunk.done !== true) return [...read(lines.push(chunk.value))];
     isDone = true;
     return [...read(lines.end()), ...convertAll(reader.finish())];
   };
-  const first: LoggedEvent[] = [];
-  while (reader.header === undefined) first.push(...((await next()) ?? []));
+  const buffered: RecordedEvent[] = [];
+  while (reader.header === undefined) buffered.push(...((await next()) ?? []));
   const { header, warnings, leftOut } = reader;
   return {
     file,
@@ -107,7 +107,7 @@ export async function openLog(name: string, part: boolean): Promise<LogFile> {
     warnings,
     leftOut,
     metadata,
-    next: async () => (first.length > 0 ? first.splice(0) : next()),
+    next: async () => (buffered.length > 0 ? buffered.splice(0) : next()),
     get gap() {
       return header.gap ?? gap;
     },
@@ -142,20 +142,20 @@ function parsePlainEvent(
   source: Line,
   index: number,
   onMeta: (meta: unknown, line: Line) => void,
-): LoggedEvent | undefined {
-  const { text, place, open } = source;
-  let json: Partial<LoggedEvent & LogEvent & { meta: unknown }> | null;
+): RecordedEvent | undefined {
+  const { text, place, isUnterminated } = source;
+  let json: Partial<RecordedEvent & LogEvent & { meta: unknown }> | null;
   try {
     json = JSON.parse(text) as typeof json;
   } catch {
     return undefined;
   }
-  if (open || typeof json !== 'object' || json === null) return undefined;
+  if (isUnterminated || typeof json !== 'object' || json === null) return undefined;
   for (const field in json) if (!fields.has(field)) return undefined;
   const { process, seq, clock, action, params } = json;
   if (typeof process !== 'string' || process === '' || !isCount(seq)) return undefined;
-  const weight = weightOf(clock, process);
-  if (weight === undefined || action === undefined || !hasValidParams(action, params)) return undefined;
+  const clockSum = clockSumOf(clock, process);
+  if (clockSum === undefined || action === undefined || !hasValidParams(action, params)) return undefined;
   const { file = '', line = 0 } = place;
   if (json.meta !== undefined) onMeta(json.meta, source);
   return {
@@ -163,7 +163,7 @@ function parsePlainEvent(
     process,
     seq,
     clock: clock as Clock,
-    weight,
+    clockSum,
     file,
     line,
     index,
@@ -171,15 +171,15 @@ function parsePlainEvent(
 }
 
 /** The sum of a clock's entries. Undefined if the clock is invalid or lacks an entry for `process`. */
-function weightOf(clock: unknown, process: string): number | undefined {
+function clockSumOf(clock: unknown, process: string): number | undefined {
   if (typeof clock !== 'object' || clock === null || Array.isArray(clock)) return undefined;
-  let weight = 0;
+  let clockSum = 0;
   for (const name in clock) {
     const count = (clock as Clock)[name];
     if (!isCount(count) || name === '__proto__') return undefined;
-    weight += count;
+    clockSum += count;
   }
-  return Object.hasOwn(clock, process) ? weight : undefined;
+  return Object.hasOwn(clock, process) ? clockSum : undefined;
 }
 
 /** Whether an action has exactly its parameters, and each is of the right kind. */
@@ -206,7 +206,7 @@ function isCount(value: unknown): value is number {
  *
  * @throws InputError if it lacks a field that the window needs, or has one that the window does not check
  */
-function convertEvent(event: TraceEvent, index: number, isTotal: boolean): LoggedEvent {
+function convertEvent(event: TraceEvent, index: number, isTotal: boolean): RecordedEvent {
   const { action, parameters, state, derived, place } = event;
   if (action === undefined || state.size > 0 || derived.size > 0) {
     const problem =
@@ -230,7 +230,7 @@ function convertEvent(event: TraceEvent, index: number, isTotal: boolean): Logge
     const message = `params: ${action} requires the parameters ${names.join(', ')} (a and v are strings, b and s are non-negative integers). If some were not recorded, ${otherEngineHint}.`;
     throw new InputError('parameters', message, place);
   }
-  // A total order is the log of one process.
+  // A totally ordered trace is treated as the events of a single process.
   const { process = '', seq = index } = isTotal ? {} : event;
   const { file = '', line = 0 } = place;
   const clock: Clock = isTotal ? { '': index + 1 } : Object.fromEntries(event.clock ?? []);
@@ -239,7 +239,7 @@ function convertEvent(event: TraceEvent, index: number, isTotal: boolean): Logge
     process,
     seq,
     clock,
-    weight: weightOf(clock, process) ?? 0,
+    clockSum: clockSumOf(clock, process) ?? 0,
     file,
     line,
     index,

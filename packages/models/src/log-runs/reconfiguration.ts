@@ -1,7 +1,7 @@
 import type { TraceReport } from '@synod/conformance/internal';
-import { type LogConstants, type LogEnd, type LogStart, seamProblem } from '@synod/multipaxos';
+import { findBoundaryViolation, type LogConstants, type LogEnd, type LogStart } from '@synod/multipaxos';
 import { configurationNumber } from './configuration.js';
-import type { LogFile } from './read.js';
+import type { TraceFile } from './read.js';
 
 /** The start and end of a membership configuration, according to its members' traces. */
 export interface ConfigurationBoundaries {
@@ -12,18 +12,18 @@ export interface ConfigurationBoundaries {
 
 /** Extracts the boundaries from traces that have been read completely. Undefined if a trace has no configuration number. */
 export function boundariesOf(
-  logs: readonly LogFile[],
+  traces: readonly TraceFile[],
   { acceptors: members }: LogConstants,
 ): ConfigurationBoundaries | undefined {
   const starts: LogStart[] = [];
-  for (const { header } of logs) {
+  for (const { header } of traces) {
     const number = configurationNumber(header);
     if (number === undefined) return undefined;
     const before = fieldOf(header.meta, 'before');
     starts.push({ number, members, ...(typeof before === 'number' && { before }) });
   }
-  const ends = logs.flatMap(({ metadata }) => metadata).flatMap((meta) => endIn(meta) ?? []);
-  return { files: logs.map(({ file }) => file), starts, ends };
+  const ends = traces.flatMap(({ metadata }) => metadata).flatMap((meta) => parseStop(meta) ?? []);
+  return { files: traces.map(({ file }) => file), starts, ends };
 }
 
 /**
@@ -64,9 +64,9 @@ function checkReconfiguration(earlier: ConfigurationBoundaries, later: Configura
     const reason = `cannot determine whether configuration ${to} started from the final state of configuration ${from}: ${missing}.`;
     return { ...report, verdict: 'could not tell', reason, matched: 0 };
   }
-  const problem = seamProblem(earlier.ends, later.starts);
-  if (problem === undefined) return { ...report, verdict: 'conforms', matched: events };
-  const reason = `configuration ${to} does not start from the final state of configuration ${from} (${problem.property} in Members.tla): ${problem.because}`;
+  const violation = findBoundaryViolation(earlier.ends, later.starts);
+  if (violation === undefined) return { ...report, verdict: 'conforms', matched: events };
+  const reason = `configuration ${to} does not start from the final state of configuration ${from} (${violation.property} in Members.tla): ${violation.because}`;
   return { ...report, verdict: 'diverges', reason, matched: 0 };
 }
 
@@ -75,7 +75,7 @@ function numberOf({ starts }: ConfigurationBoundaries): number {
 }
 
 /** The stop command that an event's `meta` records, if any. */
-function endIn(meta: unknown): LogEnd | undefined {
+function parseStop(meta: unknown): LogEnd | undefined {
   const ends = fieldOf(meta, 'ends');
   const [index, next] = [fieldOf(ends, 'index'), fieldOf(ends, 'next')];
   const [number, members] = [fieldOf(next, 'number'), fieldOf(next, 'members')];
@@ -85,6 +85,6 @@ function endIn(meta: unknown): LogEnd | undefined {
 }
 
 function fieldOf(value: unknown, name: string): unknown {
-  const has = typeof value === 'object' && value !== null && Object.hasOwn(value, name);
-  return has ? (value as Readonly<Record<string, unknown>>)[name] : undefined;
+  const hasField = typeof value === 'object' && value !== null && Object.hasOwn(value, name);
+  return hasField ? (value as Readonly<Record<string, unknown>>)[name] : undefined;
 }

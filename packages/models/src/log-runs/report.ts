@@ -1,7 +1,7 @@
 import type { DivergenceReport, EventReport, MismatchReport } from '@synod/conformance';
 import { formals, type Problem } from '@synod/multipaxos';
 import type { MatchResult } from './match.js';
-import type { LoggedEvent } from './read.js';
+import type { RecordedEvent } from './read.js';
 
 /** The text of ReplicatedLog.tla, and its file name for display. */
 export interface ModuleText {
@@ -19,7 +19,7 @@ export function divergenceReport(
   module: ModuleText,
   eventOffset: (file: string) => number,
 ): DivergenceReport {
-  const report = (event: LoggedEvent): EventReport => eventReport(event, eventOffset(event.file));
+  const report = (event: RecordedEvent): EventReport => eventReport(event, eventOffset(event.file));
   const next = disabled.map(({ event, problem }): MismatchReport => {
     const guards = guardsOf(problem);
     return {
@@ -30,7 +30,7 @@ export function divergenceReport(
         text: guard,
         note: because,
         file: module.file,
-        line: lineOf(module.text, event.event.action, guard),
+        line: guardLine(module.text, event.event.action, guard),
       })),
       possible: [],
     };
@@ -62,7 +62,7 @@ export function guardsOf(problem: Problem): readonly { readonly guard: string; r
  * The line of the module that contains an action's guard or defines an invariant. A guard that belongs to no action is part of
  * `Next`.
  */
-export function lineOf(text: string, action: string, guard: string): number {
+export function guardLine(text: string, action: string, guard: string): number {
   const lines = text.split('\n');
   const findLine = (start: string, part: string): number => {
     const first = lines.findIndex((line) => line.startsWith(start));
@@ -74,7 +74,7 @@ export function lineOf(text: string, action: string, guard: string): number {
 }
 
 function eventReport(
-  { event, process, seq, file, line, index }: LoggedEvent,
+  { event, process, seq, file, line, index }: RecordedEvent,
   eventOffset: number,
 ): EventReport {
   const { action, params } = event;

@@ -12,8 +12,8 @@ import type { LogConstants } from '@synod/multipaxos';
 import { counted, formatError, InputError, TlaSet, type TlaValue } from '@synod/tla';
 import { readModuleText } from '@synod/tla/node';
 import type { Project } from '../project.js';
-import { type MatchOptions, type MatchResult, matchLog } from './match.js';
-import { type LogFile, openLog } from './read.js';
+import { type MatchOptions, type MatchResult, matchRun } from './match.js';
+import { openTrace, type TraceFile } from './read.js';
 import { boundariesOf, type ConfigurationBoundaries, reconfigurationReports } from './reconfiguration.js';
 import { divergenceReport } from './report.js';
 
@@ -60,9 +60,9 @@ export async function validateLog(
     warnings: [],
   };
   try {
-    const logs: LogFile[] = [];
-    for (const file of files) logs.push(await openLog(file, files.length > 1));
-    const { header } = commonHeader(logs);
+    const traces: TraceFile[] = [];
+    for (const file of files) traces.push(await openTrace(file, files.length > 1));
+    const { header } = commonHeader(traces);
     report = { ...report, order: header.order };
     const onProgress = (events: number): void => {
       progress(`${files.join(', ')}: ${events} events match`);
@@ -71,9 +71,9 @@ export async function validateLog(
       throw new InputError('limit', message, { file: files[0] });
     };
     const constants = constantsOf(header);
-    const result = await matchLog(logs, constants, { ...limits, onProgress });
-    const leftOut = logs.flatMap((log) => log.leftOut);
-    const warnings = [...logs.flatMap((log) => log.warnings), ...skippedWork(result, options)];
+    const result = await matchRun(traces, constants, { ...limits, onProgress });
+    const leftOut = traces.flatMap((trace) => trace.leftOut);
+    const warnings = [...traces.flatMap((trace) => trace.warnings), ...skippedWorkWarnings(result, options)];
     report = {
       ...report,
       events: result.events,
@@ -81,8 +81,8 @@ export async function validateLog(
       warnings,
       ...(leftOut.length === 0 ? {} : { leftOut }),
     };
-    report = { ...report, ...(await verdictOf(result, logs, openProject)) };
-    const boundaries = report.verdict === 'conforms' ? boundariesOf(logs, constants) : undefined;
+    report = { ...report, ...(await verdictOf(result, traces, openProject)) };
+    const boundaries = report.verdict === 'conforms' ? boundariesOf(traces, constants) : undefined;
     if (boundaries !== undefined) onConfiguration?.(boundaries);
     const reason = strictReason({ leftOut }, { warnings, conforms: report.verdict === 'conforms' }, options);
     if (reason !== undefined) report = { ...report, verdict: 'could not tell', reason };
@@ -109,7 +109,7 @@ export async function validateLogs(
   context: LogContext,
 ): Promise<readonly TraceReport[]> {
   const configurations: ConfigurationBoundaries[] = [];
-  const onConfiguration = (one: ConfigurationBoundaries): void => void configurations.push(one);
+  const onConfiguration = (boundaries: ConfigurationBoundaries): void => void configurations.push(boundaries);
   const reports: TraceReport[] = [];
   for (const files of runs)
     reports.push(await validateLog(openProject, files, options, { ...context, onConfiguration }));
@@ -118,10 +118,11 @@ export async function validateLogs(
 }
 
 /** The common header of the files, which must also agree on the configuration number. */
-function commonHeader(logs: readonly LogFile[]): { readonly header: TraceHeader } {
-  const [first, ...otherLogs] = logs as readonly [LogFile, ...LogFile[]];
-  const { header } = otherLogs.length === 0 ? first : joinTraces(logs.map((log) => ({ ...log, events: [] })));
-  for (const other of otherLogs) {
+function commonHeader(traces: readonly TraceFile[]): { readonly header: TraceHeader } {
+  const [first, ...otherTraces] = traces as readonly [TraceFile, ...TraceFile[]];
+  const { header } =
+    otherTraces.length === 0 ? first : joinTraces(traces.map((trace) => ({ ...trace, events: [] })));
+  for (const other of otherTraces) {
     const [actual, expected] = [configurationText(other.header), configurationText(first.header)];
     if (actual === expected) continue;
     const message = `meta.configuration: ${actual} here, but ${expected} in ${first.file}: each cluster configuration is a separate run.`;
@@ -162,7 +163,7 @@ function nameOf(value: TlaValue | undefined): string | undefined {
 
 async function verdictOf(
   result: MatchResult,
-  logs: readonly LogFile[],
+  traces: readonly TraceFile[],
   openProject: () => Promise<Project>,
 ): Promise<Pick<TraceReport, 'verdict' | 'reason' | 'divergence'>> {
   if (result.disabled.length === 0) return { verdict: 'conforms' };
@@ -171,23 +172,23 @@ async function verdictOf(
     const isUnknownMember =
       problem.type === 'refused' && problem.guards.some(({ guard }) => guard === 'a \\in Acceptor');
     if (problem.type !== 'unjudged' && !isUnknownMember) continue;
-    const because = problem.type === 'unjudged' ? problem.because : problem.guards[0]?.because;
+    const detail = problem.type === 'unjudged' ? problem.because : problem.guards[0]?.because;
     const message = isUnknownMember
-      ? `params.a: not a member listed in constants.Acceptor: ${because}.`
-      : `the trace conforms up to this event, which cannot be checked: ${because}.`;
+      ? `params.a: not a member listed in constants.Acceptor: ${detail}.`
+      : `the trace conforms up to this event, which cannot be checked: ${detail}.`;
     return {
       verdict: 'could not tell',
       reason: formatError(new InputError('window', message, { file, line })),
     };
   }
-  const gap = logs.find((log) => log.gap !== undefined)?.gap;
+  const gap = traces.find((trace) => trace.gap !== undefined)?.gap;
   if (gap !== undefined) return { verdict: 'could not tell', reason: gapText(gap) };
   const { specs } = await openProject();
   const path = join(specs, 'ReplicatedLog.tla');
   const module = { file: relative(process.cwd(), path), text: (await readModuleText(path)) ?? '' };
   const eventOffsets = new Map<string, number>();
   let count = 0;
-  for (const { file, count: events } of logs) {
+  for (const { file, count: events } of traces) {
     eventOffsets.set(file, count);
     count += events;
   }
@@ -197,8 +198,8 @@ async function verdictOf(
   };
 }
 
-/** Warnings about work that was skipped. */
-function skippedWork(
+/** Warnings about unread files and ignored options. */
+function skippedWorkWarnings(
   { unread, disabled }: MatchResult,
   { shrink, suggestHidden }: LogOptions,
 ): readonly string[] {

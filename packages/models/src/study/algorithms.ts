@@ -8,18 +8,18 @@ export interface Algorithm {
   /** Its model in `specs/study`. */
   readonly model: string;
   readonly title: string;
-  /** The title to use outside the table, if `title` continues the previous row's. */
+  /** The standalone title, for use outside the table if `title` continues the previous row's. */
   readonly alone?: string;
-  /** The name of the story that shows how it fails. */
+  /** The name of the `synod story` that narrates its counterexample. */
   readonly story?: string;
   /** The model of the algorithm that fixes this one's flaw, but has another. */
   readonly repaired?: string;
   /** Whether its Spec has fairness for each action as a whole (the default), or for each instance of an action. */
   readonly fair?: 'actions' | 'steps';
-  /** The action that, in `CalmSpec`, eventually only the constant `Leader` takes. */
+  /** The action that starts a ballot. `CalmSpec` assumes a stable leader: eventually only `Leader` takes this action. */
   readonly calm?: string;
   /** For each violated property, the length of the shortest counterexample, or `endless` for a livelock. */
-  readonly fails: { readonly [question: string]: number | 'endless' };
+  readonly fails: { readonly [property: string]: number | 'endless' };
   /** The path of the module. */
   readonly file: string;
 }

@@ -5,7 +5,8 @@ import { key, TlaSet } from '@synod/tla';
 import type { Algorithm } from './algorithms.js';
 
 /**
- * The properties checked for each algorithm. The first four are defined in `Study.tla`; TLA+ cannot express the last.
+ * The properties checked for each algorithm. The first four are defined in `Study.tla`, where the third and fourth are
+ * termination without crashes and with one crash. The last, that a decision always stays reachable, cannot be expressed in TLA+.
  */
 export const algorithmProperties = [
   'Agreement',
@@ -33,7 +34,7 @@ export interface AlgorithmFailure {
 /** The result of model checking an algorithm. */
 export interface CheckedAlgorithm {
   readonly algorithm: Algorithm;
-  readonly opened: OpenedEngine;
+  readonly openedEngine: OpenedEngine;
   readonly graph: StateGraph;
   readonly depth: number;
   /** The violated properties, each with a shortest counterexample. For a lasso, the prefix is shortest. */
@@ -45,35 +46,35 @@ export interface CheckedAlgorithm {
 /** Explores an algorithm of the study and searches for counterexamples. */
 export async function checkAlgorithm(algorithm: Algorithm): Promise<CheckedAlgorithm> {
   const { file } = algorithm;
-  const opened = await openEngine({ spec: file });
-  const { graph, states } = stepGraphOf(opened.engine);
+  const openedEngine = await openEngine({ spec: file });
+  const { graph, states } = stepGraphOf(openedEngine.engine);
   const paths = shortestPaths(graph);
   const predicate = (name: string): ((state: number) => boolean) => {
-    const { texts, numbers } = operatorColumn(opened, states, name);
+    const { texts, numbers } = operatorColumn(openedEngine, states, name);
     const holds = texts.map((text) => text !== 'FALSE' && text !== '{}');
     return (state) => holds[numbers[state] as number] === true;
   };
-  const isAnswered = predicate('Answers');
+  const isDecided = predicate('Answers');
   const findViolation = (name: string): AlgorithmFailure | undefined => {
     const holds = predicate(name);
     const first = paths.order.find((state) => !holds(state));
     if (first === undefined) return undefined;
     return { type: 'false', start: paths.start(first), steps: paths.to(first), cycle: [] };
   };
-  const stuck = findStuckRun(graph, isAnswered, crashFilters(opened, graph));
+  const stuck = findStuckRun(graph, isDecided, crashFilters(openedEngine, graph));
   const results: { readonly [property in AlgorithmProperty]: AlgorithmFailure | undefined } = {
     Agreement: findViolation('Agreement'),
     Validity: findViolation('Validity'),
-    DecidesWhenNobodyFails: findUndecidedRun(algorithm, graph, isAnswered, withoutCrashes(graph)),
-    DecidesAlthoughOneFails: stuck ?? findUndecidedRun(algorithm, graph, isAnswered, () => true),
+    DecidesWhenNobodyFails: findUndecidedRun(algorithm, graph, isDecided, withoutCrashes(graph)),
+    DecidesAlthoughOneFails: stuck ?? findUndecidedRun(algorithm, graph, isDecided, () => true),
     AlwaysPossible: stuck,
   };
   const failures = Object.fromEntries(Object.entries(results).filter(([, failure]) => failure !== undefined));
-  const checked = { algorithm, opened, graph, depth: depth(paths), failures };
+  const checked = { algorithm, openedEngine, graph, depth: depth(paths), failures };
   return {
     ...checked,
     stableLeaderFailures:
-      algorithm.calm === undefined ? undefined : checkWithStableLeader(checked, isAnswered),
+      algorithm.calm === undefined ? undefined : checkWithStableLeader(checked, isDecided),
   };
 }
 
@@ -106,11 +107,11 @@ function crashFilters({ spec }: OpenedEngine, graph: StateGraph): readonly StepF
 
 function findStuckRun(
   graph: StateGraph,
-  isAnswered: (state: number) => boolean,
+  isDecided: (state: number) => boolean,
   filters: readonly StepFilter[],
 ): AlgorithmFailure | undefined {
   for (const allowed of filters) {
-    const verdict = findDeadEnd({ graph, goal: isAnswered, allowed });
+    const verdict = findDeadEnd({ graph, goal: isDecided, allowed });
     if (!verdict.holds) return { type: 'stuck', start: verdict.start, steps: verdict.steps, cycle: [] };
   }
   return undefined;
@@ -120,13 +121,13 @@ function findStuckRun(
 function findUndecidedRun(
   { fair = 'actions' }: Algorithm,
   graph: StateGraph,
-  isAnswered: (state: number) => boolean,
+  isDecided: (state: number) => boolean,
   allowed: StepFilter,
 ): AlgorithmFailure | undefined {
   const nameOf = ({ action, key: text }: Label): string => (fair === 'steps' ? text : action);
   const names = new Set(graph.labels.filter((label) => !isCrash(label)).map(nameOf));
   const fairness = [...names].map((name) => weakFairness(graph, name, (label) => nameOf(label) === name));
-  const verdict = findLasso({ graph, fairness, allowed, goal: { type: 'eventually', holds: isAnswered } });
+  const verdict = findLasso({ graph, fairness, allowed, goal: { type: 'eventually', holds: isDecided } });
   return verdict.holds ? undefined : lassoToFailure(verdict.lasso);
 }
 
@@ -136,10 +137,10 @@ function lassoToFailure({ start, prefix, cycle }: Lasso): AlgorithmFailure {
 
 /** Rechecks liveness when only one leader starts ballots, beginning from any reachable state. */
 function checkWithStableLeader(
-  { graph, opened, algorithm, failures }: Omit<CheckedAlgorithm, 'stableLeaderFailures'>,
-  isAnswered: (state: number) => boolean,
+  { graph, openedEngine, algorithm, failures }: Omit<CheckedAlgorithm, 'stableLeaderFailures'>,
+  isDecided: (state: number) => boolean,
 ): CheckedAlgorithm['failures'] {
-  const { spec } = opened;
+  const { spec } = openedEngine;
   const leader = key(spec.constants?.['Leader'] ?? '');
   const startsRivalBallot = ({ action, parameters }: Label): boolean =>
     action === algorithm.calm && parameters.every((parameter) => key(parameter) !== leader);
@@ -151,7 +152,7 @@ function checkWithStableLeader(
     const fairness = graph.labels
       .filter(isAllowed)
       .map((label) => weakFairness(graph, label.key, (other) => other === label));
-    const goal = { type: 'eventually', holds: isAnswered } as const;
+    const goal = { type: 'eventually', holds: isDecided } as const;
     const allowed: StepFilter = (step) => allowedLabels[graph.stepLabels[step] as number] === true;
     const verdict = findLasso({ graph: fromAnyState, fairness, allowed, goal });
     return verdict.holds ? undefined : lassoToFailure(verdict.lasso);

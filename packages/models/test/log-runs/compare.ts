@@ -5,10 +5,10 @@ import { modelValue, set } from '@synod/tla';
 import { checkGuards } from '../../../multipaxos/src/window/guards.js';
 import { initialState } from '../../../multipaxos/src/window/state.js';
 import { apply, checkInvariants } from '../../../multipaxos/src/window/validator.js';
-import { allEvents, eventOf, type Sets, textOf } from './events.js';
+import { allEvents, eventOf, type ModelBounds, textOf } from './events.js';
 
 /** The result of trying every event in every state on both the window and ReplicatedLog. */
-export interface Comparison {
+export interface WindowComparison {
   readonly states: number;
   /** Events that only one of them allows. */
   readonly mismatches: readonly string[];
@@ -19,7 +19,7 @@ export interface Comparison {
 }
 
 /** The state graph of the transcription, which `synod check` compares with TLC's. */
-export function graphOf({ constants, ballots, slots, commands }: Sets): StateGraph {
+export function graphOf({ constants, ballots, slots, commands }: ModelBounds): StateGraph {
   const names = (items: readonly string[]) => set(items.map((name) => modelValue(name)));
   const system = instantiate(ReplicatedLog, {
     Command: names(commands),
@@ -38,7 +38,7 @@ export function graphOf({ constants, ballots, slots, commands }: Sets): StateGra
  *
  * @param spare the number of slots that the window keeps after all members have compacted them
  */
-export function compareWithGraph(sets: Sets, graph: StateGraph, spare: number): Comparison {
+export function compareWithGraph(sets: ModelBounds, graph: StateGraph, spare: number): WindowComparison {
   const events = allEvents(sets);
   const numbers = new Map(events.map((event, at) => [textOf(event), at]));
   const labels = graph.labels.map((label) => numbers.get(textOf(eventOf(label))) ?? -1);

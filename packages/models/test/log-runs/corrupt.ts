@@ -1,37 +1,37 @@
 import type { LogEvent } from '@synod/multipaxos';
-import type { LoggedEvent } from '../../src/log-runs/read.js';
+import type { RecordedEvent } from '../../src/log-runs/read.js';
 import { generatedRun, type RunOptions } from './generate.js';
 
 /** A seeded generator of integers below a limit. */
-export function seededRandom(seed: number): (below: number) => number {
+export function seededRandom(seed: number): (limit: number) => number {
   let state = seed;
-  return (below) => {
+  return (limit) => {
     state = (state + 0x6d2b79f5) | 0;
     const mixed = Math.imul(state ^ (state >>> 15), state | 1);
-    return ((mixed ^ (mixed >>> 13)) >>> 0) % below;
+    return ((mixed ^ (mixed >>> 13)) >>> 0) % limit;
   };
 }
 
 /** The events of a generated run, as they are read. */
-export function runOf(options: RunOptions): readonly LoggedEvent[] {
+export function runOf(options: RunOptions): readonly RecordedEvent[] {
   const counts = new Map<string, number>();
   return Array.from(generatedRun(options), (event) => {
     const index = counts.get(event.process) ?? 0;
     counts.set(event.process, index + 1);
-    const weight = Object.values(event.clock).reduce((sum, count) => sum + count, 0);
-    return { ...event, weight, file: `${event.process}.ndjson`, line: index + 2, index };
+    const clockSum = Object.values(event.clock).reduce((sum, count) => sum + count, 0);
+    return { ...event, clockSum, file: `${event.process}.ndjson`, line: index + 2, index };
   });
 }
 
 /** Corrupts one event of a run in one of six ways. */
-export function corrupted(
-  run: readonly LoggedEvent[],
-  pick: (below: number) => number,
-): readonly LoggedEvent[] {
+export function corruptRun(
+  run: readonly RecordedEvent[],
+  pick: (limit: number) => number,
+): readonly RecordedEvent[] {
   const at = pick(run.length);
   const other = pick(run.length);
-  const { event } = run[at] as LoggedEvent;
-  const otherEvent = (run[other] as LoggedEvent).event;
+  const { event } = run[at] as RecordedEvent;
+  const otherEvent = (run[other] as RecordedEvent).event;
   const params = event.params as Readonly<Record<string, string | number>>;
   const changed = (field: string, value: string | number): LogEvent =>
     (field in params ? { ...event, params: { ...params, [field]: value } } : otherEvent) as LogEvent;

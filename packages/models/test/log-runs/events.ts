@@ -2,16 +2,21 @@ import { formals, type LogConstants, type LogEvent } from '@synod/multipaxos';
 import type { Label } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 
-/** The finite sets that a model has for the constants of ReplicatedLog.tla. */
-export interface Sets {
+/** The finite values of the constants of ReplicatedLog.tla. */
+export interface ModelBounds {
   readonly constants: LogConstants;
   readonly ballots: readonly number[];
   readonly slots: readonly number[];
   readonly commands: readonly string[];
 }
 
-/** Every event that could be logged, enabled or not. */
-export function allEvents({ constants: { acceptors }, ballots, slots, commands }: Sets): readonly LogEvent[] {
+/** Every event that could be recorded, enabled or not. */
+export function allEvents({
+  constants: { acceptors },
+  ballots,
+  slots,
+  commands,
+}: ModelBounds): readonly LogEvent[] {
   const proposals = slots.flatMap((s) => commands.map((v) => ({ s, v })));
   return [
     ...ballots.map((b): LogEvent => ({ action: 'Phase1a', params: { b } })),
@@ -30,13 +35,13 @@ export function allEvents({ constants: { acceptors }, ballots, slots, commands }
   ];
 }
 
-/** `Phase2a(0, 1, v1)`: the same text for a step of the module and for the event that logs it. */
+/** `Phase2a(0, 1, v1)`: the same text for a step of the module and for the event that records it. */
 export function textOf({ action, params }: LogEvent): string {
   const values: Readonly<Record<string, string | number>> = params;
   return `${action}(${formals[action].map((name) => values[name]).join(', ')})`;
 }
 
-/** The event that logs a step. */
+/** The event that records a step. */
 export function eventOf({ action, parameters }: Label): LogEvent {
   const names = formals[action as LogEvent['action']];
   const plain = (value: TlaValue | undefined): unknown =>

@@ -4,9 +4,9 @@ export interface RunOptions {
   readonly slots: number;
   readonly seed?: number;
   /** The number of slots between leader changes. */
-  readonly leadership?: number;
+  readonly slotsPerLeader?: number;
   /** The number of slots between snapshots. */
-  readonly snapshots?: number;
+  readonly slotsPerSnapshot?: number;
 }
 
 /** The first line of each trace. */
@@ -25,7 +25,7 @@ export const header = {
   meta: { configuration: 1 },
 };
 
-/** An event as its process logs it. */
+/** An event as its process records it. */
 export interface RunEvent {
   readonly process: string;
   readonly seq: number;
@@ -54,22 +54,22 @@ interface Node {
 export function* generatedRun({
   slots,
   seed = 1,
-  leadership = 5000,
-  snapshots = 1000,
+  slotsPerLeader = 5000,
+  slotsPerSnapshot = 1000,
 }: RunOptions): Generator<RunEvent> {
   let random = seed;
-  const pick = (below: number): number => {
+  const pick = (limit: number): number => {
     random = (Math.imul(random, 1_103_515_245) + 12_345) >>> 0;
-    return Math.floor((random / 2 ** 32) * below);
+    return Math.floor((random / 2 ** 32) * limit);
   };
   const nodes = header.constants.Acceptor.map(
     (name): Node => ({ name, clock: {}, inbox: [], seq: 0, done: 0, base: 0 }),
   );
-  const written: RunEvent[] = [];
-  const log = (node: Node, event: LogEvent): void => {
+  const pendingEvents: RunEvent[] = [];
+  const record = (node: Node, event: LogEvent): void => {
     const { name, clock, seq } = node;
     clock[name] = seq + 1;
-    written.push({ process: name, seq, clock: { ...clock }, event });
+    pendingEvents.push({ process: name, seq, clock: { ...clock }, event });
     node.seq += 1;
   };
   const send = (from: Node, to: Node, onDelivery: () => void): void => {
@@ -81,46 +81,46 @@ export function* generatedRun({
     const { name: a } = node;
     while (node.done < upTo) {
       node.done += 1;
-      log(node, { action: 'Execute', params: { a, s: node.done, v: commands[node.done] as string } });
-      if (node.done % snapshots !== 0) continue;
-      log(node, { action: 'Snapshot', params: { a, s: node.done } });
+      record(node, { action: 'Execute', params: { a, s: node.done, v: commands[node.done] as string } });
+      if (node.done % slotsPerSnapshot !== 0) continue;
+      record(node, { action: 'Snapshot', params: { a, s: node.done } });
       node.base = node.done;
     }
   };
   for (let b = 0; ; b += 1) {
     if (chosen >= slots) return;
     const leader = nodes[b % nodes.length] as Node;
-    const last = Math.min(slots, chosen + leadership);
+    const last = Math.min(slots, chosen + slotsPerLeader);
     let next = chosen + 1;
     let promises = 0;
     const votes = new Map<number, number>();
-    const lead = (): void => {
+    const proposeSlots = (): void => {
       for (; next <= last && next <= chosen + 4; next += 1) {
         const [s, v] = [next, `${b}.${next}`];
         commands[s] = v;
-        log(leader, { action: 'Phase2a', params: { b, s, v } });
+        record(leader, { action: 'Phase2a', params: { b, s, v } });
         const chosenAtSend = chosen;
         for (const node of nodes) {
           send(leader, node, () => {
-            log(node, { action: 'Phase2b', params: { a: node.name, b, s, v } });
+            record(node, { action: 'Phase2b', params: { a: node.name, b, s, v } });
             execute(node, chosenAtSend);
             send(node, leader, () => {
               votes.set(s, (votes.get(s) ?? 0) + 1);
               while ((votes.get(chosen + 1) ?? 0) > 1) chosen += 1;
               execute(leader, chosen);
-              lead();
+              proposeSlots();
             });
           });
         }
       }
     };
-    log(leader, { action: 'Phase1a', params: { b } });
+    record(leader, { action: 'Phase1a', params: { b } });
     for (const node of nodes) {
       send(leader, node, () => {
-        log(node, { action: 'Phase1b', params: { a: node.name, b } });
+        record(node, { action: 'Phase1b', params: { a: node.name, b } });
         send(node, leader, () => {
           promises += 1;
-          if (promises === 2) lead();
+          if (promises === 2) proposeSlots();
         });
       });
     }
@@ -130,7 +130,7 @@ export function* generatedRun({
       for (const [process, count] of Object.entries(message?.clock ?? {}))
         node.clock[process] = Math.max(count, node.clock[process] ?? 0);
       message?.onDelivery();
-      yield* written.splice(0);
+      yield* pendingEvents.splice(0);
       busy = nodes.filter(({ inbox }) => inbox.length > 0);
     }
     for (const node of nodes) {
@@ -139,6 +139,6 @@ export function* generatedRun({
           node.clock[process] = Math.max(count, node.clock[process] ?? 0);
       execute(node, chosen);
     }
-    yield* written.splice(0);
+    yield* pendingEvents.splice(0);
   }
 }

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { lineOf } from '../../src/log-runs/report.js';
+import { guardLine } from '../../src/log-runs/report.js';
 import { compareWithGraph, graphOf } from './compare.js';
-import type { Sets } from './events.js';
+import type { ModelBounds } from './events.js';
 import { root } from './root.js';
 
 /** One member with two ballots, and two members of which the first is a quorum by itself. */
-const models: readonly Sets[] = [
+const models: readonly ModelBounds[] = [
   {
     constants: { acceptors: ['a1'], quorums: [['a1']] },
     ballots: [0, 1],
@@ -23,23 +23,23 @@ const models: readonly Sets[] = [
 ];
 
 it('the slot window allows the same events as ReplicatedLog and reports its guards', () => {
-  const soleGuardNames = models.flatMap((sets) => {
+  const comparisons = models.flatMap((sets) => {
     const graph = graphOf(sets);
     return [compareWithGraph(sets, graph, 10), compareWithGraph(sets, graph, 0)];
   });
-  expect(soleGuardNames.map(({ states }) => states)).toEqual([325, 325, 532, 532]);
-  expect(soleGuardNames.flatMap(({ mismatches }) => mismatches).slice(0, 3)).toEqual([]);
+  expect(comparisons.map(({ states }) => states)).toEqual([325, 325, 532, 532]);
+  expect(comparisons.flatMap(({ mismatches }) => mismatches).slice(0, 3)).toEqual([]);
   // Without spare slots, the window cannot check a new proposal for a slot that all members have compacted.
-  expect(soleGuardNames.map(({ inconclusive }) => inconclusive)).toEqual([0, 66, 0, 0]);
+  expect(comparisons.map(({ inconclusive }) => inconclusive)).toEqual([0, 66, 0, 0]);
   const text = readFileSync(join(root, 'specs/ReplicatedLog.tla'), 'utf8');
-  const soleGuards = [...new Set(soleGuardNames.flatMap((one) => [...one.soleGuards]))].toSorted();
-  const places = soleGuards.map((guard) => {
-    const [action = '', words = ''] = guard.split(': ');
-    const line = lineOf(text, action, words);
-    return text.split('\n')[line - 1]?.includes(words) ? guard : `${guard} is not in line ${line}`;
+  const soleGuards = [...new Set(comparisons.flatMap((one) => [...one.soleGuards]))].toSorted();
+  const locatedGuards = soleGuards.map((guard) => {
+    const [action = '', guardText = ''] = guard.split(': ');
+    const line = guardLine(text, action, guardText);
+    return text.split('\n')[line - 1]?.includes(guardText) ? guard : `${guard} is not on line ${line}`;
   });
   // Each of these guards is the only reason for disabling some event.
-  expect(places).toEqual([
+  expect(locatedGuards).toEqual([
     'Execute: s = Len(done[a]) + 1',
     'Execute: v \\in Chosen(s)',
     'Install: Len(m.log) = s',

@@ -48,7 +48,7 @@ test.each<[string, () => Script, string]>([
   [
     'a segment of another data directory, even without events',
     () => fromStart().header('a3', 'start', {}, { disk: 'new' }),
-    'another data directory',
+    'a different data directory',
   ],
 ])('%s is inconclusive', async (_, script, reason) => {
   expect(await script().validate()).toMatchObject({
@@ -83,7 +83,7 @@ test('--follow reports a first segment that arrives after its events were assume
   expect(reason).toContain('this file arrived after the events that depend on it');
 });
 
-test('a checkpoint does not excuse a vote that it shows was never cast', async () => {
+test('a checkpoint does not justify a vote that it shows was never cast', async () => {
   const vote = { b: 3, s: 101, v: '3.101' };
   const outcome = (votes: readonly number[][]): Promise<string> =>
     fromCheckpoints({ maxBal: 4, votes })
@@ -98,7 +98,7 @@ test('a checkpoint does not excuse a vote that it shows was never cast', async (
   expect(await outcome([[101, 101, 4, 3]])).toBe('conforms');
 });
 
-test('a leader’s checkpoint before its first proposal does not excuse votes that it never requested', async () => {
+test('a leader’s checkpoint before its first proposal does not justify votes that it never requested', async () => {
   const script = new Script();
   for (const member of ['a1', 'a2', 'a3']) script.header(member, 'rotation', { maxBal: 3, done: 100 });
   script.commit('a1', 'a2', 3, 101).event('a2', 'Phase2b', { b: 3, s: 102, v: '3.102' });

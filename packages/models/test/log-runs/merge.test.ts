@@ -2,15 +2,15 @@ import { newWindow } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { EventMerger } from '../../src/log-runs/merge.js';
-import type { LoggedEvent } from '../../src/log-runs/read.js';
-import { corrupted, runOf, seededRandom } from './corrupt.js';
+import type { RecordedEvent } from '../../src/log-runs/read.js';
+import { corruptRun, runOf, seededRandom } from './corrupt.js';
 import { textOf } from './events.js';
 import { header } from './generate.js';
 
 const { Acceptor: acceptors, Quorum: quorums } = header.constants;
 
-/** Summarizes the events taken and the disabled candidates for the next event. */
-function verdict(run: readonly LoggedEvent[]): string {
+/** Summarizes the applied events and the disabled candidates for the next event. */
+function verdict(run: readonly RecordedEvent[]): string {
   const window = newWindow({ acceptors, quorums }, { spare: 2 });
   const merger = new EventMerger(
     (event) => window.take(event),
@@ -21,7 +21,7 @@ function verdict(run: readonly LoggedEvent[]): string {
     merger.applyEnabled(Infinity);
   } catch (error) {
     if (!(error instanceof InputError) || error.code !== 'window') throw error;
-    return 'steps of an acceptor without an order';
+    return 'concurrent steps of an acceptor';
   }
   const positions = merger.lanes().map(({ process, appliedCount }) => `${process} ${appliedCount}`);
   const next =
@@ -35,13 +35,13 @@ describe('a run of several processes', () => {
     let disabled = 0;
     for (let seed = 0; seed < 80; seed += 1) {
       const pick = seededRandom(seed);
-      const validRun = runOf({ slots: 8, seed: seed + 1, leadership: 5, snapshots: 3 });
-      const run = seed % 5 === 0 ? validRun : corrupted(validRun, pick);
+      const validRun = runOf({ slots: 8, seed: seed + 1, slotsPerLeader: 5, slotsPerSnapshot: 3 });
+      const run = seed % 5 === 0 ? validRun : corruptRun(validRun, pick);
       const expected = verdict(run);
       if (!expected.endsWith(': ')) disabled += 1;
       for (let order = 0; order < 2; order += 1) {
-        // The lightest enabled event is taken first, so random weights give a random order.
-        const actual = verdict(run.map((event) => ({ ...event, weight: pick(1000) })));
+        // The enabled event with the lowest clock sum is applied first, so random sums give a random order.
+        const actual = verdict(run.map((event) => ({ ...event, clockSum: pick(1000) })));
         if (actual !== expected) mismatches.push(`seed ${seed}: expected ${expected}, got ${actual}`);
       }
     }

@@ -44,7 +44,11 @@ describe('after trusted checkpoints', () => {
       (s) => s.choose('a1', 'a2', 3, 101).elect('a2', 'a3', 4).choose('a2', 'a3', 4, 101),
       `a2:5 ${allows}`,
     ],
-    ['a snapshot that nobody has', (s) => s.event('a3', 'Install', { s: 120 }), 'a3:2 Len(m.log) = s'],
+    [
+      'installing a snapshot that no member has taken',
+      (s) => s.event('a3', 'Install', { s: 120 }),
+      'a3:2 Len(m.log) = s',
+    ],
   ])('%s diverges', async (_, run, outcome) => {
     expect(await run(fromCheckpoints()).outcome()).toBe(outcome);
   });
@@ -58,19 +62,21 @@ describe('after trusted checkpoints', () => {
     expect(await elected().choose('a2', 'a3', 4, 101).outcome()).toBe(`a2:4 ${allows}`);
   });
 
-  test('one member’s late checkpoint does not excuse the others', async () => {
+  test('one member’s late checkpoint does not hide violations by the others', async () => {
     const late = (): Script => fromCheckpoints({ base: 200, done: 200 });
-    const alone = (): Script =>
+    const withLeaderVote = (): Script =>
       late()
         .event('a1', 'Phase2a', { b: 3, s: 101, v: '3.101' })
         .event('a1', 'Phase2b', { b: 3, s: 101, v: '3.101' });
     const execute = { s: 101, v: '3.101' };
-    // a3 may have cast the second vote, but it cannot have been a quorum.
-    expect((await alone().event('a1', 'Execute', execute).validate()).covered).toMatchObject({
+    // a3 may have cast the second vote, but it is not a quorum by itself.
+    expect((await withLeaderVote().event('a1', 'Execute', execute).validate()).covered).toMatchObject({
       assumedEvents: 1,
     });
     expect(await late().event('a1', 'Execute', execute).outcome()).toBe('a1:2 v \\in Chosen(s)');
-    const other = alone().event('a1', 'Execute', execute).event('a2', 'Execute', { s: 101, v: 'noop' });
+    const other = withLeaderVote()
+      .event('a1', 'Execute', execute)
+      .event('a2', 'Execute', { s: 101, v: 'noop' });
     expect(await other.outcome()).toBe('a2:2 v \\in Chosen(s)');
   });
 });
@@ -79,16 +85,16 @@ describe('a later checkpoint', () => {
   const voted = { maxBal: 0, votes: [[1, 1, 0, 0]] };
 
   test.each<[string, string, object, string]>([
-    ['keeps everything', 'start', voted, 'conforms'],
-    ['keeps everything', 'rotation', voted, 'conforms'],
+    ['preserves the state', 'start', voted, 'conforms'],
+    ['preserves the state', 'rotation', voted, 'conforms'],
     ['has lost a promise', 'start', { votes: [] }, 'a2:1 b > maxBal[a]'],
     ['has lost a vote', 'start', { maxBal: 0 }, 'a2:1 VotesKept'],
     ['has lost a vote', 'gap', { maxBal: 0 }, 'a2:1 VotesKept'],
     ['has changed a vote', 'start', { maxBal: 0, votes: [[1, 1, 0, -1]] }, 'a2:1 VotesKept'],
-    ['has a promise from nowhere', 'rotation', { ...voted, maxBal: 3 }, 'a2:1 Next'],
+    ['has an unrecorded promise', 'rotation', { ...voted, maxBal: 3 }, 'a2:1 Next'],
     ['has a vote that was never requested', 'start', { maxBal: 0, votes: [[1, 2, 0, 0]] }, 'could not tell'],
-    ['keeps everything', 'gap', voted, 'could not tell'],
-  ])('that %s, at a %s', async (_, cause, state, outcome) => {
+    ['preserves the state', 'gap', voted, 'could not tell'],
+  ])('that %s (cause: %s)', async (_, cause, state, outcome) => {
     expect(await fromStart().header('a2', cause, state).outcome()).toBe(outcome);
   });
 
@@ -130,7 +136,7 @@ test.each<[string, (script: Script) => Script, string]>([
   [
     'another cluster',
     (s) => s.header('a2', 'start', {}, { disk: 'new' }).event('a2', 'Phase1a', { b: 1 }),
-    'another data directory',
+    'a different data directory',
   ],
 ])('%s is inconclusive', async (_, run, reason) => {
   expect(await run(fromStart()).validate()).toMatchObject({
@@ -240,7 +246,7 @@ test.each([
   ['Execute', { s: 2, v: '0.2' }, 'SameCommands'],
   ['Applied', { s: 1 }, 'SameResults'],
   ['State', { index: 1 }, 'SameState'],
-])('members must agree in the digest of %s', async (action, fields, condition) => {
+])('members must agree on the digest of %s', async (action, fields, condition) => {
   const run = (digest: number): Promise<string> => {
     const script = fromStart()
       .choose('a1', 'a2', 0, 2)

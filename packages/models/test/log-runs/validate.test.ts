@@ -21,7 +21,7 @@ async function validateChanged(
 ): ReturnType<typeof validateLog> {
   const written: string[] = [];
   for (const process of ['a1', 'a2', 'a3']) {
-    const events = [...generatedRun({ slots: 12, leadership: 6, snapshots: 5 })];
+    const events = [...generatedRun({ slots: 12, slotsPerLeader: 6, slotsPerSnapshot: 5 })];
     const ownLines = events.filter((event) => event.process === process).map(lineOf);
     const content = change([JSON.stringify(header), ...ownLines], process);
     if (content === undefined) continue;
@@ -127,7 +127,7 @@ describe('a run of the replicated log', () => {
       'a1.ndjson:1: constants.Quorum: the header must list the quorums',
     ],
     [
-      "a member's steps logged by another process",
+      "a member's steps recorded by another process",
       forProcess('a2', (lines) => lines.map((line) => line.replace('"a":"a2"', '"a":"a1"'))),
       'a1.ndjson:3: params.a: a2 also records steps of a1',
     ],
@@ -137,14 +137,14 @@ describe('a run of the replicated log', () => {
   });
 
   it('may end in a truncated line, which is reported', async () => {
-    const cut = forProcess('a3', (lines) => lines.join('\n').slice(0, -20));
-    const { verdict, matched, events, leftOut } = await validateChanged(cut);
+    const truncate = forProcess('a3', (lines) => lines.join('\n').slice(0, -20));
+    const { verdict, matched, events, leftOut } = await validateChanged(truncate);
     expect([verdict, events - matched, leftOut?.[0]?.reason]).toEqual([
       'conforms',
       0,
       expect.stringContaining('truncated'),
     ]);
-    const strict = await validateChanged(cut, { strict: true });
+    const strict = await validateChanged(truncate, { strict: true });
     expect([strict.verdict, plain(strict.reason)]).toEqual([
       'could not tell',
       expect.stringMatching(/^a3\.ndjson: line 29 .*skipped \(truncated.*--strict/),
@@ -178,10 +178,10 @@ describe('a run of the replicated log', () => {
   });
 
   it('is not read to the end if it diverges early', async () => {
-    const wrong = forProcess('a2', (lines) =>
+    const corruptVote = forProcess('a2', (lines) =>
       lines.map((line) => line.replace('"b":0,"s":4', '"b":0,"s":5')),
     );
-    const { verdict, warnings } = await validateChanged(wrong, {}, { maxPending: 10 });
+    const { verdict, warnings } = await validateChanged(corruptVote, {}, { maxPending: 10 });
     expect([verdict, warnings.map(plain)]).toEqual([
       'diverges',
       ['a1.ndjson', 'a2.ndjson', 'a3.ndjson'].map(

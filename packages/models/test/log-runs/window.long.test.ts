@@ -13,9 +13,9 @@ import { checkGuards } from '../../../multipaxos/src/window/guards.js';
 import { initialState } from '../../../multipaxos/src/window/state.js';
 import { apply } from '../../../multipaxos/src/window/validator.js';
 import { EventMerger } from '../../src/log-runs/merge.js';
-import type { LoggedEvent } from '../../src/log-runs/read.js';
+import type { RecordedEvent } from '../../src/log-runs/read.js';
 import { compareWithGraph, graphOf } from './compare.js';
-import { corrupted, runOf, seededRandom } from './corrupt.js';
+import { corruptRun, runOf, seededRandom } from './corrupt.js';
 import { allEvents, eventOf, textOf } from './events.js';
 import { generatedRun, header, lineOf } from './generate.js';
 import { root } from './root.js';
@@ -25,7 +25,7 @@ const constants = { acceptors, quorums };
 const anyStep = { action: undefined, parameters: [] };
 
 /** The number of matching events; undefined if an acceptor has concurrent steps. */
-function matchedIn(run: readonly LoggedEvent[]): number | undefined {
+function countMatched(run: readonly RecordedEvent[]): number | undefined {
   const window = newWindow(constants);
   const merger = new EventMerger(
     (event) => window.take(event),
@@ -63,24 +63,27 @@ describe('the slot window, compared with the compiled module with three acceptor
     const mismatches: string[] = [];
     for (let run = 0; run < 40; run += 1) {
       const state = initialState(constants, { spare: run % 2 === 0 ? 0 : 3, most: 100 });
-      let at = space.initial[0] as number;
+      let current = space.initial[0] as number;
       for (let length = 0; length < 35; length += 1) {
         const steps = new Map(
-          Array.from(space.steps(at, anyStep), ({ label, to }) => [textOf(eventOf(label)), { label, to }]),
+          Array.from(space.steps(current, anyStep), ({ label, to }) => [
+            textOf(eventOf(label)),
+            { label, to },
+          ]),
         );
         for (const event of events) {
           const problem = checkGuards(state, event);
           if (problem?.type !== 'unjudged' && (problem === undefined) !== steps.has(textOf(event)))
             mismatches.push(`run ${run}, step ${length}: ${textOf(event)}: ${JSON.stringify(problem)}`);
         }
-        const moves = [...steps.values()].filter(({ to }) => to !== at);
-        const actions = [...new Set(moves.map(({ label }) => label.action))];
+        const nonStuttering = [...steps.values()].filter(({ to }) => to !== current);
+        const actions = [...new Set(nonStuttering.map(({ label }) => label.action))];
         const action = actions[pick(actions.length)];
-        const matching = moves.filter(({ label }) => label.action === action);
+        const matching = nonStuttering.filter(({ label }) => label.action === action);
         const next = matching[pick(matching.length)];
         if (next === undefined) break;
         apply(state, eventOf(next.label));
-        at = next.to;
+        current = next.to;
       }
     }
     expect(mismatches.slice(0, 3)).toEqual([]);
@@ -90,11 +93,11 @@ describe('the slot window, compared with the compiled module with three acceptor
     const mismatches: string[] = [];
     let diverging = 0;
     for (let seed = 0; seed < 60; seed += 1) {
-      const validRun = runOf({ slots: 3, seed: seed + 1, leadership: 2, snapshots: 2 });
-      const run = seed % 4 === 0 ? validRun : corrupted(validRun, seededRandom(seed));
+      const validRun = runOf({ slots: 3, seed: seed + 1, slotsPerLeader: 2, slotsPerSnapshot: 2 });
+      const run = seed % 4 === 0 ? validRun : corruptRun(validRun, seededRandom(seed));
       const text = [JSON.stringify({ ...header, constants: undefined }), ...run.map(lineOf), ''].join('\n');
       const { outcome } = validateTrace(await readTrace({ chunks: [text], file: 'run' }), space);
-      const actual = matchedIn(run);
+      const actual = countMatched(run);
       if (!outcome.conforms) diverging += 1;
       if (actual !== undefined && actual !== outcome.matched)
         mismatches.push(`seed ${seed}: expected ${outcome.matched} matching events, got ${actual}`);
@@ -105,8 +108,8 @@ describe('the slot window, compared with the compiled module with three acceptor
 });
 
 it('allows the same events in all states of MCReplicatedLog', () => {
-  const two = { acceptors: ['a1', 'a2'], quorums: [['a1', 'a2']] };
-  const sets = { constants: two, ballots: [0, 1], slots: [1, 2], commands: ['v1', 'noop'] };
+  const twoAcceptors = { acceptors: ['a1', 'a2'], quorums: [['a1', 'a2']] };
+  const sets = { constants: twoAcceptors, ballots: [0, 1], slots: [1, 2], commands: ['v1', 'noop'] };
   const graph = graphOf(sets);
   const [withSpare, withoutSpare] = [compareWithGraph(sets, graph, 10), compareWithGraph(sets, graph, 0)];
   expect([withSpare.states, withSpare.mismatches.slice(0, 3), withSpare.inconclusive]).toEqual([6099, [], 0]);
@@ -120,16 +123,16 @@ it('allows the same events in all states of MCReplicatedLog', () => {
 
 it('validates a run of 100,000 slots with a window of a few thousand', async () => {
   const window = newWindow(constants, { spare: 100 });
-  let largest = 0;
+  let maxSize = 0;
   let count = 0;
   const problems: string[] = [];
   for (const { event } of generatedRun({ slots: 100_000 })) {
     const problem = window.take(event);
     if (problem !== undefined) problems.push(`${textOf(event)}: ${JSON.stringify(problem)}`);
-    largest = Math.max(largest, window.size);
+    maxSize = Math.max(maxSize, window.size);
     count += 1;
   }
   expect(problems.slice(0, 3)).toEqual([]);
   expect(count).toBeGreaterThan(700_000);
-  expect(largest).toBeLessThan(2200);
+  expect(maxSize).toBeLessThan(2200);
 });

@@ -3,7 +3,7 @@ import { type Step, steps, UNCHANGED } from '@synod/spec';
 import { at, except, exists, functionOn, including, set, type TlaSet, type TlaValue } from '@synod/tla';
 import type { Acceptor, Ballot } from '@synod/voting';
 import type { Command } from '../Log/index.js';
-import { Allows, Answered, Named } from './leading.js';
+import { Allows, Answered, Named } from './leader.js';
 import type { Constants, Slot, State } from './state.js';
 import { NoVote } from './types.js';
 

@@ -32,7 +32,7 @@ export function assumeSlots(module: string, k: Constants): void {
   assume(module, 'SlotAssumption', SlotAssumption(k), 'Slot must be 1..n for some n, without gaps');
 }
 
-/** The constants of Voting, with the commands as its values. */
+/** Converts the constants to Voting's, with the commands as its values. */
 export function ofVoting({ Command: Value, Acceptor, Quorum, Ballot }: Constants): VotingConstants {
   return { Value, Acceptor, Quorum, Ballot };
 }

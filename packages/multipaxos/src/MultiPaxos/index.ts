@@ -16,7 +16,7 @@ export {
   Phase2bInv,
 } from './inductive-invariant.js';
 export { Agreement, Inv, NamedSafe, OneCommandPerBallot } from './invariants.js';
-export { Allows, Answered, Named, Promises, Reported } from './leading.js';
+export { Allows, Answered, Named, Promises, Reported } from './leader.js';
 export { Chosen, L, LastSlot, log, Ready, V, VotesIn } from './slots.js';
 export { MultiPaxos } from './specification.js';
 export type {

@@ -1,6 +1,6 @@
 import { explore, instantiate } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
-import { constantsFor, m1a, m1b, m2a, m2b, none, state, type Variables, vote } from '../../test/two.js';
+import { constantsFor, m1a, m1b, m2a, m2b, none, state, type Variables, vote } from '../../test/fixtures.js';
 import { AcceptorInv, InductiveInv, Phase1bInv, Phase2aInv, Phase2bInv } from './inductive-invariant.js';
 import { MultiPaxos } from './specification.js';
 import type { Predicate, State } from './state.js';

@@ -1,4 +1,4 @@
-import { onlySteps, type Specification } from '@synod/spec';
+import { type Specification, withoutProperties } from '@synod/spec';
 import { type Acceptor, type Ballot, type Quorum, Voting } from '@synod/voting';
 import { type Command, Log } from '../Log/index.js';
 import { Init, Next, Phase1a, Phase1b, Phase2a, Phase2b } from './actions.js';
@@ -12,7 +12,7 @@ import {
   Voted,
 } from './inductive-invariant.js';
 import { Agreement, Inv, NamedSafe, OneCommandPerBallot } from './invariants.js';
-import { Allows, Answered, Named, Promises, Reported } from './leading.js';
+import { Allows, Answered, Named, Promises, Reported } from './leader.js';
 import { Chosen, L, LastSlot, log, Ready, V, VotesIn } from './slots.js';
 import type { Constants, MultiPaxosVocabulary, Slot, State } from './state.js';
 import { TypeOK } from './types.js';
@@ -84,10 +84,10 @@ export const MultiPaxos: Specification<Constants, State, MultiPaxosVocabulary> =
   },
   invariants: ['TypeOK', 'Inv'],
   refinements: [
-    { name: 'V', formals: { s: 'Slot' }, above: onlySteps(Voting), constants: ofVoting, mapping: V },
+    { name: 'V', formals: { s: 'Slot' }, above: withoutProperties(Voting), constants: ofVoting, mapping: V },
     {
       name: 'L',
-      above: onlySteps(Log),
+      above: withoutProperties(Log),
       constants: (k: Constants) => ({ Command: k.Command, MaxLen: LastSlot(k) }),
       mapping: L,
     },

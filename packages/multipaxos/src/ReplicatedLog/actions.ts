@@ -3,8 +3,8 @@ import { type Step, steps, UNCHANGED } from '@synod/spec';
 import { at, except, exists, functionOn, set } from '@synod/tla';
 import type { Acceptor, Ballot } from '@synod/voting';
 import { Answered, type Command, Named, NoVote, Send, type Slot } from '../MultiPaxos/index.js';
-import { Execute, Install, Snapshot } from './executing.js';
-import { Allows } from './leading.js';
+import { Execute, Install, Snapshot } from './execution.js';
+import { Allows } from './leader.js';
 import type { Constants, State } from './state.js';
 
 /** @spec ReplicatedLog!Init */

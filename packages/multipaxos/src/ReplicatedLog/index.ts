@@ -6,9 +6,9 @@
 
 export { Init, Next, Phase1a, Phase1b, Phase2a, Phase2b } from './actions.js';
 export { CommandAssumption } from './constants.js';
-export { Execute, Forget, Install, Snapshot } from './executing.js';
+export { Execute, Forget, Install, Snapshot } from './execution.js';
 export { ExecutedChosen, ForgottenChosen, ForgottenExecuted, Inv, VotesKept } from './invariants.js';
-export { Allows, Forgotten, Gap } from './leading.js';
+export { Allows, Forgotten, Gap } from './leader.js';
 export { E, executed, LastOf, M, remembered, restored } from './mappings.js';
 export { ReplicatedLog } from './specification.js';
 export type {

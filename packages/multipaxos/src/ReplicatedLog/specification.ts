@@ -1,4 +1,4 @@
-import { onlySteps, type Specification } from '@synod/spec';
+import { type Specification, withoutProperties } from '@synod/spec';
 import { type Acceptor, type Ballot, type Quorum, Voting } from '@synod/voting';
 import { Log, LogByOne } from '../Log/index.js';
 import {
@@ -20,9 +20,9 @@ import {
 } from '../MultiPaxos/index.js';
 import { Init, Next, Phase1a, Phase1b, Phase2a, Phase2b } from './actions.js';
 import { constants } from './constants.js';
-import { Execute, Install, Snapshot } from './executing.js';
+import { Execute, Install, Snapshot } from './execution.js';
 import { ExecutedChosen, ForgottenChosen, ForgottenExecuted, Inv, VotesKept } from './invariants.js';
-import { Allows, Forgotten, Gap } from './leading.js';
+import { Allows, Forgotten, Gap } from './leader.js';
 import { E, executed, M, remembered, restored } from './mappings.js';
 import type { Constants, ReplicatedLogVocabulary, State } from './state.js';
 import { TypeOK } from './types.js';
@@ -97,9 +97,9 @@ export const ReplicatedLog: Specification<Constants, State, ReplicatedLogVocabul
   },
   invariants: ['TypeOK', 'Inv'],
   refinements: [
-    { name: 'V', formals: { s: 'Slot' }, above: onlySteps(Voting), constants: ofVoting, mapping: V },
-    { name: 'L', above: onlySteps(Log), constants: logConstants, mapping: L },
-    { name: 'E', above: onlySteps(LogByOne), constants: logConstants, mapping: E },
-    { name: 'M', above: onlySteps(MultiPaxos), constants: (k: Constants) => k, mapping: M },
+    { name: 'V', formals: { s: 'Slot' }, above: withoutProperties(Voting), constants: ofVoting, mapping: V },
+    { name: 'L', above: withoutProperties(Log), constants: logConstants, mapping: L },
+    { name: 'E', above: withoutProperties(LogByOne), constants: logConstants, mapping: E },
+    { name: 'M', above: withoutProperties(MultiPaxos), constants: (k: Constants) => k, mapping: M },
   ],
 };

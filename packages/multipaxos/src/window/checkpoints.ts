@@ -5,17 +5,17 @@ import {
   findProposal,
   initialState,
   isProposed,
-  type Unrecorded,
+  type UnrecordedBounds,
   type WindowState,
 } from './state.js';
 import { possibleQuorums } from './unrecorded.js';
 import {
   addVote,
   apply,
+  applyIfValid,
   checkAgreement,
   defaultLimits,
   markChosen,
-  takeEvent,
   type Window,
 } from './validator.js';
 
@@ -33,7 +33,7 @@ export interface CheckpointWindow extends Window {
   stateOf(a: string): Pick<AcceptorCheckpoint, 'maxBal' | 'base' | 'done'>;
   /** Rolls an acceptor back to its snapshot after a restart. It then re-executes the later slots. */
   rewind(a: string): void;
-  /** Accepts that steps of an acceptor are missing before a checkpoint. Returns a conflict of its votes with known ones. */
+  /** Trusts a checkpoint that follows missing steps. Returns a problem if its votes conflict with recorded ones. */
   trust(a: string, checkpoint: AcceptorCheckpoint): Problem | undefined;
   /** Replaces an acceptor's state with a trusted checkpoint. */
   restore(a: string, checkpoint: AcceptorCheckpoint): void;
@@ -50,14 +50,14 @@ export interface CheckpointWindow extends Window {
   /** Applies an event that cannot be checked. */
   force(event: LogEvent): void;
   /** The number of accepted events that only missing steps could have enabled. */
-  readonly assumed: number;
+  readonly assumedCount: number;
   /** The last slot in which a step may be missing; Infinity while an acceptor is absent. */
   readonly trustedThrough: number;
   /** The first slot that is still in the window. */
-  readonly first: number;
+  readonly firstSlot: number;
 }
 
-const unbounded: Unrecorded = { ballot: Infinity, slot: Infinity, done: Infinity, base: Infinity };
+const unbounded: UnrecordedBounds = { ballot: Infinity, slot: Infinity, done: Infinity, base: Infinity };
 
 /** @throws InputError if the constants violate an assumption of the module */
 export function newCheckpointWindow(
@@ -65,14 +65,14 @@ export function newCheckpointWindow(
   limits: Partial<WindowLimits> = {},
 ): CheckpointWindow {
   const state = initialState(constants, { ...defaultLimits, ...limits });
-  /** The bounds that absent acceptors had before. */
-  const absent = new Map<string, Unrecorded>();
-  let assumed = 0;
+  /** For each absent acceptor, its bounds from before it became absent. */
+  const absent = new Map<string, UnrecordedBounds>();
+  let assumedCount = 0;
   return {
     take(event) {
       state.isAssuming = false;
-      const problem = takeEvent(state, event);
-      if (problem === undefined && (state.isAssuming as boolean)) assumed += 1;
+      const problem = applyIfValid(state, event);
+      if (problem === undefined && (state.isAssuming as boolean)) assumedCount += 1;
       return problem;
     },
     checkDurability: (a, checkpoint) => checkDurability(state, acceptorOf(state, a), checkpoint),
@@ -102,14 +102,14 @@ export function newCheckpointWindow(
     leaderStatus: (b, done) => leaderStatus(state, b, done),
     isChosenWithout: (s, v, votes) => isChosenWithout(state, s, v, votes),
     force: (event) => apply(state, event),
-    get assumed() {
-      return assumed;
+    get assumedCount() {
+      return assumedCount;
     },
     get trustedThrough() {
       return state.unrecorded.slot;
     },
-    get first() {
-      return state.first;
+    get firstSlot() {
+      return state.firstSlot;
     },
     get size() {
       return state.slots.size;
@@ -142,7 +142,7 @@ function isChosenWithout(
   });
 }
 
-function setUnrecorded(state: WindowState, a: string, unrecorded: Unrecorded): void {
+function setUnrecorded(state: WindowState, a: string, unrecorded: UnrecordedBounds): void {
   acceptorOf(state, a).unrecorded = unrecorded;
   const all = Array.from(state.acceptors.values(), (acceptor) => acceptor.unrecorded);
   state.unrecorded = {
@@ -152,9 +152,9 @@ function setUnrecorded(state: WindowState, a: string, unrecorded: Unrecorded): v
 }
 
 function widen(
-  unrecorded: Unrecorded,
+  unrecorded: UnrecordedBounds,
   { maxBal, base, done, votes, proposed }: AcceptorCheckpoint,
-): Unrecorded {
+): UnrecordedBounds {
   const lastSlot = votes.reduce((last, { s }) => Math.max(last, s), Math.max(done, proposed?.slot ?? 0));
   return {
     ballot: Math.max(unrecorded.ballot, maxBal),
@@ -221,23 +221,23 @@ function stepsTo(
 ): readonly LogEvent[] {
   const { name: a } = acceptor;
   const { maxBal, base } = checkpoint;
-  const isOwn = (b: number): boolean => state.leaderOf?.(b) === a;
+  const isLeaderOf = (b: number): boolean => state.leaderOf?.(b) === a;
   const steps: LogEvent[] = [];
   if (base > acceptor.base)
     steps.push({ action: base > acceptor.done ? 'Install' : 'Snapshot', params: { a, s: base } });
   const votes = checkpoint.votes
     .filter(
       ({ b, s }) =>
-        s >= state.first && s > acceptor.unrecorded.done && b > (lastVoteOf(state, acceptor, s)?.b ?? -1),
+        s >= state.firstSlot && s > acceptor.unrecorded.done && b > (lastVoteOf(state, acceptor, s)?.b ?? -1),
     )
     .toSorted((one, other) => one.b - other.b || one.s - other.s);
   for (const vote of votes) {
-    if (isOwn(vote.b) && !isProposed(state, vote.b, vote.s) && vote.s > acceptor.unrecorded.slot)
+    if (isLeaderOf(vote.b) && !isProposed(state, vote.b, vote.s) && vote.s > acceptor.unrecorded.slot)
       steps.push({ action: 'Phase2a', params: vote });
     steps.push({ action: 'Phase2b', params: { a, ...vote } });
   }
   if (maxBal <= Math.max(acceptor.maxBal, votes.at(-1)?.b ?? -1)) return steps;
-  if (isOwn(maxBal)) steps.push({ action: 'Phase1a', params: { b: maxBal } });
+  if (isLeaderOf(maxBal)) steps.push({ action: 'Phase1a', params: { b: maxBal } });
   return [...steps, { action: 'Phase1b', params: { a, b: maxBal } }];
 }
 

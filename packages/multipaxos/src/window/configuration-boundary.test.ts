@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type LogEnd, type LogStart, seamProblem } from './configuration-boundary.js';
+import { findBoundaryViolation, type LogEnd, type LogStart } from './configuration-boundary.js';
 
 const members = ['a1', 'a2', 'a4'];
 const end: LogEnd = { index: 7, number: 2, members };
@@ -8,7 +8,7 @@ const start: LogStart = { number: 2, members };
 it('accepts a configuration that starts where the previous one stopped', () => {
   // The joining member has not seen the stop command.
   expect(
-    seamProblem(
+    findBoundaryViolation(
       [end, end],
       [
         { ...start, before: 7 },
@@ -34,5 +34,8 @@ it.each<[string, readonly LogEnd[], readonly LogStart[], string]>([
   ],
   ['SameStart', [end, { ...end, index: 9 }], [start], 'commands: 7, 9'],
 ])('%s fails: %#', (property, ends, starts, expectedReason) => {
-  expect(seamProblem(ends, starts)).toEqual({ property, because: expect.stringContaining(expectedReason) });
+  expect(findBoundaryViolation(ends, starts)).toEqual({
+    property,
+    because: expect.stringContaining(expectedReason),
+  });
 });

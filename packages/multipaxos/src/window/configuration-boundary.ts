@@ -16,7 +16,7 @@ export interface LogStart {
 }
 
 /** A property of Members.tla that is violated at the boundary between two configurations. */
-export interface SeamProblem {
+export interface BoundaryViolation {
   readonly property: 'OneSuccessor' | 'StartedByStop' | 'SameStart';
   readonly because: string;
 }
@@ -29,7 +29,10 @@ export interface SeamProblem {
  * @param starts the start of the new configuration, from each of its traces
  * @returns the violated property, or undefined
  */
-export function seamProblem(ends: readonly LogEnd[], starts: readonly LogStart[]): SeamProblem | undefined {
+export function findBoundaryViolation(
+  ends: readonly LogEnd[],
+  starts: readonly LogStart[],
+): BoundaryViolation | undefined {
   const [end, ...otherEnds] = ends;
   if (end === undefined)
     return {

@@ -52,7 +52,7 @@ export interface LogConstants {
   readonly leaderOf?: (ballot: number) => string | undefined;
 }
 
-/** An acceptor's state at a point of its trace. */
+/** An acceptor's state at some point in its trace. */
 export interface AcceptorCheckpoint {
   readonly maxBal: number;
   readonly base: number;
@@ -60,17 +60,17 @@ export interface AcceptorCheckpoint {
   readonly done: number;
   /** Its last vote for each slot above `done`. */
   readonly votes: readonly Proposal[];
-  /** If it has been a leader since it started: its last proposal. */
+  /** Its last proposal, if it has been the leader since it started. */
   readonly proposed?: { readonly bal: number; readonly slot: number } | undefined;
 }
 
-/** Limits on the number of slots in the window. */
+/** Limits on the number of slots in the window: `spare` is the retention after compaction, and `most` the maximum. */
 export interface WindowLimits {
   /** How many slots to retain after all acceptors have compacted them. A paused leader may still propose for them. */
   readonly spare: number;
   /**
    * The maximum number of slots. Beyond it, the oldest chosen slots are dropped even if a member has not compacted
-   * them. A member that was away for that long catches up from a snapshot.
+   * them. A member that was unreachable for that long catches up from a snapshot.
    */
   readonly most: number;
 }

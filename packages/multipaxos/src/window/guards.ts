@@ -24,7 +24,7 @@ import {
  */
 export function checkGuards(state: WindowState, event: LogEvent): Problem | undefined {
   const falseGuards = checkDomains(state, event);
-  const inconclusive = falseGuards.length === 0 ? guardsOf(state, event, falseGuards) : undefined;
+  const inconclusive = falseGuards.length === 0 ? evaluateGuards(state, event, falseGuards) : undefined;
   return falseGuards.length === 0 ? inconclusive : { type: 'refused', guards: falseGuards };
 }
 
@@ -51,7 +51,7 @@ function checkDomains({ acceptors }: WindowState, { params }: LogEvent): FalseGu
  *
  * @returns an inconclusive result if a guard depends on a dropped slot; it matters only if no guard is false
  */
-function guardsOf(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]): Problem | undefined {
+function evaluateGuards(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]): Problem | undefined {
   const fail = (guard: string, because: string): void => {
     falseGuards.push({ guard, because });
   };
@@ -81,7 +81,7 @@ function guardsOf(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]
       const { a, b, s, v } = event.params;
       const { base, maxBal } = acceptorOf(state, a);
       const proposal = findProposal(state, b, s);
-      if (s >= state.first && !isSent(state, event.params, proposal)) {
+      if (s >= state.firstSlot && !isSent(state, event.params, proposal)) {
         fail(
           '[type |-> "2a", bal |-> b, slot |-> s, val |-> v] \\in msgs',
           `ballot ${b} has ${proposal === undefined || proposal.val === v ? 'no command' : `the command ${proposal.val}`} for slot ${s}`,
@@ -89,16 +89,16 @@ function guardsOf(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]
       }
       if (!(b >= maxBal)) fail('b >= maxBal[a]', `maxBal[${a}] is ${maxBal}`);
       if (!(s > base)) fail('s > base[a]', `base[${a}] is ${base}`);
-      return s < state.first ? outsideWindow(state, s) : undefined;
+      return s < state.firstSlot ? outsideWindow(state, s) : undefined;
     }
     case 'Execute': {
       const { a, s, v } = event.params;
       const { done } = acceptorOf(state, a);
       const chosen = state.slots.get(s)?.chosen;
       if (s !== done + 1) fail('s = Len(done[a]) + 1', `Len(done[${a}]) is ${done}`);
-      if (s >= state.first && chosen !== v && !assume(state, mayBeChosen(state, s, v)))
+      if (s >= state.firstSlot && chosen !== v && !assume(state, mayBeChosen(state, s, v)))
         fail('v \\in Chosen(s)', `${chosen ?? 'nothing'} is chosen for slot ${s}`);
-      return s < state.first ? outsideWindow(state, s) : undefined;
+      return s < state.firstSlot ? outsideWindow(state, s) : undefined;
     }
     case 'Snapshot': {
       const { a, s } = event.params;
@@ -134,8 +134,8 @@ export function acceptorOf({ acceptors }: WindowState, a: string): Acceptor {
   return acceptors.get(a) as Acceptor;
 }
 
-function outsideWindow({ first }: WindowState, s: number): Problem {
-  const because = `the event refers to slot ${s}, but only the slots from ${first} on are retained`;
+function outsideWindow({ firstSlot }: WindowState, s: number): Problem {
+  const because = `the event refers to slot ${s}, but only the slots from ${firstSlot} on are retained`;
   return { type: 'unjudged', because };
 }
 
@@ -177,7 +177,7 @@ function allows(
   if (s <= base) return `a member of a quorum that promised has compacted the slots up to ${base}`;
   if (s <= unknownThrough) return 'unrecorded';
   if (s <= lastVotedSlot) {
-    if (s < state.first) return 'dropped';
+    if (s < state.firstSlot) return 'dropped';
     const last = lastVote(state, members, b, s);
     if (last !== undefined) {
       if (v === last.val) return undefined;
@@ -189,10 +189,10 @@ function allows(
         : `slot ${s} is a gap before slot ${lastVotedSlot}, so only ${noop} may be proposed`;
   }
   if (v === noop) return `slot ${s} is not a gap, so ${noop} may not be proposed`;
-  const settled = settledPrefix(state, b, s - 1);
-  if (settled >= s - 1) return undefined;
+  const filledThrough = filledPrefixEnd(state, b, s - 1);
+  if (filledThrough >= s - 1) return undefined;
   if (state.unrecorded.slot === Infinity) return 'unrecorded';
-  return `slot ${settled + 1} is neither proposed in ballot ${b} nor chosen`;
+  return `slot ${filledThrough + 1} is neither proposed in ballot ${b} nor chosen`;
 }
 
 /** The proposal with the highest ballot below `b` that one of these acceptors voted for in a slot. */
@@ -211,13 +211,13 @@ function lastVote(
 }
 
 /** The end of the prefix of slots that are all proposed in `b` or chosen. Stops searching at `limit`. */
-function settledPrefix(state: WindowState, b: number, limit: number): number {
+function filledPrefixEnd(state: WindowState, b: number, limit: number): number {
   const ballot = state.ballots.get(b);
   // The slots that precede a checkpoint are trusted.
   const trusted = Number.isFinite(state.unrecorded.slot) ? state.unrecorded.slot : 0;
-  let slot = Math.max(ballot?.settled ?? 0, state.chosen, trusted);
+  let slot = Math.max(ballot?.filledThrough ?? 0, state.chosenThrough, trusted);
   while (slot < limit && (state.slots.get(slot + 1)?.chosen !== undefined || isProposed(state, b, slot + 1)))
     slot += 1;
-  if (ballot !== undefined) ballot.settled = slot;
+  if (ballot !== undefined) ballot.filledThrough = slot;
   return slot;
 }

@@ -9,7 +9,7 @@ export interface SlotProposal {
   readonly bal: number;
   readonly val: string;
   voters: AcceptorSet;
-  /** Set if only votes show that it was proposed. */
+  /** Set if the proposal was not recorded, but is inferred from votes. */
   isInferred?: boolean;
 }
 
@@ -28,11 +28,11 @@ export interface Acceptor {
   base: number;
   /** The highest slot in which it has ever voted. */
   lastVotedSlot: number;
-  unrecorded: Unrecorded;
+  unrecorded: UnrecordedBounds;
 }
 
 /** Bounds on the unrecorded steps of an acceptor: those that precede a checkpoint or fall into a gap. */
-export interface Unrecorded {
+export interface UnrecordedBounds {
   /** It may have started, promised, proposed or voted in the ballots up to this one. */
   readonly ballot: number;
   /** It may have proposed or voted in the slots up to this one. Its last vote is known for those above `done`. */
@@ -49,7 +49,7 @@ export interface Unrecorded {
   readonly recordedLeaderBallot?: number;
 }
 
-const nothingUnrecorded: Unrecorded = { ballot: -1, slot: 0, done: 0, base: 0 };
+const nothingUnrecorded: UnrecordedBounds = { ballot: -1, slot: 0, done: 0, base: 0 };
 
 /**
  * The promises of a set of acceptors. When they promised, they had compacted up to `base` and voted up to
@@ -59,7 +59,7 @@ export interface PromiseSummary {
   readonly members: AcceptorSet;
   readonly base: number;
   readonly lastVotedSlot: number;
-  /** Their reported votes for the slots up to this one were not recorded. */
+  /** The votes that they reported for the slots up to this one are not in the trace. */
   readonly unknownThrough?: number;
 }
 
@@ -72,9 +72,9 @@ export interface Ballot {
   /** The quorums whose members have all promised. */
   readonly quorums: PromiseSummary[];
   /** Every slot up to this one is proposed in this ballot or chosen. */
-  settled: number;
+  filledThrough: number;
   /** The dropped slots that were proposed in this ballot, as inclusive ranges: from, to, from, to, … */
-  readonly dropped: number[];
+  readonly droppedRanges: number[];
 }
 
 /** The state of ReplicatedLog.tla, reduced to what later steps can depend on. */
@@ -86,15 +86,15 @@ export interface WindowState {
   readonly ballots: Map<number, Ballot>;
   readonly slots: Map<number, Slot>;
   /** The first slot in the window. All earlier slots are chosen. */
-  first: number;
+  firstSlot: number;
   /** Every slot up to this one is chosen. */
-  chosen: number;
+  chosenThrough: number;
   /** The lengths of the snapshots. Each is a prefix of the chosen log. */
   readonly snapshots: Set<number>;
   readonly leaderOf: LogConstants['leaderOf'];
   /** The highest `ballot` and `slot` of the acceptors' unrecorded steps. */
-  unrecorded: Pick<Unrecorded, 'ballot' | 'slot'>;
-  /** Set by a guard that unrecorded steps could make true, and that the recorded ones do not. */
+  unrecorded: Pick<UnrecordedBounds, 'ballot' | 'slot'>;
+  /** Set when a guard is false for the recorded steps, but unrecorded steps could make it true. */
   isAssuming: boolean;
 }
 
@@ -132,8 +132,8 @@ export function initialState(
     limits,
     ballots: new Map(),
     slots: new Map(),
-    first: 1,
-    chosen: 0,
+    firstSlot: 1,
+    chosenThrough: 0,
     snapshots: new Set(),
     leaderOf,
     unrecorded: nothingUnrecorded,
@@ -147,18 +147,18 @@ export function findProposal({ slots }: WindowState, b: number, s: number): Slot
 
 /** `Named(b, s)`: whether `b` has a proposal for `s`. Also works for dropped slots. */
 export function isProposed(state: WindowState, b: number, s: number): boolean {
-  if (s >= state.first) {
+  if (s >= state.firstSlot) {
     const proposal = findProposal(state, b, s);
     return proposal !== undefined && proposal.isInferred !== true;
   }
-  const dropped = state.ballots.get(b)?.dropped ?? [];
-  return dropped.some((from, i) => i % 2 === 0 && s >= from && s <= (dropped[i + 1] ?? 0));
+  const droppedRanges = state.ballots.get(b)?.droppedRanges ?? [];
+  return droppedRanges.some((from, i) => i % 2 === 0 && s >= from && s <= (droppedRanges[i + 1] ?? 0));
 }
 
 /** Records that a dropped slot was proposed in a ballot. Usually this extends the last range. */
-export function addDropped({ dropped }: Ballot, s: number): void {
-  if (dropped.at(-1) === s - 1) dropped[dropped.length - 1] = s;
-  else dropped.push(s, s);
+export function addDroppedSlot({ droppedRanges }: Ballot, s: number): void {
+  if (droppedRanges.at(-1) === s - 1) droppedRanges[droppedRanges.length - 1] = s;
+  else droppedRanges.push(s, s);
 }
 
 /**
@@ -175,8 +175,8 @@ export function prune(state: WindowState): void {
     base = Math.min(base, acceptor.base);
     maxBal = Math.min(maxBal, acceptor.maxBal);
   }
-  while (state.first <= base - limits.spare) dropFirst(state, base - limits.spare);
-  // Not `done`: a restart can take an acceptor back to its snapshot.
+  while (state.firstSlot <= base - limits.spare) dropFirstSlot(state, base - limits.spare);
+  // Compare with `base` rather than `done`, because a restart can roll an acceptor back to its snapshot.
   for (const length of snapshots) if (length <= base) snapshots.delete(length);
   // These ballots have no quorum of promises, and can no longer get one.
   for (const [b, { quorums }] of ballots)
@@ -184,19 +184,19 @@ export function prune(state: WindowState): void {
 }
 
 /** Drops the oldest slot. It and all slots up to `limit` must be chosen. */
-export function dropFirst(state: WindowState, limit: number): void {
+export function dropFirstSlot(state: WindowState, limit: number): void {
   const { ballots, slots } = state;
-  if (!slots.has(state.first)) {
+  if (!slots.has(state.firstSlot)) {
     // A trace that starts from checkpoints may lack billions of slots.
     let next = limit + 1;
     for (const slot of slots.keys()) next = Math.min(next, slot);
-    state.first = next;
+    state.firstSlot = next;
     return;
   }
-  for (const { bal, isInferred } of slots.get(state.first)?.proposals ?? []) {
+  for (const { bal, isInferred } of slots.get(state.firstSlot)?.proposals ?? []) {
     const ballot = ballots.get(bal);
-    if (ballot !== undefined && isInferred !== true) addDropped(ballot, state.first);
+    if (ballot !== undefined && isInferred !== true) addDroppedSlot(ballot, state.firstSlot);
   }
-  slots.delete(state.first);
-  state.first += 1;
+  slots.delete(state.firstSlot);
+  state.firstSlot += 1;
 }

@@ -17,7 +17,7 @@ export function mayHaveStarted(state: WindowState, b: number): boolean {
   return leadersOf(state, b).some(({ unrecorded }) => b <= unrecorded.ballot);
 }
 
-/** A leader that crashed may have sent a proposal that is not on its disk, so `slot` bounds only a ballot that it still led. */
+/** A leader that crashed may have sent a proposal that is not on its disk, so `slot` applies only to a ballot that it still led. */
 export function mayHaveProposed(state: WindowState, b: number, s: number): boolean {
   return leadersOf(state, b).some(
     ({ unrecorded }) =>
@@ -28,7 +28,7 @@ export function mayHaveProposed(state: WindowState, b: number, s: number): boole
 }
 
 /** Registers a recorded proposal in a ballot that its leader may have started before its checkpoint. */
-export function noteProposal(state: WindowState, b: number): void {
+export function recordLeaderBallot(state: WindowState, b: number): void {
   if (b > state.unrecorded.ballot || state.leaderOf === undefined) return;
   const leader = state.acceptors.get(state.leaderOf(b) ?? '');
   if (leader !== undefined && leader.unrecorded.recordedLeaderBallot !== b)
@@ -61,7 +61,7 @@ export function mayBeChosen({ acceptors, quorums, slots }: WindowState, s: numbe
 
 /**
  * The quorums that have promised a ballot, or may have. An acceptor whose checkpoint has this ballot or a higher one
- * counts as having promised it. For the slots above its unrecorded ones, that is as good as a promise without votes: it had
+ * counts as having promised it. For the slots above its unrecorded ones, that is equivalent to a promise without votes: it had
  * not voted in them, and can no longer do so in a lower ballot.
  */
 export function possibleQuorums(state: WindowState, b: number): readonly PromiseSummary[] {
@@ -70,11 +70,11 @@ export function possibleQuorums(state: WindowState, b: number): readonly Promise
   const summaries: PromiseSummary[] = [];
   for (const members of state.quorums) {
     const summary = { members, base: 0, lastVotedSlot: 0, unknownThrough: 0 };
-    let isAnswered = true;
+    let hasPromised = true;
     for (const { bit, unrecorded } of state.acceptors.values()) {
       if ((members & bit) === 0) continue;
       const promise = ballot?.promises.find((one) => one.members === bit);
-      isAnswered &&= promise !== undefined || b <= unrecorded.ballot;
+      hasPromised &&= promise !== undefined || b <= unrecorded.ballot;
       summary.base = Math.max(summary.base, promise?.base ?? 0);
       summary.lastVotedSlot = Math.max(summary.lastVotedSlot, promise?.lastVotedSlot ?? 0);
       summary.unknownThrough = Math.max(
@@ -82,7 +82,7 @@ export function possibleQuorums(state: WindowState, b: number): readonly Promise
         b <= unrecorded.ballot ? unrecorded.slot : unrecorded.done,
       );
     }
-    if (isAnswered) summaries.push(summary);
+    if (hasPromised) summaries.push(summary);
   }
   return summaries;
 }

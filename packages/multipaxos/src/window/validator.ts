@@ -1,16 +1,16 @@
 import type { LogConstants, LogEvent, Problem, Proposal, SlotVote, WindowLimits } from './event.js';
 import { acceptorOf, checkGuards } from './guards.js';
 import {
-  addDropped,
+  addDroppedSlot,
   type Ballot,
-  dropFirst,
+  dropFirstSlot,
   findProposal,
   initialState,
   prune,
   type Slot,
   type WindowState,
 } from './state.js';
-import { noteProposal } from './unrecorded.js';
+import { recordLeaderBallot } from './unrecorded.js';
 
 /**
  * An incremental trace validator for ReplicatedLog.tla. It keeps a sliding window of slots, so a trace can have any
@@ -38,14 +38,14 @@ export const defaultLimits: WindowLimits = { spare: 10_000, most: 1_000_000 };
 export function newWindow(constants: LogConstants, limits: Partial<WindowLimits> = {}): Window {
   const state = initialState(constants, { ...defaultLimits, ...limits });
   return {
-    take: (event) => takeEvent(state, event),
+    take: (event) => applyIfValid(state, event),
     get size() {
       return state.slots.size;
     },
   };
 }
 
-export function takeEvent(state: WindowState, event: LogEvent): Problem | undefined {
+export function applyIfValid(state: WindowState, event: LogEvent): Problem | undefined {
   const problem = checkGuards(state, event) ?? checkInvariants(state, event);
   if (problem === undefined) apply(state, event);
   return problem;
@@ -57,16 +57,16 @@ export function apply(state: WindowState, event: LogEvent): void {
       getOrCreateBallot(state, event.params.b);
       return;
     case 'Phase1b':
-      promise(state, event.params.a, event.params.b);
+      addPromise(state, event.params.a, event.params.b);
       return;
     case 'Phase2a': {
       const { b, s, v } = event.params;
       const ballot = getOrCreateBallot(state, b);
       const inferred = findProposal(state, b, s);
       if (inferred !== undefined) inferred.isInferred = false;
-      else if (s >= state.first) getOrCreateSlot(state, s).proposals.push({ bal: b, val: v, voters: 0 });
-      else addDropped(ballot, s);
-      noteProposal(state, b);
+      else if (s >= state.firstSlot) getOrCreateSlot(state, s).proposals.push({ bal: b, val: v, voters: 0 });
+      else addDroppedSlot(ballot, s);
+      recordLeaderBallot(state, b);
       limitSize(state);
       return;
     }
@@ -78,7 +78,7 @@ export function apply(state: WindowState, event: LogEvent): void {
       const { a, s, v } = event.params;
       acceptorOf(state, a).done = s;
       // The slot is already marked as chosen, unless some of its votes are unrecorded.
-      if (s >= state.first) getOrCreateSlot(state, s).chosen = v;
+      if (s >= state.firstSlot) getOrCreateSlot(state, s).chosen = v;
       markChosen(state, s);
       limitSize(state);
       return;
@@ -95,7 +95,7 @@ export function apply(state: WindowState, event: LogEvent): void {
   }
 }
 
-function promise(state: WindowState, a: string, b: number): void {
+function addPromise(state: WindowState, a: string, b: number): void {
   const { bit, base, lastVotedSlot } = acceptorOf(state, a);
   acceptorOf(state, a).maxBal = b;
   const ballot = getOrCreateBallot(state, b);
@@ -115,7 +115,7 @@ function promise(state: WindowState, a: string, b: number): void {
 export function addVote(state: WindowState, { a, b, s, v }: SlotVote): void {
   const acceptor = acceptorOf(state, a);
   acceptor.lastVotedSlot = Math.max(acceptor.lastVotedSlot, s);
-  if (s < state.first) return;
+  if (s < state.firstSlot) return;
   const slot = getOrCreateSlot(state, s);
   const existing = findProposal(state, b, s);
   const proposal = existing ?? { bal: b, val: v, voters: 0, isInferred: true };
@@ -127,18 +127,19 @@ export function addVote(state: WindowState, { a, b, s, v }: SlotVote): void {
   markChosen(state, 0);
 }
 
-/** Notes that all slots up to `through` are chosen, and extends that prefix as far as possible. */
+/** Records that all slots up to `through` are chosen, and extends that prefix as far as possible. */
 export function markChosen(state: WindowState, through: number): void {
-  state.chosen = Math.max(state.chosen, through);
-  while (state.slots.get(state.chosen + 1)?.chosen !== undefined) state.chosen += 1;
+  state.chosenThrough = Math.max(state.chosenThrough, through);
+  while (state.slots.get(state.chosenThrough + 1)?.chosen !== undefined) state.chosenThrough += 1;
 }
 
 function limitSize(state: WindowState): void {
-  if (state.slots.size > state.limits.most && state.first <= state.chosen) dropFirst(state, state.chosen);
+  if (state.slots.size > state.limits.most && state.firstSlot <= state.chosenThrough)
+    dropFirstSlot(state, state.chosenThrough);
 }
 
 function getOrCreateBallot({ ballots }: WindowState, b: number): Ballot {
-  const ballot = ballots.get(b) ?? { promises: [], quorums: [], settled: 0, dropped: [] };
+  const ballot = ballots.get(b) ?? { promises: [], quorums: [], filledThrough: 0, droppedRanges: [] };
   ballots.set(b, ballot);
   return ballot;
 }

@@ -100,7 +100,7 @@ func printAcknowledgements(addresses []string, certificates, value string, secon
 					startedAt := time.Now().UnixMilli()
 					if _, err := client.Put(ctx, key(number, count), value); err == nil {
 						lock.Lock()
-						fmt.Println("answered", startedAt, time.Now().UnixMilli())
+						fmt.Println("acknowledged", startedAt, time.Now().UnixMilli())
 						lock.Unlock()
 					}
 				}()
@@ -158,7 +158,7 @@ func report(latencies [][]time.Duration, seconds float64, failed int64) {
 		return float64(sorted[int(quantile*float64(len(sorted)-1))].Microseconds()) / 1000
 	}
 	_ = json.NewEncoder(os.Stdout).Encode(map[string]float64{
-		"commands": float64(len(sorted)), "failed": float64(failed), "median": milliseconds(0.5), "late": milliseconds(0.99),
+		"commands": float64(len(sorted)), "failed": float64(failed), "p50Ms": milliseconds(0.5), "p99Ms": milliseconds(0.99),
 	})
 }
 

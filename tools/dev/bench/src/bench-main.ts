@@ -9,7 +9,7 @@ import { Command, CommanderError, InvalidArgumentError, Option } from 'commander
 import { corpusCommand } from './corpus/command.js';
 import { logCommand } from './log/command.js';
 import { withTempDir } from './measure/temp-dir.js';
-import { type Machine, machineText, thisMachine } from './output/machine.js';
+import { currentMachine, type Machine, machineText } from './output/machine.js';
 import { replaceTable } from './output/performance-page.js';
 import { logProgress } from './output/progress.js';
 import { resultMarkdown, resultTable } from './output/tables.js';
@@ -22,7 +22,6 @@ import {
   summarizeRow,
   type VariantResult,
 } from './rows/row.js';
-import { taskLabel } from './rows/task-label.js';
 import { servicesCommand } from './services/command.js';
 import { tracingCommand } from './tracing/command.js';
 
@@ -79,20 +78,20 @@ try {
   }
 }
 
-/** Returns the exit code: 1 if a target is missed. */
+/** Returns the exit code: 1 if a goal is missed. */
 async function bench({ only, runs, large, json, write }: Options): Promise<number> {
   const tlc = await findTlc({ log: logProgress });
   const results = await withTempDir(tmpdir(), async (scratch, signal) => {
     const measured: RowResult[] = [];
     for (const row of await createRows(only, { root, scratch, tlc }, large)) {
       const onRun = (variant: string, run: number): void =>
-        logProgress(`${taskLabel(row)}: ${variant}, run ${run}`);
+        logProgress(`${row.task}: ${variant}, run ${run}`);
       const { runs: subjectRuns, baselineRuns } = await alternate(row, runs, onRun, signal);
       measured.push(summarizeRow(row, subjectRuns, baselineRuns));
     }
     return measured;
   });
-  const machine = thisMachine();
+  const machine = currentMachine();
   console.log(`${machineText(machine)}\n\n${resultTable(results)}`);
   if (json !== undefined) await writeFile(json, resultJson(machine, results));
   if (write) {
@@ -102,20 +101,20 @@ async function bench({ only, runs, large, json, write }: Options): Promise<numbe
   return results.some(({ met }) => met === false) ? 1 : 0;
 }
 
-/** Formats the results as JSON: times in seconds, memory in bytes, and the targets. */
+/** Formats the results as JSON: times in seconds, memory in bytes, and the goals. */
 function resultJson(machine: Machine, results: readonly RowResult[]): string {
   const rows = results.map(({ row, subject, baseline, ratio, met }) => ({
     id: row.id,
     group: row.group,
-    work: row.work,
+    task: row.task,
     amount: row.amount,
-    measured: variantJson(subject),
-    against: baseline && variantJson(baseline),
+    subject: variantJson(subject),
+    baseline: baseline && variantJson(baseline),
     ratio,
-    wanted: row.goal,
+    goal: row.goal,
     met,
   }));
-  return `${JSON.stringify({ format: 'synod-bench', version: 1, machine, rows }, undefined, 2)}\n`;
+  return `${JSON.stringify({ format: 'synod-bench', version: 2, machine, rows }, undefined, 2)}\n`;
 }
 
 function variantJson({ name, seconds, peakBytes }: VariantResult): object {

@@ -174,15 +174,15 @@ describe.skipIf(!hasGo)(`etcd's Go packages, while members are killed${goSuffix}
   });
 
   it('no mirror receives a progress notification before the changes that it covers', () => {
-    const reached = new Map<unknown, number>();
-    const late: Kv[] = [];
+    const progressRevisions = new Map<unknown, number>();
+    const lateChanges: Kv[] = [];
     for (const { process, f, value } of responses('mirror')) {
-      const before = reached.get(process) ?? 0;
-      if (f === 'progress') reached.set(process, Math.max(before, value as number));
-      else late.push(...(value as Kv[]).filter(({ modRevision }) => modRevision <= before));
+      const before = progressRevisions.get(process) ?? 0;
+      if (f === 'progress') progressRevisions.set(process, Math.max(before, value as number));
+      else lateChanges.push(...(value as Kv[]).filter(({ modRevision }) => modRevision <= before));
     }
-    expect(late).toEqual([]);
-    expect(reached.size).toBe(4);
+    expect(lateChanges).toEqual([]);
+    expect(progressRevisions.size).toBe(4);
   });
 
   it('a read from a single member matches the keys at its revision', () => {

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { findLeader, startEtcdCluster, type TestCluster, waitOptions } from './cluster.js';
 
 /** A TTL in seconds that outlasts any test. */
-const hour = 3600;
+const longTtlSeconds = 3600;
 
 let members: TestCluster;
 /** Clients of different members, so at least one is connected to a follower. */
@@ -51,9 +51,9 @@ it('watches past and future changes', async () => {
 });
 
 it('keeps a lease alive, and deletes its keys when it is revoked', async () => {
-  const lease = ada.lease(hour, { autoKeepAlive: false });
+  const lease = ada.lease(longTtlSeconds, { autoKeepAlive: false });
   await lease.put('leased').value('1');
-  expect(await lease.keepaliveOnce()).toMatchObject({ ID: await lease.grant(), TTL: String(hour) });
+  expect(await lease.keepaliveOnce()).toMatchObject({ ID: await lease.grant(), TTL: String(longTtlSeconds) });
   expect((await bob.get('leased').exec()).kvs).toMatchObject([{ lease: await lease.grant() }]);
   await lease.revoke();
   expect(await bob.get('leased').exists()).toBe(false);
@@ -67,21 +67,21 @@ it('keeps a lease alive, and deletes its keys when it is revoked', async () => {
 });
 
 it('grants a lock to one client at a time', async () => {
-  const held = await ada.lock('door').ttl(hour).acquire();
-  await expect(bob.lock('door').ttl(hour).acquire()).rejects.toThrow(EtcdLockFailedError);
+  const held = await ada.lock('door').ttl(longTtlSeconds).acquire();
+  await expect(bob.lock('door').ttl(longTtlSeconds).acquire()).rejects.toThrow(EtcdLockFailedError);
   await held.release();
   expect(
     await bob
       .lock('door')
-      .ttl(hour)
+      .ttl(longTtlSeconds)
       .do(() => 'inside'),
   ).toBe('inside');
 });
 
 it('elects the next candidate when the leader resigns', async () => {
-  const first = ada.election('vote', hour).campaign('ada');
+  const first = ada.election('vote', longTtlSeconds).campaign('ada');
   await first.wait();
-  const election = bob.election('vote', hour);
+  const election = bob.election('vote', longTtlSeconds);
   const second = election.campaign('bob');
   const elected = second.wait();
   const observer = await election.observe();

@@ -1,7 +1,7 @@
 // Finds the changes to the API that break a program written against a release.
 import { type Api, alternatives, type ObjectShape, type Shape, type Signature } from './api.js';
 
-/** Whether the program receives a value or supplies it. The name of a type alone says neither. */
+/** Whether the program receives a value or supplies it. For an exported type, the direction is unknown. */
 type Direction = 'output' | 'input' | 'declared';
 
 const reversed = { output: 'input', input: 'output', declared: 'declared' } as const;
@@ -22,7 +22,7 @@ interface Comparison {
   readonly features: Map<ObjectShape, ReadonlySet<string>>;
   readonly problems: string[];
   /** Inputs that have a new required member. */
-  readonly extended: { readonly type: ObjectShape; readonly problem: string }[];
+  readonly extendedInputs: { readonly type: ObjectShape; readonly problem: string }[];
 }
 
 /** Returns one line for each breaking change. Additions, and new names for parameters and unexported types, are not breaking. */
@@ -34,9 +34,9 @@ export function breakingChanges(before: Api, after: Api): readonly string[] {
     visited: new Map(),
     features: new Map(),
     problems: [],
-    extended: [],
+    extendedInputs: [],
   };
-  const { queue, problems, visited, extended } = comparison;
+  const { queue, problems, visited, extendedInputs } = comparison;
   for (const [entry, exports] of Object.entries(before.exports)) {
     for (const [name, shape] of Object.entries(exports)) {
       const path = `${entry}: ${name}`;
@@ -54,13 +54,13 @@ export function breakingChanges(before: Api, after: Api): readonly string[] {
     if (!compared.has(key)) compare(comparison, pair);
     if (typeof pair.before === 'string' && pair.before.startsWith('#')) compared.add(key);
   }
-  // A type that Synod also returns may gain members: programs pass such values on rather than build them.
+  // A type that Synod also returns may gain members: programs forward such values rather than construct them.
   const isOutput = (type: ObjectShape): boolean =>
     [...(visited.get(type)?.values() ?? [])].some((directions) => directions.has('output'));
   return [
     ...new Set([
       ...problems,
-      ...extended.filter(({ type }) => !isOutput(type)).map(({ problem }) => problem),
+      ...extendedInputs.filter(({ type }) => !isOutput(type)).map(({ problem }) => problem),
     ]),
   ];
 }
@@ -75,7 +75,7 @@ function compare(comparison: Comparison, pair: Pair): void {
         comparison.problems.push(`${path} no longer includes ${before}`);
       continue;
     }
-    const after = closest(comparison, before, candidates);
+    const after = findCounterpart(comparison, before, candidates);
     if (after === undefined)
       comparison.problems.push(`${path} no longer includes ${before.external ?? 'an object'}`);
     else if (isFirstVisit(comparison, before, after, direction))
@@ -93,7 +93,7 @@ function hasPrimitive(candidates: readonly Shape[], primitive: string, direction
 }
 
 /** Finds the counterpart of an object type in a union, by its discriminants and then by the names of its members. */
-function closest(
+function findCounterpart(
   comparison: Comparison,
   before: ObjectShape,
   candidates: readonly (string | ObjectShape)[],
@@ -150,7 +150,7 @@ function isFirstVisit(
 const nameOf = (key: string): string => key.replace(/\?$/, '');
 
 function compareObjects(comparison: Comparison, pair: Pair, before: ObjectShape, after: ObjectShape): void {
-  const { queue, problems, extended } = comparison;
+  const { queue, problems, extendedInputs } = comparison;
   const { path, direction } = pair;
   const added = new Map(Object.entries(after.members ?? {}).map((member) => [nameOf(member[0]), member]));
   for (const [key, shape] of Object.entries(before.members ?? {})) {
@@ -164,7 +164,7 @@ function compareObjects(comparison: Comparison, pair: Pair, before: ObjectShape,
   }
   for (const [key] of direction === 'input' ? added.values() : []) {
     if (!key.endsWith('?') && key !== '[]')
-      extended.push({ type: before, problem: `${path}.${key} is a new required input` });
+      extendedInputs.push({ type: before, problem: `${path}.${key} is a new required input` });
   }
   for (const [index, shape] of (before.of ?? []).entries())
     queue.push({ path: `${path}<${index}>`, before: shape, after: after.of?.[index] ?? [], direction });

@@ -30,7 +30,7 @@ type Origin = readonly [group: string, expression: ts.Node, element?: number | '
 
 interface SourceFile {
   readonly text: string;
-  /** Parses the file on first use: most files have nothing to do with errors. */
+  /** Parses the file on first use: most files create no errors. */
   readonly nodes: () => readonly ts.Node[];
 }
 

@@ -67,12 +67,12 @@ const userKeyed = /\.(?:state|initial|derived|params|constants|variables|binding
 
 export function fieldsOf(json: unknown, path = ''): readonly string[] {
   const type = Array.isArray(json) ? 'array' : json === null ? 'null' : typeof json;
-  const own = `${path === '' ? '.' : path}: ${type}`;
+  const self = `${path === '' ? '.' : path}: ${type}`;
   if (typeof json === 'string' && /\.(?:verdict|type)$/.test(path)) return [`${path} = ${json}`];
-  if (Array.isArray(json)) return [own, ...json.flatMap((item) => fieldsOf(item, `${path}[]`))];
-  if (type !== 'object' || userKeyed.test(path)) return [own];
+  if (Array.isArray(json)) return [self, ...json.flatMap((item) => fieldsOf(item, `${path}[]`))];
+  if (type !== 'object' || userKeyed.test(path)) return [self];
   return [
-    own,
+    self,
     ...Object.entries(json as object).flatMap(([key, value]) => fieldsOf(value, `${path}.${key}`)),
   ];
 }

@@ -9,7 +9,7 @@ interface Reader {
   readonly shapes: Map<ts.Type, Shape>;
   readonly types: Record<string, Shape>;
   /** The types that are being described. An anonymous one gets a label only if it turns out to be recursive. */
-  readonly open: Map<ts.Type, string | undefined>;
+  readonly inProgress: Map<ts.Type, string | undefined>;
   /** The label of each description, so that equal types are stored once. */
   readonly labels: Map<string, string>;
 }
@@ -34,7 +34,7 @@ export function readApi(root: string): Api {
     },
   );
   const checker = program.getTypeChecker();
-  const reader: Reader = { checker, shapes: new Map(), types: {}, open: new Map(), labels: new Map() };
+  const reader: Reader = { checker, shapes: new Map(), types: {}, inProgress: new Map(), labels: new Map() };
   const exports = entries.map(({ name, file }) => {
     const source = program.getSourceFile(file);
     const module = source && checker.getSymbolAtLocation(source);
@@ -62,24 +62,24 @@ function exportsOf(reader: Reader, module: ts.Symbol): readonly (readonly [strin
 }
 
 function describe(reader: Reader, type: ts.Type): Shape {
-  const { shapes, open, types, labels } = reader;
+  const { shapes, inProgress, types, labels } = reader;
   const known = primitive(type) ?? shapes.get(type);
   if (known !== undefined) return known;
-  if (open.has(type)) {
-    const label = open.get(type) ?? newLabel(reader, type);
-    open.set(type, label);
+  if (inProgress.has(type)) {
+    const label = inProgress.get(type) ?? newLabel(reader, type);
+    inProgress.set(type, label);
     return `#${label}`;
   }
   // A generic type can instantiate itself without end, as in `map<U>(…): List<U>`.
   const origin = originOf(type);
-  if (origin !== undefined && [...open.keys()].filter((outer) => originOf(outer) === origin).length > 2)
+  if (origin !== undefined && [...inProgress.keys()].filter((outer) => originOf(outer) === origin).length > 2)
     return '*';
 
-  open.set(type, undefined);
+  inProgress.set(type, undefined);
   let shape = structure(reader, type);
   const text = JSON.stringify(shape);
-  let label = open.get(type);
-  open.delete(type);
+  let label = inProgress.get(type);
+  inProgress.delete(type);
   if (label !== undefined || text.length > maxInlineLength) {
     label ??= labels.get(text) ?? newLabel(reader, type);
     labels.set(text, label);

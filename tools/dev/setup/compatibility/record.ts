@@ -13,7 +13,7 @@ import { releasesFolder } from './releases.js';
 import { observeServers } from './servers.js';
 import { writeMemberSample } from './stored-data.js';
 
-/** The files of a record: how to produce each, and how many levels of it get a line per entry. */
+/** The files of a record: the function that produces each, and the nesting depth to which it is written one entry per line. */
 const files: Readonly<Record<string, readonly [read: (root: string) => unknown, levels: number]>> = {
   'api.json': [readApi, 2],
   'commands.json': [readCommands, 1],

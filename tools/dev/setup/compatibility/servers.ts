@@ -22,7 +22,7 @@ interface Observer extends Scratch {
   readonly record: Record<keyof ServerRecord, Record<string, readonly string[]>>;
 }
 
-/** In this order, on an empty store in which a client holds the lock `shop` and another waits for it. */
+/** These run in order, on an empty store in which a client holds the lock `shop` and another waits for it. */
 const clientCases = [
   'kv put pears 12',
   'kv put pears 11',

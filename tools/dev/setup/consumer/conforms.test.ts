@@ -39,16 +39,16 @@ it('validates traces against a state graph', async () => {
   writeFileSync('flip.dot', dot);
   const model: Model<Flip> = await openModel<Flip>({ graph: 'flip.dot' });
   const header = { trace: 1, spec: 'Flip' };
-  const once: TraceInput = [header, { action: 'Flip', state: { x: 1 } }];
-  expect(once).toConformTo(model);
+  const singleFlip: TraceInput = [header, { action: 'Flip', state: { x: 1 } }];
+  expect(singleFlip).toConformTo(model);
   expect([header, { action: 'Flip', state: { x: 0 } }]).not.toConformTo(model);
-  expect([once]).toCover(model, { actions: 100, states: 100, steps: 50 });
-  expect([once]).not.toCover(model, { steps: 51 });
+  expect([singleFlip]).toCover(model, { actions: 100, states: 100, steps: 50 });
+  expect([singleFlip]).not.toCover(model, { steps: 51 });
   const labels = new Set<string>();
-  const note = fc.asyncProperty(behaviours(model), async ({ steps }) => {
+  const property = fc.asyncProperty(behaviours(model), async ({ steps }) => {
     for (const { action } of steps) labels.add(action);
   });
-  await fc.assert(note, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
   expect([...labels]).toEqual(['Flip']);
 });
 
@@ -57,15 +57,15 @@ it('drives a program and finds the shortest behaviour that it violates', async (
   writeFileSync('Flip.tla', module);
   writeFileSync('Flip.cfg', 'INIT Init NEXT Flip');
   const model = await specModel<Flip>('Flip.tla');
-  await assertDriven(model, flipping(1000), { numRuns: 20 });
-  await fc.assert(driven(model, flipping(1000)), { numRuns: 20 });
-  await expect(assertDriven(model, flipping(3), { seed: 1 })).rejects.toThrow(
+  await assertDriven(model, counterAdapter(1000), { numRuns: 20 });
+  await fc.assert(driven(model, counterAdapter(1000)), { numRuns: 20 });
+  await expect(assertDriven(model, counterAdapter(3), { seed: 1 })).rejects.toThrow(
     /shrunk .*: Flip, Flip, Flip, Flip\n\nto reproduce, .*\{ seed: 1, path/,
   );
 });
 
 /** A counter that gets stuck after `times` flips. */
-function flipping(times: number): Adapter<Flip> {
+function counterAdapter(times: number): Adapter<Flip> {
   let flips = 0;
   return {
     reset() {

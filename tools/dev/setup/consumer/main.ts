@@ -22,7 +22,7 @@ import {
   simulator,
   tla,
   voting,
-} from './anywhere.js';
+} from './portable.js';
 
 console.log(`tla: ${tla()}; ${invalidConstantsCode()}`);
 console.log(`tla/node: ${await dump()}; ${messages('Error: Invariant Inv is violated.\n')}`);

@@ -61,7 +61,7 @@ describe('in a copy of the clone', () => {
     ['specs/Paxos.tla', 'page setup trace'],
     ['specs/study/study.json', 'page setup trace'],
     ['traces/executions/paxos-forgotten-promise.ndjson', 'page setup trace'],
-    ['tools/page/condition-words.json', 'page setup trace'],
+    ['tools/page/conjunct-descriptions.json', 'page setup trace'],
     ['packages/paxos/src/Phase2b.ts', /\bpage paxos\b.* trace\b/],
     ['packages/checker/compiler/library/Bags.tla', /\bcompiler\b.* page\b.* trace\b/],
     ['tsconfig.base.json', /\boptions\b.* tla\b/],

@@ -36,7 +36,7 @@ describe.each(['0773d21a', '4f5dd073'])('a coverage report written by %s', (vers
     expect(merged.sets).toEqual(counted.sets);
   });
 
-  it('is refused for a different specification of the same size', slow, async () => {
+  it('is rejected for a different specification of the same size', slow, async () => {
     const spec = join(temporaryFolder(), 'Lock.tla');
     const text = readFileSync(sample('inputs/Lock.tla'), 'utf8');
     writeFileSync(

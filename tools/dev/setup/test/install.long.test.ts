@@ -26,7 +26,7 @@ const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-install-'));
 const home = join(folder, 'home');
 const slow = { timeout: 900_000 };
 /** `pnpm trials` sets `SYNOD_INSTALL=all`, which adds yarn and another module resolution. */
-const all = process.env['SYNOD_INSTALL'] === 'all';
+const isFullRun = process.env['SYNOD_INSTALL'] === 'all';
 const { packageManager, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   packageManager: string;
   exports: Record<string, unknown>;
@@ -70,7 +70,7 @@ const npmExec = (program: string, ...args: string[]): string[] => [
   ...args,
 ];
 
-const conforming = (output: string): number => output.match(/^MC.* conforms$/gm)?.length ?? 0;
+const countConforming = (output: string): number => output.match(/^MC.* conforms$/gm)?.length ?? 0;
 
 /** The small models with a committed export. Other tests check the larger ones in the clone. */
 const models = (
@@ -111,9 +111,9 @@ describe('from the tarball, with npm,', () => {
     const peers = ['vitest@5', 'fast-check@5'];
     project = await projectWith('npm', 'npm', ['install', '--no-audit', '--no-fund', tarball, ...peers]);
     for (const name of ['typescript', '@types/node']) {
-      const place = join(project, 'node_modules', name);
-      mkdirSync(dirname(place), { recursive: true });
-      symlinkSync(join(root, 'node_modules', name), place, 'dir');
+      const target = join(project, 'node_modules', name);
+      mkdirSync(dirname(target), { recursive: true });
+      symlinkSync(join(root, 'node_modules', name), target, 'dir');
     }
   }, slow.timeout);
 
@@ -126,7 +126,7 @@ describe('from the tarball, with npm,', () => {
         ['--no-install', 'synod', 'check', ...models],
         project,
       );
-      expect(conforming(output), output).toBe(models.length);
+      expect(countConforming(output), output).toBe(models.length);
       expect(status).toBe(0);
       for (const folder of ['specs', 'traces']) {
         expect(filesIn(join(project, 'node_modules/synod', folder))).toEqual(filesIn(join(root, folder)));
@@ -134,7 +134,7 @@ describe('from the tarball, with npm,', () => {
     },
   );
 
-  it('synod prove says how to install the solver, and works once it is installed', slow, async () => {
+  it('synod prove explains how to install the solver, and works once it is installed', slow, async () => {
     const args = ['prove', 'node_modules/synod/specs/Consensus.tla'];
     const missing = await synod(...args);
     expect(missing.output).toMatch(/^synod: [^\n]*npm install [^\n]*z3-solver@[^\n]*\n$/);
@@ -234,7 +234,7 @@ describe('from the tarball, with npm,', () => {
     ['nodenext', 'nodenext'],
     ['bundler', 'esnext'],
   ];
-  it.each(resolutions.filter(([name]) => all || name !== 'nodenext'))(
+  it.each(resolutions.filter(([name]) => isFullRun || name !== 'nodenext'))(
     'every entry point has types under %s',
     slow,
     async (moduleResolution, module) => {
@@ -297,7 +297,7 @@ it('npm pack omits old tarballs and Python caches', slow, async () => {
 
 /** Copies the consumer programs, rewritten to import `synod`. */
 function copyConsumer(project: string): void {
-  for (const file of ['main.ts', 'anywhere.ts', 'conforms.test.ts']) {
+  for (const file of ['main.ts', 'portable.ts', 'conforms.test.ts']) {
     const text = readFileSync(join(root, 'tools/dev/setup/consumer', file), 'utf8');
     writeFileSync(join(project, file), text.replaceAll("'@synod/", "'synod/"));
   }
@@ -313,21 +313,24 @@ const installMethods: [string, string, () => string[]][] = [
   ],
 ];
 
-describe.each(installMethods.filter(([, name]) => all || name !== 'yarn'))('from %s', (_, name, args) => {
-  // The files are the same as above, where all models are checked.
-  it('synod check finds that the models conform, and nothing released is missing', slow, async () => {
-    const project = await projectWith(name, 'npm', args());
-    const synod = join(project, 'node_modules/.bin/synod');
-    const { status, output } = await runWithEmptyHome(
-      synod,
-      ['check', 'MCPaxosOne', 'MCMultiPaxosOne'],
-      project,
-    );
-    expect(conforming(output), output).toBe(2);
-    expect(status).toBe(0);
-    expect(await missingIn(project)).toEqual([]);
-    const size = await run('du', ['-sm', join(project, 'node_modules')]);
-    expect(Number.parseInt(size.output, 10)).toBeLessThan(60);
-    expect(existsSync(join(project, 'node_modules/@synod'))).toBe(false);
-  });
-});
+describe.each(installMethods.filter(([, name]) => isFullRun || name !== 'yarn'))(
+  'from %s',
+  (_, name, args) => {
+    // The files are the same as above, where all models are checked.
+    it('synod check finds that the models conform, and nothing released is missing', slow, async () => {
+      const project = await projectWith(name, 'npm', args());
+      const synod = join(project, 'node_modules/.bin/synod');
+      const { status, output } = await runWithEmptyHome(
+        synod,
+        ['check', 'MCPaxosOne', 'MCMultiPaxosOne'],
+        project,
+      );
+      expect(countConforming(output), output).toBe(2);
+      expect(status).toBe(0);
+      expect(await missingIn(project)).toEqual([]);
+      const size = await run('du', ['-sm', join(project, 'node_modules')]);
+      expect(Number.parseInt(size.output, 10)).toBeLessThan(60);
+      expect(existsSync(join(project, 'node_modules/@synod'))).toBe(false);
+    });
+  },
+);

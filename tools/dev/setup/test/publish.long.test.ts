@@ -22,7 +22,7 @@ const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-publish-'));
 const packed = tarballs(folder);
 const slow = { timeout: 300_000 };
 /** `pnpm trials` sets `SYNOD_INSTALL=all`, which installs the packages with npm and checks the types of each. */
-const all = process.env['SYNOD_INSTALL'] === 'all';
+const isFullRun = process.env['SYNOD_INSTALL'] === 'all';
 
 beforeAll(async () => {
   const { status, output } = await packAll(folder);
@@ -69,7 +69,7 @@ describe('the published packages', () => {
   const multiEntryPackages = new Set(
     published.flatMap(({ manifest: { name, exports } }) => (Object.keys(exports).length > 2 ? [name] : [])),
   );
-  const typed = packed.filter(({ name }) => all || multiEntryPackages.has(name));
+  const typed = packed.filter(({ name }) => isFullRun || multiEntryPackages.has(name));
   it.each(typed)('$name has types under every module resolution', slow, async ({ file }) => {
     const analysis = await checkPackage(createPackageFromTarballData(readFileSync(file)));
     if (!analysis.types) throw new Error(`${file} has no types`);
@@ -89,11 +89,11 @@ describe('in an empty project', () => {
 
   beforeAll(async () => {
     cpSync(join(root, 'tools/dev/setup/consumer'), project, { recursive: true });
-    await (all ? installWithNpm(project) : install(project));
+    await (isFullRun ? installWithNpm(project) : install(project));
   }, 300_000);
 
   it("the packages compile in strict mode, and the portable ones without Node's types", slow, async () => {
-    for (const config of ['tsconfig.anywhere.json', 'tsconfig.json', 'tsconfig.tests.json']) {
+    for (const config of ['tsconfig.portable.json', 'tsconfig.json', 'tsconfig.tests.json']) {
       const { status, output } = await run(bin('tsc'), ['-p', config], project);
       expect(status, output).toBe(0);
     }
@@ -147,7 +147,7 @@ describe('in an empty project', () => {
     expect(status, output).toBe(0);
   });
 
-  it('synod says in one line that it needs --project', slow, async () => {
+  it('synod reports in one line that it needs --project', slow, async () => {
     const { status, output } = await synod('check');
     expect(output).toMatch(/^synod: [^\n]*--project[^\n]*\n$/);
     expect(status).toBe(2);
@@ -178,9 +178,9 @@ async function install(project: string): Promise<void> {
       if (!name.startsWith('@synod/')) needed.set(name, join(root, packageFolder, 'node_modules', name));
     }
   }
-  for (const [name, place] of needed) {
+  for (const [name, location] of needed) {
     mkdirSync(dirname(join(modules, name)), { recursive: true });
-    symlinkSync(realpathSync(place), join(modules, name), 'dir');
+    symlinkSync(realpathSync(location), join(modules, name), 'dir');
   }
 }
 

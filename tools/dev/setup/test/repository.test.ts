@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { repositoryFiles } from './repository-files.js';
 import { root } from './run.js';
 
-it('no file names a registry host or a local path', () => {
+it('no file mentions a registry host or a local path', () => {
   const forbidden =
     /\/wor[k]\/|\/roo[t]\/|https?:\/\/[a-z0-9.-]*(?:npm|maven|pypi|debian)[a-z0-9-]*\.(?:org|com|net)/;
   const offenders = repositoryFiles(/(?<!\.gz)$/).filter((file) =>

@@ -43,7 +43,7 @@ describe.each(['tools/trace/synod.cjs', 'tools/dev/setup/run.cjs'])('%s', (file)
     expect(() => parse(text, { ecmaVersion: 2020, sourceType: 'script', allowHashBang: true })).not.toThrow();
   });
 
-  it.each(['12.22.12', '20.18.3'])('says in one line that Node %s is too old', (node) => {
+  it.each(['12.22.12', '20.18.3'])('reports in one line that Node %s is too old', (node) => {
     const errors: string[] = [];
     const process: { versions: object; exitCode?: number } = { versions: { node } };
     runInNewContext(text, { process, console: { error: (line: string) => errors.push(line) } });

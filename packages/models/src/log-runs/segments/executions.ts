@@ -1,24 +1,24 @@
 import type { CheckpointWindow } from '@synod/multipaxos';
 import type { SegmentEvent } from './format.js';
-import { falseGuard, type Lane, placeText, type Violation } from './lane.js';
-import type { Place } from './reader.js';
+import { falseGuard, formatPosition, type Lane, type Violation } from './lane.js';
+import type { FilePosition } from './reader.js';
 
 type Execute = SegmentEvent & { readonly action: 'Execute' };
 
 /** The first digest that a member reported for a slot or an index. */
-interface Digest extends Place {
+interface Digest extends FilePosition {
   readonly member: string;
   readonly digest: number;
 }
 
 interface SlotRecord {
   /** The votes, with the voter's clock entry. Undefined once a member has executed the slot. */
-  votes: { readonly lane: Lane; readonly b: number; readonly count: number }[] | undefined;
+  votes: { readonly lane: Lane; readonly b: number; readonly voterClock: number }[] | undefined;
   commands: Digest | undefined;
   results: Digest | undefined;
 }
 
-/** State digests are seconds apart, so this covers hours. */
+/** Members record state digests seconds apart, so this limit covers hours of traces. */
 const maxStateDigests = 1024;
 
 /**
@@ -27,11 +27,11 @@ const maxStateDigests = 1024;
  */
 export class ExecutionCheck {
   /** The number of digests that were compared with an earlier one. */
-  readonly compared: { results: number; states: number } = { results: 0, states: 0 };
+  readonly comparedCounts: { results: number; states: number } = { results: 0, states: 0 };
   readonly #window: CheckpointWindow;
   readonly #slots = new Map<number, SlotRecord>();
   readonly #states = new Map<number, Digest>();
-  #sweepAt = 0;
+  #pruneThreshold = 0;
 
   constructor(window: CheckpointWindow) {
     this.#window = window;
@@ -43,11 +43,17 @@ export class ExecutionCheck {
       const record = this.#slots.get(event.s);
       return (
         this.#checkVotes(lane, event, record) ??
-        compare('SameCommands', `the commands of slot ${event.s}`, lane, event.digest, record?.commands)
+        compareDigests(
+          'SameCommands',
+          `the commands of slot ${event.s}`,
+          lane,
+          event.digest,
+          record?.commands,
+        )
       );
     }
     if (event.action === 'Applied')
-      return compare(
+      return compareDigests(
         'SameResults',
         `the results up to slot ${event.s}`,
         lane,
@@ -55,7 +61,7 @@ export class ExecutionCheck {
         this.#slots.get(event.s)?.results,
       );
     if (event.action !== 'State') return undefined;
-    return compare(
+    return compareDigests(
       'SameState',
       `the state after command ${event.index}`,
       lane,
@@ -65,10 +71,10 @@ export class ExecutionCheck {
   }
 
   /** Applies any accepted event. */
-  apply(lane: Lane, event: SegmentEvent, { file, line }: Place): void {
+  apply(lane: Lane, event: SegmentEvent, { file, line }: FilePosition): void {
     const { member } = lane;
     if (event.action === 'Phase2b')
-      this.#recordOf(event.s).votes?.push({ lane, b: event.b, count: lane.count + 1 });
+      this.#recordOf(event.s).votes?.push({ lane, b: event.b, voterClock: lane.ownClock + 1 });
     else if (event.action === 'Execute') {
       const record = this.#recordOf(event.s);
       record.votes = undefined;
@@ -76,9 +82,9 @@ export class ExecutionCheck {
     } else if (event.action === 'Applied') {
       const record = this.#recordOf(event.s);
       if (record.results === undefined) record.results = { member, digest: event.digest, file, line };
-      else this.compared.results += 1;
+      else this.comparedCounts.results += 1;
     } else if (event.action === 'State') {
-      if (this.#states.has(event.index)) this.compared.states += 1;
+      if (this.#states.has(event.index)) this.comparedCounts.states += 1;
       else this.#states.set(event.index, { member, digest: event.digest, file, line });
       if (this.#states.size > maxStateDigests)
         this.#states.delete(this.#states.keys().next().value as number);
@@ -86,30 +92,31 @@ export class ExecutionCheck {
   }
 
   /**
-   * The window accepts an execution if some order of the events has a quorum of votes before it. A vote is recorded when
-   * it is durable, so the clocks must order it first. Later executions of the slot follow from the first.
+   * The window accepts an execution if a quorum of votes precedes it in some order of the events. This check is stricter:
+   * a vote is recorded once it is durable, so it must happen before the execution. Only a slot's first execution is checked,
+   * because it implies the later ones.
    */
   #checkVotes(lane: Lane, { s, v, clock }: Execute, record: SlotRecord | undefined): Violation | undefined {
-    // A restart loses the member's clock, and untraced members pass on no clocks.
+    // A restart loses the member's clock, and untraced members do not propagate clocks.
     if (s <= (lane.header?.recovered ?? 0) || s <= this.#window.trustedThrough) return undefined;
-    const late = record?.votes?.filter((vote) => vote.count > (clock[vote.lane.index] as number));
-    if (late === undefined || late.length === 0) return undefined;
-    const votes = late.map(({ lane: { member }, b }) => ({ a: member, b }));
+    const lateVotes = record?.votes?.filter((vote) => vote.voterClock > (clock[vote.lane.index] as number));
+    if (lateVotes === undefined || lateVotes.length === 0) return undefined;
+    const votes = lateVotes.map(({ lane: { member }, b }) => ({ a: member, b }));
     if (this.#window.isChosenWithout(s, v, votes)) return undefined;
-    return lateVotes(
+    return lateVotesViolation(
       lane,
       v,
-      late.map((vote) => vote.lane),
+      lateVotes.map((vote) => vote.lane),
     );
   }
 
   #recordOf(s: number): SlotRecord {
     const existing = this.#slots.get(s);
     if (existing !== undefined) return existing;
-    if (this.#slots.size >= this.#sweepAt) {
-      const { first } = this.#window;
-      for (const slot of this.#slots.keys()) if (slot < first) this.#slots.delete(slot);
-      this.#sweepAt = 1.25 * this.#slots.size + 10_000;
+    if (this.#slots.size >= this.#pruneThreshold) {
+      const { firstSlot } = this.#window;
+      for (const slot of this.#slots.keys()) if (slot < firstSlot) this.#slots.delete(slot);
+      this.#pruneThreshold = 1.25 * this.#slots.size + 10_000;
     }
     const record = { votes: [], commands: undefined, results: undefined };
     this.#slots.set(s, record);
@@ -117,20 +124,20 @@ export class ExecutionCheck {
   }
 }
 
-function lateVotes({ member }: Lane, v: string, voters: readonly Lane[]): Violation {
+function lateVotesViolation({ member }: Lane, v: string, voters: readonly Lane[]): Violation {
   const names = voters.map((voter) => voter.member).join(' and ');
   const because = `${member} executes ${v} without a quorum of durable votes: it cannot have seen the durable vote of ${names}`;
   return falseGuard('ReplicatedLog', 'v \\in Chosen(s)', because);
 }
 
-/** If a rejected execution lacks votes that are recorded only after it, names their members. */
-export function blameLateVotes(diverged: Lane, lanes: readonly Lane[]): void {
+/** If an execution was rejected because some of its votes are recorded only later, names those voters in the violation. */
+export function diagnoseLateVotes(diverged: Lane, lanes: readonly Lane[]): void {
   const event = diverged.head?.type === 'event' ? diverged.head.event : undefined;
   if (event?.action !== 'Execute' || !isUnchosen(diverged.violation, event.s)) return;
   const voters = lanes.filter(
     (lane) => lane !== diverged && lane.violation === undefined && hasUpcomingVote(lane, event),
   );
-  if (voters.length > 0) diverged.violation = lateVotes(diverged, event.v, voters);
+  if (voters.length > 0) diverged.violation = lateVotesViolation(diverged, event.v, voters);
 }
 
 function isUnchosen(violation: Violation | undefined, s: number): boolean {
@@ -149,7 +156,7 @@ function hasUpcomingVote(lane: Lane, { s, v }: Execute): boolean {
   return false;
 }
 
-function compare(
+function compareDigests(
   invariant: string,
   subject: string,
   { member }: Lane,
@@ -157,6 +164,6 @@ function compare(
   first: Digest | undefined,
 ): Violation | undefined {
   if (digest === undefined || first === undefined || first.digest === digest) return undefined;
-  const because = `the digest of ${subject} is ${digest} on ${member}, but ${first.digest} on ${first.member} (${placeText(first)})`;
+  const because = `the digest of ${subject} is ${digest} on ${member}, but ${first.digest} on ${first.member} (${formatPosition(first)})`;
   return { module: 'ReplicatedLog', problem: { type: 'violated', invariant, because }, isUnspecified: true };
 }

@@ -29,6 +29,7 @@ export interface SegmentHeader {
   /** Distinguishes clusters with the same name. Empty if the member's transport has no identity handshake. */
   readonly identity?: string;
   readonly configuration: number;
+  /** The number of commands in earlier configurations. */
   readonly before?: number;
   readonly members: readonly string[];
   readonly member: string;
@@ -40,11 +41,12 @@ export interface SegmentHeader {
   readonly recovered: number;
   /** The member's own clock entry when it started. */
   readonly started?: number;
+  /** The peers that are known to run without recording a trace. */
   readonly untraced: readonly string[];
   readonly checkpoint: Omit<AcceptorCheckpoint, 'votes'> & { readonly votes: readonly VoteRun[] };
 }
 
-/** Any later line. */
+/** A line after the header. `Ask`, `Confirm` and `Answer` are the request, leadership confirmation and response of a read. */
 export type SegmentEvent = { readonly clock: Clock } & (
   | { readonly action: 'Phase1a' | 'Phase1b'; readonly b: number }
   | { readonly action: 'Phase2a' | 'Phase2b'; readonly b: number; readonly s: number; readonly v: string }
@@ -61,7 +63,9 @@ export type SegmentEvent = { readonly clock: Clock } & (
   | {
       readonly action: 'Answer';
       readonly b: number;
+      /** The leader's own clock entry when the read arrived. */
       readonly asked: number;
+      /** The number of commands that the leader had executed when the read arrived. */
       readonly seen: number;
       readonly index: number;
     }
@@ -73,13 +77,14 @@ export type SegmentEvent = { readonly clock: Clock } & (
 type Fields = Readonly<Record<string, unknown>>;
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
-const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
+const isNonEmptyString = (value: unknown): boolean => typeof value === 'string' && value !== '';
 const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
-const isTexts = (value: unknown): value is string[] => Array.isArray(value) && value.every(isText);
+const isStringArray = (value: unknown): value is string[] =>
+  Array.isArray(value) && value.every(isNonEmptyString);
 const isClock = (value: unknown, size: number): boolean =>
   Array.isArray(value) && value.length === size && value.every(isCount);
 
-const isProposal = ({ b, s, v }: Fields): boolean => isCount(b) && isCount(s) && isText(v);
+const isProposal = ({ b, s, v }: Fields): boolean => isCount(b) && isCount(s) && isNonEmptyString(v);
 
 const eventChecks: ReadonlyMap<unknown, (fields: Fields) => boolean> = new Map(
   Object.entries({
@@ -87,10 +92,10 @@ const eventChecks: ReadonlyMap<unknown, (fields: Fields) => boolean> = new Map(
     Phase1b: ({ b }) => isCount(b),
     Phase2a: isProposal,
     Phase2b: isProposal,
-    Execute: ({ s, v, digest = 0 }) => isCount(s) && isText(v) && isCount(digest),
+    Execute: ({ s, v, digest = 0 }) => isCount(s) && isNonEmptyString(v) && isCount(digest),
     Snapshot: ({ s }) => isCount(s),
     Install: ({ s }) => isCount(s),
-    Stop: ({ index, number, members }) => isCount(index) && isCount(number) && isTexts(members),
+    Stop: ({ index, number, members }) => isCount(index) && isCount(number) && isStringArray(members),
     Ask: () => true,
     Confirm: ({ b }) => isCount(b),
     // A member that has never led records ballot -1.
@@ -98,7 +103,7 @@ const eventChecks: ReadonlyMap<unknown, (fields: Fields) => boolean> = new Map(
       (b === -1 || isCount(b)) && isCount(asked) && isCount(seen) && isCount(index),
     Applied: ({ s, digest }) => isCount(s) && isCount(digest),
     State: ({ index, digest }) => isCount(index) && isCount(digest),
-    Untraced: ({ member }) => isText(member),
+    Untraced: ({ member }) => isNonEmptyString(member),
   } satisfies Record<SegmentEvent['action'], (fields: Fields) => boolean>),
 );
 
@@ -118,7 +123,7 @@ export function parseEvent(text: string, members: number): SegmentEvent | undefi
   return eventChecks.get(fields['action'])?.(fields) === true ? (fields as SegmentEvent) : undefined;
 }
 
-/** The validator enumerates all majorities, and expands the votes of a checkpoint. */
+/** These limits are needed because the validator enumerates all majorities and expands the votes of a checkpoint. */
 const [maxMembers, maxVotes] = [15, 10_000_000];
 
 /** @returns undefined if the line is not a valid header of this segment */
@@ -130,14 +135,14 @@ export function parseHeader(text: string, name: SegmentName): SegmentHeader | un
     segment === 1 &&
     member === name.member &&
     configuration === name.configuration &&
-    isTexts(members) &&
+    isStringArray(members) &&
     members.includes(name.member) &&
     members.length <= maxMembers &&
     isClock(clock, members.length) &&
     [cluster, identity, disk, time].every((value) => typeof value === 'string') &&
     (cause === 'start' || cause === 'rotation' || cause === 'gap') &&
     [before, started, recovered].every(isCount) &&
-    isTexts(untraced) &&
+    isStringArray(untraced) &&
     isCheckpoint(checkpoint);
   return isValid ? (fields as unknown as SegmentHeader) : undefined;
 }

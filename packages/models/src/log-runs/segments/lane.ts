@@ -1,6 +1,6 @@
 import type { LogEvent, Problem } from '@synod/multipaxos';
 import type { SegmentHeader } from './format.js';
-import { type Entry, type Place, SegmentReader } from './reader.js';
+import { type Entry, type FilePosition, SegmentReader } from './reader.js';
 
 /** A violated condition, and the module that states it. */
 export interface Violation {
@@ -14,9 +14,9 @@ export function falseGuard(module: Violation['module'], guard: string, because: 
   return { module, problem: { type: 'refused', guards: [{ guard, because }] } };
 }
 
-/** The clock entries that a member skipped when it restarted. No peer may have seen one of them. */
-export interface Restart extends Place {
-  readonly after: number;
+/** The clock entries that a member skipped when it restarted. No peer's clock may refer to one of them. */
+export interface Restart extends FilePosition {
+  readonly clockBefore: number;
   readonly header: SegmentHeader;
   isGap: boolean;
 }
@@ -33,19 +33,19 @@ export class Lane {
   readonly recent: Entry[] = [];
   consumedCount = 0;
   /** The member's own clock entry in the last consumed entry. */
-  count = 0;
+  ownClock = 0;
   /** The clock of the last consumed event. */
   clock: readonly number[] = [];
   /** The first header, and the latest one. */
-  first: (Place & { readonly header: SegmentHeader }) | undefined;
+  firstHeader: (FilePosition & { readonly header: SegmentHeader }) | undefined;
   header: SegmentHeader | undefined;
   /** The number of the segment that has the latest header. */
   segment = 0;
   /** The latest checkpoint that follows missing events. */
-  trusted: SegmentHeader | undefined;
+  trustedHeader: SegmentHeader | undefined;
   readonly restarts: Restart[] = [];
   /** If the head is a restart: the remaining steps from the recorded state to the recovered one, in reverse. */
-  steps: LogEvent[] | undefined;
+  recoverySteps: LogEvent[] | undefined;
   /** Why the head was rejected when it was last tried. */
   violation: Violation | undefined;
   /** The time at which the head was first found blocked with no lane able to advance. */
@@ -53,9 +53,9 @@ export class Lane {
   /** Set after a corrupt line, until the next header. */
   isCorrupt = false;
   /** Why the validator stopped waiting for this member's events. Set only while the member is absent. */
-  absence: string | undefined;
+  absenceReason: string | undefined;
   /** A peer received a message without a clock from this member, after this clock entry. */
-  untraced: (Place & { readonly after: number }) | undefined;
+  untracedMessage: (FilePosition & { readonly after: number }) | undefined;
 
   constructor(member: string, index: number) {
     this.member = member;
@@ -70,10 +70,10 @@ export class Lane {
   advance(): void {
     if (this.recent.push(this.head as Entry) > 64) this.recent.splice(0, 56);
     this.consumedCount += 1;
-    this.head = this.steps = this.violation = this.blockedSince = undefined;
+    this.head = this.recoverySteps = this.violation = this.blockedSince = undefined;
   }
 }
 
-export function placeText({ file, line }: Place): string {
+export function formatPosition({ file, line }: FilePosition): string {
   return `${file}:${line}`;
 }

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
-import { InputError, whyUnreadable } from '@synod/tla';
+import { describeFileError, InputError } from '@synod/tla';
 import {
   parseEvent,
   parseHeader,
@@ -9,17 +9,17 @@ import {
   type SegmentName,
 } from './format.js';
 
-export interface Place {
+export interface FilePosition {
   readonly file: string;
   readonly line: number;
 }
 
 /** A line of a segment. After a corrupt one, the rest of its file is skipped. */
-export type Entry = Place &
+export type Entry = FilePosition &
   (
     | { readonly type: 'header'; readonly header: SegmentHeader; readonly number: number }
     | { readonly type: 'event'; readonly event: SegmentEvent }
-    | { readonly type: 'damaged' }
+    | { readonly type: 'corrupt' }
   );
 
 const chunkBytes = 65_536;
@@ -29,38 +29,38 @@ const maxLineLength = 67_108_864;
 export class SegmentReader {
   /** The files that have been opened, up to a limit. */
   readonly files: string[] = [];
-  #listed: readonly SegmentName[] = [];
+  #segments: readonly SegmentName[] = [];
   #current: { readonly name: SegmentName; readonly descriptor: number } | undefined;
-  #number = 0;
+  #segmentNumber = 0;
   #offset = 0;
   #decoder = new StringDecoder();
   /** The last chunk's complete lines, the index of the next line to return, and the trailing partial line. */
   #lines: readonly string[] = [];
-  #at = 0;
-  #rest = '';
-  #line = 0;
-  #members: number | undefined;
+  #lineIndex = 0;
+  #partialLine = '';
+  #lineNumber = 0;
+  #memberCount: number | undefined;
   /** The end of the part that must be read. A running member keeps appending. */
-  #initialEnd: { readonly number: number; readonly size: number } | undefined;
+  #readLimit: { readonly number: number; readonly size: number } | undefined;
   #chunkStart = 0;
   readonly #chunk = Buffer.allocUnsafe(chunkBytes);
 
   /**
-   * @param listed the member's segments that exist now, in order
+   * @param segments the member's segments that exist now, in order
    * @param isLast whether to record their current end as the read limit
    */
-  update(listed: readonly SegmentName[], isLast = false): void {
-    this.#listed = listed;
+  update(segments: readonly SegmentName[], isLast = false): void {
+    this.#segments = segments;
     if (!isLast) return;
-    const last = listed.at(-1);
+    const last = segments.at(-1);
     const size = last && statSync(last.file, { throwIfNoEntry: false })?.size;
-    this.#initialEnd = { number: last?.number ?? 0, size: size ?? 0 };
+    this.#readLimit = { number: last?.number ?? 0, size: size ?? 0 };
   }
 
   /** Whether the last entry lies beyond the read limit. */
-  get isPastInitialEnd(): boolean {
-    const { number = 0, size = 0 } = this.#initialEnd ?? {};
-    return this.#number > number || (this.#number === number && this.#chunkStart >= size);
+  get isPastReadLimit(): boolean {
+    const { number = 0, size = 0 } = this.#readLimit ?? {};
+    return this.#segmentNumber > number || (this.#segmentNumber === number && this.#chunkStart >= size);
   }
 
   /**
@@ -69,13 +69,13 @@ export class SegmentReader {
    */
   next(): Entry | undefined {
     for (;;) {
-      const text = this.#lines[this.#at];
+      const text = this.#lines[this.#lineIndex];
       if (text === undefined) {
         if (this.#fill()) continue;
         return undefined;
       }
-      this.#at += 1;
-      this.#line += 1;
+      this.#lineIndex += 1;
+      this.#lineNumber += 1;
       if (text.length > 8 || text.trim() !== '') return this.#parse(text);
     }
   }
@@ -89,20 +89,20 @@ export class SegmentReader {
 
   #parse(text: string): Entry {
     const { name } = this.#current as { readonly name: SegmentName };
-    const [file, line] = [name.file, this.#line];
-    if (this.#members === undefined) {
+    const [file, line] = [name.file, this.#lineNumber];
+    if (this.#memberCount === undefined) {
       const header = parseHeader(text, name);
-      this.#members = header?.members.length;
+      this.#memberCount = header?.members.length;
       if (header !== undefined) return { type: 'header', header, number: name.number, file, line };
     } else {
-      const event = parseEvent(text, this.#members);
+      const event = parseEvent(text, this.#memberCount);
       if (event !== undefined) return { type: 'event', event, file, line };
     }
     this.close();
-    return { type: 'damaged', file, line };
+    return { type: 'corrupt', file, line };
   }
 
-  /** Reads a chunk, or moves to the next file. An incomplete last line was cut off by a crash or a full disk. */
+  /** Reads a chunk, or moves to the next file. An incomplete last line was truncated by a crash or a full disk. */
   #fill(): boolean {
     const length = this.#current === undefined ? 0 : this.#read(this.#current);
     if (length === 0) return this.#openNext();
@@ -110,11 +110,11 @@ export class SegmentReader {
     this.#offset += length;
     const text = this.#decoder.write(this.#chunk.subarray(0, length));
     const lines = text.split('\n');
-    lines[0] = this.#rest + lines[0];
-    this.#rest = lines.pop() ?? '';
-    if (this.#rest.length > maxLineLength) lines.push('too long');
+    lines[0] = this.#partialLine + lines[0];
+    this.#partialLine = lines.pop() ?? '';
+    if (this.#partialLine.length > maxLineLength) lines.push('too long');
     this.#lines = lines;
-    this.#at = 0;
+    this.#lineIndex = 0;
     return true;
   }
 
@@ -122,31 +122,36 @@ export class SegmentReader {
     try {
       return readSync(descriptor, this.#chunk, 0, chunkBytes, this.#offset);
     } catch (cause) {
-      throw unreadable(name.file, cause);
+      throw unreadableError(name.file, cause);
     }
   }
 
   /** The next file was listed before the current one was read to its end, so the current one is complete. */
   #openNext(): boolean {
-    const name = this.#listed.find(({ number }) => number > this.#number);
+    const name = this.#segments.find(({ number }) => number > this.#segmentNumber);
     if (name === undefined) return false;
     this.close();
-    this.#number = name.number;
-    this.#offset = this.#line = 0;
-    this.#rest = '';
-    this.#members = undefined;
+    this.#segmentNumber = name.number;
+    this.#offset = this.#lineNumber = 0;
+    this.#partialLine = '';
+    this.#memberCount = undefined;
     this.#decoder = new StringDecoder();
     try {
       this.#current = { name, descriptor: openSync(name.file, 'r') };
       if (this.files.length < 100) this.files.push(name.file);
     } catch (cause) {
-      // The member has deleted it since. If that leaves a gap, the next header shows it.
-      if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw unreadable(name.file, cause);
+      // The member deleted the file after it was listed. If that leaves a gap, the next header reveals it.
+      if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw unreadableError(name.file, cause);
     }
     return true;
   }
 }
 
-function unreadable(file: string, cause: unknown): InputError {
-  return new InputError('unreadable', `cannot read the trace: ${whyUnreadable(cause)}`, { file }, { cause });
+function unreadableError(file: string, cause: unknown): InputError {
+  return new InputError(
+    'unreadable',
+    `cannot read the trace: ${describeFileError(cause)}`,
+    { file },
+    { cause },
+  );
 }

@@ -6,27 +6,27 @@ type Answer = SegmentEvent & { readonly action: 'Answer' };
 
 /** A `Confirm`: the member's own clock entry, and its entry for the ballot's leader. */
 interface Confirmation {
-  readonly count: number;
-  readonly seen: number;
+  readonly ownClock: number;
+  readonly leaderClock: number;
 }
 
 /** This limit is reached only while the leader's own events are missing. */
 const maxConfirmations = 10_000;
 
 /**
- * Checks the guards of Reads.tla. The specification has one read, and a trace has many that share confirmations. A
+ * Checks the guards of Reads.tla. The specification has one read, and a trace has many, which share confirmations. A
  * member is in a read's `yes` if one of its `Confirm` events happens after the read arrived and before the `Answer`.
  */
 export class ReadCheck {
-  /** The answers that were checked completely, and those that depend on missing events. */
-  checked = 0;
-  assumed = 0;
+  /** The numbers of responses that were checked completely, and of those that depend on missing events. */
+  checkedCount = 0;
+  assumedCount = 0;
   readonly #lanes: readonly Lane[];
   readonly #window: CheckpointWindow;
-  /** For each ballot and member, the confirmations that an answer may still rely on. */
+  /** For each ballot and member, the confirmations that a response may still rely on. */
   readonly #confirmations = new Map<number, Confirmation[][]>();
   /** For each trusted checkpoint and member, the member's own clock entry when it first depended on the checkpoint. */
-  readonly #learnedAt = new WeakMap<SegmentHeader, number[]>();
+  readonly #firstDependentClocks = new WeakMap<SegmentHeader, number[]>();
 
   constructor(lanes: readonly Lane[], window: CheckpointWindow) {
     this.#lanes = lanes;
@@ -35,32 +35,35 @@ export class ReadCheck {
 
   /** Checks any event. `Confirm` and `Answer` are also applied, unless they are rejected. */
   check(lane: Lane, event: SegmentEvent): Violation | undefined {
-    for (const { trusted, index } of this.#lanes) {
-      if (trusted === undefined || (event.clock[index] as number) < (trusted.clock[index] as number))
+    for (const { trustedHeader, index } of this.#lanes) {
+      if (
+        trustedHeader === undefined ||
+        (event.clock[index] as number) < (trustedHeader.clock[index] as number)
+      )
         continue;
-      const learnedAt = this.#learnedAt.get(trusted) ?? [];
-      if (learnedAt[lane.index] !== undefined) continue;
-      learnedAt[lane.index] = lane.count + 1;
-      this.#learnedAt.set(trusted, learnedAt);
+      const firstDependentClocks = this.#firstDependentClocks.get(trustedHeader) ?? [];
+      if (firstDependentClocks[lane.index] !== undefined) continue;
+      firstDependentClocks[lane.index] = lane.ownClock + 1;
+      this.#firstDependentClocks.set(trustedHeader, firstDependentClocks);
     }
-    if (event.action === 'Confirm') return this.#confirm(lane, event.b, event.clock);
-    return event.action === 'Answer' ? this.#answer(lane, event) : undefined;
+    if (event.action === 'Confirm') return this.#checkConfirm(lane, event.b, event.clock);
+    return event.action === 'Answer' ? this.#checkAnswer(lane, event) : undefined;
   }
 
   #leaderOf(b: number): Lane | undefined {
     return this.#lanes[b % this.#lanes.length];
   }
 
-  #confirm(lane: Lane, b: number, clock: readonly number[]): Violation | undefined {
+  #checkConfirm(lane: Lane, b: number, clock: readonly number[]): Violation | undefined {
     const { maxBal } = this.#window.stateOf(lane.member);
     if (maxBal > b)
       return falseGuard('Reads', 'maxBal[a] <= read.bal', `maxBal[${lane.member}] is ${maxBal}`);
     const leader = this.#leaderOf(b) as Lane;
     const list = (this.#confirmations.get(b) ?? this.#addBallot(b))[lane.index] as Confirmation[];
-    list.push({ count: lane.count + 1, seen: clock[leader.index] as number });
+    list.push({ ownClock: lane.ownClock + 1, leaderClock: clock[leader.index] as number });
     // Keep only the latest of the confirmations that the leader has received.
     const received = leader.clock[lane.index] ?? 0;
-    while ((list[1]?.count ?? Infinity) <= received || list.length > maxConfirmations) list.shift();
+    while ((list[1]?.ownClock ?? Infinity) <= received || list.length > maxConfirmations) list.shift();
     return undefined;
   }
 
@@ -73,7 +76,7 @@ export class ReadCheck {
     return lists;
   }
 
-  #answer(leader: Lane, answer: Answer): Violation | undefined {
+  #checkAnswer(leader: Lane, answer: Answer): Violation | undefined {
     const { b, index, seen } = answer;
     const { member } = leader;
     const { done, maxBal } = this.#window.stateOf(member);
@@ -92,19 +95,22 @@ export class ReadCheck {
         'run[read.bal]',
         `the read returns index ${index}, but ${member} had executed ${seen} commands when it arrived`,
       );
-    const yes = this.#lanes.filter((lane) =>
+    const confirmers = this.#lanes.filter((lane) =>
       lane === leader ? maxBal <= b : this.#hasConfirmed(lane, answer),
     );
     const isQuorum = ({ length }: readonly Lane[]): boolean => 2 * length > this.#lanes.length;
-    if (isQuorum(yes) && status === 'caught-up') this.checked += 1;
+    if (isQuorum(confirmers) && status === 'caught-up') this.checkedCount += 1;
     else if (
       isQuorum(
-        this.#lanes.filter((lane) => yes.includes(lane) || this.#mayHaveConfirmed(lane, leader, answer)),
+        this.#lanes.filter(
+          (lane) => confirmers.includes(lane) || this.#mayHaveConfirmed(lane, leader, answer),
+        ),
       )
     )
-      this.assumed += 1;
+      this.assumedCount += 1;
     else {
-      const names = yes.length === 0 ? 'no member' : `only ${yes.map((lane) => lane.member).join(', ')}`;
+      const names =
+        confirmers.length === 0 ? 'no member' : `only ${confirmers.map((lane) => lane.member).join(', ')}`;
       return falseGuard(
         'Reads',
         'Confirmed',
@@ -116,18 +122,20 @@ export class ReadCheck {
 
   #hasConfirmed({ index }: Lane, { b, clock, asked }: Answer): boolean {
     const list = this.#confirmations.get(b)?.[index] ?? [];
-    return list.some(({ count, seen }) => count <= (clock[index] as number) && seen >= asked);
+    return list.some(
+      ({ ownClock, leaderClock }) => ownClock <= (clock[index] as number) && leaderClock >= asked,
+    );
   }
 
   /** Whether a member's confirmation could be among its missing events. */
   #mayHaveConfirmed(lane: Lane, leader: Lane, { asked, clock }: Answer): boolean {
-    const { trusted, absence } = lane;
+    const { trustedHeader, absenceReason } = lane;
     if (lane === leader) return false;
-    if (absence !== undefined) return true;
-    if (trusted === undefined) return false;
-    // A restart resets the member's entry for the leader, and before it the member may have had no clock at all.
-    if (trusted.cause === 'rotation' && (clock[lane.index] as number) >= (trusted.started ?? 0))
-      return (trusted.clock[leader.index] as number) >= asked;
-    return asked < (this.#learnedAt.get(trusted)?.[leader.index] ?? Infinity);
+    if (absenceReason !== undefined) return true;
+    if (trustedHeader === undefined) return false;
+    // A restart resets the member's entry for the leader, and before the restart the member may have had no clock at all.
+    if (trustedHeader.cause === 'rotation' && (clock[lane.index] as number) >= (trustedHeader.started ?? 0))
+      return (trustedHeader.clock[leader.index] as number) >= asked;
+    return asked < (this.#firstDependentClocks.get(trustedHeader)?.[leader.index] ?? Infinity);
   }
 }

@@ -5,45 +5,49 @@ import type {
   MismatchReport,
   TraceReport,
 } from '@synod/conformance';
-import { guardsOf, lineOf, type ModuleText } from '../report.js';
+import { guardLine, guardsOf, type ModuleText } from '../report.js';
 import type { Lane, Violation } from './lane.js';
 import type { Entry } from './reader.js';
 import type { ConfigurationRun } from './run.js';
 
-/** The number of each member's last events in the report of a divergence. */
+/** The number of recent events that a divergence report shows for each member. */
 const contextEvents = 4;
 
 /**
  * The report for one configuration.
  *
- * @param missing why the traces of some members are incomplete
+ * @param incompleteReasons why the traces of some members are incomplete
  * @param module the module that the run violates, if it diverges
  */
 export function runReport(
   run: ConfigurationRun,
-  missing: readonly string[],
+  incompleteReasons: readonly string[],
   module: ModuleText | undefined,
 ): Omit<TraceReport, 'seconds'> {
-  const { diverged, events, lanes } = run;
+  const { divergedLane, events, lanes } = run;
   const omitted = run.gapCount - run.gaps.length;
-  const gaps = [...run.gaps, ...(omitted > 0 ? [`There are ${omitted} more gaps.`] : []), ...missing];
-  const spec = diverged?.violation?.module ?? 'ReplicatedLog';
+  const gaps = [
+    ...run.gaps,
+    ...(omitted > 0 ? [`There are ${omitted} more gaps.`] : []),
+    ...incompleteReasons,
+  ];
+  const spec = divergedLane?.violation?.module ?? 'ReplicatedLog';
   const report = {
     files: lanes.flatMap(({ reader }) => reader.files),
     spec,
     against: spec,
     engine: 'window',
     order: 'clock',
-    events: events + (diverged === undefined ? 0 : 1),
+    events: events + (divergedLane === undefined ? 0 : 1),
     matched: events,
     warnings: [],
   } as const;
-  if (diverged !== undefined && module !== undefined)
+  if (divergedLane !== undefined && module !== undefined)
     return {
       ...report,
       warnings: gaps,
       verdict: 'diverges',
-      divergence: divergenceOf(run, diverged, module),
+      divergence: divergenceOf(run, divergedLane, module),
     };
   const covered = coveredRange(run, gaps);
   if (gaps.length === 0) return { ...report, covered, verdict: 'conforms' };
@@ -54,12 +58,12 @@ export function runReport(
 function coveredRange(run: ConfigurationRun, gaps: readonly string[]): CoveredRange {
   const { window, lanes, lastSlot: to, header } = run;
   const from = Math.max(window.trustedThrough, run.lastAssumedSlot) + 1;
-  const isCovered = from <= to && lanes.every(({ first }) => first !== undefined);
-  const trusted = lanes.flatMap(({ member, first }) => {
-    if (first === undefined) return [];
-    const { checkpoint, time } = first.header;
+  const isCovered = from <= to && lanes.every(({ firstHeader }) => firstHeader !== undefined);
+  const trusted = lanes.flatMap(({ member, firstHeader }) => {
+    if (firstHeader === undefined) return [];
+    const { checkpoint, time } = firstHeader.header;
     const { maxBal: ballot, done: slot } = checkpoint;
-    return ballot < 0 && slot === 0 ? [] : [{ member, file: first.file, time, ballot, slot }];
+    return ballot < 0 && slot === 0 ? [] : [{ member, file: firstHeader.file, time, ballot, slot }];
   });
   return {
     configuration: header.configuration,
@@ -67,24 +71,24 @@ function coveredRange(run: ConfigurationRun, gaps: readonly string[]): CoveredRa
     ...(isCovered && { slots: { from, to } }),
     trusted,
     checked: {
-      reads: run.reads.checked,
-      resultDigests: run.executions.compared.results,
-      stateDigests: run.executions.compared.states,
-      snapshotInstalls: run.installs,
+      reads: run.reads.checkedCount,
+      resultDigests: run.executions.comparedCounts.results,
+      stateDigests: run.executions.comparedCounts.states,
+      snapshotInstalls: run.installCount,
     },
-    assumedEvents: window.assumed + run.unchecked + run.reads.assumed,
+    assumedEvents: window.assumedCount + run.uncheckedCount + run.reads.assumedCount,
     gaps,
   };
 }
 
 function divergenceOf(
   { lanes, events }: ConfigurationRun,
-  diverged: Lane,
+  divergedLane: Lane,
   module: ModuleText,
 ): DivergenceReport {
-  const head = diverged.head as Entry;
-  const first = eventReport(diverged, head, events);
-  const next = [mismatchOf(first, diverged.violation as Violation, module)];
+  const head = divergedLane.head as Entry;
+  const first = eventReport(divergedLane, head, events);
+  const next = [mismatchOf(first, divergedLane.violation as Violation, module)];
   let index = events;
   return {
     first,
@@ -103,7 +107,7 @@ function divergenceOf(
       const earlier = lane.consumedCount - recent.length;
       return {
         process: lane.member,
-        events: lane === diverged ? [...recent, first] : recent,
+        events: lane === divergedLane ? [...recent, first] : recent,
         ...(earlier > 0 && { earlier }),
       };
     }),
@@ -125,11 +129,11 @@ function mismatchOf(
     text: guard,
     note: because,
     file: module.file,
-    // The only guard that a checkpoint can violate is that of a promise.
+    // The only guard that a checkpoint can violate is the guard of Phase1b.
     line:
       name === 'Reads'
         ? readsLineOf(module.text, guard)
-        : lineOf(module.text, isCheckpoint ? 'Phase1b' : action, guard),
+        : guardLine(module.text, isCheckpoint ? 'Phase1b' : action, guard),
   }));
   return isCheckpoint
     ? {
@@ -148,7 +152,7 @@ function mismatchOf(
       };
 }
 
-/** A read's `Look` and `Answer` are one event, so its guards are looked up in all conjuncts of the module. */
+/** The `Look` and `Answer` actions of Reads.tla are recorded as one event, so its guards are looked up in all conjuncts of the module. */
 function readsLineOf(text: string, guard: string): number {
   return text.split('\n').findIndex((line) => line.startsWith('   /\\ ') && line.includes(guard)) + 1;
 }

@@ -7,18 +7,18 @@ import {
   type WindowLimits,
 } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
-import { Continuity } from './continuity.js';
-import { blameLateVotes, ExecutionCheck } from './executions.js';
+import { ContinuityCheck } from './continuity.js';
+import { diagnoseLateVotes, ExecutionCheck } from './executions.js';
 import type { SegmentEvent, SegmentHeader, SegmentName } from './format.js';
-import { Lane, placeText, type Violation } from './lane.js';
+import { formatPosition, Lane, type Violation } from './lane.js';
 import type { Entry } from './reader.js';
 import { ReadCheck } from './reads.js';
 import type { ClusterCheck } from './same-cluster.js';
 
 type EventEntry = Entry & { readonly type: 'event' };
 
-/** The number of entries that a lane consumes in each round-robin turn. */
-const turnEntries = 256;
+/** The number of entries that a lane may consume in each round. */
+const entriesPerRound = 256;
 
 /** Further gaps are only counted. */
 const maxGaps = 20;
@@ -38,15 +38,15 @@ export class ConfigurationRun {
   readonly ends: LogEnd[] = [];
   gapCount = 0;
   events = 0;
-  installs = 0;
+  installCount = 0;
   /** The last executed slot, and the last one with an event that was not checked completely. */
   lastSlot = 0;
   lastAssumedSlot = 0;
   /** The number of events whose slots had left the window. */
-  unchecked = 0;
+  uncheckedCount = 0;
   /** The member whose next entry violates the specification. */
-  diverged: Lane | undefined;
-  readonly #continuity: Continuity;
+  divergedLane: Lane | undefined;
+  readonly #continuity: ContinuityCheck;
   readonly #onGap: (message: string) => void;
   readonly #checkCluster: ClusterCheck;
 
@@ -71,7 +71,7 @@ export class ConfigurationRun {
       if (this.gaps.length < maxGaps) this.gaps.push(message);
       onGap(message);
     };
-    this.#continuity = new Continuity(this.window, this.#onGap);
+    this.#continuity = new ContinuityCheck(this.window, this.#onGap);
   }
 
   /** @param segments the configuration's files that exist now, in order */
@@ -85,7 +85,7 @@ export class ConfigurationRun {
       );
   }
 
-  /** Gives each member a turn. @returns whether any entry was consumed */
+  /** Consumes one round of entries from each member. @returns whether any entry was consumed */
   step(): boolean {
     let hasProgressed = false;
     // Events are checked against the bounds that checkpoints set, so the first checkpoints precede all events.
@@ -93,37 +93,41 @@ export class ConfigurationRun {
       if (lane.header === undefined && this.#consumeNext(lane)) hasProgressed = true;
     if (hasProgressed) return true;
     for (const lane of this.lanes)
-      for (let turn = 0; turn < turnEntries && this.#consumeNext(lane); turn += 1) hasProgressed = true;
+      for (let consumed = 0; consumed < entriesPerRound && this.#consumeNext(lane); consumed += 1)
+        hasProgressed = true;
     return hasProgressed;
   }
 
   /** Whether all entries up to the files' read limits have been consumed. */
-  get isAtInitialEnd(): boolean {
-    return this.lanes.every((lane) => lane.peek() === undefined || lane.reader.isPastInitialEnd);
+  get isAtReadLimit(): boolean {
+    return this.lanes.every((lane) => lane.peek() === undefined || lane.reader.isPastReadLimit);
   }
 
   /**
-   * Called when all lanes are blocked. Accepts one gap that may be the cause. If there is none, the run diverges.
+   * Called when all lanes are blocked. Assumes one gap that could explain the stall. If there is none, the run diverges.
    *
    * @param isExpected whether a member without files in this configuration is known to have recorded a trace before
    */
   resolveStall(isExpected: (member: string) => boolean): void {
     if (this.#markAwaitedMemberAbsent() || this.#treatRestartAsGap() || this.#skipUncheckable()) return;
-    const suspect = this.lanes.find(
+    const incompleteLane = this.lanes.find(
       (lane) =>
-        lane.absence === undefined &&
+        lane.absenceReason === undefined &&
         lane.head === undefined &&
         incompleteTraceReason(lane, isExpected) !== undefined,
     );
-    if (suspect !== undefined)
-      return this.#continuity.markAbsent(suspect, incompleteTraceReason(suspect, isExpected) as string);
+    if (incompleteLane !== undefined)
+      return this.#continuity.markAbsent(
+        incompleteLane,
+        incompleteTraceReason(incompleteLane, isExpected) as string,
+      );
     // Prefer an invariant or checkpoint violation: a guard may be false only because that member is blocked.
     const rejected = this.lanes.filter(({ violation }) => violation !== undefined);
-    this.diverged =
+    this.divergedLane =
       rejected.find(
         ({ head, violation }) => head?.type === 'header' || violation?.problem.type === 'violated',
       ) ?? rejected[0];
-    if (this.diverged !== undefined) return blameLateVotes(this.diverged, this.lanes);
+    if (this.divergedLane !== undefined) return diagnoseLateVotes(this.divergedLane, this.lanes);
     const head = this.lanes.find((lane) => lane.head !== undefined)?.head;
     throw new InputError('trace-order', 'the clocks of the members form a causal cycle here.', head);
   }
@@ -139,7 +143,7 @@ export class ConfigurationRun {
         (lane) => lane.head === undefined && isAwaited(lane, index, head.event),
       );
       if (awaited === undefined) continue;
-      const message = `${placeText(head)}: this event depends on events of ${awaited.member} that are missing from the trace files.`;
+      const message = `${formatPosition(head)}: this event depends on events of ${awaited.member} that are missing from the trace files.`;
       this.#continuity.markAbsent(awaited, message);
       return true;
     }
@@ -147,7 +151,7 @@ export class ConfigurationRun {
   }
 
   #treatRestartAsGap(): boolean {
-    const lane = this.lanes.find(({ steps }) => steps !== undefined);
+    const lane = this.lanes.find(({ recoverySteps }) => recoverySteps !== undefined);
     if (lane?.head?.type !== 'header') return false;
     const problem = this.#continuity.consumeAfterGap(
       lane,
@@ -162,7 +166,9 @@ export class ConfigurationRun {
   #skipUncheckable(): boolean {
     const lane = this.lanes.find(({ violation }) => violation?.problem.type === 'unjudged');
     if (lane?.head?.type !== 'event' || lane.violation?.problem.type !== 'unjudged') return false;
-    this.#onGap(`${placeText(lane.head)}: this event cannot be checked: ${lane.violation.problem.because}.`);
+    this.#onGap(
+      `${formatPosition(lane.head)}: this event cannot be checked: ${lane.violation.problem.because}.`,
+    );
     this.#force(lane, lane.head.event);
     this.#accept(lane, lane.head);
     return true;
@@ -170,7 +176,7 @@ export class ConfigurationRun {
 
   #force({ member }: Lane, event: SegmentEvent): void {
     this.window.force(toLogEvent(member, event) as LogEvent);
-    this.unchecked += 1;
+    this.uncheckedCount += 1;
     if ('s' in event) this.lastAssumedSlot = Math.max(this.lastAssumedSlot, event.s);
   }
 
@@ -178,11 +184,11 @@ export class ConfigurationRun {
     const entry = lane.peek();
     if (entry === undefined) return false;
     if (entry.type === 'header') return this.#consumeHeader(lane, entry);
-    if (entry.type === 'event' && entry.event.clock[lane.index] === lane.count + 1)
+    if (entry.type === 'event' && entry.event.clock[lane.index] === lane.ownClock + 1)
       return this.#consumeEvent(lane, entry);
     const problem =
       entry.type === 'event' ? 'events are missing or repeated before this line' : 'this line is corrupt';
-    this.#onGap(`${placeText(entry)}: ${problem}, so the rest of the file was skipped.`);
+    this.#onGap(`${formatPosition(entry)}: ${problem}, so the rest of the file was skipped.`);
     lane.reader.close();
     lane.isCorrupt = true;
     lane.head = undefined;
@@ -193,8 +199,8 @@ export class ConfigurationRun {
     const { members, configuration: number, before, untraced, clock } = entry.header;
     this.#checkCluster(entry.header, entry.file);
     if (members.join() !== this.header.members.join()) this.#rejectOtherCluster(entry);
-    // Only the steps of a restart can become enabled later.
-    if (lane.violation !== undefined && lane.steps === undefined) return false;
+    // Only the recovery steps of a restart can become enabled later.
+    if (lane.violation !== undefined && lane.recoverySteps === undefined) return false;
     const isFirst = lane.header === undefined;
     const problem = this.#continuity.consumeHeader(lane, entry);
     if (problem !== undefined) {
@@ -203,12 +209,12 @@ export class ConfigurationRun {
     }
     if (isFirst) {
       // With `follow`, events may have been accepted on the assumption that this file does not exist.
-      if (this.lanes.some((other) => (other.clock[lane.index] ?? 0) > lane.count))
+      if (this.lanes.some((other) => (other.clock[lane.index] ?? 0) > lane.ownClock))
         this.#onGap(
-          `${placeText(entry)}: this file arrived after the events that depend on it were checked.`,
+          `${formatPosition(entry)}: this file arrived after the events that depend on it were checked.`,
         );
       this.starts.push({ number, members, ...(before !== undefined && { before }) });
-      for (const member of untraced) this.#noteUntraced(lane, member, clock, entry);
+      for (const member of untraced) this.#recordUntraced(lane, member, clock, entry);
     }
     lane.advance();
     return true;
@@ -219,14 +225,14 @@ export class ConfigurationRun {
     for (const other of this.lanes) {
       if (isAwaited(other, lane.index, event)) return false;
       if (other !== lane && other.restarts.length > 0)
-        this.#continuity.checkSeen(other, event.clock[other.index] as number, entry);
+        this.#continuity.checkObservedClock(other, event.clock[other.index] as number, entry);
     }
-    if (lane.absence !== undefined) this.#continuity.markPresent(lane);
+    if (lane.absenceReason !== undefined) this.#continuity.markPresent(lane);
     const violation = this.#check(lane, entry);
     if (violation === undefined) return this.#accept(lane, entry);
     const isUncheckable = violation.problem.type === 'unjudged';
-    if (isUncheckable && lane.violation === undefined && this.unchecked > 0) {
-      // The first one was reported as a gap.
+    if (isUncheckable && lane.violation === undefined && this.uncheckedCount > 0) {
+      // The first uncheckable event was already reported as a gap.
       this.#force(lane, event);
       return this.#accept(lane, entry);
     }
@@ -237,15 +243,15 @@ export class ConfigurationRun {
 
   #check(lane: Lane, entry: EventEntry): Violation | undefined {
     const { event } = entry;
-    if (event.action === 'Untraced') this.#noteUntraced(lane, event.member, event.clock, entry);
+    if (event.action === 'Untraced') this.#recordUntraced(lane, event.member, event.clock, entry);
     if (event.action === 'Stop' && this.ends.length < 100) this.ends.push(event);
     const violation = this.reads.check(lane, event) ?? this.executions.check(lane, event);
     const step = toLogEvent(lane.member, event);
     if (violation !== undefined || step === undefined) return violation;
-    const { assumed } = this.window;
+    const { assumedCount } = this.window;
     const problem = this.window.take(step);
     if (problem !== undefined) return { module: 'ReplicatedLog', problem };
-    if (this.window.assumed > assumed && 's' in event)
+    if (this.window.assumedCount > assumedCount && 's' in event)
       this.lastAssumedSlot = Math.max(this.lastAssumedSlot, event.s);
     return undefined;
   }
@@ -253,21 +259,25 @@ export class ConfigurationRun {
   #accept(lane: Lane, entry: EventEntry): true {
     const { event } = entry;
     this.executions.apply(lane, event, entry);
-    if (event.action === 'Install') this.installs += 1;
+    if (event.action === 'Install') this.installCount += 1;
     lane.clock = event.clock;
     if (event.action === 'Execute') this.lastSlot = Math.max(this.lastSlot, event.s);
     this.events += 1;
-    lane.count += 1;
+    lane.ownClock += 1;
     lane.advance();
     return true;
   }
 
-  #noteUntraced(observer: Lane, member: string, clock: readonly number[], entry: Entry): void {
+  #recordUntraced(observer: Lane, member: string, clock: readonly number[], entry: Entry): void {
     const lane = this.lanes.find((other) => other.member === member);
     if (lane === undefined) return;
     // Clock entries start from wall-clock time, so fall back to the observer's entry if it has none for the member.
-    const seen = clock[lane.index] as number;
-    this.#continuity.noteUntraced(lane, seen > 0 ? seen : (clock[observer.index] as number), entry);
+    const observedClock = clock[lane.index] as number;
+    this.#continuity.recordUntraced(
+      lane,
+      observedClock > 0 ? observedClock : (clock[observer.index] as number),
+      entry,
+    );
   }
 
   #rejectOtherCluster({ file }: { readonly file: string }): never {
@@ -279,7 +289,9 @@ export class ConfigurationRun {
 
 /** Whether an event of the member at `index` happens after an unconsumed event of `lane`. */
 function isAwaited(lane: Lane, index: number, { clock }: SegmentEvent): boolean {
-  return lane.index !== index && (clock[lane.index] as number) > lane.count && lane.absence === undefined;
+  return (
+    lane.index !== index && (clock[lane.index] as number) > lane.ownClock && lane.absenceReason === undefined
+  );
 }
 
 /** Why a member's trace is incomplete at its end, if it is. */
@@ -287,11 +299,11 @@ export function incompleteTraceReason(
   lane: Lane,
   isExpected: (member: string) => boolean,
 ): string | undefined {
-  const { member, untraced, header, absence } = lane;
-  if (untraced !== undefined)
-    return `${placeText(untraced)}: ${member} is running without recording a trace.`;
+  const { member, untracedMessage, header, absenceReason } = lane;
+  if (untracedMessage !== undefined)
+    return `${formatPosition(untracedMessage)}: ${member} is running without recording a trace.`;
   if (header === undefined && !isExpected(member)) return `the trace of ${member} is missing.`;
-  return absence;
+  return absenceReason;
 }
 
 /** Undefined if the event is not an action of ReplicatedLog.tla. */

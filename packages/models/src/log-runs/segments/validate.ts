@@ -72,7 +72,7 @@ async function follow(cluster: ClusterValidation, options: SegmentOptions, stop:
   }
 }
 
-/** Whether the entries of a run have been blocked for the grace period, though all other files are read to their end. */
+/** Whether the entries of a run have been blocked for the grace period, although all other files have been read to the end. */
 function isStalled(run: ConfigurationRun, graceMs: number): boolean {
   if (run.step()) return false;
   const now = performance.now();
@@ -86,13 +86,13 @@ function isStalled(run: ConfigurationRun, graceMs: number): boolean {
 async function drain(cluster: ClusterValidation, { expired, progress }: SegmentOptions): Promise<void> {
   if (cluster.hasDiverged) return;
   cluster.update(true);
-  // A configuration that starts from now on is left out.
+  // Configurations that start after this point are ignored.
   const runs = [...cluster.runs.values()];
   for (const run of runs) {
-    while (!run.isAtInitialEnd && run.diverged === undefined) {
+    while (!run.isAtReadLimit && run.divergedLane === undefined) {
       cluster.update();
       // A member writes its events before others can depend on them, so one more listing finds them.
-      if (!runTimeSlice(run, () => run.isAtInitialEnd)) cluster.resolveStall(run);
+      if (!runTimeSlice(run, () => run.isAtReadLimit)) cluster.resolveStall(run);
       progress?.(`${counted(cluster.events, 'event')} checked`);
       if (expired?.() === true)
         throw new InputError(
@@ -121,7 +121,7 @@ interface RetiredRun {
 }
 
 /**
- * Leaves out the membership changes that precede the covered range. A removed member's files stay, even when the others
+ * Omits the membership changes that precede the covered range. A removed member's files stay, even when the others
  * have deleted their files from that period.
  */
 function coveredBoundaries(runs: readonly RetiredRun[]): readonly ConfigurationBoundaries[] {
@@ -151,7 +151,7 @@ class ClusterValidation {
   }
 
   get hasDiverged(): boolean {
-    return [...this.runs.values()].some(({ diverged }) => diverged !== undefined);
+    return [...this.runs.values()].some(({ divergedLane }) => divergedLane !== undefined);
   }
 
   get events(): number {
@@ -176,14 +176,19 @@ class ClusterValidation {
     run.resolveStall((member) => (this.#firstTraced.get(member) ?? Infinity) < run.header.configuration);
   }
 
-  /** Frees the memory of a run that is complete: the given one, or idle ones that two later configurations follow. */
+  /** Frees the memory of completed runs: the given run, or else idle runs that are at least two configurations old. */
   retire(complete?: ConfigurationRun): void {
     const latest = Math.max(...this.runs.keys());
     for (const [number, run] of this.runs) {
       const isSuperseded = number + 2 <= latest && run.lanes.every((lane) => lane.peek() === undefined);
-      if (run.diverged !== undefined || (complete === undefined ? !isSuperseded : run !== complete)) continue;
+      if (run.divergedLane !== undefined || (complete === undefined ? !isSuperseded : run !== complete))
+        continue;
       run.close();
-      const report = runReport(run, [...this.#missing(run), ...this.#missingSuccessor(run)], undefined);
+      const report = runReport(
+        run,
+        [...this.#missingTraceReasons(run), ...this.#missingSuccessorReasons(run)],
+        undefined,
+      );
       this.#retired.set(number, {
         report,
         boundaries: { files: report.files, starts: run.starts, ends: run.ends },
@@ -203,16 +208,16 @@ class ClusterValidation {
     const retired = [...this.#retired].toSorted(([a], [b]) => a - b).map(([, run]) => run);
     const reports = retired.map(({ report }) => report);
     for (const run of this.runs.values()) {
-      const module = run.diverged?.violation?.module;
+      const module = run.divergedLane?.violation?.module;
       if (module === undefined) continue;
       const path = join((await openProject()).specs, `${module}.tla`);
       const text = (await readModuleText(path)) ?? '';
       reports.push(runReport(run, [], { file: relative(process.cwd(), path), text }));
     }
-    const damaged = [...this.#unreadable.values()].map(
+    const headerErrors = [...this.#unreadable.values()].map(
       (file) => `${file}:1: expected the header of a trace segment.`,
     );
-    const [problem] = failure === undefined ? damaged : [failure];
+    const [problem] = failure === undefined ? headerErrors : [failure];
     if (problem !== undefined) return [...reports, inconclusive(this.#options.list(), problem)];
     if (this.hasDiverged) return reports;
     if (reports.length === 0) return [inconclusive([], 'no member has written a trace.')];
@@ -242,9 +247,9 @@ class ClusterValidation {
     return run;
   }
 
-  #missing({ lanes, header: { configuration } }: ConfigurationRun): readonly string[] {
+  #missingTraceReasons({ lanes, header: { configuration } }: ConfigurationRun): readonly string[] {
     const isTraced = (member: string): boolean => this.#firstTraced.has(member);
-    // A member whose trace starts in a later configuration has no gap. This one only precedes the covered range.
+    // A member whose trace starts in a later configuration has no gap. This configuration merely precedes the covered range.
     const startsLater = (member: string): boolean => (this.#firstTraced.get(member) ?? 0) > configuration;
     return lanes.flatMap((lane) =>
       startsLater(lane.member) ? [] : (incompleteTraceReason(lane, isTraced) ?? []),
@@ -252,7 +257,7 @@ class ClusterValidation {
   }
 
   /** A stop command shows that another configuration has followed, even if none of its files exists. */
-  #missingSuccessor({ ends: [end] }: ConfigurationRun): readonly string[] {
+  #missingSuccessorReasons({ ends: [end] }: ConfigurationRun): readonly string[] {
     if (end === undefined) return [];
     const { number, members } = end;
     const known = [...this.runs.keys(), ...this.#retired.keys()];

@@ -128,7 +128,7 @@ func (w *worker) stm() {
 func (w *worker) didTransfer(receipt string) (transferred bool) {
 	retry(func(ctx context.Context) error {
 		moved := clientv3.Compare(clientv3.Value(receipt), "=", "moved")
-		response, err := w.Txn(ctx).If(moved).Else(clientv3.OpPut(receipt, "given up")).Commit()
+		response, err := w.Txn(ctx).If(moved).Else(clientv3.OpPut(receipt, "aborted")).Commit()
 		transferred = err == nil && response.Succeeded
 		return err
 	})

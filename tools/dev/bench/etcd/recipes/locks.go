@@ -42,7 +42,7 @@ func (w *worker) election() {
 			w.call("leader", "read", nil, "fail", func(ctx context.Context) (any, error) {
 				leader, err := election.Leader(ctx)
 				if errors.Is(err, concurrency.ErrElectionNoLeader) {
-					return "nobody", nil
+					return "no leader", nil
 				} else if err != nil {
 					return nil, err
 				}

@@ -108,10 +108,10 @@ export async function benchServers(
   });
   const synodResult = results.find(({ name }) => name === 'synod') as (typeof results)[number];
   const etcdResult = results.find(({ name }) => name === 'etcd');
-  const rows = workloads.map((work) => loadRow(work, goals, synodResult, etcdResult));
+  const rows = workloads.map((workload) => loadRow(workload, goals, synodResult, etcdResult));
   const etcdApiResult = results.find(({ name }) => name === 'synod-etcd');
   if (etcdApiResult !== undefined)
-    rows.push(...workloads.map((work) => etcdApiRow(work, etcdApiResult, etcdResult)));
+    rows.push(...workloads.map((workload) => etcdApiRow(workload, etcdApiResult, etcdResult)));
   const findings = [outageText(synodResult, etcdResult, goals, etcdApiResult), ...(extras?.findings ?? [])];
   const text = findings.map((finding) => finding.text).join('\n\n');
   const markdown =

@@ -5,15 +5,15 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import type { BenchmarkTarget, RunningCluster } from './target.js';
 
-/** The statistics of one run of a workload. These property names appear in the JSON output. */
+/** The statistics of one run of a workload. */
 export interface LoadStats {
-  readonly commandsASecond: number;
-  /** The p50 latency in milliseconds. `late` is the p99 latency. */
-  readonly median: number;
-  readonly late: number;
-  /** The CPU time per operation of all servers, in microseconds. `clients` is that of the load generator. */
-  readonly servers: number;
-  readonly clients: number;
+  readonly opsPerSecond: number;
+  /** Latency percentiles. */
+  readonly p50Ms: number;
+  readonly p99Ms: number;
+  /** The CPU time per operation of all servers, and of the load generator. */
+  readonly serverCpuUs: number;
+  readonly clientCpuUs: number;
 }
 
 export interface LoadOptions {
@@ -52,8 +52,8 @@ export async function measureLoad(
     if (line === 'begin') before = cpuTimes();
     else if (line === 'end') after = cpuTimes();
     else {
-      const { commands, failed, median, late } = JSON.parse(line) as Record<
-        'commands' | 'failed' | 'median' | 'late',
+      const { commands, failed, p50Ms, p99Ms } = JSON.parse(line) as Record<
+        'commands' | 'failed' | 'p50Ms' | 'p99Ms',
         number
       >;
       // Tolerate a few failures, because the leader may change on a busy machine.
@@ -63,11 +63,11 @@ export async function measureLoad(
         (i) => (((after[i] ?? 0) - (before[i] ?? 0)) * 1e6) / commands,
       ) as [number, number];
       return {
-        commandsASecond: commands / seconds,
-        median,
-        late,
-        servers: serverCpuUs,
-        clients: clientCpuUs,
+        opsPerSecond: commands / seconds,
+        p50Ms,
+        p99Ms,
+        serverCpuUs,
+        clientCpuUs,
       };
     }
   }
@@ -111,13 +111,13 @@ export async function measureOutage(
 
 /** Starts the load generator. If the signal is aborted, it is killed without printing statistics. */
 export function startLoad(
-  [command, ...first]: BenchmarkTarget['loadCommand'],
+  [command, ...leadingArgs]: BenchmarkTarget['loadCommand'],
   signal: AbortSignal,
   options: Readonly<Record<string, string | number>>,
 ): ChildProcessByStdio<null, Readable, null> {
   signal.throwIfAborted();
   const args = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
-  const process = spawn(command, [...first, ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const process = spawn(command, [...leadingArgs, ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
   signal.addEventListener('abort', () => process.kill('SIGKILL'), { once: true });
   return process;
 }

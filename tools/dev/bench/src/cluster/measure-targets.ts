@@ -25,14 +25,14 @@ export interface TargetResults {
   /** The statistics of each run, by workload name. */
   readonly loads: ReadonlyMap<string, readonly LoadStats[]>;
   /** For each run, the seconds of write unavailability after the leader was killed. */
-  readonly outages: readonly number[];
+  readonly outageSeconds: readonly number[];
 }
 
 /** A target that is being measured, with its cluster. */
 interface TargetState extends TargetResults {
   readonly target: BenchmarkTarget;
   readonly loads: ReadonlyMap<string, LoadStats[]>;
-  readonly outages: number[];
+  readonly outageSeconds: number[];
   cluster: RunningCluster | undefined;
 }
 
@@ -41,8 +41,8 @@ interface TargetState extends TargetResults {
  * member needs two to three times the CPU time per command. A single client causes the most work per command.
  */
 const warmUpPhases = [
-  { clients: 64, times: 1 },
-  { clients: 1, times: 4 },
+  { clients: 64, durationFactor: 1 },
+  { clients: 1, durationFactor: 4 },
 ];
 
 /**
@@ -60,7 +60,7 @@ export async function measureTargets(
       target,
       name: target.name,
       loads: new Map(workloads.map(({ name }) => [name, []])),
-      outages: [],
+      outageSeconds: [],
       cluster: undefined,
     }),
   );
@@ -68,8 +68,8 @@ export async function measureTargets(
     for (const state of states) {
       onProgress(`${state.name}: starting and warming up`);
       const cluster = await ensureCluster(state, plan);
-      for (const { clients: count, times } of warmUpPhases) {
-        const load = { clients: count, seconds: times * warmUp, warmUp: 0.1, signal };
+      for (const { clients: count, durationFactor } of warmUpPhases) {
+        const load = { clients: count, seconds: durationFactor * warmUp, warmUp: 0.1, signal };
         await measureLoad(state.target, cluster, load);
       }
     }
@@ -89,7 +89,7 @@ export async function measureTargets(
       for (const state of states) {
         onProgress(`${state.name}: killing the leader, run ${run}`);
         const cluster = await ensureCluster(state, plan);
-        state.outages.push(await measureOutage(state.target, cluster, signal));
+        state.outageSeconds.push(await measureOutage(state.target, cluster, signal));
         state.cluster = undefined;
         await stopCluster(cluster);
       }

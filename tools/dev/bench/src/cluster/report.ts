@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { machineText, thisMachine } from '../output/machine.js';
+import { currentMachine, machineText } from '../output/machine.js';
 import { type Markers, replaceTable } from '../output/performance-page.js';
 import { markdownTable, type ResultRow, tableWithGoals } from '../output/tables.js';
 import type { TargetResults } from './measure-targets.js';
@@ -31,15 +31,15 @@ export async function writeReport(
   { headings, rows, text, markdown, results, extraJson }: ClusterReport,
   { json, write, root, markers }: Destination,
 ): Promise<void> {
-  const machine = thisMachine();
+  const machine = currentMachine();
   console.log(`${machineText(machine)}\n\n${tableWithGoals(headings, rows)}\n\n${text}`);
   if (json !== undefined) {
-    const runs = results.map(({ name, loads, outages }) => ({
+    const runs = results.map(({ name, loads, outageSeconds }) => ({
       name,
       loads: Object.fromEntries(loads),
-      outages,
+      outageSeconds,
     }));
-    const all = { format: 'synod-bench-log', version: 1, machine, runs, ...extraJson };
+    const all = { format: 'synod-bench-log', version: 2, machine, runs, ...extraJson };
     await writeFile(json, `${JSON.stringify(all, undefined, 2)}\n`);
   }
   if (write) {

@@ -32,13 +32,7 @@ export function synodViaEtcdApi(etcd: BenchmarkTarget, certificates: string | un
         return {
           address: `${certificates === undefined ? 'http' : 'https'}://${memberConfig.etcd}`,
           logFile,
-          process: startServer(
-            logFile,
-            process.execPath,
-            heapGrowth,
-            program('served-member'),
-            configuration,
-          ),
+          process: startServer(logFile, process.execPath, heapGrowth, program('store-server'), configuration),
         };
       });
     },
@@ -74,7 +68,7 @@ export function synodTarget(
         const logFile = join(folder, `${id}.log`);
         const args = kind === 'service' ? [heapGrowth] : [];
         args.push(program(`${kind}-member`), id, JSON.stringify(members), join(folder, id));
-        args.push(certificates ?? '', reportsStalls ? 'stops' : '', trace);
+        args.push(certificates ?? '', reportsStalls ? 'stalls' : '', trace);
         return { address, logFile, process: startServer(logFile, process.execPath, ...args) };
       });
     },

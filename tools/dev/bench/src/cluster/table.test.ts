@@ -6,20 +6,20 @@ import { loadRow, outageText } from './table.js';
 
 const runs = (
   name: 'synod' | 'etcd',
-  commandsASecond: number,
-  servers: number,
-  outages = [0.5],
+  opsPerSecond: number,
+  serverCpuUs: number,
+  outageSeconds = [0.5],
 ): TargetResults => {
   const run = (offset: number): LoadStats => ({
-    commandsASecond: commandsASecond + offset,
-    median: 1,
-    late: 2,
-    servers,
-    clients: 5,
+    opsPerSecond: opsPerSecond + offset,
+    p50Ms: 1,
+    p99Ms: 2,
+    serverCpuUs,
+    clientCpuUs: 5,
   });
   // One run is an outlier, as on a busy machine.
   const all = [run(0), run(10), run(-400)];
-  return { name, outages, loads: new Map([1, 16, 64, 256].map((clients) => [String(clients), all])) };
+  return { name, outageSeconds, loads: new Map([1, 16, 64, 256].map((clients) => [String(clients), all])) };
 };
 
 test('applies the throughput goal for each client count, and the CPU goal', () => {
@@ -35,8 +35,8 @@ test('applies the throughput goal for each client count, and the CPU goal', () =
 });
 
 test('reports the medians of all runs', () => {
-  const work = { name: '1', clients: 1 };
-  const row = loadRow(work, logGoals, runs('synod', 12_345, 80), runs('etcd', 5000, 100));
+  const workload = { name: '1', clients: 1 };
+  const row = loadRow(workload, logGoals, runs('synod', 12_345, 80), runs('etcd', 5000, 100));
   expect(row.cells.slice(0, 4)).toEqual(['1', '12,345', '5,000', '2.47']);
 });
 

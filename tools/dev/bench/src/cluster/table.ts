@@ -7,12 +7,12 @@ import type { TargetResults, Workload } from './measure-targets.js';
 /** Synod's performance goals, relative to etcd. */
 export interface Goals {
   /**
-   * From `clients` clients upwards, throughput must be at least `times` that of etcd, with no more CPU time per
+   * From `clients` clients upwards, throughput must be at least `minRatio` times that of etcd, with no more CPU time per
    * operation.
    */
-  readonly loads: Readonly<Record<'put' | 'get', readonly (readonly [clients: number, times: number])[]>>;
-  /** The maximum write unavailability after the leader is killed, in seconds. */
-  readonly outage: number;
+  readonly loads: Readonly<Record<'put' | 'get', readonly (readonly [clients: number, minRatio: number])[]>>;
+  /** The maximum write unavailability after the leader is killed. */
+  readonly maxOutageSeconds: number;
   /** Whether Synod may use more CPU time than etcd. */
   readonly allowsMoreCpu?: boolean;
 }
@@ -31,7 +31,7 @@ export const loadHeadings: Cells = [
 /** The row for one workload, with the medians of its runs. */
 export function loadRow(
   { name, clients, operation = 'put' }: Workload,
-  { loads, allowsMoreCpu = false }: Omit<Goals, 'outage'>,
+  { loads, allowsMoreCpu = false }: Omit<Goals, 'maxOutageSeconds'>,
   synod: TargetResults,
   etcd: TargetResults | undefined,
 ): ResultRow {
@@ -39,13 +39,14 @@ export function loadRow(
   const synodStats = medians(synod.loads.get(name) ?? []);
   const runs = etcd?.loads.get(name);
   const etcdStats = runs && medians(runs);
-  const ratio = etcdStats && synodStats.commandsASecond / etcdStats.commandsASecond;
-  const usesMoreCpu = !allowsMoreCpu && etcdStats !== undefined && synodStats.servers > etcdStats.servers;
+  const ratio = etcdStats && synodStats.opsPerSecond / etcdStats.opsPerSecond;
+  const usesMoreCpu =
+    !allowsMoreCpu && etcdStats !== undefined && synodStats.serverCpuUs > etcdStats.serverCpuUs;
   const met = ratio === undefined || minRatio === undefined ? undefined : ratio >= minRatio && !usesMoreCpu;
   const cells = [
     name,
-    thousands(Math.round(synodStats.commandsASecond)),
-    etcdStats === undefined ? '' : thousands(Math.round(etcdStats.commandsASecond)),
+    thousands(Math.round(synodStats.opsPerSecond)),
+    etcdStats === undefined ? '' : thousands(Math.round(etcdStats.opsPerSecond)),
     ratio?.toFixed(2) ?? '',
     latency(synodStats),
     etcdStats === undefined ? '' : latency(etcdStats),
@@ -56,9 +57,18 @@ export function loadRow(
 }
 
 /** The row for the store accessed through the etcd v3 API. With 16 or more clients, it must match etcd's throughput. */
-export function etcdApiRow(work: Workload, synod: TargetResults, etcd: TargetResults | undefined): ResultRow {
-  const row = loadRow(work, { loads: { put: [[16, 1]], get: [[16, 1]] }, allowsMoreCpu: true }, synod, etcd);
-  return { ...row, cells: row.cells.with(0, `${work.name}, etcd v3 API`) };
+export function etcdApiRow(
+  workload: Workload,
+  synod: TargetResults,
+  etcd: TargetResults | undefined,
+): ResultRow {
+  const row = loadRow(
+    workload,
+    { loads: { put: [[16, 1]], get: [[16, 1]] }, allowsMoreCpu: true },
+    synod,
+    etcd,
+  );
+  return { ...row, cells: row.cells.with(0, `${workload.name}, etcd v3 API`) };
 }
 
 /** A measurement as the terminal report describes it, and whether it meets its goal. */
@@ -71,10 +81,10 @@ export interface Finding {
 export function outageText(
   synod: TargetResults,
   etcd: TargetResults | undefined,
-  { outage: maxOutageSeconds }: Pick<Goals, 'outage'>,
+  { maxOutageSeconds }: Pick<Goals, 'maxOutageSeconds'>,
   viaEtcdApi?: TargetResults,
 ): Finding {
-  const met = summarize(synod.outages).median < maxOutageSeconds;
+  const met = summarize(synod.outageSeconds).median < maxOutageSeconds;
   return {
     met,
     text: `${outageSentence(synod, etcd, viaEtcdApi)} Goal: under ${maxOutageSeconds} s, ${verdict(met)}.`,
@@ -110,21 +120,21 @@ export function eventTable(results: readonly TargetResults[], otherEvents: reado
 function medians(runs: readonly LoadStats[]): LoadStats {
   const medianOf = (field: keyof LoadStats): number => summarize(runs.map((run) => run[field])).median;
   return {
-    commandsASecond: medianOf('commandsASecond'),
-    median: medianOf('median'),
-    late: medianOf('late'),
-    servers: medianOf('servers'),
-    clients: medianOf('clients'),
+    opsPerSecond: medianOf('opsPerSecond'),
+    p50Ms: medianOf('p50Ms'),
+    p99Ms: medianOf('p99Ms'),
+    serverCpuUs: medianOf('serverCpuUs'),
+    clientCpuUs: medianOf('clientCpuUs'),
   };
 }
 
-const latency = ({ median, late }: LoadStats): string => `${median.toFixed(1)} (${late.toFixed(1)})`;
+const latency = ({ p50Ms, p99Ms }: LoadStats): string => `${p50Ms.toFixed(1)} (${p99Ms.toFixed(1)})`;
 
 /** The CPU time of the servers and of the load generator, which share the cores. */
-const cpuText = ({ servers, clients }: LoadStats): string =>
-  Number.isNaN(servers) ? '' : `${servers.toFixed(0)} + ${clients.toFixed(0)}`;
+const cpuText = ({ serverCpuUs, clientCpuUs }: LoadStats): string =>
+  Number.isNaN(serverCpuUs) ? '' : `${serverCpuUs.toFixed(0)} + ${clientCpuUs.toFixed(0)}`;
 
-function failoverTime({ outages }: TargetResults): string {
-  const { median, least: min, most: max } = summarize(outages);
+function failoverTime({ outageSeconds }: TargetResults): string {
+  const { median, min, max } = summarize(outageSeconds);
   return `${median.toFixed(2)} s (${min.toFixed(2)}–${max.toFixed(2)})`;
 }

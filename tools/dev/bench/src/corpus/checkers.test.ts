@@ -24,13 +24,13 @@ describe('parseTlcResult', () => {
     [10, 'Error: Assumption line 3 is false.', { verdict: 'assumption' }],
     [10, 'Error: Evaluating assumption line 3 failed.', { verdict: 'error' }],
     [13, 'Error: Evaluating action property Grows failed.', { verdict: 'error' }],
-    [151, 'Error: no Next', { verdict: 'error', why: 'no Next' }],
+    [151, 'Error: no Next', { verdict: 'error', reason: 'no Next' }],
   ])('classifies exit code %i with "%s"', (code, stdout, expected) => {
     expect(read(code, stdout)).toMatchObject(expected);
   });
 
   it('has no verdict after a timeout or a crash', () => {
-    expect(read(undefined, '')).toEqual({ seconds: 2, timeout: 7, why: 'timed out after 7 s' });
+    expect(read(undefined, '')).toEqual({ seconds: 2, timeout: 7, reason: 'timed out after 7 s' });
     expect(read(255, 'Error: This was a Java StackOverflowError.').verdict).toBeUndefined();
     expect(read(77, 'Error: Temporal formula is a tautology').verdict).toBeUndefined();
     expect(read(1, '').verdict).toBeUndefined();
@@ -52,25 +52,25 @@ describe('parseSynodResult', () => {
     expect(read(1, { outcome: 'error', error: 'Assert: no', assertion: 'no' }).verdict).toBe('assertion');
   });
 
-  it('counts an unsupported construct as a refusal only before exploration', () => {
+  it('classifies a construct as unsupported only before exploration', () => {
     const error = '`-+->` is not supported';
-    expect(read(2, { error })).toMatchObject({ verdict: 'error', isRefusal: true });
-    expect(read(2, { outcome: 'error', error })).toMatchObject({ verdict: 'error', isRefusal: false });
-    expect(read(2, { error: 'unknown name' })).toMatchObject({ verdict: 'error', isRefusal: false });
+    expect(read(2, { error })).toMatchObject({ verdict: 'error', isUnsupported: true });
+    expect(read(2, { outcome: 'error', error })).toMatchObject({ verdict: 'error', isUnsupported: false });
+    expect(read(2, { error: 'unknown name' })).toMatchObject({ verdict: 'error', isUnsupported: false });
   });
 
   it('has no verdict after a crash or with an unchecked property', () => {
     const message = 'internal error: please report this bug';
     expect(read(2, { error: message }, `TypeError: oops\n  at f\nsynod: ${message}`)).toEqual({
       seconds: 2,
-      why: 'crashed with exit code 2: TypeError: oops',
+      reason: 'crashed with exit code 2: TypeError: oops',
     });
-    expect(parseSynodResult(finishedRun(134, '', 'Aborted'), {}).why).toBe(
+    expect(parseSynodResult(finishedRun(134, '', 'Aborted'), {}).reason).toBe(
       'crashed with exit code 134: Aborted',
     );
     expect(read(2, { ...complete, unchecked: [{ name: 'Live', why: 'too large' }] })).toEqual({
       seconds: 2,
-      why: 'Live was not checked: too large',
+      reason: 'Live was not checked: too large',
       ...counts,
     });
   });

@@ -19,9 +19,9 @@ export interface CheckerResult {
   /** The violated invariant or property, if the checker names it. */
   readonly violated?: string | undefined;
   /** The error message, or the reason why there is no verdict. */
-  readonly why?: string;
-  /** Synod named an unsupported construct before it started exploring. */
-  readonly isRefusal?: boolean;
+  readonly reason?: string;
+  /** Synod reported an unsupported construct before it started exploring. */
+  readonly isUnsupported?: boolean;
   /** The time limit that the run exceeded, in seconds. */
   readonly timeout?: number | undefined;
   /** The counts of a complete search. */
@@ -29,7 +29,7 @@ export interface CheckerResult {
   readonly generated?: number | null | undefined;
   readonly depth?: number | undefined;
   /** TLC measured the depth with one worker. With several workers it may be too large. */
-  readonly isExact?: boolean;
+  readonly isDepthExact?: boolean;
 }
 
 /** The environment of both checkers. */
@@ -40,13 +40,13 @@ export interface Checkers extends Limits {
 }
 
 export async function runTlcOn(model: CorpusModel, checkers: Checkers): Promise<CheckerResult> {
-  const composes = model.composesActions ? ['-Dtlc2.tool.impl.Tool.cdot=true'] : [];
+  const compositionFlags = model.composesActions ? ['-Dtlc2.tool.impl.Tool.cdot=true'] : [];
   const options = tlcArguments(checkers, 'states', model.workers, model.cfg);
-  const args = [...composes, ...options, '-tool', model.module];
+  const args = [...compositionFlags, ...options, '-tool', model.module];
   const finished = await run({ command: checkers.tlc.java, arguments: args, cwd: model.folder }, checkers);
   // TLC leaves its state files behind unless it succeeds.
   await rm(join(checkers.scratch, 'states'), { recursive: true, force: true });
-  return { ...parseTlcResult(finished, checkers), isExact: model.workers === '1' };
+  return { ...parseTlcResult(finished, checkers), isDepthExact: model.workers === '1' };
 }
 
 const violations: { readonly [code: number]: string } = {
@@ -59,12 +59,12 @@ const violations: { readonly [code: number]: string } = {
 
 /** TLC reports these evaluation errors with the exit code of a violation. */
 const evaluationError = /^Evaluating (?:assumption|action property|postcondition)/i;
-/** These errors are limits of TLC. They say nothing about the model. */
+/** These errors are limits of TLC. They are not a verdict on the model. */
 const tlcLimit =
   /StackOverflowError|ran out of memory|OutOfMemoryError|is a tautology|maximum supported size/;
 
 export function parseTlcResult({ code, seconds, stdout }: Run, { timeout }: Limits): CheckerResult {
-  if (code === undefined) return { seconds, timeout, why: `timed out after ${timeout} s` };
+  if (code === undefined) return { seconds, timeout, reason: `timed out after ${timeout} s` };
   const reader = outcomeReader();
   for (const line of stdout.split('\n')) reader.line(line);
   reader.end();
@@ -78,9 +78,9 @@ export function parseTlcResult({ code, seconds, stdout }: Run, { timeout }: Limi
   if (verdict !== undefined && !evaluationError.test(message)) {
     return { seconds, verdict, violated: /^Invariant (\S+) is violated/.exec(message)?.[1] };
   }
-  const why = message.slice(0, 300) || exitMeaning(code);
-  const gaveUp = errors.length === 0 || tlcLimit.test(message);
-  return gaveUp ? { seconds, why } : { seconds, verdict: 'error', why };
+  const reason = message.slice(0, 300) || exitMeaning(code);
+  const isInconclusive = errors.length === 0 || tlcLimit.test(message);
+  return isInconclusive ? { seconds, reason } : { seconds, verdict: 'error', reason };
 }
 
 export async function runSynodOn(
@@ -105,10 +105,10 @@ interface ExploreJson extends Pick<CheckerResult, 'distinct' | 'generated' | 'de
 }
 
 export function parseSynodResult({ code, seconds, stdout, stderr }: Run, { timeout }: Limits): CheckerResult {
-  if (code === undefined) return { seconds, timeout, why: `timed out after ${timeout} s` };
+  if (code === undefined) return { seconds, timeout, reason: `timed out after ${timeout} s` };
   if (code > 2 || !stdout.startsWith('{') || stderr.includes('internal error: please report')) {
     const cause = /^\w*Error\b.*/m.exec(stderr)?.[0] ?? stderr.trim().split('\n').at(-1);
-    return { seconds, why: `crashed with exit code ${code}: ${cause}` };
+    return { seconds, reason: `crashed with exit code ${code}: ${cause}` };
   }
   const { outcome, says, name, error, assertion, unchecked, ...json } = JSON.parse(stdout) as ExploreJson;
   if (assertion !== undefined) return { seconds, verdict: 'assertion' };
@@ -116,12 +116,12 @@ export function parseSynodResult({ code, seconds, stdout, stderr }: Run, { timeo
   if (code === 1)
     return { seconds, verdict: outcome === 'postcondition' ? 'assumption' : outcome, violated: name };
   if (error !== undefined) {
-    const isRefusal = outcome === undefined && /\bnot supported\b/.test(error);
-    return { seconds, verdict: 'error', why: error, isRefusal };
+    const isUnsupported = outcome === undefined && /\bnot supported\b/.test(error);
+    return { seconds, verdict: 'error', reason: error, isUnsupported };
   }
   const { distinct, generated, depth } = json;
   const counts = outcome === 'complete' ? { distinct, generated, depth } : {};
   if (code === 0) return { seconds, verdict: 'holds', ...counts };
   const [first] = unchecked ?? [];
-  return { seconds, why: first ? `${first.name} was not checked: ${first.why}` : `${says}`, ...counts };
+  return { seconds, reason: first ? `${first.name} was not checked: ${first.why}` : `${says}`, ...counts };
 }

@@ -29,7 +29,7 @@ it('compares a plain directory with TLC, and exits with 1 on a disagreement', { 
     spawnSync(process.execPath, [bench, 'corpus', folder, '--tlc', cache, ...options], { encoding: 'utf8' });
 
   const first = run();
-  expect(first.stdout).toContain('4 models: agrees 4, refused 0, not comparable 0, disagrees 0');
+  expect(first.stdout).toContain('4 models: agrees 4, unsupported 0, not comparable 0, disagrees 0');
   expect(first.stdout).toMatch(/^Counter \(no deadlock check\) +4 +4 +holds/m);
   expect(first.status).toBe(0);
   expect(readdirSync(folder)).toEqual(files);

@@ -7,13 +7,13 @@ import { findTlc } from '@synod/tlc';
 import { Command, InvalidArgumentError } from 'commander';
 import { parseCount } from '../cluster/command.js';
 import { withTempDir } from '../measure/temp-dir.js';
-import { machineText, thisMachine } from '../output/machine.js';
+import { currentMachine, machineText } from '../output/machine.js';
 import { corpusMarkers, replaceTable } from '../output/performance-page.js';
 import { logProgress } from '../output/progress.js';
 import { markdownTable, plainTable } from '../output/tables.js';
 import { type CheckerResult, type Checkers, runSynodOn, runTlcOn } from './checkers.js';
 import { isLarge, type LargeModel, largeModelHeadings, largeModelRows } from './large-models.js';
-import { type CorpusModel, findModels, whyIncomparable, withoutDeadlockCheck } from './models.js';
+import { type CorpusModel, findModels, incomparableReason, withoutDeadlockCheck } from './models.js';
 import { type Comparison, classify, formatReport } from './report.js';
 
 interface CorpusOptions {
@@ -83,8 +83,8 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
       return comparison;
     };
     for (const model of models) {
-      const { tlc: answer } = await add(model);
-      if (answer.verdict === 'deadlock') await add(withoutDeadlockCheck(model, scratch));
+      const { tlc: tlcResult } = await add(model);
+      if (tlcResult.verdict === 'deadlock') await add(withoutDeadlockCheck(model, scratch));
     }
     return comparisons;
   });
@@ -92,7 +92,7 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
   if (large.length > 0) {
     const rows = largeModelRows(large);
     console.log(`\n${plainTable(largeModelHeadings, rows)}`);
-    const section = `${machineText(thisMachine())}\n\n${markdownTable(largeModelHeadings, rows)}`;
+    const section = `${machineText(currentMachine())}\n\n${markdownTable(largeModelHeadings, rows)}`;
     if (options.write === true)
       await replaceTable(join(root, 'docs', 'performance.md'), section, corpusMarkers);
   }
@@ -124,9 +124,9 @@ async function compare(
   const hasMoreTime = cached?.timeout !== undefined && cached.timeout < (checkers.timeout ?? Infinity);
   let tlc = cached === undefined || hasMoreTime ? await runTlcOn(model, checkers) : cached;
   const synod = tlc.verdict === undefined ? undefined : await runSynodOn(model, checkers);
-  if (tlc.isExact !== true && synod?.distinct === tlc.distinct && synod?.depth !== tlc.depth) {
+  if (tlc.isDepthExact !== true && synod?.distinct === tlc.distinct && synod?.depth !== tlc.depth) {
     const { depth } = await runTlcOn({ ...model, workers: '1' }, checkers);
-    tlc = { ...tlc, depth, isExact: true };
+    tlc = { ...tlc, depth, isDepthExact: true };
   }
-  return { name: model.name, synod, tlc, ...classify(synod, tlc, whyIncomparable(model)) };
+  return { name: model.name, synod, tlc, ...classify(synod, tlc, incomparableReason(model)) };
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseConfig } from '@synod/tla';
 import { expect, it, onTestFinished } from 'vitest';
-import { type CorpusModel, findModels, whyIncomparable, withoutDeadlockCheck } from './models.js';
+import { type CorpusModel, findModels, incomparableReason, withoutDeadlockCheck } from './models.js';
 
 function folderWith(files: Readonly<Record<string, string>>): string {
   const folder = mkdtempSync(join(tmpdir(), 'synod-corpus-'));
@@ -68,7 +68,7 @@ it('finds random operators and Java overrides in imported modules, but not in co
     'Native.tla': '',
     'Native.class': '',
   });
-  expect(findModels(folder, new Map()).map(whyIncomparable)).toEqual([
+  expect(findModels(folder, new Map()).map(incomparableReason)).toEqual([
     'random: Dice uses RandomElement',
     'module Native has Java overrides',
     undefined,

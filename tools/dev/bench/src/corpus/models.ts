@@ -115,7 +115,7 @@ const imports = /\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)/g;
 const randomOperator = /\bRandom(?:Element|Subset|SetOfSubsets|SubsetSet)\b/;
 
 /** Returns the reason why the checkers may legitimately differ on a model, if there is one. */
-export function whyIncomparable({ folder, module }: CorpusModel): string | undefined {
+export function incomparableReason({ folder, module }: CorpusModel): string | undefined {
   const names = new Set([basename(module, '.tla')]);
   for (const name of names) {
     const file = join(folder, `${name}.tla`);

@@ -3,29 +3,29 @@ import type { CheckerResult } from './checkers.js';
 import { type Comparison, classify, formatReport } from './report.js';
 
 const holds: CheckerResult = { seconds: 4, verdict: 'holds', distinct: 5, generated: 9, depth: 3 };
-const error: CheckerResult = { seconds: 1, verdict: 'error', why: 'division by zero' };
-const refusal: CheckerResult = {
+const error: CheckerResult = { seconds: 1, verdict: 'error', reason: 'division by zero' };
+const unsupported: CheckerResult = {
   seconds: 1,
   verdict: 'error',
-  why: '`-+->` is not supported',
-  isRefusal: true,
+  reason: '`-+->` is not supported',
+  isUnsupported: true,
 };
-const timeout: CheckerResult = { seconds: 9, timeout: 9, why: 'timed out after 9 s' };
+const timeout: CheckerResult = { seconds: 9, timeout: 9, reason: 'timed out after 9 s' };
 const violation = (verdict: string, violated?: string): CheckerResult => ({ seconds: 1, verdict, violated });
 
 describe('classify', () => {
   it.each<[string, CheckerResult, CheckerResult, Comparison['category']]>([
     ['equal counts', holds, holds, 'agrees'],
     ['no states', { ...holds, distinct: 0, depth: 0 }, { ...holds, distinct: 0, depth: 1 }, 'agrees'],
-    ['two errors', error, { ...error, why: 'other words' }, 'agrees'],
-    ['input that both reject', refusal, error, 'agrees'],
+    ['two errors', error, { ...error, reason: 'another message' }, 'agrees'],
+    ['input that both reject', unsupported, error, 'agrees'],
     [
       'a property that TLC calls an invariant',
       violation('property', 'P'),
       violation('invariant', 'P'),
       'agrees',
     ],
-    ['a refusal', refusal, holds, 'refused'],
+    ['an unsupported construct', unsupported, holds, 'unsupported'],
     ['a different state count', { ...holds, distinct: 6 }, holds, 'disagrees'],
     ['a different depth', { ...holds, depth: 4 }, holds, 'disagrees'],
     ['a different violation', violation('property', 'P'), violation('invariant', 'Q'), 'disagrees'],
@@ -54,13 +54,13 @@ it('reports each reason and the tally', () => {
   });
   const text = formatReport([
     compare('One', { ...holds, seconds: 1 }, holds),
-    compare('Two', refusal, holds),
+    compare('Two', unsupported, holds),
     compare('Three', { ...holds, distinct: 6 }, holds),
     compare('Four', holds, error),
   ]);
   expect(text).toMatch(/^Three +6 \(TLC: 5\) +3 +holds .*DISAGREES$/m);
-  expect(text).toContain('refused:\n  Two: `-+->` is not supported');
+  expect(text).toContain('unsupported:\n  Two: `-+->` is not supported');
   expect(text).toContain('  Four: false pass: Synod: holds; TLC: error: division by zero');
-  expect(text).toContain('4 models: agrees 1, refused 1, not comparable 0, disagrees 2');
+  expect(text).toContain('4 models: agrees 1, unsupported 1, not comparable 0, disagrees 2');
   expect(text).toContain('0 slower than TLC; median speedup 4.0x');
 });

@@ -1,7 +1,7 @@
 import { plainTable } from '../output/tables.js';
 import type { CheckerResult } from './checkers.js';
 
-const categories = ['agrees', 'refused', 'not comparable', 'disagrees'] as const;
+const categories = ['agrees', 'unsupported', 'not comparable', 'disagrees'] as const;
 
 export interface Classification {
   readonly category: (typeof categories)[number];
@@ -26,11 +26,11 @@ export function classify(
   incomparable?: string,
 ): Classification {
   if (synod === undefined || tlc.verdict === undefined) {
-    return { category: 'not comparable', reason: `TLC: ${tlc.why}` };
+    return { category: 'not comparable', reason: `TLC: ${tlc.reason}` };
   }
   const difference = findDifference(synod, tlc);
   if (difference === undefined) return { category: 'agrees' };
-  if (synod.isRefusal === true) return { category: 'refused', reason: synod.why };
+  if (synod.isUnsupported === true) return { category: 'unsupported', reason: synod.reason };
   if (incomparable !== undefined && synod.verdict !== undefined) {
     return { category: 'not comparable', reason: `${incomparable} (${difference})` };
   }
@@ -53,8 +53,8 @@ function findDifference(synod: CheckerResult, tlc: CheckerResult): string | unde
   return undefined;
 }
 
-function describe({ verdict, why }: CheckerResult): string {
-  return [verdict, why].filter((part) => part !== undefined).join(': ');
+function describe({ verdict, reason }: CheckerResult): string {
+  return [verdict, reason].filter((part) => part !== undefined).join(': ');
 }
 
 /** Formats a table of all models, the reasons by category, and the tally. */
@@ -87,17 +87,17 @@ function rowCells(comparison: Comparison): readonly string[] {
     both('verdict'),
     synod?.seconds.toFixed(2) ?? '',
     tlc.seconds.toFixed(2),
-    speedUp(comparison)?.toFixed(1) ?? '',
+    speedup(comparison)?.toFixed(1) ?? '',
     category === 'agrees' ? '' : category.toUpperCase(),
   ];
 }
 
-function speedUp({ synod, tlc, category }: Comparison): number | undefined {
+function speedup({ synod, tlc, category }: Comparison): number | undefined {
   return synod !== undefined && category === 'agrees' ? tlc.seconds / synod.seconds : undefined;
 }
 
 function speedSummary(comparisons: readonly Comparison[]): string {
-  const ratios = comparisons.flatMap((comparison) => speedUp(comparison) ?? []).toSorted((a, b) => a - b);
+  const ratios = comparisons.flatMap((comparison) => speedup(comparison) ?? []).toSorted((a, b) => a - b);
   const median = ratios[Math.floor(ratios.length / 2)];
   const slower = ratios.filter((ratio) => ratio < 1).length;
   return `${slower} slower than TLC; median speedup ${median?.toFixed(1) ?? '?'}x`;

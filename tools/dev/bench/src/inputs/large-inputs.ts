@@ -104,8 +104,8 @@ function openBufferedFile(path: string): BufferedFile {
   };
 }
 
-/** What a trace records besides action names: the parameters and all variables, or nothing. */
-export type Observed = 'everything' | 'nothing';
+/** Whether a trace records the parameters and all variables, or only action names. */
+export type TraceDetail = 'full' | 'actions';
 
 /** The parameter names of each action. */
 const formals: Readonly<Record<string, readonly string[]>> = {
@@ -124,7 +124,7 @@ export async function writeLargeTrace(
   traces: string,
   path: string,
   events: number,
-  observed: Observed,
+  detail: TraceDetail,
 ): Promise<void> {
   const { graph } = await openGraph(join(traces, 'MCPaxosTiny'));
   const next = randomNumbers(1);
@@ -146,7 +146,7 @@ export async function writeLargeTrace(
     const label = graph.labels[graph.stepLabels[step] ?? 0];
     state = graph.targets[step] ?? 0;
     const action = label?.action ?? '';
-    if (observed === 'nothing') {
+    if (detail === 'actions') {
       out.write(`{"action":"${action}"}\n`);
       continue;
     }

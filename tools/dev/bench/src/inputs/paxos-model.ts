@@ -10,7 +10,7 @@ export interface PaxosSize {
 }
 
 /** The properties to check during exploration. */
-export type Checked = 'nothing' | 'Inv and Voting' | 'Inv, Voting and Consensus';
+export type PropertySet = 'none' | 'Inv and Voting' | 'Inv, Voting and Consensus';
 
 /** A model in its own directory, with the modules that it needs. */
 export interface ModelFiles {
@@ -18,8 +18,8 @@ export interface ModelFiles {
   readonly module: string;
 }
 
-const propertyLines: Readonly<Record<Checked, readonly string[]>> = {
-  nothing: [],
+const propertyLines: Readonly<Record<PropertySet, readonly string[]>> = {
+  none: [],
   'Inv and Voting': ['INVARIANT Inv', 'PROPERTY ImplementsVoting'],
   'Inv, Voting and Consensus': ['INVARIANT Inv', 'PROPERTIES ImplementsVoting ImplementsConsensus'],
 };
@@ -31,7 +31,7 @@ export function majorities(members: readonly string[]): readonly (readonly strin
     const [first, ...rest] = from;
     if (count === 0) return [[]];
     if (first === undefined) return [];
-    return [...choose(rest, count - 1).map((others) => [first, ...others]), ...choose(rest, count)];
+    return [...choose(rest, count - 1).map((subset) => [first, ...subset]), ...choose(rest, count)];
   };
   return choose(members, size);
 }
@@ -41,7 +41,7 @@ const names = (letter: string, count: number): string[] =>
   Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
 
 /** The cfg file of a model of Paxos. */
-export function paxosCfg({ acceptors, values, ballots }: PaxosSize, checked: Checked): string {
+export function paxosCfg({ acceptors, values, ballots }: PaxosSize, properties: PropertySet): string {
   const quorums = majorities(names('a', acceptors)).map(set);
   return [
     'CONSTANTS',
@@ -51,7 +51,7 @@ export function paxosCfg({ acceptors, values, ballots }: PaxosSize, checked: Che
     `    Ballot = ${set([...Array(ballots).keys()])}`,
     '    None = None',
     'SPECIFICATION Spec',
-    ...propertyLines[checked],
+    ...propertyLines[properties],
     '',
   ].join('\n');
 }
@@ -61,10 +61,10 @@ export async function writePaxosModel(
   specs: string,
   scratch: string,
   size: PaxosSize,
-  checked: Checked,
+  properties: PropertySet,
 ): Promise<ModelFiles> {
   const module = `Paxos${size.acceptors}x${size.values}x${size.ballots}`;
-  const folder = join(scratch, `${module}-${checked.replaceAll(/\W+/g, '-')}`);
+  const folder = join(scratch, `${module}-${properties.replaceAll(/\W+/g, '-')}`);
   await mkdir(folder, { recursive: true });
   for (const file of await readdir(specs)) {
     if (/^(?:Consensus|Voting|Paxos)\.tla$/.test(file)) await cp(join(specs, file), join(folder, file));
@@ -78,6 +78,6 @@ export async function writePaxosModel(
     '',
   ].join('\n');
   await writeFile(join(folder, `${module}.tla`), text);
-  await writeFile(join(folder, `${module}.cfg`), paxosCfg(size, checked));
+  await writeFile(join(folder, `${module}.cfg`), paxosCfg(size, properties));
   return { folder, module };
 }

@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { freePorts } from '../cluster/target.js';
-import { type Trial, timeoutMs } from './trial.js';
+import { type Harness, timeoutMs } from './harness.js';
 
-/** The fields of Kubernetes objects, lists and statuses that the trials use. */
+/** The fields of Kubernetes objects, lists and statuses that the tests use. */
 export interface Resource {
   readonly metadata: { readonly name: string; readonly resourceVersion: string; readonly continue?: string };
   readonly data?: Readonly<Record<string, string>>;
@@ -36,13 +36,13 @@ export const leasedEvent: object = {
 /** A `kube-apiserver` process on loopback, and an administrator's client for it. */
 export class ApiServer {
   readonly #token = randomUUID();
-  readonly #trial: Trial;
+  readonly #harness: Harness;
   readonly #certificates: string;
   #port = 0;
 
   /** @param certificates the directory from `makeCertificates` */
-  constructor(trial: Trial, certificates: string) {
-    this.#trial = trial;
+  constructor(harness: Harness, certificates: string) {
+    this.#harness = harness;
     this.#certificates = certificates;
   }
 
@@ -50,7 +50,7 @@ export class ApiServer {
     const file = (name: string): string => join(this.#certificates, name);
     writeFileSync(file('tokens.csv'), `${this.#token},admin,admin,system:masters\n`);
     [this.#port = 0] = await freePorts(1);
-    this.#trial.start(
+    this.#harness.start(
       'kube-apiserver',
       'kube-apiserver',
       `--etcd-servers=${endpoints.join(',')}`,
@@ -70,14 +70,14 @@ export class ApiServer {
       '--watch-cache-sizes=configmaps#0',
       ...flags,
     );
-    await this.#trial.eventually(async () => {
+    await this.#harness.eventually(async () => {
       assert.equal(await text(await this.#open('GET', '/readyz')), 'ok');
       await this.expect(200, 'GET', '/api/v1/namespaces/default');
     });
   }
 
   stop(): Promise<void> {
-    return this.#trial.stop('kube-apiserver');
+    return this.#harness.stop('kube-apiserver');
   }
 
   async send(method: string, path: string, body?: object): Promise<{ status: number; text: string }> {

@@ -10,38 +10,38 @@ import {
   secrets,
   type WatchEvent,
 } from './api-server.js';
+import type { Harness } from './harness.js';
 import { SynodCluster } from './stores.js';
-import type { Trial } from './trial.js';
 
 /** Runs `kube-apiserver` on three members, and then validates their traces. */
-export async function kubernetesTrial(trial: Trial): Promise<void> {
-  const cluster = await SynodCluster.configure(trial, 'kubernetes');
-  const api = new ApiServer(trial, makeCertificates(trial.folder));
-  await trial.step('start', async () => {
+export async function testKubernetes(harness: Harness): Promise<void> {
+  const cluster = await SynodCluster.configure(harness, 'kubernetes');
+  const api = new ApiServer(harness, makeCertificates(harness.folder));
+  await harness.step('start', async () => {
     await cluster.startAll();
     // A watch that resumes must not be compacted, so the interval is long compared with a failover.
     await api.start(cluster.urls, '--event-ttl=5s', '--etcd-compaction-interval=30s');
     return 'kube-apiserver is ready on three members';
   });
   const { resourceVersion: firstVersion } = (await api.expect(200, 'GET', configMaps)).metadata;
-  await trial.step('objects and watches', () => checkObjects(api, configMaps));
-  await trial.step('objects and watches, through the watch cache', () => checkObjects(api, secrets));
-  await trial.step('pagination', () => checkPagination(api));
-  await trial.step('leader kill', () => checkLeaderKill(trial, api, cluster));
-  await trial.step('leases', async () => {
+  await harness.step('objects and watches', () => checkObjects(api, configMaps));
+  await harness.step('objects and watches, through the watch cache', () => checkObjects(api, secrets));
+  await harness.step('pagination', () => checkPagination(api));
+  await harness.step('leader kill', () => checkLeaderKill(harness, api, cluster));
+  await harness.step('leases', async () => {
     await api.expect(201, 'POST', events, leasedEvent);
-    await trial.eventually(() => api.expect(404, 'GET', `${events}/leased`));
+    await harness.eventually(() => api.expect(404, 'GET', `${events}/leased`));
     return 'an Event expired with its lease';
   });
-  await trial.step('compaction', async () => {
+  await harness.step('compaction', async () => {
     const oldList = `${configMaps}?resourceVersion=${firstVersion}&resourceVersionMatch=Exact`;
-    await trial.eventually(() => api.expect(410, 'GET', oldList));
+    await harness.eventually(() => api.expect(410, 'GET', oldList));
     const [event] = await collect(api.watch(configMaps, firstVersion), () => true);
     assert.equal(event?.object.code, 410);
     return 'a list and a watch at a compacted resource version got 410 Gone';
   });
   await api.stop();
-  await trial.step('trace validation', () => cluster.stopAndValidate());
+  await harness.step('trace validation', () => cluster.stopAndValidate());
 }
 
 const nameOf = ({ metadata }: Resource): string => metadata.name;
@@ -89,24 +89,24 @@ async function checkPagination(api: ApiServer): Promise<string> {
   return '100 objects in 4 pages, unaffected by concurrent changes';
 }
 
-const writers = 4;
+const writerCount = 4;
 const writesPerPhase = 50;
 
 /** Kills the leader under load. No acknowledged write may be lost, and each watch must see every object once, in order. */
-async function checkLeaderKill(trial: Trial, api: ApiServer, cluster: SynodCluster): Promise<string> {
+async function checkLeaderKill(harness: Harness, api: ApiServer, cluster: SynodCluster): Promise<string> {
   const loads = await Promise.all(
-    [configMaps, secrets].map((collection) => startLoad(trial, api, collection)),
+    [configMaps, secrets].map((collection) => startLoad(harness, api, collection)),
   );
   const waitForWrites = async (): Promise<void> => {
     for (const { acknowledged } of loads) {
-      const goal = acknowledged.length + writesPerPhase;
-      await trial.eventually(async () => assert(acknowledged.length >= goal, 'writes make no progress'));
+      const target = acknowledged.length + writesPerPhase;
+      await harness.eventually(async () => assert(acknowledged.length >= target, 'writes make no progress'));
     }
   };
   try {
     await waitForWrites();
     const leader = await cluster.leader();
-    await trial.stop(leader);
+    await harness.stop(leader);
     await waitForWrites();
     cluster.start(leader);
     await cluster.waitUntilReady();
@@ -126,7 +126,7 @@ interface Load {
 }
 
 /** Creates objects concurrently while it watches their collection. */
-async function startLoad(trial: Trial, api: ApiServer, collection: string): Promise<Load> {
+async function startLoad(harness: Harness, api: ApiServer, collection: string): Promise<Load> {
   const { resourceVersion } = (await api.expect(200, 'GET', collection)).metadata;
   const watched = collect(
     api.watch(collection, resourceVersion),
@@ -135,25 +135,25 @@ async function startLoad(trial: Trial, api: ApiServer, collection: string): Prom
   // `verify` reports a failure.
   watched.catch(() => {});
   const acknowledged: Resource[] = [];
-  const stopping = new AbortController();
+  const stopController = new AbortController();
   let count = 0;
   const write = async (): Promise<void> => {
-    while (!stopping.signal.aborted) {
+    while (!stopController.signal.aborted) {
       // A write that fails during the failover may or may not have been applied.
       const object = { metadata: { name: `load-${count++}` } };
       const created = await api.expect(201, 'POST', collection, object).catch(() => undefined);
       if (created !== undefined) acknowledged.push(created);
     }
   };
-  const writing = Promise.all(Array.from({ length: writers }, write));
+  const writers = Promise.all(Array.from({ length: writerCount }, write));
   return {
     acknowledged,
-    stop: () => stopping.abort(),
+    stop: () => stopController.abort(),
     async verify() {
-      await writing;
+      await writers;
       await api.expect(201, 'POST', collection, { metadata: { name: 'load-end' } });
       const received = await watched;
-      const { items = [] } = await trial.eventually(() => api.expect(200, 'GET', collection));
+      const { items = [] } = await harness.eventually(() => api.expect(200, 'GET', collection));
       const stored = items
         .filter((item) => nameOf(item).startsWith('load-'))
         .toSorted((a, b) => versionOf(a) - versionOf(b));

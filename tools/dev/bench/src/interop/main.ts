@@ -1,27 +1,27 @@
-// Runs one trial with the real etcd or kube-apiserver from PATH. `npm run trials` calls it.
+// Runs one interoperability test with the real etcd or kube-apiserver from PATH. `npm run trials` calls it.
 import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { withTempDir } from '../measure/temp-dir.js';
-import { kubernetesTrial } from './kubernetes.js';
-import { etcdImportTrial, kubernetesMigrationTrial } from './migration.js';
-import { Trial } from './trial.js';
+import { Harness } from './harness.js';
+import { testKubernetes } from './kubernetes.js';
+import { testEtcdImport, testKubernetesMigration } from './migration.js';
 
-type Definition = readonly [run: (trial: Trial) => Promise<void>, ...programs: string[]];
+type Definition = readonly [run: (harness: Harness) => Promise<void>, ...programs: string[]];
 
-const trials = new Map<string | undefined, Definition>([
-  ['etcd-import', [etcdImportTrial, 'etcd']],
-  ['kubernetes', [kubernetesTrial, 'kube-apiserver']],
-  ['kubernetes-migration', [kubernetesMigrationTrial, 'etcd', 'kube-apiserver']],
+const tests = new Map<string | undefined, Definition>([
+  ['etcd-import', [testEtcdImport, 'etcd']],
+  ['kubernetes', [testKubernetes, 'kube-apiserver']],
+  ['kubernetes-migration', [testKubernetesMigration, 'etcd', 'kube-apiserver']],
 ]);
 
 /** Automake's exit code for a skipped test. */
-const skipped = 77;
+const skippedExitCode = 77;
 
-process.exitCode = await main(trials.get(process.argv[2]));
+process.exitCode = await main(tests.get(process.argv[2]));
 
 async function main(definition: Definition | undefined): Promise<number> {
   if (definition === undefined) {
-    console.error(`Expected one of: ${[...trials.keys()].join(', ')}.`);
+    console.error(`Expected one of: ${[...tests.keys()].join(', ')}.`);
     return 2;
   }
   const [run, ...programs] = definition;
@@ -29,20 +29,20 @@ async function main(definition: Definition | undefined): Promise<number> {
     const { error, stdout } = spawnSync(program, ['--version'], { encoding: 'utf8' });
     if (error !== undefined) {
       console.log(`skipped: ${program} is not on PATH`);
-      return skipped;
+      return skippedExitCode;
     }
     console.log(stdout.split('\n')[0]);
   }
   return withTempDir(tmpdir(), async (folder, signal) => {
-    const trial = new Trial(folder, signal);
+    const harness = new Harness(folder, signal);
     try {
-      await run(trial);
+      await run(harness);
       return 0;
     } catch (error) {
       console.error(error);
       return 1;
     } finally {
-      await trial.stopAll();
+      await harness.stopAll();
     }
   });
 }

@@ -3,37 +3,37 @@ import { join } from 'node:path';
 import type { EtcdImport } from '@synod/services';
 import { makeCertificates } from '../cluster/certificates.js';
 import { ApiServer, collect, configMaps, events, leasedEvent, secrets } from './api-server.js';
+import type { Harness, Output } from './harness.js';
 import { allKeys, base64, gateway, largePrefix, SynodCluster, startEtcd } from './stores.js';
-import type { Output, Trial } from './trial.js';
 
 /** Imports from a real etcd: under load, and with TLS and authentication. */
-export async function etcdImportTrial(trial: Trial): Promise<void> {
-  const { url, tlsUrl } = await startEtcd(trial, makeCertificates(trial.folder));
+export async function testEtcdImport(harness: Harness): Promise<void> {
+  const { url, tlsUrl } = await startEtcd(harness, makeCertificates(harness.folder));
   await fill(url);
-  await trial.step('import under load', async () => {
-    const cluster = await SynodCluster.configure(trial, 'loaded');
+  await harness.step('import under load', async () => {
+    const cluster = await SynodCluster.configure(harness, 'loaded');
     const done = new AbortController();
-    const importing = cluster.importFrom(url).finally(() => done.abort());
+    const importRun = cluster.importFrom(url).finally(() => done.abort());
     for (let i = 0; !done.signal.aborted; i += 1)
       await gateway(url, 'kv/put', { key: base64(`small/${(i * 7919) % 20_000}`), value: base64(String(i)) });
-    const imported = resultOf(await importing);
+    const imported = resultOf(await importRun);
     assert(imported.missedRevisions > 0, 'no write was concurrent with the import');
     await cluster.startAll(true);
     const summary = await compareStores(url, cluster, imported);
     await cluster.stopAll();
     return `${summary}; ${imported.missedRevisions} later revisions reported`;
   });
-  await trial.step('TLS and authentication', async () => {
-    const cluster = await SynodCluster.configure(trial, 'secured');
+  await harness.step('TLS and authentication', async () => {
+    const cluster = await SynodCluster.configure(harness, 'secured');
     const { length } = await allKeys(url);
-    await gateway(url, 'auth/user/add', { name: 'root', password: 'trial' });
+    await gateway(url, 'auth/user/add', { name: 'root', password: 'secret' });
     await gateway(url, 'auth/role/add', { name: 'root' });
     await gateway(url, 'auth/user/grant', { user: 'root', role: 'root' });
     await gateway(url, 'auth/enable');
-    const tls = ['ca', 'cert', 'key'].map((name) => `--tls-${name}=${join(trial.folder, `${name}.pem`)}`);
+    const tls = ['ca', 'cert', 'key'].map((name) => `--tls-${name}=${join(harness.folder, `${name}.pem`)}`);
     const rejected = [
-      [tls.slice(1), 'trial', /certificate/],
-      [tls.slice(0, 1), 'trial', /cannot read from/],
+      [tls.slice(1), 'secret', /certificate/],
+      [tls.slice(0, 1), 'secret', /cannot read from/],
       [tls, 'wrong', /authentication failed/],
     ] as const;
     const run = (options: readonly string[], password: string): Promise<Output> =>
@@ -43,7 +43,7 @@ export async function etcdImportTrial(trial: Trial): Promise<void> {
       assert.equal(status, 2);
       assert.match(stderr, reason);
     }
-    assert.equal(resultOf(await run(tls, 'trial')).keys, length);
+    assert.equal(resultOf(await run(tls, 'secret')).keys, length);
     return 'imported with the right credentials, and rejected without the CA, the certificate or the password';
   });
 }
@@ -103,11 +103,11 @@ async function compareStores(
 }
 
 /** Moves the data of `kube-apiserver` from etcd to Synod, as docs/kubernetes.md describes. */
-export async function kubernetesMigrationTrial(trial: Trial): Promise<void> {
-  const certificates = makeCertificates(trial.folder);
-  const { url } = await startEtcd(trial, certificates);
-  const cluster = await SynodCluster.configure(trial, 'migrated');
-  const api = new ApiServer(trial, certificates);
+export async function testKubernetesMigration(harness: Harness): Promise<void> {
+  const certificates = makeCertificates(harness.folder);
+  const { url } = await startEtcd(harness, certificates);
+  const cluster = await SynodCluster.configure(harness, 'migrated');
+  const api = new ApiServer(harness, certificates);
   await api.start([url]);
   const created = await Promise.all(
     [configMaps, secrets].map(async (collection) => ({
@@ -117,13 +117,13 @@ export async function kubernetesMigrationTrial(trial: Trial): Promise<void> {
   );
   const event = await api.expect(201, 'POST', events, leasedEvent);
   await api.stop();
-  await trial.step('import', async () => {
+  await harness.step('import', async () => {
     const imported = resultOf(await cluster.importFrom(url));
     await cluster.startAll(true);
     return compareStores(url, cluster, imported);
   });
-  await trial.stop('etcd');
-  await trial.step('kube-apiserver on the imported data', async () => {
+  await harness.stop('etcd');
+  await harness.step('kube-apiserver on the imported data', async () => {
     await api.start(cluster.urls);
     assert.deepEqual(await api.expect(200, 'GET', `${events}/leased`), event);
     for (const { collection, object } of created) {
@@ -138,5 +138,5 @@ export async function kubernetesMigrationTrial(trial: Trial): Promise<void> {
     return 'objects are unchanged, old watches get 410 Gone, and updates and new watches work';
   });
   await api.stop();
-  await trial.step('trace validation', () => cluster.stopAndValidate());
+  await harness.step('trace validation', () => cluster.stopAndValidate());
 }

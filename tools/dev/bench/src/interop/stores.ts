@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { freePorts } from '../cluster/target.js';
-import { type Output, type Trial, timeoutMs } from './trial.js';
+import { type Harness, type Output, timeoutMs } from './harness.js';
 
 const cli = fileURLToPath(new URL('../../../../trace/dist/bundle/main.js', import.meta.url));
 
@@ -58,16 +58,16 @@ export async function allKeys(url: string, revision = 0): Promise<readonly KeyVa
  * @param certificates the directory from `makeCertificates`, for the second URL, which requires mutual TLS
  */
 export async function startEtcd(
-  trial: Trial,
+  harness: Harness,
   certificates: string,
 ): Promise<{ url: string; tlsUrl: string }> {
   const [plain, secure, peerPort] = await freePorts(3);
   const [url, tlsUrl] = [`http://127.0.0.1:${plain}`, `https://127.0.0.1:${secure}`];
   const peer = `http://127.0.0.1:${peerPort}`;
-  trial.start(
+  harness.start(
     'etcd',
     'etcd',
-    `--data-dir=${join(trial.folder, 'etcd')}`,
+    `--data-dir=${join(harness.folder, 'etcd')}`,
     `--listen-client-urls=${url},${tlsUrl}`,
     `--advertise-client-urls=${url}`,
     `--listen-peer-urls=${peer}`,
@@ -78,7 +78,7 @@ export async function startEtcd(
     `--trusted-ca-file=${join(certificates, 'ca.pem')}`,
     '--client-cert-auth',
   );
-  await trial.eventually(() => allKeys(url));
+  await harness.eventually(() => allKeys(url));
   return { url, tlsUrl };
 }
 
@@ -87,23 +87,23 @@ type Id = (typeof ids)[number];
 
 /** Three `synod serve` processes. */
 export class SynodCluster {
-  readonly #trial: Trial;
+  readonly #harness: Harness;
   readonly #name: string;
   readonly #addresses: readonly string[];
 
-  private constructor(trial: Trial, name: string, addresses: readonly string[]) {
-    this.#trial = trial;
+  private constructor(harness: Harness, name: string, addresses: readonly string[]) {
+    this.#harness = harness;
     this.#name = name;
     this.#addresses = addresses;
   }
 
   /** Writes the configuration. The members share a machine, so each needs a file with its own ports. */
-  static async configure(trial: Trial, name: string): Promise<SynodCluster> {
+  static async configure(harness: Harness, name: string): Promise<SynodCluster> {
     const addresses = (await freePorts(9)).map((port) => `127.0.0.1:${port}`);
-    const cluster = new SynodCluster(trial, name, addresses);
+    const cluster = new SynodCluster(harness, name, addresses);
     const members = Object.fromEntries(ids.map((id, i) => [id, addresses[i]]));
     for (const [i, id] of ids.entries()) {
-      // The API server compacts, and a trial must not mistake the store's own compaction for that.
+      // The API server compacts, and a test must not mistake the store's own compaction for the API server's.
       const memberOptions = { autoCompaction: false, etcd: addresses[3 + i], http: addresses[6 + i] };
       writeFileSync(
         cluster.#config(id),
@@ -122,7 +122,7 @@ export class SynodCluster {
   }
 
   synod(args: readonly string[], env?: NodeJS.ProcessEnv): Promise<Output> {
-    return this.#trial.run(process.execPath, [cli, ...args], env);
+    return this.#harness.run(process.execPath, [cli, ...args], env);
   }
 
   importFrom(url: string, options: readonly string[] = [], env?: NodeJS.ProcessEnv): Promise<Output> {
@@ -134,17 +134,17 @@ export class SynodCluster {
 
   start(id: Id): void {
     const args = ['serve', '--config', this.#config(id), '--id', id, '--trace', this.#traces];
-    this.#trial.start(id, process.execPath, cli, ...args);
+    this.#harness.start(id, process.execPath, cli, ...args);
   }
 
   /** Starts all members. @param isImported whether a1 has the data, so that the others must be added */
   async startAll(isImported = false): Promise<void> {
     this.start('a1');
     // A node that reaches no member at startup acts as a founding member at first, and records a trace as one.
-    if (isImported) await this.#trial.eventually(async () => assert(await this.#isReady('a1')));
+    if (isImported) await this.#harness.eventually(async () => assert(await this.#isReady('a1')));
     for (const id of ids.slice(1)) this.start(id);
     for (const id of isImported ? ids.slice(1) : [])
-      await this.#trial.eventually(async () => {
+      await this.#harness.eventually(async () => {
         // An attempt with an unknown outcome may have added it.
         if (await this.#isReady(id)) return;
         const address = this.#addresses[ids.indexOf(id)] ?? '';
@@ -163,11 +163,11 @@ export class SynodCluster {
 
   async waitUntilReady(): Promise<void> {
     for (const id of ids)
-      await this.#trial.eventually(async () => assert(await this.#isReady(id), `${id} is not ready`));
+      await this.#harness.eventually(async () => assert(await this.#isReady(id), `${id} is not ready`));
   }
 
   async stopAll(): Promise<void> {
-    for (const id of ids) await this.#trial.stop(id, 'SIGTERM');
+    for (const id of ids) await this.#harness.stop(id, 'SIGTERM');
   }
 
   /** Stops the members, and checks their traces against the specification. @returns the validator's report */
@@ -179,7 +179,7 @@ export class SynodCluster {
   }
 
   leader(): Promise<Id> {
-    return this.#trial.eventually(async () => {
+    return this.#harness.eventually(async () => {
       for (const id of ids) {
         const { header, leader } = await gateway(this.urlOf(id), 'maintenance/status');
         if (leader === header.member_id) return id;
@@ -194,10 +194,10 @@ export class SynodCluster {
   }
 
   get #traces(): string {
-    return join(this.#trial.folder, `${this.#name}-traces`);
+    return join(this.#harness.folder, `${this.#name}-traces`);
   }
 
   #config(id: Id): string {
-    return join(this.#trial.folder, `${this.#name}-${id}.json`);
+    return join(this.#harness.folder, `${this.#name}-${id}.json`);
   }
 }

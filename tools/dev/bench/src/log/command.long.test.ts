@@ -17,13 +17,13 @@ test('benchmarks the log with real processes and leaves no files behind', () => 
       [program, 'log', '--no-etcd', ...shortRun, '--folder', folder, '--json', json],
       { encoding: 'utf8' },
     );
-    // Whether the targets are met depends on the machine.
+    // Whether the goals are met depends on the machine.
     expect([0, 1]).toContain(status);
     expect(stdout).toContain('Failover time:');
     const [run] = JSON.parse(readFileSync(json, 'utf8')).runs;
     expect(run.name).toBe('synod');
-    expect(run.loads['3'][0].commandsASecond).toBeGreaterThan(1);
-    expect(run.outages[0]).toBeGreaterThan(0);
+    expect(run.loads['3'][0].opsPerSecond).toBeGreaterThan(1);
+    expect(run.outageSeconds[0]).toBeGreaterThan(0);
     expect(readdirSync(folder)).toEqual(['result.json']);
   } finally {
     rmSync(folder, { recursive: true, force: true });

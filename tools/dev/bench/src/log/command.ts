@@ -13,7 +13,7 @@ export const logGoals: Goals = {
     ],
     get: [],
   },
-  outage: 1,
+  maxOutageSeconds: 1,
 };
 
 /**

@@ -15,7 +15,9 @@ const node = (script: string, rest: Partial<MeasuredCommand> = {}): MeasuredComm
 describe('measuring a process', () => {
   it.runIf(process.platform === 'linux')('returns its time, output and peak memory', async () => {
     const { seconds, peakBytes, output } = await measure(
-      node('const kept = Buffer.alloc(200e6, 1); setTimeout(() => console.log("done", kept.length), 100)'),
+      node(
+        'const buffer = Buffer.alloc(200e6, 1); setTimeout(() => console.log("done", buffer.length), 100)',
+      ),
     );
     expect(seconds).toBeGreaterThan(0.1);
     expect(output).toBe('done 200000000\n');
@@ -40,20 +42,20 @@ describe('measuring a process', () => {
     const row: Row = {
       id: 'r',
       group: 'check',
-      work: 'w',
-      subject: variant('ours'),
-      baseline: variant('theirs', 1),
+      task: 't',
+      subject: variant('subject'),
+      baseline: variant('baseline', 1),
     };
     const order: string[] = [];
     const { runs, baselineRuns } = await alternate(row, 2, (name, run) => order.push(`${name} ${run}`));
-    expect(order).toEqual(['theirs 1', 'ours 1', 'ours 2']);
+    expect(order).toEqual(['baseline 1', 'subject 1', 'subject 2']);
     expect([runs.length, baselineRuns.length]).toEqual([2, 1]);
   });
 });
 
 it('summarizes unsorted values by median, minimum and maximum', () => {
-  expect(summarize([3, 1, 2])).toEqual({ median: 2, least: 1, most: 3, runs: 3 });
-  expect(summarize([4, 1, 2, 10])).toEqual({ median: 3, least: 1, most: 10, runs: 4 });
-  expect(summarize([5])).toEqual({ median: 5, least: 5, most: 5, runs: 1 });
+  expect(summarize([3, 1, 2])).toEqual({ median: 2, min: 1, max: 3, runs: 3 });
+  expect(summarize([4, 1, 2, 10])).toEqual({ median: 3, min: 1, max: 10, runs: 4 });
+  expect(summarize([5])).toEqual({ median: 5, min: 5, max: 5, runs: 1 });
   expect(() => summarize([])).toThrow('nothing was measured');
 });

@@ -26,7 +26,7 @@ export interface Measurement {
   readonly output: string;
 }
 
-/** Ways to end a run early. */
+/** Options that end a run early. */
 export interface Limits {
   readonly signal?: AbortSignal | undefined;
   /** In seconds. */
@@ -41,7 +41,7 @@ export interface Run extends Omit<Measurement, 'output'> {
   readonly stderr: string;
 }
 
-const pollMilliseconds = 20;
+const pollIntervalMs = 20;
 
 /**
  * Runs a command and measures it.
@@ -78,7 +78,7 @@ export async function run(request: RunCommand, { signal, timeout }: Limits): Pro
   let peakBytes: number | undefined;
   const poll = setInterval(() => {
     peakBytes = highWaterMark(child.pid) ?? peakBytes;
-  }, pollMilliseconds);
+  }, pollIntervalMs);
   try {
     const ended = await new Promise<number>((resolve, reject) => {
       child.once('error', reject);

@@ -1,10 +1,8 @@
-/**
- * The median, minimum (`least`) and maximum (`most`) of several runs. These property names appear in the JSON output.
- */
+/** Summary statistics of several runs. */
 export interface Summary {
   readonly median: number;
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
   readonly runs: number;
 }
 
@@ -19,5 +17,5 @@ export function summarize(values: readonly number[]): Summary {
   if (low === undefined || high === undefined || min === undefined || max === undefined) {
     throw new RangeError('nothing was measured');
   }
-  return { median: (low + high) / 2, least: min, most: max, runs: sorted.length };
+  return { median: (low + high) / 2, min, max, runs: sorted.length };
 }

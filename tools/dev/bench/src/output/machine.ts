@@ -8,7 +8,7 @@ export interface Machine {
   readonly node: string;
 }
 
-export function thisMachine(): Machine {
+export function currentMachine(): Machine {
   const processors = cpus();
   return {
     cores: processors.length,

@@ -20,13 +20,13 @@ test('writes the checker table in the layout of the page, and shows goals only i
   const command = { command: 'node', arguments: [], cwd: '.', expectedOutput: /./ };
   const runs = [1, 2].map((seconds) => ({ seconds, peakBytes: 1e8, output: '' }));
   const row = {
-    id: 'small-bare',
+    id: 'small-unchecked',
     group: 'explore',
-    work: '3 ballots, bare',
+    task: '3 ballots, no properties',
     subject: { name: 'synod', command },
     baseline: { name: 'TLC', command },
-    amount: { of: 'states', count: 100 },
-    goal: { type: 'times faster', atLeast: 15 },
+    amount: { unit: 'states', count: 100 },
+    goal: { type: 'speedup', min: 15 },
   } as const;
   const results = [summarizeRow(row, runs, runs)];
   expect(linesNotInPage(resultMarkdown(results))).toEqual([]);
@@ -34,15 +34,17 @@ test('writes the checker table in the layout of the page, and shows goals only i
 });
 
 test('writes the cluster results in the layout of the page', () => {
-  const work = { name: '16, put', clients: 16 };
+  const workload = { name: '16, put', clients: 16 };
   const target = (name: TargetResults['name']): TargetResults => ({
     name,
-    outages: [0.5],
-    loads: new Map([[work.name, [{ commandsASecond: 100, median: 1, late: 2, servers: 9, clients: 5 }]]]),
+    outageSeconds: [0.5],
+    loads: new Map([
+      [workload.name, [{ opsPerSecond: 100, p50Ms: 1, p99Ms: 2, serverCpuUs: 9, clientCpuUs: 5 }]],
+    ]),
   });
   const [synod, etcd, viaEtcdApi] = [target('synod'), target('etcd'), target('synod-etcd')];
-  const rows = [loadRow(work, serviceGoals, synod, etcd), etcdApiRow(work, viaEtcdApi, etcd)];
-  const latencies = { get: 1, put: 2, stop: 3, work: 4, client: 5 };
+  const rows = [loadRow(workload, serviceGoals, synod, etcd), etcdApiRow(workload, viaEtcdApi, etcd)];
+  const latencies = { get: 1, put: 2, stall: 3, stallCpu: 4, clientStall: 5 };
   const sections = [
     markdownTable(
       ['Clients, operation', ...loadHeadings],

@@ -8,23 +8,23 @@ export interface Markers {
 }
 
 const checkerMarkers: Markers = {
-  begin: '<!-- what npm run bench printed: begin -->',
-  end: '<!-- end -->',
+  begin: '<!-- begin: npm run bench -->',
+  end: '<!-- end: npm run bench -->',
 };
 
 export const corpusMarkers: Markers = {
-  begin: '<!-- what npm run bench -- corpus printed: begin -->',
-  end: '<!-- end of the corpus -->',
+  begin: '<!-- begin: npm run bench corpus -->',
+  end: '<!-- end: npm run bench corpus -->',
 };
 
 export const logMarkers: Markers = {
-  begin: '<!-- what npm run bench -- log printed: begin -->',
-  end: '<!-- end of the log -->',
+  begin: '<!-- begin: npm run bench log -->',
+  end: '<!-- end: npm run bench log -->',
 };
 
 export const servicesMarkers: Markers = {
-  begin: '<!-- what npm run bench -- services printed: begin -->',
-  end: '<!-- end of the services -->',
+  begin: '<!-- begin: npm run bench services -->',
+  end: '<!-- end: npm run bench services -->',
 };
 
 /**

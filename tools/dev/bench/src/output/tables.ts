@@ -1,7 +1,6 @@
 import { thousands } from '@synod/tla';
 import Table from 'cli-table3';
 import type { Goal, Row, RowResult, VariantResult } from '../rows/row.js';
-import { taskLabel } from '../rows/task-label.js';
 
 export type Cells = readonly string[];
 
@@ -74,7 +73,7 @@ export function markdownTable(head: Cells, rows: readonly Cells[]): string {
 
 function resultRow({ row, subject, baseline, ratio, met }: RowResult): ResultRow {
   const cells = [
-    taskLabel(row),
+    row.task,
     subject.name,
     secondsText(subject),
     subject.peakBytes === undefined ? '' : `${thousands(Math.round(subject.peakBytes / 1e6))} MB`,
@@ -82,13 +81,13 @@ function resultRow({ row, subject, baseline, ratio, met }: RowResult): ResultRow
     rateText(row.amount, subject),
     baseline?.name ?? '',
     baseline === undefined ? '' : secondsText(baseline),
-    ratio === undefined ? '' : ratioText(row.goal?.type === 'times as long' ? 1 / ratio : ratio),
+    ratio === undefined ? '' : ratioText(row.goal?.type === 'slowdown' ? 1 / ratio : ratio),
   ];
-  return { cells, goal: row.goal === undefined ? '' : goalText(row.goal, row.amount?.of), met };
+  return { cells, goal: row.goal === undefined ? '' : goalText(row.goal, row.amount?.unit), met };
 }
 
 /** The median, and the range if there were several runs. */
-function secondsText({ seconds: { median, least: min, most: max, runs } }: VariantResult): string {
+function secondsText({ seconds: { median, min, max, runs } }: VariantResult): string {
   return runs === 1
     ? shortSeconds(median)
     : `${shortSeconds(median)} (${shortSeconds(min)}–${shortSeconds(max)})`;
@@ -104,28 +103,28 @@ function ratioText(ratio: number): string {
 
 function rateText(amount: RowResult['row']['amount'], { seconds }: VariantResult): string {
   if (amount === undefined) return '';
-  return `${thousands(Math.round(amount.count / seconds.median))} ${amount.of}`;
+  return `${thousands(Math.round(amount.count / seconds.median))} ${amount.unit}`;
 }
 
 /** Peak RSS per state. It includes the memory that the process needs before it has any states. */
 function bytesText(amount: RowResult['row']['amount'], { peakBytes }: VariantResult): string {
-  return amount?.of !== 'states' || peakBytes === undefined
+  return amount?.unit !== 'states' || peakBytes === undefined
     ? ''
     : thousands(Math.round(peakBytes / amount.count));
 }
 
 /** Describes a goal. */
-function goalText(goal: Goal, unit: NonNullable<Row['amount']>['of'] | undefined): string {
+function goalText(goal: Goal, unit: NonNullable<Row['amount']>['unit'] | undefined): string {
   switch (goal.type) {
-    case 'times faster': {
-      const memory = goal.peakBytes === undefined ? '' : `, under ${goal.peakBytes / 1e9} GB`;
-      return `${goal.atLeast} times faster${memory}`;
+    case 'speedup': {
+      const memory = goal.maxPeakBytes === undefined ? '' : `, under ${goal.maxPeakBytes / 1e9} GB`;
+      return `${goal.min} times faster${memory}`;
     }
-    case 'times as long':
-      return `at most ${goal.atMost} times as long`;
-    case 'seconds':
-      return `under ${goal.below} s`;
-    case 'a second':
-      return `${goal.atLeast} ${unit ?? ''} per second`;
+    case 'slowdown':
+      return `slowdown of at most ${goal.max}`;
+    case 'duration':
+      return `under ${goal.maxSeconds} s`;
+    case 'throughput':
+      return `${goal.min} ${unit ?? ''} per second`;
   }
 }

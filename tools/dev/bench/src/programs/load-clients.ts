@@ -51,8 +51,8 @@ export async function runClosedLoop(
   await Promise.all(all);
   if (latencies.length === 0) throw new Error('no request completed within the measurement period');
   const sorted = Float64Array.from(latencies).toSorted();
-  const [median, p99] = [0.5, 0.99].map((quantile) => sorted[Math.floor(quantile * (sorted.length - 1))]);
-  console.log(JSON.stringify({ commands: sorted.length, failed, median, late: p99 }));
+  const [p50Ms, p99Ms] = [0.5, 0.99].map((quantile) => sorted[Math.floor(quantile * (sorted.length - 1))]);
+  console.log(JSON.stringify({ commands: sorted.length, failed, p50Ms, p99Ms }));
 }
 
 /** Puts a key on each endpoint at a fixed interval, and prints when each write started and was acknowledged. */
@@ -66,7 +66,7 @@ export async function printAcknowledgements(
     for (const send of clients) {
       const startedAt = Date.now();
       send(keyOf(0, count)).then(
-        () => console.log(`answered ${startedAt} ${Date.now()}`),
+        () => console.log(`acknowledged ${startedAt} ${Date.now()}`),
         () => {},
       );
     }

@@ -3,10 +3,10 @@ import { reportStalls } from './stalls.js';
 import { tlsOptions } from './tls-options.js';
 
 // A store member, as `synod serve` runs it.
-// Arguments: the id, the members as JSON, the data directory, the certificate directory or "", "stops" to report
+// Arguments: the id, the members as JSON, the data directory, the certificate directory or "", "stalls" to report
 // stalls, and the trace directory or "".
-const [id = '', members = '{}', data = '', certificates, stops, trace = ''] = process.argv.slice(2);
-if (stops === 'stops') reportStalls();
+const [id = '', members = '{}', data = '', certificates, stalls, trace = ''] = process.argv.slice(2);
+if (stalls === 'stalls') reportStalls();
 
 const member = await replicate(store, {
   id,

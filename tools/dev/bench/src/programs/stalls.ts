@@ -13,8 +13,8 @@ export function reportStalls(): void {
     const [now, cpuMs] = [performance.now(), threadCpuMs()];
     const stallMs = now - last - sampleIntervalMs;
     if (stallMs > sampleIntervalMs) {
-      const work = Math.min(stallMs, cpuMs - lastCpuMs);
-      console.log(`stop ${Date.now() - stallMs} ${stallMs.toFixed(1)} ${work.toFixed(1)}`);
+      const busyMs = Math.min(stallMs, cpuMs - lastCpuMs);
+      console.log(`stall ${Date.now() - stallMs} ${stallMs.toFixed(1)} ${busyMs.toFixed(1)}`);
     }
     [last, lastCpuMs] = [now, cpuMs];
   }, sampleIntervalMs).unref();

@@ -2,8 +2,8 @@ import { stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ndjsonText, openGraph } from '@synod/conformance';
 import { thousands } from '@synod/tla';
-import { type Observed, writeLargeDot, writeLargeTrace } from '../inputs/large-inputs.js';
-import { type Checked, type ModelFiles, type PaxosSize, writePaxosModel } from '../inputs/paxos-model.js';
+import { type TraceDetail, writeLargeDot, writeLargeTrace } from '../inputs/large-inputs.js';
+import { type ModelFiles, type PaxosSize, type PropertySet, writePaxosModel } from '../inputs/paxos-model.js';
 import type { BenchContext, Goal, Group, Row, Variant } from './row.js';
 import {
   exploreVariant,
@@ -41,32 +41,32 @@ async function readRows({ root, scratch }: BenchContext): Promise<readonly Row[]
   const { states: smallStates } = writeLargeDot(traces, small, 40_000_000);
   const ndjson = join(scratch, 'small.ndjson');
   await writeFile(ndjson, [...ndjsonText(await openGraph(small))].join(''));
-  const decoded = await readRow('dot', 'DOT, every state decoded, nothing kept', 'decode-dot', large, states);
+  const decoded = await readRow('dot', 'DOT, streaming decode', 'decode-dot', large, states);
   return [
-    { ...decoded, goal: { type: 'a second', atLeast: 100 } },
+    { ...decoded, goal: { type: 'throughput', min: 100 } },
     // A fifth of the input must need the same peak memory, because nothing is retained.
     await readRow(
       'dot-small',
-      'a fifth of that DOT, every state decoded, nothing kept',
+      'DOT (one fifth the size), streaming decode',
       'decode-dot',
       small,
       smallStates,
     ),
-    await readRow('dot-graph', 'DOT, the graph', 'open-graph', large, states),
+    await readRow('dot-graph', 'DOT, full graph load', 'open-graph', large, states),
     {
-      ...(await readRow('ndjson-graph', 'NDJSON, the graph', 'open-graph', ndjson, smallStates)),
+      ...(await readRow('ndjson-graph', 'NDJSON, full graph load', 'open-graph', ndjson, smallStates)),
       baseline: scriptVariant('JSON.parse of the lines', 'parse-json-lines', [ndjson], /^\d+ lines/m),
     },
   ];
 }
 
-async function readRow(id: string, work: string, script: string, file: string, states: number): Promise<Row> {
+async function readRow(id: string, task: string, script: string, file: string, states: number): Promise<Row> {
   return {
     id,
     group: 'read',
-    work,
+    task,
     subject: scriptVariant('synod', script, [file], new RegExp(`^${states} states`, 'm')),
-    amount: { of: 'MB', count: Math.round((await stat(file)).size / 1e6) },
+    amount: { unit: 'MB', count: Math.round((await stat(file)).size / 1e6) },
   };
 }
 
@@ -91,14 +91,14 @@ async function growthRows(bench: BenchContext, withLarge: boolean): Promise<read
   const selected = sizes.filter(({ ballots }) => withLarge || ballots < 4);
   return Promise.all(
     selected.map(async (size): Promise<Row> => {
-      const files = await writePaxosModel(join(bench.root, 'specs'), bench.scratch, size, 'nothing');
+      const files = await writePaxosModel(join(bench.root, 'specs'), bench.scratch, size, 'none');
       return {
         id: `growth-${size.acceptors}-${size.ballots}`,
         group: 'growth',
-        work: `${size.acceptors} acceptors, ${size.ballots} ballots, bare`,
+        task: `${size.acceptors} acceptors, ${size.ballots} ballots, no properties`,
         subject: exploreVariant(bench, files, size),
         ...(size.ballots < 4 ? { baseline: tlcVariant(bench, files, size, 1) } : {}),
-        amount: { of: 'states', count: size.distinct },
+        amount: { unit: 'states', count: size.distinct },
       };
     }),
   );
@@ -109,24 +109,21 @@ async function growthRows(bench: BenchContext, withLarge: boolean): Promise<read
  * the TypeScript has changed.
  */
 function checkRows({ root }: BenchContext): readonly Row[] {
-  const checked = (id: string, work: string, ...options: readonly string[]): Row => ({
+  const checkRow = (id: string, task: string, ...options: readonly string[]): Row => ({
     id,
     group: 'check',
-    work: `synod check of all committed models, ${work}`,
+    task: `synod check of all committed models, ${task}`,
     subject: { name: 'synod', command: synodCommand(root, ['check', ...options], ['conforms']) },
-    goal: { type: 'seconds', below: 3 },
+    goal: { type: 'duration', maxSeconds: 3 },
   });
-  return [
-    checked('check', 'nothing known', '--fresh'),
-    checked('check-again', 'exports and specifications as before'),
-  ];
+  return [checkRow('check', 'cold cache', '--fresh'), checkRow('check-warm', 'warm cache')];
 }
 
 /** Benchmarks trace validation of MCPaxosTiny, with every engine and with very long traces. */
 async function validateRows({ root, scratch }: BenchContext): Promise<readonly Row[]> {
-  const trace = async (events: number, observed: Observed): Promise<string> => {
-    const file = join(scratch, `${observed}-${events}.ndjson`);
-    await writeLargeTrace(join(root, 'traces', 'tlc'), file, events, observed);
+  const trace = async (events: number, detail: TraceDetail): Promise<string> => {
+    const file = join(scratch, `${detail}-${events}.ndjson`);
+    await writeLargeTrace(join(root, 'traces', 'tlc'), file, events, detail);
     return file;
   };
   const validation = (engine: string, file: string): Variant => ({
@@ -138,54 +135,54 @@ async function validateRows({ root, scratch }: BenchContext): Promise<readonly R
     ),
   });
   const lengths = await Promise.all(
-    [100, 1000, 5000].map(async (events) => ({ events, file: await trace(events, 'everything') })),
+    [100, 1000, 5000].map(async (events) => ({ events, file: await trace(events, 'full') })),
   );
   const rows = lengths.map(
     ({ events, file }): Row => ({
       id: `validate-${events}`,
       group: 'validate',
-      work: `${thousands(events)} events, fully observed`,
+      task: `${thousands(events)} events, fully observed`,
       subject: validation('spec', file),
       baseline: validation('tlc', file),
-      amount: { of: 'events', count: events },
-      ...(events === 5000 ? { goal: { type: 'times faster', atLeast: 30 } satisfies Goal } : {}),
+      amount: { unit: 'events', count: events },
+      ...(events === 5000 ? { goal: { type: 'speedup', min: 30 } satisfies Goal } : {}),
     }),
   );
   const engineRows = ['model', 'graph'].map(
     (engine): Row => ({
       id: `validate-${engine}`,
       group: 'validate',
-      work: '5,000 events, fully observed',
+      task: '5,000 events, fully observed',
       subject: validation(engine, lengths.at(-1)?.file ?? ''),
-      amount: { of: 'events', count: 5000 },
+      amount: { unit: 'events', count: 5000 },
     }),
   );
   return [...rows, ...engineRows, ...(await millionEventRows(trace, (file) => validation('spec', file)))];
 }
 
 async function millionEventRows(
-  trace: (events: number, observed: Observed) => Promise<string>,
+  trace: (events: number, detail: TraceDetail) => Promise<string>,
   validation: (file: string) => Variant,
 ): Promise<readonly Row[]> {
-  const [everything, nothing] = [await trace(1_000_000, 'everything'), await trace(1_000_000, 'nothing')];
-  const amount = { of: 'events', count: 1_000_000 } as const;
+  const [fullTrace, actionsTrace] = [await trace(1_000_000, 'full'), await trace(1_000_000, 'actions')];
+  const amount = { unit: 'events', count: 1_000_000 } as const;
   return [
     {
       id: 'validate-million',
       group: 'validate',
-      work: '1,000,000 events, fully observed',
-      subject: validation(everything),
-      baseline: scriptVariant('JSON.parse of the lines', 'parse-json-lines', [everything], /^1000001 lines/m),
+      task: '1,000,000 events, fully observed',
+      subject: validation(fullTrace),
+      baseline: scriptVariant('JSON.parse of the lines', 'parse-json-lines', [fullTrace], /^1000001 lines/m),
       amount,
-      goal: { type: 'times as long', atMost: 1.5 },
+      goal: { type: 'slowdown', max: 1.5 },
     },
     {
-      id: 'validate-million-nothing',
+      id: 'validate-million-actions',
       group: 'validate',
-      work: '1,000,000 events, only the names of actions',
-      subject: validation(nothing),
+      task: '1,000,000 events, action names only',
+      subject: validation(actionsTrace),
       amount,
-      goal: { type: 'seconds', below: 3 },
+      goal: { type: 'duration', maxSeconds: 3 },
     },
   ];
 }
@@ -196,39 +193,42 @@ async function millionEventRows(
  * @param withLarge whether to include 4 ballots, which takes TLC minutes
  */
 async function exploreRows(bench: BenchContext, withLarge: boolean): Promise<readonly Row[]> {
-  const files = (size: PaxosSize, checked: Checked): Promise<ModelFiles> =>
-    writePaxosModel(join(bench.root, 'specs'), bench.scratch, size, checked);
-  const [bare, checked] = [await files(threeBallots, 'nothing'), await files(threeBallots, 'Inv and Voting')];
+  const files = (size: PaxosSize, properties: PropertySet): Promise<ModelFiles> =>
+    writePaxosModel(join(bench.root, 'specs'), bench.scratch, size, properties);
+  const [unchecked, checked] = [
+    await files(threeBallots, 'none'),
+    await files(threeBallots, 'Inv and Voting'),
+  ];
   const exploration = (model: ModelFiles, counts: StateCounts): Row['subject'] =>
     exploreVariant(bench, model, counts);
-  const states = { of: 'states', count: threeBallots.distinct } as const;
+  const states = { unit: 'states', count: threeBallots.distinct } as const;
   const rows: Row[] = [
     {
-      id: 'small-bare',
+      id: 'small-unchecked',
       group: 'explore',
-      work: '3 ballots, bare',
-      subject: exploration(bare, threeBallots),
-      baseline: tlcVariant(bench, bare, threeBallots),
+      task: '3 ballots, no properties',
+      subject: exploration(unchecked, threeBallots),
+      baseline: tlcVariant(bench, unchecked, threeBallots),
       amount: states,
-      goal: { type: 'times faster', atLeast: 15 },
+      goal: { type: 'speedup', min: 15 },
     },
     {
       id: 'small-checked',
       group: 'explore',
-      work: '3 ballots, Inv and the refinement of Voting at every step',
+      task: '3 ballots, Inv and refinement of Voting',
       subject: exploration(checked, threeBallots),
       baseline: tlcVariant(bench, checked, threeBallots, 1),
       amount: states,
-      goal: { type: 'times faster', atLeast: 40 },
+      goal: { type: 'speedup', min: 40 },
     },
     {
-      id: 'small-readable',
+      id: 'small-transcription',
       group: 'explore',
-      work: '3 ballots, bare, the readable TypeScript',
+      task: '3 ballots, no properties, TypeScript transcription',
       subject: transcriptionVariant(bench, 'MCPaxosSmall', threeBallots),
-      baseline: tlcVariant(bench, bare, threeBallots),
+      baseline: tlcVariant(bench, unchecked, threeBallots),
       amount: states,
-      goal: { type: 'times faster', atLeast: 1 },
+      goal: { type: 'speedup', min: 1 },
     },
   ];
   return withLarge ? [...rows, ...(await largeRows(bench, files, exploration))] : rows;
@@ -236,29 +236,29 @@ async function exploreRows(bench: BenchContext, withLarge: boolean): Promise<rea
 
 async function largeRows(
   bench: BenchContext,
-  files: (size: PaxosSize, checked: Checked) => Promise<ModelFiles>,
+  files: (size: PaxosSize, properties: PropertySet) => Promise<ModelFiles>,
   exploration: (model: ModelFiles, counts: StateCounts) => Row['subject'],
 ): Promise<readonly Row[]> {
-  const bare = await files(fourBallots, 'nothing');
+  const unchecked = await files(fourBallots, 'none');
   const checked = await files(fourBallots, 'Inv, Voting and Consensus');
-  const amount = { of: 'states', count: fourBallots.distinct } as const;
+  const amount = { unit: 'states', count: fourBallots.distinct } as const;
   return [
     {
-      id: 'large-bare',
+      id: 'large-unchecked',
       group: 'explore',
-      work: '4 ballots, bare',
-      subject: exploration(bare, fourBallots),
-      baseline: tlcVariant(bench, bare, fourBallots, 1),
+      task: '4 ballots, no properties',
+      subject: exploration(unchecked, fourBallots),
+      baseline: tlcVariant(bench, unchecked, fourBallots, 1),
       amount,
-      goal: { type: 'times faster', atLeast: 30, peakBytes: 3e9 },
+      goal: { type: 'speedup', min: 30, maxPeakBytes: 3e9 },
     },
     {
       id: 'large-checked',
       group: 'explore',
-      work: '4 ballots, Inv and both refinements at every step',
+      task: '4 ballots, Inv and both refinements',
       subject: { ...exploration(checked, fourBallots), maxRuns: 1 },
       amount,
-      goal: { type: 'seconds', below: 90 },
+      goal: { type: 'duration', maxSeconds: 90 },
     },
   ];
 }

@@ -12,10 +12,10 @@ const runs = (...seconds: readonly number[]): Measurement[] =>
 const row = (goal?: Goal): Row => ({
   id: 'row',
   group: 'explore',
-  work: 'something',
+  task: 'example',
   subject: variant('synod'),
   baseline: variant('TLC'),
-  amount: { of: 'states', count: 100 },
+  amount: { unit: 'states', count: 100 },
   ...(goal === undefined ? {} : { goal }),
 });
 const met = (goal: Goal): boolean | undefined => summarizeRow(row(goal), runs(2, 1, 3), runs(20, 10)).met;
@@ -28,18 +28,18 @@ describe('summarizeRow', () => {
   });
 
   it('checks each kind of goal', () => {
-    expect(met({ type: 'times faster', atLeast: 7.5 })).toBe(true);
-    expect(met({ type: 'times faster', atLeast: 7.6 })).toBe(false);
-    expect(met({ type: 'times faster', atLeast: 1, peakBytes: 3001 })).toBe(true);
-    expect(met({ type: 'times faster', atLeast: 1, peakBytes: 3000 })).toBe(false);
+    expect(met({ type: 'speedup', min: 7.5 })).toBe(true);
+    expect(met({ type: 'speedup', min: 7.6 })).toBe(false);
+    expect(met({ type: 'speedup', min: 1, maxPeakBytes: 3001 })).toBe(true);
+    expect(met({ type: 'speedup', min: 1, maxPeakBytes: 3000 })).toBe(false);
     const unmeasured = runs(2).map((run) => ({ ...run, peakBytes: undefined }));
-    const bounded = row({ type: 'times faster', atLeast: 1, peakBytes: 3000 });
+    const bounded = row({ type: 'speedup', min: 1, maxPeakBytes: 3000 });
     expect(summarizeRow(bounded, unmeasured, runs(20)).met).toBe(false);
-    expect(met({ type: 'times as long', atMost: 0.14 })).toBe(true);
-    expect(met({ type: 'times as long', atMost: 0.13 })).toBe(false);
-    expect(met({ type: 'seconds', below: 2.1 })).toBe(true);
-    expect(met({ type: 'seconds', below: 2 })).toBe(false);
-    expect(met({ type: 'a second', atLeast: 50 })).toBe(true);
-    expect(met({ type: 'a second', atLeast: 51 })).toBe(false);
+    expect(met({ type: 'slowdown', max: 0.14 })).toBe(true);
+    expect(met({ type: 'slowdown', max: 0.13 })).toBe(false);
+    expect(met({ type: 'duration', maxSeconds: 2.1 })).toBe(true);
+    expect(met({ type: 'duration', maxSeconds: 2 })).toBe(false);
+    expect(met({ type: 'throughput', min: 50 })).toBe(true);
+    expect(met({ type: 'throughput', min: 51 })).toBe(false);
   });
 });

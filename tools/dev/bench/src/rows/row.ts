@@ -14,14 +14,14 @@ export interface Variant {
 export interface Row {
   readonly id: string;
   readonly group: Group;
-  /** The description of the task in the JSON, which stays the same across releases. Tables show `taskLabel`. */
-  readonly work: string;
+  /** The description of the task. */
+  readonly task: string;
   /** The program to measure. */
   readonly subject: Variant;
   /** The program to compare with. The two are run alternately. */
   readonly baseline?: Variant;
   /** The size of the task, from which throughput is computed. */
-  readonly amount?: { readonly of: 'states' | 'events' | 'MB'; readonly count: number };
+  readonly amount?: { readonly unit: 'states' | 'events' | 'MB'; readonly count: number };
   /** The performance goal. */
   readonly goal?: Goal;
 }
@@ -30,12 +30,12 @@ export const groups = ['explore', 'check', 'read', 'validate', 'growth'] as cons
 
 export type Group = (typeof groups)[number];
 
-/** A performance goal. */
+/** A performance goal. Speedup and slowdown are relative to the baseline, and throughput is in units per second. */
 export type Goal =
-  | { readonly type: 'times faster'; readonly atLeast: number; readonly peakBytes?: number }
-  | { readonly type: 'times as long'; readonly atMost: number }
-  | { readonly type: 'seconds'; readonly below: number }
-  | { readonly type: 'a second'; readonly atLeast: number };
+  | { readonly type: 'speedup'; readonly min: number; readonly maxPeakBytes?: number }
+  | { readonly type: 'slowdown'; readonly max: number }
+  | { readonly type: 'duration'; readonly maxSeconds: number }
+  | { readonly type: 'throughput'; readonly min: number };
 
 /** The measurements of one variant. */
 export interface VariantResult {
@@ -91,14 +91,14 @@ function isMet(
   switch (goal?.type) {
     case undefined:
       return undefined;
-    case 'times faster':
-      return (ratio ?? 0) >= goal.atLeast && isWithin(subject.peakBytes, goal.peakBytes);
-    case 'times as long':
-      return 1 / (ratio ?? 0) <= goal.atMost;
-    case 'seconds':
-      return subject.seconds.median < goal.below;
-    case 'a second':
-      return (amount?.count ?? 0) / subject.seconds.median >= goal.atLeast;
+    case 'speedup':
+      return (ratio ?? 0) >= goal.min && isWithin(subject.peakBytes, goal.maxPeakBytes);
+    case 'slowdown':
+      return 1 / (ratio ?? 0) <= goal.max;
+    case 'duration':
+      return subject.seconds.median < goal.maxSeconds;
+    case 'throughput':
+      return (amount?.count ?? 0) / subject.seconds.median >= goal.min;
   }
 }
 
@@ -116,25 +116,29 @@ interface Alternation {
 /**
  * Runs both variants alternately, so that background load affects them equally.
  *
- * @param times the number of runs of a variant without `maxRuns`
+ * @param runCount the number of runs of a variant without `maxRuns`
  * @param onRun called before each run
  */
 export async function alternate(
   row: Row,
-  times: number,
+  runCount: number,
   onRun: (variant: string, run: number) => void,
   signal?: AbortSignal,
 ): Promise<Alternation> {
   const runs: Measurement[] = [];
   const baselineRuns: Measurement[] = [];
-  const once = async (variant: Variant | undefined, to: Measurement[], run: number): Promise<void> => {
-    if (variant === undefined || run > (variant.maxRuns ?? times)) return;
+  const runOnce = async (
+    variant: Variant | undefined,
+    results: Measurement[],
+    run: number,
+  ): Promise<void> => {
+    if (variant === undefined || run > (variant.maxRuns ?? runCount)) return;
     onRun(variant.name, run);
-    to.push(await measure(variant.command, signal));
+    results.push(await measure(variant.command, signal));
   };
-  for (let run = 1; run <= times; run++) {
-    await once(row.baseline, baselineRuns, run);
-    await once(row.subject, runs, run);
+  for (let run = 1; run <= runCount; run++) {
+    await runOnce(row.baseline, baselineRuns, run);
+    await runOnce(row.subject, runs, run);
   }
   return { runs, baselineRuns };
 }

@@ -80,7 +80,7 @@ export function transcriptionVariant(
 ): Variant {
   const cfg = join(root, 'specs', `${model}.cfg`);
   return scriptVariant(
-    'readable TypeScript',
+    'transcription',
     'explore-transcription',
     [cfg],
     new RegExp(`^${distinct} states`, 'm'),

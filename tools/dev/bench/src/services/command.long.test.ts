@@ -35,7 +35,7 @@ test('benchmarks the store with TLS and a snapshot, and leaves no files behind',
     expect(stdout).toContain('Maximum, with 500 keys');
     const { runs, snapshot, tls } = JSON.parse(readFileSync(json, 'utf8'));
     expect(Object.keys(runs[0].loads)).toEqual(['2, put', '2, get']);
-    expect(runs[0].loads['2, get'][0].commandsASecond).toBeGreaterThan(1);
+    expect(runs[0].loads['2, get'][0].opsPerSecond).toBeGreaterThan(1);
     expect(snapshot.during.get).toBeGreaterThan(0);
     expect(tls).toBe(true);
     expect(readdirSync(folder)).toEqual(['result.json']);

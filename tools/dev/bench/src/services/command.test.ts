@@ -6,12 +6,12 @@ import { failoverText, maxLatencyAt } from './failover.js';
 import { maxLatenciesBetween, snapshotText } from './snapshot.js';
 
 test('has separate goals for puts, gets and latency during a snapshot', () => {
-  const runs = (commandsASecond: number): readonly LoadStats[] => [
-    { commandsASecond, median: 1, late: 2, servers: 9, clients: 5 },
+  const runs = (opsPerSecond: number): readonly LoadStats[] => [
+    { opsPerSecond, p50Ms: 1, p99Ms: 2, serverCpuUs: 9, clientCpuUs: 5 },
   ];
   const isMet = (operation: 'put' | 'get', clients: number, throughput: number): unknown => {
     const resultsOf = (name: 'synod' | 'etcd', count: number) =>
-      ({ name, outages: [], loads: new Map([['x', runs(count)]]) }) as const;
+      ({ name, outageSeconds: [], loads: new Map([['x', runs(count)]]) }) as const;
     return loadRow(
       { name: 'x', clients, operation },
       serviceGoals,
@@ -23,16 +23,16 @@ test('has separate goals for puts, gets and latency during a snapshot', () => {
   expect([isMet('put', 16, 150), isMet('put', 16, 149)]).toEqual([true, false]);
   expect([isMet('put', 256, 200), isMet('put', 64, 199)]).toEqual([true, false]);
   expect([isMet('get', 1, 200), isMet('get', 256, 199)]).toEqual([true, false]);
-  const before = { get: 30, put: 40, stop: 60, work: 60, client: 70 };
+  const before = { get: 30, put: 40, stall: 60, stallCpu: 60, clientStall: 70 };
   const met = (during: Partial<typeof before>): boolean =>
     snapshotText({ keys: 1000, seconds: 2, before, during: { ...before, ...during } }).met;
   expect([met({ get: 50, put: 50 }), met({ get: 51 }), met({ put: 51 })]).toEqual([true, false, false]);
 });
 
 test('requires etcd-level throughput through the etcd API from 16 clients, at any CPU cost', () => {
-  const resultsOf = (commandsASecond: number, servers: number) => {
-    const loads = new Map([['x', [{ commandsASecond, median: 1, late: 2, servers, clients: 5 }]]]);
-    return { name: 'etcd', outages: [], loads } as const;
+  const resultsOf = (opsPerSecond: number, serverCpuUs: number) => {
+    const loads = new Map([['x', [{ opsPerSecond, p50Ms: 1, p99Ms: 2, serverCpuUs, clientCpuUs: 5 }]]]);
+    return { name: 'etcd', outageSeconds: [], loads } as const;
   };
   const row = (clients: number, throughput: number) =>
     etcdApiRow({ name: 'x', clients }, resultsOf(throughput, 20), resultsOf(100, 10));
@@ -42,16 +42,16 @@ test('requires etcd-level throughput through the etcd API from 16 clients, at an
 });
 
 test('reports stalls and their CPU time separately, within the time window', () => {
-  const sample = (kind: string, startedAt: number, durationMs: number, work = 0) =>
-    ({ kind, startedAt, durationMs, work }) as const;
-  const requests = [sample('get', 1, 5), sample('get', 9, 99), sample('put', 2, 7), sample('stop', 3, 8, 8)];
-  const stops = [sample('stop', 1, 40, 2), sample('stop', 2, 12, 9), sample('stop', 9, 99, 99)];
-  expect(maxLatenciesBetween(requests, stops, 1, 9)).toEqual({
+  const sample = (kind: string, startedAt: number, durationMs: number, cpuMs = 0) =>
+    ({ kind, startedAt, durationMs, cpuMs }) as const;
+  const requests = [sample('get', 1, 5), sample('get', 9, 99), sample('put', 2, 7), sample('stall', 3, 8, 8)];
+  const stalls = [sample('stall', 1, 40, 2), sample('stall', 2, 12, 9), sample('stall', 9, 99, 99)];
+  expect(maxLatenciesBetween(requests, stalls, 1, 9)).toEqual({
     get: 5,
     put: 7,
-    stop: 40,
-    work: 9,
-    client: 8,
+    stall: 40,
+    stallCpu: 9,
+    clientStall: 8,
   });
 });
 

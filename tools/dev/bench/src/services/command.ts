@@ -26,7 +26,7 @@ export const serviceGoals: Goals = {
     ],
     get: [[1, 2]],
   },
-  outage: 0.6,
+  maxOutageSeconds: 0.6,
 };
 
 /**
@@ -69,19 +69,19 @@ function benchServices(
       certificates,
       viaEtcdApi: (etcd) => synodViaEtcdApi(etcd, certificates),
       async measureExtras() {
-        const changes =
+        const failover =
           stops === 0
             ? undefined
-            : await measureFailover(synod, { times: stops, folder, signal }, logProgress);
-        const stallReporting = synodTarget('service', certificates, true);
+            : await measureFailover(synod, { rounds: stops, folder, signal }, logProgress);
+        const targetWithStalls = synodTarget('service', certificates, true);
         const plan = { keys, warmUp: options.warmUp, folder, certificates, signal };
-        const snapshot = keys === 0 ? undefined : await measureSnapshot(stallReporting, plan, logProgress);
+        const snapshot = keys === 0 ? undefined : await measureSnapshot(targetWithStalls, plan, logProgress);
         const findings: Finding[] = [];
-        if (changes !== undefined) findings.push(failoverText(changes));
+        if (failover !== undefined) findings.push(failoverText(failover));
         if (snapshot !== undefined) findings.push(snapshotText(snapshot));
-        const events = changes === undefined ? [] : failoverRows(changes);
+        const events = failover === undefined ? [] : failoverRows(failover);
         const tables = snapshot === undefined ? [] : [snapshotTable(snapshot)];
-        return { findings, events, tables, extraJson: { changes, snapshot, tls } };
+        return { findings, events, tables, extraJson: { failover, snapshot, tls } };
       },
     };
   });

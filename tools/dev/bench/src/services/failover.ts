@@ -29,7 +29,7 @@ export interface Write {
 }
 
 export interface FailoverPlan {
-  readonly times: number;
+  readonly rounds: number;
   readonly folder: string;
   readonly signal: AbortSignal;
 }
@@ -45,10 +45,10 @@ const settleMs = 1500;
 /** Repeatedly shuts down the leader and then pauses its successor, while a client puts a key every 5 ms. */
 export async function measureFailover(
   synod: BenchmarkTarget,
-  { times, folder, signal }: FailoverPlan,
+  { rounds, folder, signal }: FailoverPlan,
   onProgress: (text: string) => void,
 ): Promise<FailoverStats> {
-  const cluster = await startCluster(synod, await mkdtemp(join(folder, 'changes-')), signal);
+  const cluster = await startCluster(synod, await mkdtemp(join(folder, 'failover-')), signal);
   const servers = [...cluster.servers];
   const load = startLoad(synod.loadCommand, signal, {
     endpoints: cluster.leader.address,
@@ -94,8 +94,8 @@ export async function measureFailover(
   const stats = { stopped: [] as number[], paused: [] as number[] };
   try {
     await awaitWrite(0);
-    for (let time = 1; time <= times; time += 1) {
-      onProgress(`synod: shutting down and pausing the leader, round ${time}`);
+    for (let round = 1; round <= rounds; round += 1) {
+      onProgress(`synod: shutting down and pausing the leader, round ${round}`);
       stats.stopped.push(await failOver('SIGTERM'));
       stats.paused.push(await failOver('SIGSTOP'));
     }
@@ -154,6 +154,6 @@ export function failoverRows({ stopped, paused }: FailoverStats): readonly Cells
 const rounded = (ms: number): string => thousands(Math.round(ms));
 
 function latencyText(latenciesMs: readonly number[]): string {
-  const { median, least: min, most: max } = summarize(latenciesMs);
+  const { median, min, max } = summarize(latenciesMs);
   return `${rounded(median)} ms (${rounded(min)}–${rounded(max)})`;
 }

@@ -12,9 +12,7 @@ import { type BenchmarkTarget, type Server, startCluster, stopCluster } from '..
 import { type Cells, markdownTable, plainTable, verdict } from '../output/tables.js';
 import { tlsOptions } from '../programs/tls-options.js';
 
-/**
- * The maximum latencies, in milliseconds, before and during snapshots. These property names appear in the JSON output.
- */
+/** The maximum latencies, in milliseconds, before and during snapshots. */
 export interface SnapshotStats {
   readonly keys: number;
   /** The total time for all members to write both of their snapshots, one after the other. */
@@ -27,13 +25,13 @@ interface MaxLatencies {
   readonly get: number;
   readonly put: number;
   /**
-   * The longest event loop stall of a member. `work` is the most CPU time in one stall; the rest is waiting, mostly for
+   * The longest event loop stall of a member. `stallCpu` is the maximum CPU time in one stall; the rest is waiting, mostly for
    * a core.
    */
-  readonly stop: number;
-  readonly work: number;
+  readonly stall: number;
+  readonly stallCpu: number;
   /** The longest stall of the client, during which it cannot measure latency accurately. */
-  readonly client: number;
+  readonly clientStall: number;
 }
 
 /** A timed request or stall. */
@@ -42,7 +40,7 @@ interface Sample {
   readonly startedAt: number;
   readonly durationMs: number;
   /** The CPU time within a stall. */
-  readonly work: number;
+  readonly cpuMs: number;
 }
 
 export interface SnapshotPlan {
@@ -74,16 +72,16 @@ export async function measureSnapshot(
   onProgress(`synod: writing ${thousands(keys)} keys and taking snapshots`);
   const cluster = await startCluster(synod, await mkdtemp(join(folder, 'snapshot-')), signal);
   const { servers, leader } = cluster;
-  let probing: ChildProcess | undefined;
+  let probeProcess: ChildProcess | undefined;
   try {
-    const filling = startLoad(synod.loadCommand, signal, { endpoints: leader.address, fill: keys });
-    for await (const line of createInterface({ input: filling.stdout })) onProgress(line);
+    const fillProcess = startLoad(synod.loadCommand, signal, { endpoints: leader.address, fill: keys });
+    for await (const line of createInterface({ input: fillProcess.stdout })) onProgress(line);
     const options = tlsOptions(certificates);
     const probes = startLoad(synod.loadCommand, signal, {
       endpoints: leader.address,
       probe: probeIntervalSeconds,
     });
-    probing = probes;
+    probeProcess = probes;
     const samples: Sample[] = [];
     createInterface({ input: probes.stdout }).on('line', (line) => samples.push(parseSample(line)));
     while (samples.length === 0) await sleep(100);
@@ -107,20 +105,20 @@ export async function measureSnapshot(
     const during = maxLatenciesBetween(samples, stalls, startedAt, endedAt);
     return { keys, seconds: (writtenAt - startedAt) / 1000, before, during };
   } finally {
-    probing?.kill('SIGKILL');
+    probeProcess?.kill('SIGKILL');
     await stopCluster(cluster);
   }
 }
 
 function parseSample(line: string): Sample {
-  const [kind = '', startedAt, time, work = 0] = line.split(' ');
-  return { kind, startedAt: Number(startedAt), durationMs: Number(time), work: Number(work) };
+  const [kind = '', startedAt, duration, cpu = 0] = line.split(' ');
+  return { kind, startedAt: Number(startedAt), durationMs: Number(duration), cpuMs: Number(cpu) };
 }
 
 /** The stalls that a member has reported in its output. */
 function readStalls(log: string): readonly Sample[] {
   const lines = readFileSync(log, 'utf8').split('\n');
-  return lines.filter((line) => line.startsWith('stop ')).map(parseSample);
+  return lines.filter((line) => line.startsWith('stall ')).map(parseSample);
 }
 
 export function maxLatenciesBetween(
@@ -140,12 +138,12 @@ export function maxLatenciesBetween(
   return {
     get: maxDurationMs(samples, 'get'),
     put: maxDurationMs(samples, 'put'),
-    stop: maxDurationMs(stalls, 'stop'),
-    work: maxDurationMs(
-      stalls.map((stop) => ({ ...stop, durationMs: stop.work })),
-      'stop',
+    stall: maxDurationMs(stalls, 'stall'),
+    stallCpu: maxDurationMs(
+      stalls.map((stall) => ({ ...stall, durationMs: stall.cpuMs })),
+      'stall',
     ),
-    client: maxDurationMs(samples, 'stop'),
+    clientStall: maxDurationMs(samples, 'stall'),
   };
 }
 
@@ -185,9 +183,9 @@ function snapshotCells({ keys, seconds, before, during }: SnapshotStats): [head:
     [
       row('Read latency', 'get'),
       row('Write latency', 'put'),
-      row('Event loop stall of a member', 'stop'),
-      row('CPU time within a stall', 'work'),
-      row('Event loop stall of the client', 'client'),
+      row('Event loop stall of a member', 'stall'),
+      row('CPU time within a stall', 'stallCpu'),
+      row('Event loop stall of the client', 'clientStall'),
     ],
   ];
 }

@@ -10,7 +10,7 @@ import { synodTarget } from '../cluster/synod.js';
 import { startCluster, stopCluster } from '../cluster/target.js';
 import { summarize } from '../measure/summary.js';
 import { withDurableTempDir, withTempDir } from '../measure/temp-dir.js';
-import { machineText, thisMachine } from '../output/machine.js';
+import { currentMachine, machineText } from '../output/machine.js';
 import { logProgress } from '../output/progress.js';
 
 interface TracingOptions {
@@ -21,7 +21,7 @@ interface TracingOptions {
   readonly folder: string;
 }
 
-/** The measurements of one run, of a cluster without and one with tracing. */
+/** The measurements of one run, with tracing off and on. */
 interface Comparison {
   readonly off: LoadStats;
   readonly on: LoadStats;
@@ -88,22 +88,22 @@ async function benchTracing(root: string, parent: string, options: TracingOption
     const median = (value: (run: Comparison) => number): number => summarize(runs.map(value)).median;
     const rounded = (value: (run: Comparison) => number): string =>
       Math.round(median(value)).toLocaleString('en-US');
-    const overhead = median(({ on, off }) => on.servers / off.servers - 1);
+    const overhead = median(({ on, off }) => on.serverCpuUs / off.serverCpuUs - 1);
     isMet &&= overhead < maxOverhead;
     rows.push([
       String(clients),
-      `${rounded(({ off }) => off.servers)} µs`,
-      `${rounded(({ on }) => on.servers)} µs`,
+      `${rounded(({ off }) => off.serverCpuUs)} µs`,
+      `${rounded(({ on }) => on.serverCpuUs)} µs`,
       `${(100 * overhead).toFixed(1)}%`,
-      rounded(({ off }) => off.commandsASecond),
-      rounded(({ on }) => on.commandsASecond),
+      rounded(({ off }) => off.opsPerSecond),
+      rounded(({ on }) => on.opsPerSecond),
       rounded(({ events }) => events / (options.seconds + options.warmUp)),
       rounded(({ bytes, events }) => bytes / events),
       rounded(({ events, validatorSeconds }) => events / validatorSeconds),
     ]);
   }
   console.log(
-    [machineText(thisMachine()), '', ...rows.map((cells) => `| ${cells.join(' | ')} |`)].join('\n'),
+    [machineText(currentMachine()), '', ...rows.map((cells) => `| ${cells.join(' | ')} |`)].join('\n'),
   );
   return isMet ? 0 : 1;
 }

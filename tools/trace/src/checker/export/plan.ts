@@ -28,14 +28,14 @@ export async function planExport(project: Project, entry: ModelEntry): Promise<E
 }
 
 /** Plans the export of a transcribed model: every action with every argument tuple, and every operator. */
-function planTranscribedExport(project: Project, { entry, system, steps }: Model): ExportPlan {
+function planTranscribedExport(project: Project, { entry, system, hasTransitions }: Model): ExportPlan {
   return {
     model: entry.name,
     specsFolder: folderOf(project, entry),
     module: entry.module,
     variables: system.variables,
     ...(system.nextName === undefined ? {} : { next: system.nextName }),
-    instances: steps ? instancesOf(system) : [],
+    instances: hasTransitions ? instancesOf(system) : [],
     operators: signatures(system),
     expected: expectedCounts(entry),
   };

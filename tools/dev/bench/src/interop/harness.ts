@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startServer } from '../cluster/target.js';
 
-/** Generous, so that a slow machine does not fail a trial. */
+/** Generous, so that a slow machine does not fail a test. */
 export const timeoutMs = 180_000;
 
 export interface Output {
@@ -14,8 +14,8 @@ export interface Output {
   readonly stderr: string;
 }
 
-/** The scratch directory and the server processes of one trial. */
-export class Trial {
+/** The scratch directory and the server processes of one interoperability test. */
+export class Harness {
   readonly folder: string;
   readonly #signal: AbortSignal;
   readonly #servers = new Map<string, ChildProcess>();

@@ -14,7 +14,7 @@ const v1 = modelValue('v1');
 const a1 = modelValue('a1');
 
 /** The constants of MCPaxosOne. */
-const one = {
+const paxosConstants = {
   Value: set([v1]),
   Acceptor: set([a1]),
   Quorum: set([set([a1])]),
@@ -29,7 +29,7 @@ export function tla(): string {
 /** The error code for invalid constants. */
 export function invalidConstantsCode(): string {
   try {
-    instantiate(Paxos, { ...one, None: v1 });
+    instantiate(Paxos, { ...paxosConstants, None: v1 });
   } catch (error) {
     if (error instanceof InputError) return error.code;
     throw error;
@@ -38,13 +38,13 @@ export function invalidConstantsCode(): string {
 }
 
 export function paxos(): string {
-  const { graph } = explore(instantiate(Paxos, one));
+  const { graph } = explore(instantiate(Paxos, paxosConstants));
   return `${graph.size} states, ${graph.targets.length} steps, ${depth(shortestPaths(graph))} deep`;
 }
 
 /** The value that is chosen in some state of Voting. */
 export function voting(): string {
-  const { Value, Acceptor, Quorum, Ballot } = one;
+  const { Value, Acceptor, Quorum, Ballot } = paxosConstants;
   const constants = Voting.constants({ Value, Acceptor, Quorum, Ballot });
   const { states } = explore(instantiate(Voting, { Value, Acceptor, Quorum, Ballot }));
   const last: State | undefined = states.at(-1);
@@ -70,9 +70,9 @@ export async function compiler(): Promise<string> {
 
 /** The same specification in TypeScript, compared with a correct export and with a wrong one. */
 export async function conformance(): Promise<string> {
-  const right = await compare(step(1, 2) + step(2, 1));
+  const correct = await compare(step(1, 2) + step(2, 1));
   const wrong = await compare(step(1, 2) + step(2, 2));
-  return `${right.conforms}, ${wrong.divergences.map(({ type }) => type).join(' ')}`;
+  return `${correct.conforms}, ${wrong.divergences.map(({ type }) => type).join(' ')}`;
 }
 
 const Flip: Specification<unknown, { readonly x: number }> = {

@@ -1,5 +1,5 @@
-// `pnpm trials` runs the checks that are too long for CI. Each run draws new seeds, and each trial prints the command
-// that repeats it. Exit code 1 if a trial fails, 2 if one is inconclusive or was skipped.
+// `pnpm trials` runs the stress tests, which are too long for CI. Each run draws new seeds, and each test prints the command
+// that repeats it. Exit code 1 if a test fails, 2 if one is inconclusive or was skipped.
 import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { dirname, resolve } from 'node:path';
@@ -14,8 +14,8 @@ const usage = `npm run trials [-- [--list] [--seed N] [name...]]
   --list    list the tests and their commands without running them
   --seed    base seed for all randomized tests (default: random)`;
 
-/** Randomized trials get their seed on the command line, so that the command alone repeats them. */
-const trialCommands = (seed) => {
+/** Randomized tests get their seed on the command line, so that the command alone repeats them. */
+const testCommands = (seed) => {
   const synod = './synod';
   const interop = 'node tools/dev/bench/dist/interop/main.js';
   return [
@@ -92,7 +92,7 @@ function main() {
   if (!Number.isSafeInteger(seed) || seed < 1)
     return fail(`--seed: expected a positive integer, got ${values.seed}`);
 
-  const all = trialCommands(seed);
+  const all = testCommands(seed);
   const selected = all.filter(
     ([name]) => positionals.length === 0 || positionals.some((part) => name.includes(part)),
   );
@@ -105,7 +105,7 @@ function main() {
   return run(selected);
 }
 
-/** Runs the trials sequentially, because each uses all cores. */
+/** Runs the tests sequentially, because each uses all cores. */
 function run(selected) {
   const results = selected.map(([name, command]) => {
     console.log(`\n== ${name}\n${command}`);

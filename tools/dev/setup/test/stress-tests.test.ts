@@ -5,27 +5,27 @@ import { join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { repositoryFiles } from './repository-files.js';
 
-const script = resolve(import.meta.dirname, '../trials.mjs');
+const script = resolve(import.meta.dirname, '../stress-tests.mjs');
 
-function trials(...args: readonly string[]): { status: number | null; stdout: string; stderr: string } {
+function runScript(...args: readonly string[]): { status: number | null; stdout: string; stderr: string } {
   return spawnSync(process.execPath, [script, ...args], { encoding: 'utf8', cwd: join(script, '..') });
 }
 
-it('a trial is listed with its seed and the command that repeats it', () => {
-  const { status, stdout } = trials('--list', '--seed', '7', 'simulate');
+it('a stress test is listed with its seed and the command that repeats it', () => {
+  const { status, stdout } = runScript('--list', '--seed', '7', 'simulate');
   expect(stdout).toMatch(/^simulate +\.\/synod simulate --seeds 7\.\.10006\n/);
   expect(status).toBe(0);
 });
 
 it('an unknown name, option or seed is rejected in one line', () => {
   for (const args of [['nothing'], ['--seed', 'x'], ['--lits']]) {
-    const { status, stdout, stderr } = trials(...args);
+    const { status, stdout, stderr } = runScript(...args);
     expect({ status, stdout }, args.join(' ')).toEqual({ status: 2, stdout: '' });
     expect(stderr).toMatch(/^synod: [^\n]+\n$/);
   }
 });
 
-it('a trial whose program is missing is reported as skipped, and does not pass', () => {
+it('a stress test whose program is missing is reported as skipped, and does not pass', () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-path-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   symlinkSync(process.execPath, join(folder, 'node'));
@@ -37,8 +37,8 @@ it('a trial whose program is missing is reported as skipped, and does not pass',
 });
 
 // Vitest passes if at least one of its filters matches.
-it('every test filter of a trial selects a file', () => {
-  const commands = trials('--list').stdout.matchAll(/vitest run --mode all (.*)/g);
+it('every test filter of a stress test selects a file', () => {
+  const commands = runScript('--list').stdout.matchAll(/vitest run --mode all (.*)/g);
   const filters = [...commands].flatMap(([, names = '']) => names.split(' '));
   const tests = repositoryFiles(/\.test\.ts$/);
   expect(filters).not.toEqual([]);
