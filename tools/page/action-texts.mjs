@@ -19,7 +19,9 @@ export async function actionTexts(workspace) {
     join(workspace, 'packages', folder),
   ]);
   const { references } = await compareText(join(workspace, 'specs'), Object.fromEntries(packages));
-  const words = JSON.parse(readFileSync(join(import.meta.dirname, 'condition-words.json'), 'utf8'));
+  const descriptions = JSON.parse(
+    readFileSync(join(import.meta.dirname, 'conjunct-descriptions.json'), 'utf8'),
+  );
   const functions = productionFunctions(workspace);
   return Object.entries(actions).flatMap(([module, names]) =>
     names.map((name) => {
@@ -28,30 +30,32 @@ export async function actionTexts(workspace) {
       );
       const spec = definitionLines(readFileSync(specFile, 'utf8'), specLine);
       const code = functionLines(readFileSync(file, 'utf8'), line);
-      const program = functions.filter(({ of }) => of === `${module}!${name}`);
+      const production = functions.filter(({ action }) => action === `${module}!${name}`);
       return {
         module,
         name,
-        says: words[`${module}!${name}`],
+        summary: descriptions[`${module}!${name}`],
         typeScript: file.slice(workspace.length + 1),
-        rows: addProductionLines(alignRows(spec, code, words), program),
-        program: program.map((part) => ({ file: part.file, lines: part.lines })),
+        rows: addProductionLines(alignRows(spec, code, descriptions), production),
+        production: production.map((source) => ({ file: source.file, lines: source.lines })),
       };
     }),
   );
 }
 
 /** Pairs each line of the specification with the code that quotes it. Code without a quote joins the previous row. */
-function alignRows(spec, code, words) {
-  const rows = [{ words: '', tla: [spec[0]], typeScript: [] }];
+function alignRows(spec, code, descriptions) {
+  const rows = [{ description: '', tla: [spec[0]], typeScript: [] }];
   let next = 1;
   for (const { line, text } of code) {
     const { code: statement, quoted } = splitComment(text);
     if (quoted !== '') {
-      const at = spec.findIndex(({ text: specLine }, index) => index >= next && isSameText(specLine, quoted));
-      const tla = at < 0 ? [{ text: `   ${quoted}` }] : [spec[at]];
-      if (at >= 0) next = at + 1;
-      rows.push({ words: words[stripBullets(quoted)] ?? '', tla, typeScript: [] });
+      const specIndex = spec.findIndex(
+        ({ text: specLine }, index) => index >= next && isSameText(specLine, quoted),
+      );
+      const tla = specIndex < 0 ? [{ text: `   ${quoted}` }] : [spec[specIndex]];
+      if (specIndex >= 0) next = specIndex + 1;
+      rows.push({ description: descriptions[stripBullets(quoted)] ?? '', tla, typeScript: [] });
     }
     rows.at(-1).typeScript.push({ line, text: statement });
   }
@@ -59,21 +63,23 @@ function alignRows(spec, code, words) {
 }
 
 /** Adds to each row the lines of production code that quote its conjunct. */
-function addProductionLines(rows, program) {
-  const quoting = program.flatMap(({ file, lines }) =>
+function addProductionLines(rows, production) {
+  const quotingLines = production.flatMap(({ file, lines }) =>
     lines.flatMap(({ line, text }) => {
       const { code, quoted } = splitComment(text);
       return quoted === '' ? [] : [{ file, quoted, line, text: code.trim() }];
     }),
   );
-  const unmatched = quoting.find(({ quoted }) => !rows.some((row) => isQuoted(row, quoted)));
+  const unmatched = quotingLines.find(({ quoted }) => !rows.some((row) => isQuoted(row, quoted)));
   if (unmatched !== undefined)
     throw new Error(
       `${unmatched.file}:${unmatched.line} quotes "${unmatched.quoted}", which matches no line of the action`,
     );
   return rows.map((row) => ({
     ...row,
-    program: quoting.filter(({ quoted }) => isQuoted(row, quoted)).map(({ line, text }) => ({ line, text })),
+    production: quotingLines
+      .filter(({ quoted }) => isQuoted(row, quoted))
+      .map(({ line, text }) => ({ line, text })),
   }));
 }
 
@@ -104,9 +110,9 @@ function definitionLines(text, first) {
 /** The lines of a function, up to its closing brace. */
 function functionLines(text, first) {
   const lines = text.split('\n').slice(first - 1);
-  const begin = lines.findIndex((line) => /^(?:export )?(?:async )?function/.test(line));
-  const end = lines.indexOf('}', begin);
-  return lines.slice(begin, end + 1).map((line, index) => ({ line: first + begin + index, text: line }));
+  const start = lines.findIndex((line) => /^(?:export )?(?:async )?function/.test(line));
+  const end = lines.indexOf('}', start);
+  return lines.slice(start, end + 1).map((line, index) => ({ line: first + start + index, text: line }));
 }
 
 /** The functions of `@synod/roles` that have a `@spec` tag. */
@@ -115,9 +121,9 @@ function productionFunctions(workspace) {
   const files = readdirSync(folder, { recursive: true }).filter((file) => /(?<!\.test)\.ts$/.test(file));
   return files.toSorted().flatMap((file) => {
     const text = readFileSync(join(folder, file), 'utf8');
-    return [...text.matchAll(/@spec (\w+!\w+)(?: \(\w+\))?\n/g)].map(({ 1: of, index }) => {
+    return [...text.matchAll(/@spec (\w+!\w+)(?: \(\w+\))?\n/g)].map(({ 1: action, index }) => {
       const first = text.slice(0, index).split('\n').length;
-      return { of, file: `packages/cluster/roles/src/${file}`, lines: functionLines(text, first) };
+      return { action, file: `packages/cluster/roles/src/${file}`, lines: functionLines(text, first) };
     });
   });
 }

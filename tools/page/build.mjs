@@ -6,8 +6,8 @@ import { build } from 'esbuild';
 import { actionTexts } from './action-texts.mjs';
 import { validateTraceFiles } from './dist/worker/validate-trace.js';
 
-const here = import.meta.dirname;
-const workspace = resolve(here, '../..');
+const packageDir = import.meta.dirname;
+const workspace = resolve(packageDir, '../..');
 
 /** Reads the .tla and .cfg files of a directory, keyed by file name. */
 const readSpecs = (folder) =>
@@ -18,7 +18,7 @@ const readSpecs = (folder) =>
   );
 
 const { outputFiles } = await build({
-  absWorkingDir: here,
+  absWorkingDir: packageDir,
   entryPoints: { page: 'src/main.tsx', worker: 'src/worker/main.ts', style: 'src/style.css' },
   outdir: 'dist',
   write: false,
@@ -46,7 +46,7 @@ const policy = [
 ].join('; ');
 
 writeFileSync(
-  join(here, 'dist/page.html'),
+  join(packageDir, 'dist/page.html'),
   `<!doctype html>
 <html lang="en">
 <head>
@@ -67,7 +67,7 @@ writeFileSync(
 
 /** Builds the `BundledFiles` of `src/bundled-files.ts`. */
 async function bundledFiles() {
-  // The study checks its properties one at a time. The page checks all the state invariants together.
+  // `synod study` checks its properties one at a time. The page checks all the state invariants together.
   const study = Object.entries(readSpecs('specs/study')).map(([name, text]) => [
     name,
     text.replace(/^INVARIANTS? .*/m, 'INVARIANTS Agreement Validity'),
@@ -79,15 +79,15 @@ async function bundledFiles() {
   return {
     specs,
     actions: await actionTexts(workspace),
-    log: { name, text },
+    exampleTrace: { name, text },
     // Validated at build time, so that the first screen does not wait for the worker.
-    judged: await validateTraceFiles([{ name, bytes: Buffer.from(text) }], source),
-    offered: offered(),
+    exampleResult: await validateTraceFiles([{ name, bytes: Buffer.from(text) }], source),
+    modelGroups: modelGroups(),
   };
 }
 
 /** The models in the specification menu. */
-function offered() {
+function modelGroups() {
   const { algorithms } = JSON.parse(readFileSync(join(workspace, 'specs/study/study.json'), 'utf8'));
   const models = [
     ['MCPaxosTiny', 'Paxos', 'Three acceptors (any two are a quorum), two values, and ballots 0 and 1.'],
@@ -97,12 +97,15 @@ function offered() {
     ['MCReplicatedLog', 'ReplicatedLog', 'The replicated log, as implemented by the cluster.'],
     ['MCRaft', 'Raft', 'An alternative algorithm for log replication.'],
   ];
-  const failing = algorithms.map(({ model, title, alone = title }) => ({
+  const failingModels = algorithms.map(({ model, title, alone: standaloneTitle = title }) => ({
     root: model,
-    title: alone.charAt(0).toUpperCase() + alone.slice(1),
+    title: standaloneTitle.charAt(0).toUpperCase() + standaloneTitle.slice(1),
   }));
   return [
-    { group: 'Specifications', models: models.map(([root, title, about]) => ({ root, title, about })) },
-    { group: 'Simpler algorithms that fail', models: failing },
+    {
+      group: 'Specifications',
+      models: models.map(([root, title, description]) => ({ root, title, description })),
+    },
+    { group: 'Simpler algorithms that fail', models: failingModels },
   ];
 }

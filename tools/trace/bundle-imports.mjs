@@ -7,11 +7,11 @@ import { dirname, resolve } from 'node:path';
 const namespace = 'names';
 
 /** Returns a transform that rewrites these imports, both static and dynamic. It expects the output of `tsc`. */
-export function createImportRewriter({ onResolve, onLoad, find }) {
+export function createImportRewriter({ onResolve, onLoad, resolveImport }) {
   const cache = new Map();
 
   async function definingFiles(specifier, resolveDir) {
-    const { path } = await find(specifier, { kind: 'import-statement', resolveDir });
+    const { path } = await resolveImport(specifier, { kind: 'import-statement', resolveDir });
     if (!cache.has(path)) cache.set(path, exportsOf(path));
     return cache.get(path);
   }
@@ -50,13 +50,13 @@ export function createImportRewriter({ onResolve, onLoad, find }) {
 /** Maps each export of a file to the file that defines it. */
 function exportsOf(path) {
   const text = readFileSync(path, 'utf8');
-  const from = (file) => (file.startsWith('.') ? resolve(dirname(path), file) : file);
+  const resolveFile = (file) => (file.startsWith('.') ? resolve(dirname(path), file) : file);
   return new Map([
     ...Array.from(text.matchAll(/^export \* from '(.*)';$/gm), ([, file]) => [
-      ...exportsOf(from(file)),
+      ...exportsOf(resolveFile(file)),
     ]).flat(),
     ...Array.from(text.matchAll(/^export \{([^}]*)\} from '(.*)';$/gm), ([, names, file]) =>
-      splitNames(names).map((name) => [name, from(file)]),
+      splitNames(names).map((name) => [name, resolveFile(file)]),
     ).flat(),
     ...Array.from(text.matchAll(/^export (?:async )?(?:function\*?|class|const) (\w+)/gm), ([, name]) => [
       name,

@@ -14,7 +14,7 @@ export function createUrlRewriter({ workspace, bundle, entries, dependencies }) 
   const pattern = /new URL\((['"])(\.[^'"]+)\1, import\.meta\.url\)|import\.meta\.url/g;
 
   function urlOf(file) {
-    const [, folder, inPackage] = /^(.*?)\/((?:dist|library|src|package\.json)\b.*)$/.exec(
+    const [, folder, pathInPackage] = /^(.*?)\/((?:dist|library|src|package\.json)\b.*)$/.exec(
       relative(workspace, file),
     );
     if (join(workspace, folder) === import.meta.dirname) return ['import.meta.url', relative(bundle, file)];
@@ -24,14 +24,14 @@ export function createUrlRewriter({ workspace, bundle, entries, dependencies }) 
         `${file} uses import.meta.url: add ${name} to the dependencies of tools/trace/package.json`,
       );
     }
-    return [`import.meta.resolve('${name}/package.json')`, inPackage];
+    return [`import.meta.resolve('${name}/package.json')`, pathInPackage];
   }
 
   return (text, path) =>
-    text.replace(pattern, (_, __, to) => {
-      const file = to === undefined ? path : resolve(dirname(path), to);
+    text.replace(pattern, (_, __, target) => {
+      const file = target === undefined ? path : resolve(dirname(path), target);
       const name = names.get(file);
-      const [base, from] = name === undefined ? urlOf(file) : ['import.meta.url', `${name}.js`];
-      return `new URL('./${from}', ${base})${to === undefined ? '.href' : ''}`;
+      const [base, relativePath] = name === undefined ? urlOf(file) : ['import.meta.url', `${name}.js`];
+      return `new URL('./${relativePath}', ${base})${target === undefined ? '.href' : ''}`;
     });
 }

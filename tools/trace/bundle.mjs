@@ -47,8 +47,8 @@ const written = new Set(['synod.cjs', ...outputFiles.map(({ path }) => basename(
 for (const name of readdirSync(bundle)) if (!written.has(name)) rmSync(join(bundle, name));
 
 /** The esbuild hooks that resolve and load modules. */
-function setup({ onResolve, onLoad, resolve: find }) {
-  const rewriteImports = createImportRewriter({ onResolve, onLoad, find });
+function setup({ onResolve, onLoad, resolve: resolveImport }) {
+  const rewriteImports = createImportRewriter({ onResolve, onLoad, resolveImport });
   onResolve({ filter: /^[^./#]/ }, ({ path, importer, kind }) => {
     if (kind === 'entry-point' || path.startsWith('@synod/')) return undefined;
     const name = /^(?:@[^/]+\/)?[^/]+/.exec(path)[0];

@@ -4,13 +4,13 @@
 
 var version = process.versions.node.split('.').map(Number);
 if (version[0] > 20 || (version[0] === 20 && version[1] >= 19)) {
-  var ended = false;
+  var hasFinished = false;
   void import('./dist/bundle/main.js').then(function () {
-    return (ended = true);
+    return (hasFinished = true);
   });
   // Node detects an unsettled top-level `await` only in the entry module. In an imported module, it would exit with code 0.
   process.once('beforeExit', function () {
-    if (ended) return;
+    if (hasFinished) return;
     console.error('synod: internal error: the command exited without a result');
     process.exitCode = 2;
   });

@@ -6,22 +6,26 @@ import type { ActionTexts } from './views/code.js';
 /** A group of models in the specification menu. */
 export interface ModelGroup {
   readonly group: string;
-  readonly models: readonly { readonly root: string; readonly title: string; readonly about?: string }[];
+  readonly models: readonly {
+    readonly root: string;
+    readonly title: string;
+    readonly description?: string;
+  }[];
 }
 
 /** The data that `build.mjs` embeds in the page as JSON. */
 export interface BundledFiles {
   /** The .tla and .cfg files, keyed by file name. */
   readonly specs: { readonly [file: string]: string };
-  readonly offered: readonly ModelGroup[];
+  readonly modelGroups: readonly ModelGroup[];
   readonly actions: readonly ActionTexts[];
-  /** The example trace. */
-  readonly log: OpenedFile;
-  readonly judged: ValidatedTrace;
+  readonly exampleTrace: OpenedFile;
+  /** The result of validating the example trace. */
+  readonly exampleResult: ValidatedTrace;
 }
 
 /** Provides access to the embedded models and the example trace. */
-export class Bundled {
+export class BundledContent {
   readonly #files: BundledFiles;
 
   constructor(files: BundledFiles) {
@@ -29,13 +33,13 @@ export class Bundled {
   }
 
   get modelGroups(): readonly ModelGroup[] {
-    return this.#files.offered;
+    return this.#files.modelGroups;
   }
 
   /** The title and description of a model. The title of a user's model is its name. */
   modelInfo(root: string): ModelGroup['models'][number] {
-    const known = this.modelGroups.flatMap(({ models }) => models).find((model) => model.root === root);
-    return known ?? { root, title: root };
+    const info = this.modelGroups.flatMap(({ models }) => models).find((model) => model.root === root);
+    return info ?? { root, title: root };
   }
 
   source(root: string): ModelSource {
@@ -47,13 +51,12 @@ export class Bundled {
     return this.#files.actions;
   }
 
-  /** The example trace. */
   get exampleTrace(): OpenedFile {
-    return this.#files.log;
+    return this.#files.exampleTrace;
   }
 
   get exampleResult(): ValidatedTrace {
-    return this.#files.judged;
+    return this.#files.exampleResult;
   }
 
   /**
@@ -65,10 +68,10 @@ export class Bundled {
   sourceForFiles(files: readonly OpenedFile[]): ModelSource {
     const { specs } = this.#files;
     const { modules, cfgs, mapping, traces } = groupFiles(files);
-    const { root: ownRoot, cfg } = rootModule(modules, cfgs);
-    if (ownRoot !== undefined) {
-      const opened = Object.fromEntries(modules.map(({ name, text }) => [name, text]));
-      return { root: ownRoot, files: { ...specs, ...opened }, cfg: cfg?.text ?? '' };
+    const { root: userRoot, cfg } = rootModule(modules, cfgs);
+    if (userRoot !== undefined) {
+      const openedModules = Object.fromEntries(modules.map(({ name, text }) => [name, text]));
+      return { root: userRoot, files: { ...specs, ...openedModules }, cfg: cfg?.text ?? '' };
     }
     const cfgRoot = cfg?.name.replace(/\.cfg$/, '');
     if (cfg !== undefined && `${cfgRoot}.tla` in specs)
@@ -121,8 +124,8 @@ function cfgForTrace(
   trace: string,
 ): string {
   const ballots = [...trace.matchAll(/"(?:b|bal)"\s*:\s*(\d{1,4})\b/g)].map(([, ballot]) => Number(ballot));
-  const highest = ballots.reduce((a, b) => Math.max(a, b), 1);
-  const overrides = { Ballot: Array.from({ length: highest + 1 }, (_, ballot) => ballot), ...constants };
+  const maxBallot = ballots.reduce((a, b) => Math.max(a, b), 1);
+  const overrides = { Ballot: Array.from({ length: maxBallot + 1 }, (_, ballot) => ballot), ...constants };
   return Object.entries(overrides).reduce(
     (cfg, [name, value]) =>
       cfg.replace(

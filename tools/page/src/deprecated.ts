@@ -6,3 +6,7 @@ export type {
   /** @deprecated Renamed to `ValidatedTrace`. */
   ValidatedTrace as JudgedLog,
 } from './types.js';
+export {
+  /** @deprecated Renamed to `toValidatedTrace`. */
+  toValidatedTrace as judgedLog,
+} from './worker/validate-trace.js';

@@ -5,13 +5,13 @@
  */
 
 import { readFileSync } from 'node:fs';
-import { visible } from '@synod/conformance/text';
+import { escapeInvisible } from '@synod/conformance/text';
 import type { BundledFiles } from './bundled-files.js';
 import type { PageContent } from './types.js';
 
 export * from './deprecated.js';
 export type { ModelSource, PageContent, TraceStep, ValidatedTrace, Violation } from './types.js';
-export { judgedLog, withLoggedLine } from './worker/validate-trace.js';
+export { toValidatedTrace, withLoggedLine } from './worker/validate-trace.js';
 
 /**
  * Returns the web UI as one self-contained HTML document.
@@ -21,11 +21,15 @@ export { judgedLog, withLoggedLine } from './worker/validate-trace.js';
 export function pageText(content?: PageContent): string {
   const page = readFileSync(new URL('./page.html', import.meta.url), 'utf8');
   if (content === undefined) return page;
+  const { judged: results, coverage, ...rest } = content;
   // Escape invisible characters in data that comes from traces. File contents stay unchanged.
-  const { judged, coverage, ...rest } = content;
+  const escaped = escapeInvisible({ judged: results, coverage });
   // Escape `<`, so that the data cannot close the script element.
-  const data = JSON.stringify({ ...rest, ...visible({ judged, coverage }) }).replaceAll('<', '\\u003c');
-  return page.replace('<body>', () => `<body>\n<script type="application/json" id="given">${data}</script>`);
+  const data = JSON.stringify({ ...rest, ...escaped }).replaceAll('<', '\\u003c');
+  return page.replace(
+    '<body>',
+    () => `<body>\n<script type="application/json" id="content">${data}</script>`,
+  );
 }
 
 /** Returns the names of the models that are bundled with the page. */

@@ -1,5 +1,6 @@
 /** The lists in which the up and down arrows move the focus between buttons. */
-const listSelector = '.run, .choices, .story, .refusals, .board, .network, .elsewhere, .index, .reach';
+const listSelector =
+  '.run, .choices, .story, .disabled-steps, .board, .network, .message-list, .index, .valence-graph';
 
 /**
  * Handles a key press: left and right step through the current view, up and down move within a list. Returns whether

@@ -1,7 +1,7 @@
 import { readLogSchedule, readSchedule } from '@synod/simulator';
 import { type JSX, render } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { Bundled, type BundledFiles } from './bundled-files.js';
+import { BundledContent, type BundledFiles } from './bundled-files.js';
 import { ErrorBoundary, ErrorMessage } from './components/common.js';
 import { OpenFiles, readFiles } from './components/files.js';
 import { handleKey } from './keyboard.js';
@@ -21,9 +21,9 @@ function readEmbeddedJson(id: string): unknown {
   return JSON.parse(document.getElementById(id)?.textContent ?? 'null');
 }
 
-const bundled = new Bundled(readEmbeddedJson('files') as BundledFiles);
+const bundled = new BundledContent(readEmbeddedJson('files') as BundledFiles);
 /** The content that a command has embedded in the page. */
-const content = (readEmbeddedJson('given') ?? {}) as PageContent;
+const content = (readEmbeddedJson('content') ?? {}) as PageContent;
 
 /** The views in the navigation bar. A command's report comes first. */
 const views = {
@@ -41,9 +41,9 @@ type ViewName = keyof typeof views | 'start';
 if (content.place !== undefined && location.hash === '') history.replaceState(null, '', `#${content.place}`);
 
 /** The view to show first, which depends on the embedded content. */
-function firstView({ coverage, judged, specification }: PageContent): ViewName {
+function firstView({ coverage, judged: results, specification }: PageContent): ViewName {
   if (coverage !== undefined) return 'coverage';
-  if (judged !== undefined) return 'logs';
+  if (results !== undefined) return 'logs';
   if (specification === undefined) return 'start';
   return specification.violation === undefined ? 'specification' : 'counterexample';
 }
@@ -52,8 +52,8 @@ const initialView = firstView(content);
 
 const initialTraces: TraceSelection =
   content.judged !== undefined
-    ? { judged: content.judged }
-    : { files: [bundled.exampleTrace], judged: [bundled.exampleResult] };
+    ? { results: content.judged }
+    : { files: [bundled.exampleTrace], results: [bundled.exampleResult] };
 
 /** Parses a URL fragment into a view and the route within it. */
 function parseRoute(hash: string): readonly [ViewName, readonly string[]] {
@@ -93,7 +93,7 @@ interface Scenarios {
 }
 
 interface ScenarioControls extends Scenarios {
-  readonly go: (next: Scenario | ((current: Scenario) => Scenario)) => void;
+  readonly setScenario: (next: Scenario | ((current: Scenario) => Scenario)) => void;
   /** Starts another simulation, and keeps the current one as `previous`. */
   readonly startScenario: (next: Scenario) => void;
 }
@@ -102,7 +102,7 @@ function useScenarios(): ScenarioControls {
   const [scenarios, setScenarios] = useState<Scenarios>({ cluster: newCluster, previous: undefined });
   return {
     ...scenarios,
-    go: (next) =>
+    setScenario: (next) =>
       setScenarios((current) => ({
         ...current,
         cluster: typeof next === 'function' ? next(current.cluster) : next,
@@ -128,7 +128,7 @@ function Page(): JSX.Element {
   const scenarios = useScenarios();
   const [specification, setSpecification] = useState(() => initialSpecification(view, route));
   const [traces, setTraces] = useState(initialTraces);
-  const go = (next: readonly string[]): void => {
+  const navigate = (next: readonly string[]): void => {
     updateUrl(view, next);
     setRoute([view, next]);
   };
@@ -155,34 +155,34 @@ function Page(): JSX.Element {
         <ErrorBoundary key={`${view} ${openCount}`}>
           {view === 'start' && <StartView result={bundled.exampleResult} />}
           {view === 'stories' && (
-            <StoriesView {...{ bundled, route, go, showCounterexample }} takeOver={openScenario} />
+            <StoriesView {...{ bundled, route, navigate, showCounterexample }} takeOver={openScenario} />
           )}
           {view === 'cluster' && <ClusterView {...scenarios} showCounterexample={showCounterexample} />}
           {view === 'specification' && (
             <SpecificationView
               {...{ bundled }}
-              place={specification}
+              viewState={specification}
               onPathChange={({ source, path }) => updateUrl(view, [source.root, ...path])}
-              go={setSpecification}
+              setViewState={setSpecification}
             />
           )}
-          {view === 'code' && <CodeView actions={bundled.actions} {...{ route, go }} />}
+          {view === 'code' && <CodeView actions={bundled.actions} {...{ route, navigate }} />}
           <CommandReport {...{ view, openSpecification }} />
           {view === 'logs' && <TracesView {...{ bundled, openSpecification }} selection={traces} />}
         </ErrorBoundary>
       </main>
-      <KeysDialog />
+      <ShortcutsDialog />
     </>
   );
 }
 
 interface FileTargets {
   readonly openScenario: (scenario: Scenario) => void;
-  readonly openSpecification: (place: SpecificationViewState) => void;
+  readonly openSpecification: (viewState: SpecificationViewState) => void;
   readonly setTraces: (selection: TraceSelection) => void;
 }
 
-/** Opens files in the view that suits them. `openCount` lets that view start afresh. */
+/** Opens files in the view that suits them. `openCount` changes each time, which resets that view's state. */
 function useFileOpener({ openScenario, openSpecification, setTraces }: FileTargets): {
   readonly open: (files: readonly OpenedFile[]) => void;
   readonly openError: string | undefined;
@@ -227,7 +227,7 @@ function CommandReport({
   if (view === 'counterexample' && specification?.violation !== undefined)
     return (
       <CounterexampleView
-        place={specification}
+        viewState={specification}
         violation={specification.violation}
         openSpecification={openSpecification}
       />
@@ -272,7 +272,7 @@ function NavigationBar({
 /** Returns a function that opens a behaviour of the model, or undefined if the model is not bundled. */
 function behaviourOpener(
   model: string,
-  openSpecification: (route: SpecificationViewState) => void,
+  openSpecification: (viewState: SpecificationViewState) => void,
 ): ((behaviour: readonly string[]) => void) | undefined {
   const source = bundled.source(model);
   return source.cfg === ''
@@ -307,10 +307,10 @@ function useWindowEvents(
  */
 function parseScenario(text: string): Scenario {
   const isLog = /^[^\n]*"log"/.test(text);
-  return isLog ? { of: 'log', ...readLogSchedule(text) } : { of: 'value', ...readSchedule(text) };
+  return isLog ? { kind: 'log', ...readLogSchedule(text) } : { kind: 'paxos', ...readSchedule(text) };
 }
 
-function KeysDialog(): JSX.Element {
+function ShortcutsDialog(): JSX.Element {
   return (
     <dialog aria-labelledby="keys">
       <h2 id="keys">Keyboard shortcuts</h2>
@@ -327,7 +327,7 @@ function KeysDialog(): JSX.Element {
         <dd>move to the next control</dd>
       </dl>
       <form method="dialog">
-        <button type="submit" class="do">
+        <button type="submit" class="btn">
           Close
         </button>
       </form>

@@ -73,7 +73,7 @@ export async function expectText(page: Page, text: string): Promise<void> {
 
 /** Waits for an enabled button or link with this text or ARIA label, and clicks it. */
 export async function press(page: Page, text: string): Promise<void> {
-  const clicked = (expected: string): boolean => {
+  const clickIfPresent = (expected: string): boolean => {
     const all = [...document.querySelectorAll<HTMLElement>('main button:enabled, nav a, nav button')];
     const match =
       all.find((element) => [element.getAttribute('aria-label'), element.innerText].includes(expected)) ??
@@ -81,7 +81,7 @@ export async function press(page: Page, text: string): Promise<void> {
     match?.click();
     return match !== undefined;
   };
-  await page.waitForFunction(clicked, { polling: 50 }, text).catch(() => {
+  await page.waitForFunction(clickIfPresent, { polling: 50 }, text).catch(() => {
     throw new Error(`button "${text}" not found`);
   });
 }

@@ -17,14 +17,14 @@ globalThis.answer = (async () => {
   const config = parseConfig('INIT Init NEXT Next');
   const { engine } = compileModel({ modules, root: 'Sets', config });
   const { distinct } = await exploreEngine(engine, { deadline: performance.now() + 1e7 });
-  const judged = async (second) => {
+  const validate = async (second) => {
     const chunks = ['{"trace":1,"spec":"Sets"}\n{"action":"Add","params":[2]}\n' + second + '\n'];
     return reportTrace(await readExecution({ file: 'log', chunks }), modulesModel(modules, 'Sets', config), ['log']);
   };
-  const right = await judged('{"action":"Add","params":[3]}');
-  const wrong = await judged('{"action":"Add","params":[1]}');
-  const bad = await judged('{"action":5}').catch((error) => error.message);
-  return [distinct, right.verdict, wrong.divergence.prefixes[0].next[0].conjuncts[0].text, bad];
+  const conforming = await validate('{"action":"Add","params":[3]}');
+  const diverging = await validate('{"action":"Add","params":[1]}');
+  const malformed = await validate('{"action":5}').catch((error) => error.message);
+  return [distinct, conforming.verdict, diverging.divergence.prefixes[0].next[0].conjuncts[0].text, malformed];
 })();
 `;
 
@@ -39,7 +39,7 @@ export const expected: readonly unknown[] = [
 /** Bundles the program and all exports of the entry points, with no option other than the browser platform. */
 export async function bundleProgram(entryPoints: readonly string[] = []): Promise<string> {
   const contents =
-    program + entryPoints.map((entry, at) => `export * as all${at} from '${entry}';`).join('\n');
+    program + entryPoints.map((entry, index) => `export * as all${index} from '${entry}';`).join('\n');
   const { outputFiles } = await build({
     stdin: { contents, resolveDir: import.meta.dirname },
     bundle: true,

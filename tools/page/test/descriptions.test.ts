@@ -38,20 +38,18 @@ it('explains a broken promise, and points to the promise and to the vote that br
   expect(explanation?.text).toBe('a2 voted in ballot 0 after it had promised ballot 1.');
   const rows = traceRows(result, explanation);
   const diverging = rows[result.allowed];
-  expect([diverging?.number, diverging?.description, rows[diverging?.brokenBy ?? 0]?.number]).toEqual([
-    10,
-    'a2 votes for v1 in ballot 0',
-    8,
-  ]);
-  expect(rows.slice(result.allowed + 1).map(({ marker }) => marker)).toEqual(['unread', 'unread']);
+  expect([diverging?.number, diverging?.description, rows[diverging?.brokenPromiseRow ?? 0]?.number]).toEqual(
+    [10, 'a2 votes for v1 in ballot 0', 8],
+  );
+  expect(rows.slice(result.allowed + 1).map(({ marker }) => marker)).toEqual(['unchecked', 'unchecked']);
 });
 
 /**
  * Lays out a trace with its folds closed. `visible` has the line number of each row, and the negated length of each
  * fold.
  */
-async function folded(text: string, from: Parameters<typeof validateTraceFiles>[1]) {
-  const result = await validateTraceFiles([{ name: 'log', bytes: Buffer.from(text) }], from);
+async function layOutFolded(text: string, modelSource: Parameters<typeof validateTraceFiles>[1]) {
+  const result = await validateTraceFiles([{ name: 'log', bytes: Buffer.from(text) }], modelSource);
   const { divergence } = result.report;
   const rows = traceRows(
     result,
@@ -59,14 +57,16 @@ async function folded(text: string, from: Parameters<typeof validateTraceFiles>[
   );
   const { items } = layOutRun(rows.length, traceFolds(result, rows), [], result.allowed);
   return {
-    log: result,
+    result,
     rows,
-    seen: items.map((item) => (typeof item === 'number' ? rows[item]?.number : item.first - item.last - 1)),
+    visible: items.map((item) =>
+      typeof item === 'number' ? rows[item]?.number : item.first - item.last - 1,
+    ),
   };
 }
 
 it('folds a long trace, except for the proposal that the vote read and the promise that it breaks', async () => {
-  const { rows, seen: visible } = await folded(longForgottenPromise(), source('MCPaxosTiny'));
+  const { rows, visible } = await layOutFolded(longForgottenPromise(), source('MCPaxosTiny'));
   expect(visible).toEqual([
     -1803, 1805, -1802, 3608, -1195, 4804, 4805, 4806, 4807, 4808, 4809, 4810, 4811, 4812, -1800,
   ]);
@@ -74,18 +74,22 @@ it('folds a long trace, except for the proposal that the vote read and the promi
     'ballot 0 proposes v1',
     'a2 promises ballot 1',
   ]);
-  expect([rows[4808]?.reads, rows[4808]?.brokenBy]).toEqual([[1803], 3606]);
+  expect([rows[4808]?.reads, rows[4808]?.brokenPromiseRow]).toEqual([[1803], 3606]);
 });
 
 it('keeps the cause of a divergence visible for any specification, and omits states that were not retained', async () => {
-  const { 'log.ndjson': text = '', ...own } = doors(2000);
-  const { log: result, seen: visible } = await folded(text, {
+  const { 'log.ndjson': text = '', ...specFiles } = doors(2000);
+  const { result, visible } = await layOutFolded(text, {
     root: 'Doors',
-    files: own,
-    cfg: own['Doors.cfg'] ?? '',
+    files: specFiles,
+    cfg: specFiles['Doors.cfg'] ?? '',
   });
   expect(visible.slice(0, 4)).toEqual([-20, 22, -1963, 1986]);
-  expect([21, 1000, 1990].map((at) => stateAfter(result, at)?.['x'])).toEqual(['20', undefined, '1988']);
+  expect([21, 1000, 1990].map((position) => stateAfter(result, position)?.['x'])).toEqual([
+    '20',
+    undefined,
+    '1988',
+  ]);
 });
 
 it('reports that a trace is allowed only if it conforms', async () => {
@@ -109,15 +113,15 @@ it('finds a shortest counterexample, and lists enabled and disabled steps', asyn
   const { outcome, labels = [], isComplete } = session.findCounterexample();
   expect([outcome, labels.length, isComplete]).toEqual(['No value can ever be decided', 4, true]);
   const paxos = await ModelSession.open(source('MCPaxosTiny'));
-  const [start] = paxos.opened.initial;
+  const [start] = paxos.info.initial;
   const { next } = paxos.inspect(start?.to ?? 0);
   expect(next.map(({ label, state }) => describeStep(label, state).description)).toEqual([
     'ballot 0 starts',
     'ballot 1 starts',
   ]);
-  const [refused] = paxos.disabledSteps(start?.to ?? 0);
-  expect(refused?.conditions[0]?.text).toBe('\\E m \\in msgs');
-  expect(explainDisabledStep(refused?.label ?? '', start?.state ?? {})).toBe('a1 has no ballot to promise');
+  const [disabled] = paxos.disabledSteps(start?.to ?? 0);
+  expect(disabled?.conditions[0]?.text).toBe('\\E m \\in msgs');
+  expect(explainDisabledStep(disabled?.label ?? '', start?.state ?? {})).toBe('a1 has no ballot to promise');
 });
 
 it('replays a schedule in a simulated cluster', () => {

@@ -63,16 +63,16 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'Agreement is violated.');
     // The graph also labels the remaining value with text.
     await press(page, 'Reset');
-    await page.waitForSelector('.reach text');
+    await page.waitForSelector('.valence-graph text');
   });
 
   it('reports an error in a user specification with its line', async () => {
     const { page } = await open(browser, '#specification');
     await drop(page, {
-      'Own.tla': "---- MODULE Own ----\nVARIABLE x\nInit == x = 0\nNext == y' = 1\n====",
-      'Own.cfg': 'INIT Init NEXT Next',
+      'User.tla': "---- MODULE User ----\nVARIABLE x\nInit == x = 0\nNext == y' = 1\n====",
+      'User.cfg': 'INIT Init NEXT Next',
     });
-    await expectText(page, 'Own.tla:4');
+    await expectText(page, 'User.tla:4');
   });
 
   it('reports a link with a step that is not enabled', async () => {
@@ -93,7 +93,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     const folder = mkdtempSync(join(tmpdir(), 'synod-page-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const broken = join(folder, 'broken.html');
-    const content = '<script type="application/json" id="given">{"judged":[{}]}</script>';
+    const content = '<script type="application/json" id="content">{"judged":[{}]}</script>';
     writeFileSync(broken, readFileSync(file, 'utf8').replace('<body>', `<body>${content}`));
     const { page } = await open(browser, '', broken);
     await expectText(page, 'This view cannot be shown');
@@ -104,8 +104,8 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
   it('applies edits to one file after another', async () => {
     const { page } = await open(browser, '');
     await drop(page, {
-      'Own.tla': "---- MODULE Own ----\nCONSTANT N\nVARIABLE x\nInit == x = N\nNext == x' = x\n====",
-      'Own.cfg': 'INIT Init NEXT Next CONSTANT N = 1',
+      'User.tla': "---- MODULE User ----\nCONSTANT N\nVARIABLE x\nInit == x = N\nNext == x' = x\n====",
+      'User.cfg': 'INIT Init NEXT Next CONSTANT N = 1',
     });
     await expectText(page, 'No enabled step changes the state.');
     await press(page, 'Edit');
@@ -115,11 +115,11 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
       await page.keyboard.press('End');
       await page.keyboard.type(text);
     };
-    await type('Own.tla', 2, ' \\/ x = 0');
+    await type('User.tla', 2, ' \\/ x = 0');
     await expectText(page, 'Other initial states');
-    await type('Own.cfg', 0, '7');
+    await type('User.cfg', 0, '7');
     await page.waitForFunction(() =>
-      /17/.test(document.querySelector<HTMLElement>('.three')?.innerText ?? ''),
+      /17/.test(document.querySelector<HTMLElement>('.three-columns')?.innerText ?? ''),
     );
     await expectText(page, 'Other initial states');
   });
@@ -217,7 +217,9 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     const { page } = await open(browser, '#specification');
     // The graph renders last, and adds the last tab stop.
     await expectText(page, 'up to three steps ahead');
-    expect(await page.$$eval('.reach a', (all) => all.filter((link) => link.tabIndex === 0).length)).toBe(1);
+    expect(
+      await page.$$eval('.valence-graph a', (all) => all.filter((link) => link.tabIndex === 0).length),
+    ).toBe(1);
     const focused = (): Promise<string> =>
       page.evaluate(() => document.querySelector<HTMLElement>('button:focus')?.innerText ?? '');
     for (let count = 0; count < 40 && !(await focused()).includes('ballot 0 starts'); count++)

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
-import { Bundled, type BundledFiles } from '../src/bundled-files.js';
+import { BundledContent, type BundledFiles } from '../src/bundled-files.js';
 import { traceRows } from '../src/describe/trace.js';
 import { groupFiles } from '../src/opened-files.js';
 import type {
@@ -16,14 +16,16 @@ import type {
   Violation,
 } from '../src/types.js';
 import { CounterexampleView } from '../src/views/counterexample.js';
-import { SteppedView } from '../src/views/specification.js';
+import { ExplorerView } from '../src/views/specification.js';
 import { StoriesView } from '../src/views/stories.js';
 import { TracesView } from '../src/views/traces.js';
 import { ModelSession } from '../src/worker/model-session.js';
 import { validateTraceFiles } from '../src/worker/validate-trace.js';
 
 const page = readFileSync(join(import.meta.dirname, '../dist/page.html'), 'utf8');
-const bundled = new Bundled(JSON.parse(/id="files">(.*?)<\/script>/s.exec(page)?.[1] ?? '') as BundledFiles);
+const bundled = new BundledContent(
+  JSON.parse(/id="files">(.*?)<\/script>/s.exec(page)?.[1] ?? '') as BundledFiles,
+);
 const ignore = (): void => {};
 
 const filesOf = (texts: { readonly [name: string]: string }): OpenedFile[] =>
@@ -33,19 +35,19 @@ const ndjson = (...lines: readonly unknown[]): string =>
 const headingOf = (html: string): string | undefined => /<h1[^>]*>(.*?)<\/h1>/s.exec(html)?.[1];
 /** The numbers of the rows that are drawn in red. */
 const redRows = (html: string): number[] =>
-  [...html.matchAll(/<li class="no".*?class="number">(\d+)/gs)].map(([, number]) => Number(number));
+  [...html.matchAll(/<li class="failing".*?class="number">(\d+)/gs)].map(([, number]) => Number(number));
 
 /** Validates files as the page does when they are opened, and renders the result. */
 async function open(texts: {
   readonly [name: string]: string;
-}): Promise<{ html: string; judged: ValidatedTrace }> {
+}): Promise<{ html: string; result: ValidatedTrace }> {
   const files = filesOf(texts);
   const { traces, mapping } = groupFiles(files);
   const bytes = traces.map(({ name, text }) => ({ name, bytes: Buffer.from(text) }));
-  const judged = await validateTraceFiles(bytes, bundled.sourceForFiles(files), { mapping });
+  const result = await validateTraceFiles(bytes, bundled.sourceForFiles(files), { mapping });
   return {
-    judged,
-    html: render(h(TracesView, { bundled, selection: { judged: [judged] }, openSpecification: ignore })),
+    result,
+    html: render(h(TracesView, { bundled, selection: { results: [result] }, openSpecification: ignore })),
   };
 }
 
@@ -64,7 +66,7 @@ const sit = (u: string, process?: string) => ({ action: 'Sit', params: { u }, pr
 const deskTrace = (...events: readonly unknown[]): string => ndjson({ trace: 1, spec: 'Desk' }, ...events);
 
 describe('generated specifications and traces', () => {
-  const awkward = fc.oneof(
+  const awkwardNames = fc.oneof(
     fc.constantFrom(
       'node-1',
       'host:80',
@@ -84,7 +86,7 @@ describe('generated specifications and traces', () => {
     fc.string(),
   );
   const cases = fc.record({
-    names: fc.uniqueArray(awkward, { minLength: 2, maxLength: 3 }),
+    names: fc.uniqueArray(awkwardNames, { minLength: 2, maxLength: 3 }),
     // The page treats the names of Paxos specially, so another specification that uses them must still work.
     action: fc.constantFrom('Take', 'Phase1a', 'Phase1b', 'Phase2a', 'Phase2b', 'VoteFor'),
     count: fc.constantFrom('count', 'maxBal'),
@@ -100,43 +102,46 @@ describe('generated specifications and traces', () => {
     diverges: fc.boolean(),
   });
 
-  it('are shown with the right verdict, and can be stepped through', async () => {
+  it('are shown with the correct verdict, and can be stepped through', async () => {
     const property = fc.asyncProperty(
       cases,
       async ({ names, action, count, log, entry, hasProcesses, diverges }) => {
         const files = {
-          'Own.tla': `---- MODULE Own ----
+          'User.tla': `---- MODULE User ----
 Node == {${names.map((name) => key(name)).join(', ')}}
 VARIABLES ${count}, ${log}
 Init == ${count} = [n \\in Node |-> 0] /\\ ${log} = {}
 ${action}(n) == ${count}[n] = 0 /\\ ${count}' = [${count} EXCEPT ![n] = 2000000000] /\\ ${log}' = ${log} \\cup {${entry}}
 Next == \\E n \\in Node : ${action}(n)
 ====`,
-          'Own.cfg': 'INIT Init NEXT Next',
+          'User.cfg': 'INIT Init NEXT Next',
         };
         const events = [...names, ...(diverges ? names.slice(0, 1) : [])].map((n) => ({
           action,
           params: { n },
           ...(hasProcesses && { process: `on ${n}` }),
         }));
-        const { html, judged } = await open({
+        const { html, result } = await open({
           ...files,
-          'run.ndjson': ndjson({ trace: 1, spec: 'Own' }, ...events),
+          'run.ndjson': ndjson({ trace: 1, spec: 'User' }, ...events),
         });
-        expect(judged.report.verdict, judged.report.reason).toBe(diverges ? 'diverges' : 'conforms');
+        expect(result.report.verdict, result.report.reason).toBe(diverges ? 'diverges' : 'conforms');
         expect(redRows(html)).toEqual(diverges ? [events.length + 1] : []);
 
         const session = await ModelSession.open(bundled.sourceForFiles(filesOf(files)));
-        const { opened } = session;
-        const run = [...opened.initial, ...session.inspect(0).next.slice(0, 1)];
+        const openedModel = session.info;
+        const run = [...openedModel.initial, ...session.inspect(0).next.slice(0, 1)];
         const state = run[1] as EnabledStep;
         const details = { ...session.inspect(state.to), disabled: session.disabledSteps(state.to) };
-        const controls = { go: ignore, take: ignore, replay: ignore, search: ignore };
+        const controls = { goTo: ignore, takeStep: ignore, replay: ignore, search: ignore };
         const idle = { problem: undefined, searchResult: undefined, activity: undefined };
-        const stepped = render(
-          h(SteppedView, { state, stepped: { opened, run, at: 1, details, ...controls, ...idle } }),
+        const explorerHtml = render(
+          h(ExplorerView, {
+            state,
+            explorer: { openedModel, run, position: 1, details, ...controls, ...idle },
+          }),
         );
-        expect(stepped.match(/<details/g)).toHaveLength(1);
+        expect(explorerHtml.match(/<details/g)).toHaveLength(1);
       },
     );
     await fc.assert(property, { seed: 44, numRuns: 60 });
@@ -162,7 +167,7 @@ describe('a trace', () => {
 
   it('has a lane for each of its processes, and none without them', async () => {
     const lanes = async (...events: readonly unknown[]) =>
-      traceRows((await open({ ...deskFiles, 'run.ndjson': deskTrace(...events) })).judged, undefined).map(
+      traceRows((await open({ ...deskFiles, 'run.ndjson': deskTrace(...events) })).result, undefined).map(
         ({ lane }) => lane,
       );
     expect(await lanes(sit('node-1', 'front'), sit('node-2', 'back'))).toEqual(['front', 'back']);
@@ -175,7 +180,7 @@ describe('a trace', () => {
     expect([headingOf(html), redRows(html)]).toEqual(['Empty is violated at line 2.', [2]]);
   });
 
-  it('is blamed on the message that fits the logged state', async () => {
+  it('has its divergence explained with the message that matches the logged state', async () => {
     const { html } = await open({
       'Relay.tla': `---- MODULE Relay ----
 EXTENDS Integers
@@ -240,14 +245,14 @@ describe('opened files', () => {
 });
 
 describe('a counterexample', () => {
-  const place: SpecificationViewState = {
+  const viewState: SpecificationViewState = {
     source: { root: 'Wait', files: {}, cfg: '' },
     path: ['', 'Ask', 'Retry'],
     states: [{ pc: '"idle"' }, { pc: '"wait"' }, { pc: '"backoff"' }],
   };
   const show = (overrides: Partial<Violation>): string => {
     const violation = { headline: 'Served is violated.', conditions: [], reasons: [], ...overrides };
-    return render(h(CounterexampleView, { place, violation, openSpecification: ignore }));
+    return render(h(CounterexampleView, { viewState, violation, openSpecification: ignore }));
   };
 
   it('marks its last step', () => {
@@ -269,7 +274,9 @@ describe('a counterexample', () => {
 
 it('the lessons start with one proposer, and end with two chosen values', () => {
   const show = (...route: string[]): string =>
-    render(h(StoriesView, { route, bundled, go: ignore, takeOver: ignore, showCounterexample: ignore }));
+    render(
+      h(StoriesView, { route, bundled, navigate: ignore, takeOver: ignore, showCounterexample: ignore }),
+    );
   expect(show().match(/class="node proposer/g)).toHaveLength(1);
   expect(show('two-proposers', '999')).not.toContain('Agreement is violated');
   expect(show('forgotten-promise', '999')).toContain('A and B are both chosen');

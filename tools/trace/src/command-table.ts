@@ -10,7 +10,7 @@ export const summaries = {
     history: 'check client histories for linearizability',
     drive: 'run model-based tests against a program',
     generate: 'generate test cases from a specification',
-    coverage: 'measure how much of a specification traces cover',
+    coverage: 'measure the coverage of a specification by traces',
     types: 'generate TypeScript types from a specification',
     export: 'export a state graph with TLC (requires Java)',
     graph: 'convert a TLC state graph, or print its statistics',

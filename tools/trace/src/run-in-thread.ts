@@ -7,7 +7,7 @@ export interface ThreadData {
   readonly ackCount: Int32Array;
 }
 
-/** A message from the command thread: add or remove a signal listener, or note that a JSON result was printed. */
+/** A message from the command thread: add or remove a signal listener, or report that a JSON result was printed. */
 export type ThreadMessage =
   | { readonly type: 'listen' | 'ignore'; readonly signal: NodeJS.Signals }
   | { readonly type: 'printed' };
@@ -28,14 +28,14 @@ export function runInThread(): Promise<number> {
     stderr: true,
   });
   const forward = (signal: NodeJS.Signals): void => thread.postMessage(signal);
-  let isPrinted = false;
+  let hasPrintedJson = false;
   let failure: { readonly error: unknown } | undefined;
   const acknowledge = (): void => {
     Atomics.add(ackCount, 0, 1);
     Atomics.notify(ackCount, 0);
   };
   thread.on('message', (message: ThreadMessage) => {
-    if (message.type === 'printed') isPrinted = true;
+    if (message.type === 'printed') hasPrintedJson = true;
     else if (message.type === 'listen') {
       process.on(message.signal, forward);
       acknowledge();
@@ -59,7 +59,7 @@ export function runInThread(): Promise<number> {
       if (failure === undefined) return resolve(exitCode);
       const { error } = failure;
       import('./terminal/report-failure.js').then(
-        ({ reportFailure }) => resolve(reportFailure(error, isPrinted)),
+        ({ reportFailure }) => resolve(reportFailure(error, hasPrintedJson)),
         reject,
       );
     });

@@ -16,12 +16,12 @@ export async function run(onPrint?: () => void): Promise<void> {
     console.error(`synod: cannot write to standard output: ${error.message}`);
     process.exit(2);
   });
-  let isPrinted = false;
+  let hasPrintedJson = false;
   if (hasJsonFlag(process.argv.slice(2))) {
     const write = stdout.write.bind(stdout);
     stdout.write = ((...writeArgs: Parameters<typeof write>) => {
-      if (!isPrinted) onPrint?.();
-      isPrinted = true;
+      if (!hasPrintedJson) onPrint?.();
+      hasPrintedJson = true;
       return write(...writeArgs);
     }) as typeof write;
   }
@@ -41,7 +41,7 @@ export async function run(onPrint?: () => void): Promise<void> {
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return;
     const { reportFailure } = await import('./terminal/report-failure.js');
-    process.exitCode = reportFailure(error, isPrinted);
+    process.exitCode = reportFailure(error, hasPrintedJson);
   }
 }
 

@@ -32,15 +32,17 @@ interface BoardProps {
 /** More ballots than this do not fit side by side. */
 const maxColumns = 6;
 
-const ascending = (all: Iterable<number>): number[] => [...new Set(all)].toSorted((a, b) => a - b);
+const ascending = (numbers: Iterable<number>): number[] => [...new Set(numbers)].toSorted((a, b) => a - b);
 
 /** The ballots to draw: all of them if they fit, and otherwise the last ones in use. */
 function ballotColumns({ board, ballots, illegalVote }: BoardProps): readonly number[] {
   if (ballots <= maxColumns && (illegalVote?.ballot ?? 0) < ballots)
     return Array.from({ length: ballots }, (_, ballot) => ballot);
-  const used = ascending([...board.started, ...board.promised.values()]).filter((ballot) => ballot >= 0);
+  const usedBallots = ascending([...board.started, ...board.promised.values()]).filter(
+    (ballot) => ballot >= 0,
+  );
   return ascending(
-    illegalVote ? [illegalVote.ballot, ...used.slice(1 - maxColumns)] : used.slice(-maxColumns),
+    illegalVote ? [illegalVote.ballot, ...usedBallots.slice(1 - maxColumns)] : usedBallots.slice(-maxColumns),
   );
 }
 
@@ -60,7 +62,7 @@ export function BoardPicture(props: BoardProps): JSX.Element {
       <BallotHeader {...props} columns={columns} />
       {board.acceptors.map((acceptor) => (
         <div class="board-row" key={acceptor}>
-          <span class="who" title={acceptor}>
+          <span class="row-label" title={acceptor}>
             {acceptor}
           </span>
           <AcceptorTrack {...props} {...{ acceptor, columns }} />
@@ -73,11 +75,11 @@ export function BoardPicture(props: BoardProps): JSX.Element {
 /** The header row: ballot numbers, in bold once started, with their proposed values. */
 function BallotHeader({ board: { started, proposed }, values, columns }: TrackProps): JSX.Element {
   return (
-    <div class="board-row heads">
-      <span class="who">ballot</span>
+    <div class="board-row header-row">
+      <span class="row-label">ballot</span>
       <span class="track">
         {columns.map((ballot) => (
-          <span key={ballot} class={started.has(ballot) ? 'begun' : ''}>
+          <span key={ballot} class={started.has(ballot) ? 'started' : ''}>
             {ballot}
             {proposed.has(ballot) && <ValueMark value={proposed.get(ballot) ?? ''} values={values} ring />}
           </span>
@@ -92,24 +94,25 @@ function AcceptorTrack(props: TrackProps & { readonly acceptor: string }): JSX.E
   const { board, acceptor, values, illegalVote, columns } = props;
   const { promised, votes, chosen } = board;
   const promise = promised.get(acceptor) ?? -1;
-  const columnStyle = (ballot: number): string => `--at: ${columns.filter((other) => other < ballot).length}`;
+  const columnStyle = (ballot: number): string =>
+    `--column: ${columns.filter((other) => other < ballot).length}`;
   return (
     <span class="track">
       {[...chosen]
         .filter(([ballot]) => columns.includes(ballot))
         .map(([ballot, value]) => (
-          <span key={ballot} class={`won ${colourClass(value, values)}`} style={columnStyle(ballot)} />
+          <span key={ballot} class={`chosen ${colourClass(value, values)}`} style={columnStyle(ballot)} />
         ))}
-      <span class={promise < 0 ? 'closed none' : 'closed'} style={columnStyle(promise)} />
+      <span class={promise < 0 ? 'promised none' : 'promised'} style={columnStyle(promise)} />
       {votes
         .filter((vote) => vote.acceptor === acceptor && columns.includes(vote.ballot))
         .map(({ ballot, value }) => (
-          <span class="place" style={columnStyle(ballot)} key={`${ballot} ${value}`}>
+          <span class="cell" style={columnStyle(ballot)} key={`${ballot} ${value}`}>
             <ValueMark value={value} values={values} />
           </span>
         ))}
       {illegalVote?.acceptor === acceptor && (
-        <span class="place tried" style={columnStyle(illegalVote.ballot)}>
+        <span class="cell illegal" style={columnStyle(illegalVote.ballot)}>
           <span class="mark">{illegalVote.value}</span>×
         </span>
       )}

@@ -11,7 +11,7 @@ export function Panel(props: {
   children: ComponentChildren;
 }): JSX.Element {
   return (
-    <section class="part">
+    <section class="panel">
       <h2>
         {props.title} <small>{props.aside}</small>
       </h2>
@@ -24,38 +24,48 @@ export function Panel(props: {
 export function ViewHeader(props: {
   headline: string;
   isViolation?: boolean;
-  about?: ComponentChildren;
+  description?: ComponentChildren;
   children?: ComponentChildren;
 }): JSX.Element {
   return (
-    <header class="head">
+    <header class="view-header">
       <div>
-        <h1 class={props.isViolation === true ? 'wrong' : ''}>{props.headline}</h1>
-        {props.about !== undefined && <p>{props.about}</p>}
+        <h1 class={props.isViolation === true ? 'violation' : ''}>{props.headline}</h1>
+        {props.description !== undefined && <p>{props.description}</p>}
       </div>
-      <div class="tools">{props.children}</div>
+      <div class="toolbar">{props.children}</div>
     </header>
   );
 }
 
 interface StepperProps {
-  readonly at: number;
-  readonly of: number;
-  /** Describes the current position. Defaults to "`at` of `of`". */
-  readonly position?: string;
-  readonly go: (at: number) => void;
+  readonly position: number;
+  readonly lastPosition: number;
+  /** Describes the current position. Defaults to "`position` of `lastPosition`". */
+  readonly label?: string;
+  readonly goTo: (position: number) => void;
 }
 
 /** Buttons that step through a run. The arrow keys click them. */
 export function Stepper(props: StepperProps): JSX.Element {
-  const { at, of, position = `${at} of ${of}`, go } = props;
+  const { position, lastPosition, label = `${position} of ${lastPosition}`, goTo } = props;
   return (
     <span class="stepper">
-      <button type="button" aria-label="Previous step" disabled={at <= 0} onClick={() => go(at - 1)}>
+      <button
+        type="button"
+        aria-label="Previous step"
+        disabled={position <= 0}
+        onClick={() => goTo(position - 1)}
+      >
         ←
       </button>
-      {position}
-      <button type="button" aria-label="Next step" disabled={at >= of} onClick={() => go(at + 1)}>
+      {label}
+      <button
+        type="button"
+        aria-label="Next step"
+        disabled={position >= lastPosition}
+        onClick={() => goTo(position + 1)}
+      >
         →
       </button>
     </span>
@@ -74,24 +84,24 @@ export function ConditionLine({ condition }: { condition: Conjunct }): JSX.Eleme
   const [left, right] = sides;
   const isSplit =
     left !== undefined && right !== undefined && text.startsWith(left.text) && text.endsWith(right.text);
-  const between = isSplit ? text.slice(left.text.length, text.length - right.text.length) : '';
-  const pieces = isSplit ? [left, { text: between, value: '' }, right] : [{ text, value: '' }];
-  const bound = Object.entries(bindings).map(([name, value]) => `${name} = ${value}`);
+  const operator = isSplit ? text.slice(left.text.length, text.length - right.text.length) : '';
+  const parts = isSplit ? [left, { text: operator, value: '' }, right] : [{ text, value: '' }];
+  const bindingTexts = Object.entries(bindings).map(([name, value]) => `${name} = ${value}`);
   return (
     <div class="condition">
       <p>
-        {pieces.map((piece, index) => (
+        {parts.map((part, index) => (
           <span key={index}>
-            {piece.text}
-            {isShown(piece) && <b>{piece.value}</b>}
+            {part.text}
+            {isShown(part) && <b>{part.value}</b>}
           </span>
         ))}
       </p>
-      <p class="place">
+      <p class="location">
         {file}:{line}
       </p>
-      {!pieces.some(isShown) && (note !== undefined || bound.length > 0) && (
-        <p class="why">{note ?? bound.join(', ')}</p>
+      {!parts.some(isShown) && (note !== undefined || bindingTexts.length > 0) && (
+        <p class="note">{note ?? bindingTexts.join(', ')}</p>
       )}
     </div>
   );
@@ -108,7 +118,7 @@ export function ErrorBoundary({ children }: { children: ComponentChildren }): JS
 /** Shows that the worker is busy. */
 export function Progress({ children }: { children: ComponentChildren }): JSX.Element {
   return (
-    <p class="working" role="status">
+    <p class="busy" role="status">
       <progress /> {children}
     </p>
   );
@@ -119,7 +129,7 @@ export function ErrorMessage({ problem }: { problem: Problem }): JSX.Element {
   const { file, line, column, message } = problem;
   const location = [file, line, column].filter((part) => part !== undefined).join(':');
   return (
-    <p class="fault" role="alert">
+    <p class="error" role="alert">
       {location !== '' && <code>{location}</code>} {message}
     </p>
   );

@@ -5,7 +5,14 @@ import type {
   PrefixReport,
   TraceReport,
 } from '@synod/conformance/internal';
-import { cutText, kinds, placeText, shrunkTitle, suggestionText, traceText } from '@synod/conformance/text';
+import {
+  cutText,
+  mismatchLabels,
+  placeText,
+  shrunkTitle,
+  suggestionText,
+  traceText,
+} from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { ConditionLine, Panel } from './common.js';
@@ -19,7 +26,7 @@ interface DivergenceProps {
   readonly promiseRow: number | undefined;
   readonly loggedLine: string | undefined;
   readonly causes: readonly number[];
-  readonly go: (at: number) => void;
+  readonly goTo: (position: number) => void;
 }
 
 /** Helps the user diagnose the first step that the specification does not allow. */
@@ -30,19 +37,19 @@ export function DivergencePanels({
   promiseRow,
   causes,
   loggedLine,
-  go,
+  goTo,
 }: DivergenceProps): JSX.Element {
   const { first, suggestions = [], prefixes } = divergence;
   const enabled = (prefixes[0]?.enabled ?? []).toSorted((a, b) =>
     a.localeCompare(b, 'en', { numeric: true }),
   );
   return (
-    <div class="then">
+    <div class="next-column">
       <Panel title="What to check">
         <ol class="todo">
           {promiseRow !== undefined && (
             <li>
-              <button type="button" class="link" onClick={() => go(promiseRow + 1)}>
+              <button type="button" class="link" onClick={() => goTo(promiseRow + 1)}>
                 Line {rows[promiseRow]?.number}
               </button>
               , where {rows[promiseRow]?.description}. Did the implementation persist this promise? It must be
@@ -52,7 +59,7 @@ export function DivergencePanels({
           {promiseRow === undefined &&
             causes.map((rowIndex) => (
               <li key={rowIndex}>
-                <button type="button" class="link" onClick={() => go(rowIndex + 1)}>
+                <button type="button" class="link" onClick={() => goTo(rowIndex + 1)}>
                   Line {rows[rowIndex]?.number}
                 </button>{' '}
                 is the last step that changed a value that this step depends on: {rows[rowIndex]?.description}
@@ -84,7 +91,7 @@ export function DivergencePanels({
             </li>
           ))}
         </ul>
-        {enabled.length === 0 && <p class="quiet">No action is enabled.</p>}
+        {enabled.length === 0 && <p class="muted">No action is enabled.</p>}
       </Panel>
       <DivergenceDetails report={report} />
     </div>
@@ -102,14 +109,14 @@ function DivergenceDetails({ report }: { report: TraceReport }): JSX.Element | n
   if (divergence === undefined) return null;
   const { prefixes, prefixCount, shrunk, bound } = divergence;
   return (
-    <details class="part">
+    <details class="panel">
       <summary>Full divergence report</summary>
       {bound !== undefined && <p>{bound}</p>}
       {prefixes.map((prefix, index) => (
         <PrefixDetails key={index} {...{ divergence, prefix }} isOpen={index === 0} />
       ))}
       {prefixCount > prefixes.length && (
-        <p class="quiet">and {thousands(prefixCount - prefixes.length)} more matching prefixes</p>
+        <p class="muted">and {thousands(prefixCount - prefixes.length)} more matching prefixes</p>
       )}
       {shrunk !== undefined && (
         <details>
@@ -137,7 +144,7 @@ function PrefixDetails({ divergence, prefix, isOpen }: PrefixProps): JSX.Element
         <MismatchDetails key={index} mismatch={mismatch} />
       ))}
       {stateCount > 1 && (
-        <p class="quiet small">{thousands(stateCount)} states match this prefix; one of them is shown.</p>
+        <p class="muted small">{thousands(stateCount)} states match this prefix; one of them is shown.</p>
       )}
     </details>
   );
@@ -148,8 +155,8 @@ function MismatchDetails({ mismatch }: { mismatch: MismatchReport }): JSX.Elemen
   return (
     <div class="mismatch">
       <p>
-        <b>{kinds[kind]}</b> {kind !== 'init' && <code>{event.text}</code>}{' '}
-        <span class="quiet">{placeText(event)}</span>
+        <b>{mismatchLabels[kind]}</b> {kind !== 'init' && <code>{event.text}</code>}{' '}
+        <span class="muted">{placeText(event)}</span>
       </p>
       <p>{message}</p>
       {conjuncts.map((condition, index) => (
@@ -174,7 +181,7 @@ function MismatchDetails({ mismatch }: { mismatch: MismatchReport }): JSX.Elemen
               {nearest.differences.map(({ path, trace, specification }) => (
                 <tr key={path}>
                   <th scope="row">{path}</th>
-                  <td class="wrong">{traceText(trace)}</td>
+                  <td class="violation">{traceText(trace)}</td>
                   <td>{specification ?? '(absent)'}</td>
                 </tr>
               ))}
@@ -182,7 +189,7 @@ function MismatchDetails({ mismatch }: { mismatch: MismatchReport }): JSX.Elemen
           </table>
         </div>
       )}
-      {possible.length > 0 && <p class="quiet small">Enabled: {possible.join(', ')}</p>}
+      {possible.length > 0 && <p class="muted small">Enabled: {possible.join(', ')}</p>}
     </div>
   );
 }

@@ -24,16 +24,16 @@ export function OpenFiles(props: {
   open: (files: readonly OpenedFile[]) => void;
 }): JSX.Element {
   return (
-    <label class="do file">
+    <label class="btn file">
       {props.label}
       <input
         type="file"
         multiple
         onChange={({ currentTarget }) => {
-          const read = readFiles(currentTarget.files ?? []);
+          const reading = readFiles(currentTarget.files ?? []);
           // Reset the input, so that the same file can be opened again.
           currentTarget.value = '';
-          void read.then(props.open);
+          void reading.then(props.open);
         }}
       />
     </label>

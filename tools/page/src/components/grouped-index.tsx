@@ -8,16 +8,16 @@ interface IndexProps {
     readonly entries: readonly { readonly name: string; readonly title: string }[];
   }[];
   readonly current: string;
-  readonly choose: (name: string) => void;
+  readonly onSelect: (name: string) => void;
 }
 
 /** A button that opens an index, with one column per group. */
-export function GroupedIndex({ label, groups, current, choose }: IndexProps): JSX.Element {
+export function GroupedIndex({ label, groups, current, onSelect }: IndexProps): JSX.Element {
   const id = useId();
   const panel = useRef<HTMLDivElement>(null);
   return (
     <>
-      <button type="button" class="do" popovertarget={id}>
+      <button type="button" class="btn" popovertarget={id}>
         {label}
       </button>
       <div class="index" id={id} ref={panel} popover="auto">
@@ -32,7 +32,7 @@ export function GroupedIndex({ label, groups, current, choose }: IndexProps): JS
                 aria-current={name === current ? 'true' : undefined}
                 onClick={() => {
                   panel.current?.hidePopover();
-                  choose(name);
+                  onSelect(name);
                 }}
               >
                 {title}

@@ -14,12 +14,12 @@ const tokenPatterns: { readonly [language in Language]: RegExp } = {
 
 /** Shows a line of source code with syntax highlighting. */
 export function Highlighted({ text, language }: { text: string; language: Language }): JSX.Element {
-  const pieces: (string | JSX.Element)[] = [];
+  const parts: (string | JSX.Element)[] = [];
   let end = 0;
   for (const { 0: token, index, groups = {} } of text.matchAll(tokenPatterns[language])) {
     const kind = Object.keys(groups).find((name) => groups[name] !== undefined);
-    pieces.push(text.slice(end, index), <span class={kind}>{token}</span>);
+    parts.push(text.slice(end, index), <span class={kind}>{token}</span>);
     end = index + token.length;
   }
-  return <>{[...pieces, text.slice(end)]}</>;
+  return <>{[...parts, text.slice(end)]}</>;
 }

@@ -15,27 +15,27 @@ import { MemberNetwork } from './member-network.js';
 
 interface LogStageProps {
   readonly scenario: LogScenario;
-  readonly go: (scenario: LogScenario) => void;
+  readonly setScenario: (scenario: LogScenario) => void;
 }
 
 /** Only the first messages, and the last slots and steps, are shown. */
 const [maxMessages, maxSlots, maxSteps] = [24, 12, 12];
 
 /** Draws a replicated-log cluster: one row per member with its slots and its store, then the in-flight messages. */
-export function LogStage({ scenario, go }: LogStageProps): JSX.Element {
+export function LogStage({ scenario, setScenario }: LogStageProps): JSX.Element {
   const world = useMemo(() => simulateLog(scenario), [scenario]);
   const [partitioned, setPartitioned] = useState<readonly string[]>([]);
-  const toggle = (node: string): void =>
+  const togglePartition = (node: string): void =>
     setPartitioned(
       partitioned.includes(node) ? partitioned.filter((member) => member !== node) : [...partitioned, node],
     );
   const board = toLogBoard(world);
   const shownSlots = board.slots.slice(-maxSlots);
-  const applyMoves = (...moves: readonly LogMove[]): void => go(withLogSyncs(scenario, ...moves));
+  const applyMoves = (...moves: readonly LogMove[]): void => setScenario(withLogSyncs(scenario, ...moves));
   return (
     <div class="log-stage">
-      <LogTools
-        {...{ scenario, go, applyMoves, partitioned }}
+      <LogToolbar
+        {...{ scenario, setScenario, applyMoves, partitioned }}
         leader={board.leader}
         isNetworkEmpty={world.network.flights.length === 0}
       />
@@ -55,7 +55,7 @@ export function LogStage({ scenario, go }: LogStageProps): JSX.Element {
             {scenario.cluster.acceptors.map((node) => (
               <MemberRow
                 key={node}
-                {...{ node, board, shownSlots, applyMoves, toggle }}
+                {...{ node, board, shownSlots, applyMoves, togglePartition }}
                 isPartitioned={partitioned.includes(node)}
                 isUp={world.node(node).up}
               />
@@ -71,28 +71,28 @@ export function LogStage({ scenario, go }: LogStageProps): JSX.Element {
 
 type ApplyMoves = (...moves: readonly LogMove[]) => void;
 
-interface ToolsProps extends LogStageProps {
+interface ToolbarProps extends LogStageProps {
   readonly leader: string | undefined;
   readonly isNetworkEmpty: boolean;
   readonly partitioned: readonly string[];
   readonly applyMoves: ApplyMoves;
 }
 
-function LogTools({
+function LogToolbar({
   scenario,
-  go,
+  setScenario,
   leader,
   isNetworkEmpty,
   partitioned,
   applyMoves,
-}: ToolsProps): JSX.Element {
+}: ToolbarProps): JSX.Element {
   const [command, setCommand] = useState('x=1');
   // The simulator identifies a command by its text, so each can be proposed only once.
   const isProposed = scenario.moves.some(
     (move) => move.move === 'propose' && move.commands.includes(command),
   );
   return (
-    <p class="tools">
+    <p class="toolbar">
       <input
         aria-label="Store command"
         value={command}
@@ -100,7 +100,7 @@ function LogTools({
       />
       <button
         type="button"
-        class="do"
+        class="btn"
         disabled={leader === undefined || isProposed}
         onClick={() =>
           leader !== undefined && applyMoves({ move: 'propose', node: leader, commands: [command] })
@@ -108,14 +108,14 @@ function LogTools({
       >
         {leader === undefined ? 'No leader yet' : isProposed ? 'Already submitted' : `Submit to ${leader}`}
       </button>
-      <button type="button" class="do" onClick={() => go(withTicks(scenario))}>
+      <button type="button" class="btn" onClick={() => setScenario(withTicks(scenario))}>
         Advance time
       </button>
       <button
         type="button"
-        class="do"
+        class="btn"
         disabled={isNetworkEmpty}
-        onClick={() => go(withAllDelivered(scenario, partitioned))}
+        onClick={() => setScenario(withAllDelivered(scenario, partitioned))}
       >
         Deliver all
       </button>
@@ -128,7 +128,7 @@ interface MemberProps {
   readonly isUp: boolean;
   readonly isPartitioned: boolean;
   /** Partitions the member, or heals the partition. */
-  readonly toggle: (node: string) => void;
+  readonly togglePartition: (node: string) => void;
   readonly board: LogBoard;
   readonly shownSlots: readonly number[];
   readonly applyMoves: ApplyMoves;
@@ -141,7 +141,7 @@ function MemberRow({
   board,
   shownSlots,
   applyMoves,
-  toggle,
+  togglePartition,
 }: MemberProps): JSX.Element {
   const store = [...(board.stores.get(node) ?? [])].map(([name, value]) => `${name}=${value}`);
   return (
@@ -155,7 +155,7 @@ function MemberRow({
         >
           {isUp ? 'crash' : 'restart'}
         </button>{' '}
-        <button type="button" class="link" aria-pressed={isPartitioned} onClick={() => toggle(node)}>
+        <button type="button" class="link" aria-pressed={isPartitioned} onClick={() => togglePartition(node)}>
           {isPartitioned ? 'rejoin' : 'isolate'}
         </button>
       </th>
@@ -185,20 +185,20 @@ function InFlightMessages({
   const { network } = world;
   const hiddenCount = network.flights.length - maxMessages;
   return (
-    <div class="elsewhere">
+    <div class="message-list">
       <h3>{network.flights.length === 0 ? 'No messages in flight' : 'Messages in flight'}</h3>
       {network.flights.slice(0, maxMessages).map((packet, index) => {
         const name = network.nameOf(packet);
         const { from, to, type, bal, slot } = name;
         const text = `${type}${bal === undefined ? '' : `, ballot ${bal}`}${slot === undefined ? '' : `, slot ${slot}`}`;
         const description = `${text} from ${from} to ${to}`;
-        const lose = (): void => applyMoves({ move: 'lose', ...name });
+        const drop = (): void => applyMoves({ move: 'lose', ...name });
         // Ignore the second click of a double click, because another message is under the pointer by then.
         return (
           <span
             class="token"
             key={index}
-            onKeyDown={({ key }) => ['Delete', 'Backspace'].includes(key) && lose()}
+            onKeyDown={({ key }) => ['Delete', 'Backspace'].includes(key) && drop()}
           >
             <button
               type="button"
@@ -220,7 +220,7 @@ function InFlightMessages({
             <button
               type="button"
               aria-label={`drop ${description}`}
-              onClick={({ detail }) => detail < 2 && lose()}
+              onClick={({ detail }) => detail < 2 && drop()}
             >
               ×
             </button>

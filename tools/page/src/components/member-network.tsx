@@ -29,7 +29,7 @@ export function MemberNetwork({ world, members, leader, partitioned }: NetworkPr
         .map(({ from, to }) => (
           <path
             key={`${from.name} ${to.name}`}
-            class={partitioned.includes(from.name) || partitioned.includes(to.name) ? 'cut' : ''}
+            class={partitioned.includes(from.name) || partitioned.includes(to.name) ? 'partitioned' : ''}
             d={`M${from.x} ${from.y}L${to.x} ${to.y}`}
           />
         ))}
@@ -44,7 +44,7 @@ export function MemberNetwork({ world, members, leader, partitioned }: NetworkPr
             key={`${from.name} ${to.name} ${types[0]}`}
             transform={`translate(${from.x + dx} ${from.y + dy})`}
           >
-            <g class="flight" style={`--from: ${-dx}px ${-dy}px`}>
+            <g class="in-flight" style={`--from: ${-dx}px ${-dy}px`}>
               <path d="M-7 -6L8 0L-7 6z" transform={`rotate(${(Math.atan2(dy, dx) * 180) / Math.PI})`} />
               <text y="-12">
                 {types[0]}

@@ -5,28 +5,28 @@ import type { StateDetails } from '../views/use-specification.js';
 import { ValueMark } from './board.js';
 import { ConditionLine, Panel, Progress } from './common.js';
 
-interface NextProps {
-  readonly at: EnabledStep;
+interface NextStepsProps {
+  readonly current: EnabledStep;
   readonly details: StateDetails;
   readonly values: readonly string[];
-  readonly take: (step: EnabledStep) => void;
+  readonly takeStep: (step: EnabledStep) => void;
 }
 
 /** Lists the enabled steps. For a step that narrows the valence, shows the values that remain. */
-export function NextSteps({ at, details, values, take }: NextProps): JSX.Element {
-  const { next, decidable } = details;
-  const changing = next?.filter(({ to }) => to !== at.to) ?? [];
-  const stutteringCount = (next?.length ?? 0) - changing.length;
-  const valence = decidable?.[0] ?? [];
+export function NextSteps({ current, details, values, takeStep }: NextStepsProps): JSX.Element {
+  const { next, valences } = details;
+  const changingSteps = next?.filter(({ to }) => to !== current.to) ?? [];
+  const stutteringCount = (next?.length ?? 0) - changingSteps.length;
+  const valence = valences?.[0] ?? [];
   return (
     <Panel title="Enabled steps">
       <ul class="choices">
-        {changing.map((step) => {
-          const valenceAfter = decidable?.[(next?.indexOf(step) ?? 0) + 1];
+        {changingSteps.map((step) => {
+          const valenceAfter = valences?.[(next?.indexOf(step) ?? 0) + 1];
           return (
             <li key={`${step.label} ${step.to}`}>
               <StepButton
-                {...{ step, take, values }}
+                {...{ step, takeStep, values }}
                 remaining={
                   valenceAfter !== undefined && valenceAfter.length < valence.length
                     ? valenceAfter
@@ -37,9 +37,11 @@ export function NextSteps({ at, details, values, take }: NextProps): JSX.Element
           );
         })}
       </ul>
-      {next !== undefined && changing.length === 0 && <p class="quiet">No enabled step changes the state.</p>}
+      {next !== undefined && changingSteps.length === 0 && (
+        <p class="muted">No enabled step changes the state.</p>
+      )}
       {stutteringCount > 0 && (
-        <p class="quiet small">
+        <p class="muted small">
           {stutteringCount} stuttering {stutteringCount === 1 ? 'step' : 'steps'} not shown.
         </p>
       )}
@@ -49,19 +51,19 @@ export function NextSteps({ at, details, values, take }: NextProps): JSX.Element
 
 interface StepProps {
   readonly step: EnabledStep;
-  readonly take: (step: EnabledStep) => void;
+  readonly takeStep: (step: EnabledStep) => void;
   /** The values that can still be decided after this step, if there are fewer than before. */
   readonly remaining: readonly string[] | undefined;
   readonly values: readonly string[];
 }
 
-function StepButton({ step, take, remaining, values }: StepProps): JSX.Element {
+function StepButton({ step, takeStep, remaining, values }: StepProps): JSX.Element {
   const { description, label } = describeStep(step.label, step.state, step.description);
   return (
-    <button type="button" onClick={() => take(step)}>
+    <button type="button" onClick={() => takeStep(step)}>
       <span>{description}</span>
       {remaining !== undefined && (
-        <span class="leaves">
+        <span class="remaining-values">
           {remaining.length === 0 ? 'no value' : 'only'}
           {remaining.map((value) => (
             <ValueMark key={value} value={value} values={values} />
@@ -77,7 +79,7 @@ function StepButton({ step, take, remaining, values }: StepProps): JSX.Element {
 export function DisabledSteps({ state, details }: { state: StateText; details: StateDetails }): JSX.Element {
   return (
     <Panel title="Disabled steps">
-      <div class="refusals">
+      <div class="disabled-steps">
         {details.disabled === undefined && <Progress>Evaluating guards…</Progress>}
         {details.disabled?.map(({ label, description, conditions }) => {
           const paxosReason = explainDisabledStep(label, state);

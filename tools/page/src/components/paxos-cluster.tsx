@@ -26,9 +26,9 @@ interface Stage {
 /** Draws a running cluster: a proposer on each side, the acceptors between them, and clickable in-flight messages. */
 export function ClusterStage({ cluster, simulation, applyMove, isLesson = false }: StageProps): JSX.Element {
   const { world, values, ballots } = simulation;
-  const [picked, pick] = useState<Sides>([undefined, undefined]);
+  const [selected, setSelected] = useState<Sides>([undefined, undefined]);
   const [partitioned, setPartitioned] = useState<ReadonlySet<NodeId>>(new Set());
-  const sides = shownProposers(cluster, world, picked);
+  const sides = shownProposers(cluster, world, selected);
   const board = currentBoard(simulation);
   const chosen = [...new Set(board?.chosen.values())];
   const stage: Stage = { world, values, partitioned, applyMove };
@@ -38,7 +38,7 @@ export function ClusterStage({ cluster, simulation, applyMove, isLesson = false 
   return (
     <div class={isLesson ? 'stage lesson' : 'stage'}>
       {chosen.length > 1 && (
-        <p class="fault">Agreement is violated: {chosen.join(' and ')} are both chosen.</p>
+        <p class="error">Agreement is violated: {chosen.join(' and ')} are both chosen.</p>
       )}
       <div class="proposers">
         {sides.map(
@@ -51,7 +51,7 @@ export function ClusterStage({ cluster, simulation, applyMove, isLesson = false 
                     aria-label="Proposer to show"
                     value={node}
                     onChange={({ currentTarget: { value } }) =>
-                      pick(side === 0 ? [value, sides[1]] : [sides[0], value])
+                      setSelected(side === 0 ? [value, sides[1]] : [sides[0], value])
                     }
                   >
                     {cluster.proposers.map((proposer) => (
@@ -65,12 +65,12 @@ export function ClusterStage({ cluster, simulation, applyMove, isLesson = false 
       </div>
       <Network
         {...{ cluster, sides, stage }}
-        toggle={(acceptor) => setPartitioned(toggled(partitioned, acceptor))}
+        togglePartition={(acceptor) => setPartitioned(toggled(partitioned, acceptor))}
       />
       {board !== undefined && <BoardPicture {...{ board, ballots, values }} />}
       <BoardLegend />
       {otherMessages.length > 0 && (
-        <div class="elsewhere">
+        <div class="message-list">
           <h3>Other messages in flight</h3>
           {otherMessages.map((packet, index) => (
             <span key={index}>
@@ -114,11 +114,11 @@ interface NetworkProps {
   readonly sides: Sides;
   readonly stage: Stage;
   /** Partitions an acceptor, or heals the partition. */
-  readonly toggle: (acceptor: NodeId) => void;
+  readonly togglePartition: (acceptor: NodeId) => void;
 }
 
 /** Draws the nodes and their links. Each in-flight message sits on its link. */
-function Network({ cluster: { acceptors }, sides, stage, toggle }: NetworkProps): JSX.Element {
+function Network({ cluster: { acceptors }, sides, stage, togglePartition }: NetworkProps): JSX.Element {
   const { world, partitioned } = stage;
   return (
     <div class={sides[1] === undefined ? 'network single' : 'network'} style={`--rows: ${acceptors.length}`}>
@@ -138,7 +138,7 @@ function Network({ cluster: { acceptors }, sides, stage, toggle }: NetworkProps)
                 {acceptors.map((acceptor, row) => (
                   <path
                     key={acceptor}
-                    class={partitioned.has(acceptor) ? 'cut' : ''}
+                    class={partitioned.has(acceptor) ? 'partitioned' : ''}
                     d={`M0 ${acceptors.length / 2}C14 ${acceptors.length / 2} 8 ${row + 0.5} 24 ${row + 0.5}H100`}
                   />
                 ))}
@@ -147,7 +147,7 @@ function Network({ cluster: { acceptors }, sides, stage, toggle }: NetworkProps)
           ),
       )}
       {acceptors.map((acceptor, row) => (
-        <AcceptorRow key={acceptor} {...{ acceptor, row, sides, stage, toggle }} />
+        <AcceptorRow key={acceptor} {...{ acceptor, row, sides, stage, togglePartition }} />
       ))}
     </div>
   );
@@ -158,7 +158,7 @@ function AcceptorRow({
   row,
   sides,
   stage,
-  toggle,
+  togglePartition,
 }: Omit<NetworkProps, 'cluster'> & { acceptor: NodeId; row: number }): JSX.Element {
   const { world, partitioned, applyMove } = stage;
   const { up } = world.node(acceptor);
@@ -167,7 +167,7 @@ function AcceptorRow({
     const packets = world.messages.filter((packet) => isBetween(packet, sides[side], acceptor));
     const texts = packets.map(({ message }) => messageText(message));
     return (
-      <span class={`air side-${side}`} style={style}>
+      <span class={`channel side-${side}`} style={style}>
         {packets.map((packet, index) => (
           <MessageToken
             // A key that survives the delivery of other messages, so that only a new message is animated.
@@ -195,7 +195,7 @@ function AcceptorRow({
           type="button"
           class="link"
           aria-pressed={partitioned.has(acceptor)}
-          onClick={() => toggle(acceptor)}
+          onClick={() => togglePartition(acceptor)}
         >
           {partitioned.has(acceptor) ? 'rejoin' : 'isolate'}
         </button>
@@ -206,13 +206,13 @@ function AcceptorRow({
 }
 
 /** The two proposers to show: those that the user picked, or else those with the highest ballots. */
-function shownProposers({ proposers }: Cluster, world: World, picked: Sides): Sides {
+function shownProposers({ proposers }: Cluster, world: World, selected: Sides): Sides {
   const ballotOf = (node: NodeId): number => world.node(node).state.proposer?.ballot ?? -1;
   const latest = new Set(
     proposers.toSorted((proposer, other) => ballotOf(other) - ballotOf(proposer)).slice(0, 2),
   );
   const shown = proposers.filter((proposer) => latest.has(proposer));
-  return [picked[0] ?? shown[0], picked[1] ?? shown[1]];
+  return [selected[0] ?? shown[0], selected[1] ?? shown[1]];
 }
 
 function phaseText(phase: Phase | undefined, ballot: number): string {
@@ -254,12 +254,12 @@ function ProposerPanel({ node, stage }: { node: NodeId; stage: Stage }): JSX.Ele
           </>
         )}
       </h3>
-      <p class="quiet small">{phaseText(phase, ballot)}</p>
-      <p class="tools">
+      <p class="muted small">{phaseText(phase, ballot)}</p>
+      <p class="toolbar">
         {up && value === undefined && (
           <button
             type="button"
-            class="do"
+            class="btn"
             disabled={learned !== undefined}
             title={
               learned === undefined
@@ -274,7 +274,7 @@ function ProposerPanel({ node, stage }: { node: NodeId; stage: Stage }): JSX.Ele
         {up && learned === undefined && view.timer('proposer') !== undefined && (
           <button
             type="button"
-            class="do"
+            class="btn"
             onClick={() => applyMove({ move: 'timeout', node, of: 'proposer' })}
           >
             Time out and retry
@@ -314,12 +314,12 @@ function MessageToken({
   const text = messageText(message);
   const value = 'val' in message ? message.val : message.type === '1b' ? message.mval : undefined;
   const name = messageSelector(packet);
-  const lose = (): void => applyMove({ move: 'lose', ...name });
+  const drop = (): void => applyMove({ move: 'lose', ...name });
   return (
     <span
-      class={`token ${pointsLeft ? 'leftward' : ''} ${value === undefined ? '' : `valued ${colourClass(value, values)}`}`}
+      class={`token ${pointsLeft ? 'leftward' : ''} ${value === undefined ? '' : `has-value ${colourClass(value, values)}`}`}
       onKeyDown={({ key: pressed }) => {
-        if (pressed === 'Delete' || pressed === 'Backspace') lose();
+        if (pressed === 'Delete' || pressed === 'Backspace') drop();
       }}
     >
       <button
@@ -341,7 +341,7 @@ function MessageToken({
       <button
         type="button"
         aria-label={`drop "${text}" from ${from} to ${to}`}
-        onClick={({ detail }) => detail < 2 && lose()}
+        onClick={({ detail }) => detail < 2 && drop()}
       >
         ×
       </button>

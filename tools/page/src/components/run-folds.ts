@@ -29,7 +29,7 @@ export function foldsBetween(visible: Iterable<number>, count: number): readonly
 export function layOutRun(
   count: number,
   folds: readonly Fold[],
-  opened: readonly Fold[],
+  openFolds: readonly Fold[],
   current: number,
 ): RunLayout {
   const items: (number | Fold)[] = [];
@@ -40,7 +40,7 @@ export function layOutRun(
     if (fold?.first === row) {
       items.push(fold);
       next++;
-      if (!isOpen(opened, fold)) hiddenUpTo = fold.last;
+      if (!isOpen(openFolds, fold)) hiddenUpTo = fold.last;
     }
     if (row > hiddenUpTo || row === current) items.push(row);
     itemOf[row] = items.length - 1;
@@ -49,6 +49,6 @@ export function layOutRun(
 }
 
 /** Folds are compared by position, because they are rebuilt when a report is updated. */
-export function isOpen(opened: readonly Fold[], { first }: Fold): boolean {
-  return opened.some((fold) => fold.first === first);
+export function isOpen(openFolds: readonly Fold[], { first }: Fold): boolean {
+  return openFolds.some((fold) => fold.first === first);
 }

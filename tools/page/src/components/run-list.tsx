@@ -11,25 +11,25 @@ export interface RunRow {
   readonly description: string;
   readonly label: string;
   readonly lane: string;
-  readonly marker: Marker | 'nothing' | 'crashes' | 'refused' | 'unread';
+  readonly marker: Marker | 'stuttering' | 'crash' | 'rejected' | 'unchecked';
   readonly value?: string | undefined;
   /** The indexes of the rows whose messages this step read. */
   readonly reads: readonly number[];
   /** The index of the row whose promise this step breaks. */
-  readonly brokenBy?: number | undefined;
+  readonly brokenPromiseRow?: number | undefined;
 }
 
 interface RunProps {
   readonly rows: readonly RunRow[];
   /** The number of steps taken at the current position. */
-  readonly at: number;
+  readonly position: number;
   readonly values: readonly string[];
   /** The processes, in lane order. By default they are sorted by name. */
-  readonly order?: readonly string[] | undefined;
+  readonly laneOrder?: readonly string[] | undefined;
   readonly folds?: readonly Fold[];
   /** The index of the row to which the last row returns, in an infinite behaviour. */
   readonly loopStart?: number | undefined;
-  readonly go: (at: number) => void;
+  readonly goTo: (position: number) => void;
 }
 
 const rowHeight = 31;
@@ -41,39 +41,42 @@ export const maxUnscrolledRows = 40;
 const noFolds: readonly Fold[] = [];
 
 /** Lists the steps of a run, with one lane per process. Only the rows near the viewport are rendered. */
-export function RunList({ rows, at, values, order, folds = noFolds, loopStart, go }: RunProps): JSX.Element {
-  const lanes = useMemo(() => order ?? defaultLanes(rows), [order, rows]);
+export function RunList(props: RunProps): JSX.Element {
+  const { rows, position, values, laneOrder, folds = noFolds, loopStart, goTo } = props;
+  const lanes = useMemo(() => laneOrder ?? defaultLanes(rows), [laneOrder, rows]);
   const [top, setTop] = useState(0);
-  const [opened, setOpened] = useState(noFolds);
+  const [openFolds, setOpenFolds] = useState(noFolds);
   const { items, itemOf } = useMemo(
-    () => layOutRun(rows.length, folds, opened, at - 1),
-    [rows, folds, opened, at],
+    () => layOutRun(rows.length, folds, openFolds, position - 1),
+    [rows, folds, openFolds, position],
   );
-  const box = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const isLong = rows.length > maxUnscrolledRows;
   const first = isLong ? Math.max(0, Math.floor(top / rowHeight) - overscanRows) : 0;
-  const shown = items.slice(first, first + maxUnscrolledRows + 2 * overscanRows);
+  const renderedItems = items.slice(first, first + maxUnscrolledRows + 2 * overscanRows);
   useLayoutEffect(() => {
-    const element = box.current;
+    const element = container.current;
     if (element === null || !isLong) return;
-    const y = (itemOf[at - 1] ?? 0) * rowHeight;
+    const y = (itemOf[position - 1] ?? 0) * rowHeight;
     const visibleHeight = element.clientHeight - (element.firstElementChild?.clientHeight ?? 0) - rowHeight;
     if (y < element.scrollTop || y > element.scrollTop + visibleHeight)
       element.scrollTop = y - element.clientHeight / 2;
-  }, [at, isLong]);
+  }, [position, isLong]);
   const toggle = (fold: Fold): void =>
-    setOpened(
-      isOpen(opened, fold) ? opened.filter(({ first: start }) => start !== fold.first) : [...opened, fold],
+    setOpenFolds(
+      isOpen(openFolds, fold)
+        ? openFolds.filter(({ first: start }) => start !== fold.first)
+        : [...openFolds, fold],
     );
   const digits = Math.max(4, String(rows.at(-1)?.number ?? 0).length);
   return (
     <div
       class={isLong ? 'run long' : 'run'}
-      ref={box}
+      ref={container}
       style={`--lanes: ${(loopStart === undefined ? lanes.length : 1) * laneWidth}px; --row: ${rowHeight}px; --number: ${digits / 2}rem`}
       onScroll={(event) => setTop(event.currentTarget.scrollTop)}
     >
-      <div class={lanes.some((lane) => lane.length > 2) ? 'lanes upright' : 'lanes'} aria-hidden="true">
+      <div class={lanes.some((lane) => lane.length > 2) ? 'lanes vertical' : 'lanes'} aria-hidden="true">
         {lanes.map((lane) => (
           <span key={lane} style={`width: ${laneWidth}px`}>
             {lane}
@@ -81,13 +84,13 @@ export function RunList({ rows, at, values, order, folds = noFolds, loopStart, g
         ))}
       </div>
       <ol style={`height: ${items.length * rowHeight}px`}>
-        <RunLanes {...{ rows, itemOf, lanes, values, shown, first, at }} />
+        <RunLanes {...{ rows, itemOf, lanes, values, renderedItems, first, position }} />
         {loopStart !== undefined && <LoopArrow from={rows.length - 1} to={loopStart} />}
-        {shown.map((item, index) =>
+        {renderedItems.map((item, index) =>
           typeof item === 'number' ? (
             <RunItem
               key={item}
-              {...{ at, go }}
+              {...{ position, goTo }}
               row={rows[item] as RunRow}
               rowIndex={item}
               item={first + index}
@@ -97,7 +100,7 @@ export function RunList({ rows, at, values, order, folds = noFolds, loopStart, g
               key={`fold ${item.first}`}
               {...{ rows, toggle }}
               fold={item}
-              isExpanded={isOpen(opened, item)}
+              isExpanded={isOpen(openFolds, item)}
               item={first + index}
             />
           ),
@@ -118,24 +121,25 @@ function LoopArrow({ from, to }: { from: number; to: number }): JSX.Element {
   );
 }
 
-interface ItemProps extends Pick<RunProps, 'at' | 'go'> {
+interface ItemProps extends Pick<RunProps, 'position' | 'goTo'> {
   readonly row: RunRow;
   readonly rowIndex: number;
   readonly item: number;
 }
 
-function RunItem({ row, rowIndex, item, at, go }: ItemProps): JSX.Element {
+function RunItem({ row, rowIndex, item, position, goTo }: ItemProps): JSX.Element {
   const { marker, number, description, label } = row;
-  const kind = marker === 'refused' ? 'no' : rowIndex >= at || marker === 'unread' ? 'later' : '';
+  const kind =
+    marker === 'rejected' ? 'failing' : rowIndex >= position || marker === 'unchecked' ? 'future' : '';
   return (
     <li
       class={kind}
       style={`top: ${item * rowHeight}px`}
-      aria-current={rowIndex === at - 1 ? 'step' : undefined}
+      aria-current={rowIndex === position - 1 ? 'step' : undefined}
     >
-      <button type="button" onClick={() => go(rowIndex + 1)}>
+      <button type="button" onClick={() => goTo(rowIndex + 1)}>
         <span class="number">{number}</span>
-        <span class="says" title={description}>
+        <span class="description" title={description}>
           {description}
         </span>
         {label !== description && !description.includes(label) && <code>{label.replace(/\(.*/, '')}</code>}
@@ -154,14 +158,14 @@ interface FoldProps extends Pick<RunProps, 'rows'> {
 function FoldItem({ rows, fold, item, isExpanded, toggle }: FoldProps): JSX.Element {
   const { first, last } = fold;
   return (
-    <li class="fold later" style={`top: ${item * rowHeight}px`}>
+    <li class="fold future" style={`top: ${item * rowHeight}px`}>
       <button type="button" aria-expanded={isExpanded} onClick={() => toggle(fold)}>
         <span class="number" aria-hidden="true">
           {isExpanded ? '–' : '+'}
         </span>
-        <span class="says">
+        <span class="description">
           {isExpanded ? 'hide' : 'show'} {thousands(last - first + 1)}{' '}
-          {rows[first]?.marker === 'unread' && 'later '}steps
+          {rows[first]?.marker === 'unchecked' && 'later '}steps
         </span>
       </button>
     </li>
@@ -176,17 +180,17 @@ function defaultLanes(rows: readonly RunRow[]): readonly string[] {
 
 const laneX = (lane: number): number => (lane + 0.5) * laneWidth;
 
-interface LanesProps extends Pick<RunProps, 'rows' | 'at' | 'values'> {
+interface LanesProps extends Pick<RunProps, 'rows' | 'position' | 'values'> {
   readonly itemOf: Int32Array;
   readonly lanes: readonly string[];
   /** The rendered items. `first` is the index of the first one. */
-  readonly shown: readonly (number | Fold)[];
+  readonly renderedItems: readonly (number | Fold)[];
   readonly first: number;
 }
 
 function RunLanes(props: LanesProps): JSX.Element {
-  const { lanes, shown, first } = props;
-  const [width, y, height] = [lanes.length * laneWidth, first * rowHeight, shown.length * rowHeight];
+  const { lanes, renderedItems, first } = props;
+  const [width, y, height] = [lanes.length * laneWidth, first * rowHeight, renderedItems.length * rowHeight];
   return (
     <svg
       aria-hidden="true"
@@ -197,7 +201,7 @@ function RunLanes(props: LanesProps): JSX.Element {
       {lanes.map((lane, index) => (
         <path key={lane} class="lane" d={`M${laneX(index)} ${y}v${height}`} />
       ))}
-      {shown.map(
+      {renderedItems.map(
         (rowIndex) =>
           typeof rowIndex === 'number' && <RowMarker key={rowIndex} {...props} rowIndex={rowIndex} />,
       )}
@@ -212,7 +216,7 @@ function RowMarker({
   rowIndex,
   lanes,
   values,
-  at,
+  position,
 }: LanesProps & { rowIndex: number }): JSX.Element | null {
   const row = rows[rowIndex] as RunRow;
   const lane = lanes.indexOf(row.lane);
@@ -225,12 +229,12 @@ function RowMarker({
   };
   const colour = row.value === undefined ? '' : ` ${colourClass(row.value, values)}`;
   return (
-    <g class={`sign ${row.marker}${colour}`}>
+    <g class={`marker ${row.marker}${colour}`}>
       {row.reads.map((other) => (
-        <path key={other} class={rowIndex === at - 1 ? 'read now' : 'read'} d={from(other)} />
+        <path key={other} class={rowIndex === position - 1 ? 'read current' : 'read'} d={from(other)} />
       ))}
-      {row.brokenBy !== undefined && <path class="broken" d={from(row.brokenBy)} />}
-      <path class="form" d={markerPaths[row.marker](x, y)} />
+      {row.brokenPromiseRow !== undefined && <path class="broken-promise" d={from(row.brokenPromiseRow)} />}
+      <path class="shape" d={markerPaths[row.marker](x, y)} />
     </g>
   );
 }
@@ -241,13 +245,13 @@ const circle =
     `M${x - radius} ${y}a${radius} ${radius} 0 1 0 ${2 * radius} 0a${radius} ${radius} 0 1 0 ${-2 * radius} 0`;
 
 const markerPaths: { readonly [marker in RunRow['marker']]: (x: number, y: number) => string } = {
-  begins: circle(4),
-  proposes: circle(5),
-  votes: circle(5.5),
+  prepare: circle(4),
+  proposal: circle(5),
+  vote: circle(5.5),
   other: circle(3.5),
-  nothing: circle(1.5),
-  unread: circle(1.5),
-  promises: (x, y) => `M${x} ${y - 7}v14`,
-  crashes: (x, y) => `M${x - 6} ${y}h12`,
-  refused: (x, y) => `M${x - 4} ${y - 4}l8 8m0 -8l-8 8`,
+  stuttering: circle(1.5),
+  unchecked: circle(1.5),
+  promise: (x, y) => `M${x} ${y - 7}v14`,
+  crash: (x, y) => `M${x - 6} ${y}h12`,
+  rejected: (x, y) => `M${x - 4} ${y - 4}l8 8m0 -8l-8 8`,
 };

@@ -43,7 +43,7 @@ export function StateTables({ state, before }: TablesProps): JSX.Element {
             {scalars.map((name) => (
               <tr key={name}>
                 <th scope="row">{name}</th>
-                <ValueCell now={state[name] as string} before={before?.[name]} />
+                <ValueCell current={state[name] as string} before={before?.[name]} />
               </tr>
             ))}
           </tbody>
@@ -54,13 +54,13 @@ export function StateTables({ state, before }: TablesProps): JSX.Element {
 }
 
 /** A cell that also shows the old value if it has changed. */
-function ValueCell({ now, before }: { now: string; before: string | undefined }): JSX.Element {
-  if (before === undefined || before === now) return <td>{now}</td>;
-  const isShort = before.length + now.length < 60;
+function ValueCell({ current, before }: { current: string; before: string | undefined }): JSX.Element {
+  if (before === undefined || before === current) return <td>{current}</td>;
+  const isShort = before.length + current.length < 60;
   return (
-    <td class="new">
+    <td class="changed">
       {isShort && <s>{before} → </s>}
-      {now}
+      {current}
     </td>
   );
 }
@@ -86,8 +86,8 @@ function FunctionTable(
         {rows.map((row) => (
           <tr key={row}>
             <th scope="row">{row}</th>
-            {columns.map(([name, now, old]) => (
-              <ValueCell key={name} now={now.get(row) ?? ''} before={old.get(row)} />
+            {columns.map(([name, current, previous]) => (
+              <ValueCell key={name} current={current.get(row) ?? ''} before={previous.get(row)} />
             ))}
           </tr>
         ))}
@@ -111,7 +111,7 @@ function RecordTable({
   before: string | undefined;
 }): JSX.Element {
   const elements = elementsOf(parseCached(text));
-  const old = new Set(
+  const previous = new Set(
     before === undefined ? [] : elementsOf(parseCached(before)).map((element) => key(element)),
   );
   const records = elements.map((element) => fieldsOf(element) as { readonly [field: string]: TlaValue });
@@ -132,7 +132,7 @@ function RecordTable({
       </thead>
       <tbody>
         {elements.map((element, index) => (
-          <tr key={key(element)} class={before !== undefined && !old.has(key(element)) ? 'new' : ''}>
+          <tr key={key(element)} class={before !== undefined && !previous.has(key(element)) ? 'changed' : ''}>
             {columns.map((field) => {
               const value = records[index]?.[field];
               return <td key={field}>{value === undefined ? '' : key(value)}</td>;

@@ -10,26 +10,26 @@ interface EditorProps {
   readonly file: string;
   readonly text: string;
   readonly problem: Problem | undefined;
-  readonly change: (text: string) => void;
+  readonly onChange: (text: string) => void;
 }
 
 /** Long enough not to interrupt a word, and short enough to keep up with typing. */
 const debounceMs = 500;
 
 /** An editor for one file, which marks an error at its line. */
-export function TextEditor({ file, text, problem, change }: EditorProps): JSX.Element {
+export function TextEditor({ file, text, problem, onChange }: EditorProps): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
   // The editor outlives the initial callback, which would not see later changes to other files.
-  const latestChange = useRef(change);
-  latestChange.current = change;
+  const latestOnChange = useRef(onChange);
+  latestOnChange.current = onChange;
   useEffect(() => {
     if (container.current === null) return;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const listener = EditorView.updateListener.of(({ docChanged, state }) => {
       if (!docChanged) return;
       clearTimeout(timer);
-      timer = setTimeout(() => latestChange.current(state.doc.toString()), debounceMs);
+      timer = setTimeout(() => latestOnChange.current(state.doc.toString()), debounceMs);
     });
     const extensions = [
       lineNumbers(),

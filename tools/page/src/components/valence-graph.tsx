@@ -5,7 +5,7 @@ import { colourClass } from './board.js';
 interface ValenceGraphProps {
   readonly levels: readonly (readonly ValenceNode[])[];
   readonly values: readonly string[];
-  readonly go: (node: ValenceNode) => void;
+  readonly onSelect: (node: ValenceNode) => void;
 }
 
 const [columnWidth, rowHeight] = [118, 26];
@@ -14,7 +14,7 @@ const [columnWidth, rowHeight] = [118, 26];
  * Draws the next few levels of the state graph. Each state has the colours of the values that can still be decided from
  * it.
  */
-export function ValenceGraph({ levels, values, go }: ValenceGraphProps): JSX.Element {
+export function ValenceGraph({ levels, values, onSelect }: ValenceGraphProps): JSX.Element {
   const rows = Math.max(...levels.map((level) => level.length));
   const position = (level: number, index: number): readonly [number, number] => [
     20 + level * columnWidth,
@@ -28,7 +28,7 @@ export function ValenceGraph({ levels, values, go }: ValenceGraphProps): JSX.Ele
   return (
     <div class="scroll">
       <svg
-        class="reach"
+        class="valence-graph"
         width={80 + (levels.length - 1) * columnWidth}
         height={rows * rowHeight}
         role="group"
@@ -53,7 +53,7 @@ export function ValenceGraph({ levels, values, go }: ValenceGraphProps): JSX.Ele
               // The graph has one tab stop. The arrow keys reach the other nodes.
               tabindex={node === levels[0]?.[0] ? 0 : -1}
               aria-label={text}
-              onClick={(event) => (event.preventDefault(), go(node))}
+              onClick={(event) => (event.preventDefault(), onSelect(node))}
             >
               <title>{text}</title>
               {node.valence.length === 0 && <path class="none" d={`M${x - 5} ${y - 5}l10 10m0 -10l-10 10`} />}
@@ -83,7 +83,7 @@ const radius = 8;
 function slice(x: number, y: number, from: number, to: number): string {
   if (to - from === 1)
     return `M${x - radius} ${y}a${radius} ${radius} 0 1 0 ${2 * radius} 0a${radius} ${radius} 0 1 0 ${-2 * radius} 0`;
-  const edge = (part: number): string =>
-    `${x + radius * Math.sin(2 * Math.PI * part)} ${y - radius * Math.cos(2 * Math.PI * part)}`;
+  const edge = (fraction: number): string =>
+    `${x + radius * Math.sin(2 * Math.PI * fraction)} ${y - radius * Math.cos(2 * Math.PI * fraction)}`;
   return `M${x} ${y}L${edge(from)}A${radius} ${radius} 0 ${to - from > 0.5 ? 1 : 0} 1 ${edge(to)}Z`;
 }

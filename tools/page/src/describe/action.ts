@@ -22,13 +22,14 @@ export function actionSentence(modules: Modules, { action, parameters }: Label):
     .split(/(?<=\.) /);
   const values = new Map(definition.parameters.map(({ name }, index) => [name, parameters[index]]));
   // Skip "a" and "I", which are also English words.
-  const filled = first.replace(/\b[b-zB-HJ-Z]\w*\b/g, (word) => {
+  const substituted = first.replace(/\b[b-zB-HJ-Z]\w*\b/g, (word) => {
     const value = values.get(word);
     return value === undefined ? word : key(value);
   });
   const isSubstituted = [...values.keys()].every(
-    (name) => name === 'a' || filled !== first || !first.includes(name),
+    (name) => name === 'a' || substituted !== first || !first.includes(name),
   );
-  const isSentence = filled.length <= maxSentenceLength && filled.split(' ').length >= minSentenceWords;
-  return !isSentence || !isSubstituted ? undefined : filled.replace(/\.$/, '');
+  const isSentence =
+    substituted.length <= maxSentenceLength && substituted.split(' ').length >= minSentenceWords;
+  return !isSentence || !isSubstituted ? undefined : substituted.replace(/\.$/, '');
 }

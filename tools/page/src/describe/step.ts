@@ -4,7 +4,7 @@ import { plainText } from '../state/values.js';
 import type { StateText } from '../types.js';
 
 /** The kind of marker that represents a step in the run list. */
-export type Marker = 'begins' | 'promises' | 'proposes' | 'votes' | 'other';
+export type Marker = 'prepare' | 'promise' | 'proposal' | 'vote' | 'other';
 
 /** A step as the page presents it. */
 export interface StepDescription {
@@ -41,15 +41,15 @@ export function describeStep(
   const ballotStep = { ...generic, lane: `p${ballot}`, ballot };
   switch (name) {
     case 'Phase1a':
-      return { ...ballotStep, description: `ballot ${firstArg} starts`, marker: 'begins' };
+      return { ...ballotStep, description: `ballot ${firstArg} starts`, marker: 'prepare' };
     case 'Phase1b':
-      return { ...generic, description: `${firstArg} promises ballot ${ballot}`, marker: 'promises', ballot };
+      return { ...generic, description: `${firstArg} promises ballot ${ballot}`, marker: 'promise', ballot };
     case 'Phase2a': {
       const value = args[1] ?? board.proposed.get(ballot);
       return {
         ...ballotStep,
         description: `ballot ${firstArg} proposes ${value}`,
-        marker: 'proposes',
+        marker: 'proposal',
         value,
       };
     }
@@ -57,7 +57,7 @@ export function describeStep(
       return {
         ...generic,
         description: `${firstArg} promises ballot ${args[1]}`,
-        marker: 'promises',
+        marker: 'promise',
         ballot,
       };
     case 'Phase2b':
@@ -67,7 +67,7 @@ export function describeStep(
       return {
         ...generic,
         description: `${firstArg} votes for ${value} in ballot ${ballot}`,
-        marker: 'votes',
+        marker: 'vote',
         value,
         ballot,
       };
@@ -102,14 +102,16 @@ function splitLabel(label: string): { readonly name: string; readonly args: read
 export function messageSources(
   steps: readonly { readonly marker: string; readonly ballot?: number | undefined }[],
 ): readonly (readonly number[])[] {
-  const last = (at: number, marker: Marker, ballot: number | undefined): number =>
-    steps.slice(0, at).findLastIndex((step) => step.marker === marker && step.ballot === ballot);
-  return steps.map(({ marker, ballot }, at) => {
-    if (marker === 'promises') return [last(at, 'begins', ballot)].filter((index) => index >= 0);
-    if (marker === 'votes') return [last(at, 'proposes', ballot)].filter((index) => index >= 0);
-    if (marker !== 'proposes') return [];
-    return steps.slice(0, at).flatMap((step, index) => {
-      return step.marker === 'promises' && step.ballot === ballot ? [index] : [];
+  const findLastBefore = (stepIndex: number, marker: Marker, ballot: number | undefined): number =>
+    steps.slice(0, stepIndex).findLastIndex((step) => step.marker === marker && step.ballot === ballot);
+  return steps.map(({ marker, ballot }, stepIndex) => {
+    if (marker === 'promise')
+      return [findLastBefore(stepIndex, 'prepare', ballot)].filter((index) => index >= 0);
+    if (marker === 'vote')
+      return [findLastBefore(stepIndex, 'proposal', ballot)].filter((index) => index >= 0);
+    if (marker !== 'proposal') return [];
+    return steps.slice(0, stepIndex).flatMap((step, index) => {
+      return step.marker === 'promise' && step.ballot === ballot ? [index] : [];
     });
   });
 }

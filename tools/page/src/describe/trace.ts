@@ -57,7 +57,7 @@ export function falseConjuncts({ divergence }: TraceReport): readonly Conjunct[]
 }
 
 /**
- * Explains why an event of Paxos or Voting is not allowed. For other specifications, gives only the event's line and
+ * Explains why an event of Paxos or Voting is not allowed. For other specifications, returns only the event's line and
  * label.
  */
 export function explainDivergence(
@@ -65,8 +65,8 @@ export function explainDivergence(
   board: BallotBoard | undefined,
 ): DivergenceExplanation {
   const { text, line, index, action, params } = first;
-  const where = line === undefined ? `Step ${index + 1}` : `Line ${line}`;
-  const generic = { text: `${where} diverges from the specification: ${text}.`, row: text };
+  const location = line === undefined ? `Step ${index + 1}` : `Line ${line}`;
+  const generic = { text: `${location} diverges from the specification: ${text}.`, row: text };
   const args = Object.values(typeof params === 'object' && params !== null ? params : {}).map(String);
   const [firstArg = '', second = '', third = ''] = args;
   if (board === undefined) return generic;
@@ -139,7 +139,7 @@ export function traceRows(
   explanation: DivergenceExplanation | undefined,
 ): readonly RunRow[] {
   const { report, steps, allowed } = result;
-  const violating = violatingStep(result);
+  const violatingIndex = violatingStep(result);
   const hasProcesses = steps.some(({ process }) => process !== undefined);
   const described = steps.map(({ text, process = '', state, isHidden }) => {
     const step = describeStep(text, state, isHidden === true ? `${text} (hidden step)` : text);
@@ -148,11 +148,11 @@ export function traceRows(
   const reads = messageSources(described.slice(0, allowed));
   return described.map((step, index): RunRow => {
     const row = { ...step, number: lineNumber(steps[index], index), reads: reads[index] ?? [] };
-    if (index === violating) return { ...row, marker: 'refused' };
+    if (index === violatingIndex) return { ...row, marker: 'rejected' };
     if (report.divergence === undefined || index < allowed) return row;
-    if (index > allowed) return { ...row, marker: 'unread' };
+    if (index > allowed) return { ...row, marker: 'unchecked' };
     const brokenPromise = explanation?.brokenPromise;
-    const brokenBy =
+    const brokenPromiseRow =
       brokenPromise &&
       described
         .slice(0, allowed)
@@ -161,13 +161,13 @@ export function traceRows(
     const { ballot } = explanation?.illegalVote ?? {};
     const proposal = described
       .slice(0, allowed)
-      .findLastIndex((earlier) => earlier.marker === 'proposes' && earlier.ballot === ballot);
+      .findLastIndex((earlier) => earlier.marker === 'proposal' && earlier.ballot === ballot);
     return {
       ...row,
       reads: proposal < 0 ? [] : [proposal],
       description: explanation?.row ?? row.description,
-      marker: 'refused',
-      brokenBy: brokenBy === -1 ? undefined : brokenBy,
+      marker: 'rejected',
+      brokenPromiseRow: brokenPromiseRow === -1 ? undefined : brokenPromiseRow,
     };
   });
 }
@@ -187,8 +187,8 @@ const [contextBefore, contextAfter] = [6, 2];
 /** Folds the steps that are far from the divergence, except its causes and the steps whose messages they read. */
 export function traceFolds(result: ValidatedTrace, rows: readonly RunRow[]): readonly Fold[] {
   const { allowed } = result;
-  if (rows[allowed]?.marker !== 'refused') return [];
-  const visible = new Set([allowed, rows[allowed].brokenBy ?? allowed, ...causeIndexes(result)]);
+  if (rows[allowed]?.marker !== 'rejected') return [];
+  const visible = new Set([allowed, rows[allowed].brokenPromiseRow ?? allowed, ...causeIndexes(result)]);
   for (const index of visible) for (const read of rows[index]?.reads ?? []) visible.add(read);
   for (let index = allowed - contextBefore; index <= allowed + contextAfter; index++) visible.add(index);
   return foldsBetween(visible, rows.length);
@@ -197,10 +197,13 @@ export function traceFolds(result: ValidatedTrace, rows: readonly RunRow[]): rea
 const isRecorded = ({ isHidden }: TraceStep): boolean => isHidden !== true;
 
 /**
- * The state after `at` steps, if it was retained. After a hidden step, this is the state after the last recorded event.
+ * The state after `position` steps, if it was retained. After a hidden step, this is the state after the last recorded event.
  */
-export function stateAfter({ start, steps, allowed }: ValidatedTrace, at: number): StateText | undefined {
-  const last = steps.slice(0, at).findLast(isRecorded);
+export function stateAfter(
+  { start, steps, allowed }: ValidatedTrace,
+  position: number,
+): StateText | undefined {
+  const last = steps.slice(0, position).findLast(isRecorded);
   if (last !== undefined) return last.state;
   // In a long trace, `start` may be the state before the retained steps, and not the initial state.
   return allowed === 0 || steps.find(isRecorded)?.state !== undefined ? start : undefined;

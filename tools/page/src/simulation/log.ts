@@ -1,4 +1,4 @@
-import { batchName } from '@synod/replica';
+import { batchId } from '@synod/replica';
 import type { Cluster, NodeId } from '@synod/roles';
 import {
   type LogMove,
@@ -45,7 +45,7 @@ export function simulateLog({ cluster, timing, limits, moves }: LogScenario): Lo
     onSent({ message }) {
       if (message.type === '2a')
         commands.set(
-          batchName(message.batch),
+          batchId(message.batch),
           message.batch.commands.map((bytes) => decoder.decode(bytes)),
         );
     },
@@ -55,13 +55,13 @@ export function simulateLog({ cluster, timing, limits, moves }: LogScenario): Lo
 }
 
 /** Appends moves, each followed by a sync of every disk that has pending writes. */
-export function withLogSyncs(scenario: LogScenario, ...more: readonly LogMove[]): LogScenario {
+export function withLogSyncs(scenario: LogScenario, ...newMoves: readonly LogMove[]): LogScenario {
   const world = simulateLog(scenario);
   const moves = [...scenario.moves];
   const apply = (move: LogMove): void => {
     if (world.apply(move)) moves.push(move);
   };
-  for (const move of more) {
+  for (const move of newMoves) {
     apply(move);
     for (const node of scenario.cluster.acceptors)
       if (world.node(node).isDirty) apply({ move: 'sync', node });

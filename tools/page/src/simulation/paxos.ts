@@ -58,7 +58,7 @@ export function simulate({ cluster, protocol }: ClusterSetup, moves: readonly Mo
       }
       const description = events.length > 0 ? undefined : describeStutteringMove(move, message, world);
       if (description === undefined) return;
-      const marker = move.move === 'crash' ? 'crashes' : 'nothing';
+      const marker = move.move === 'crash' ? 'crash' : 'stuttering';
       const row: DraftRow = {
         description,
         label: description,
@@ -76,7 +76,7 @@ export function simulate({ cluster, protocol }: ClusterSetup, moves: readonly Mo
   if (pendingDelivery !== undefined) drafts.push(pendingDelivery);
   const owners = new Map(
     drafts.flatMap(({ marker, ballot }) =>
-      marker === 'begins' ? [[ballot, ballotOwner(cluster, ballot ?? 0)]] : [],
+      marker === 'prepare' ? [[ballot, ballotOwner(cluster, ballot ?? 0)]] : [],
     ),
   );
   const reads = messageSources(drafts);
@@ -166,7 +166,7 @@ function moveLane(move: Move): string {
   return 'node' in move ? move.node : move.to;
 }
 
-/** Describes a move that is not a step of the specification. Returns undefined for moves that are not worth showing. */
+/** Describes a move that is not a step of the specification. Returns undefined for moves that are not displayed. */
 function describeStutteringMove(move: Move, message: Message | undefined, world: World): string | undefined {
   switch (move.move) {
     case 'sync':

@@ -24,11 +24,15 @@ export function storyBranches({ parts }: Story): readonly Branch[] {
  */
 export function storyItems(story: Story, branch: string | undefined): readonly StoryItem[] {
   const trunk = story.parts.filter((part): part is LinearPart => part.type !== 'branch');
-  const chosen = storyBranches(story).find(({ name }) => name === branch);
-  const main = partItems(story, trunk, []);
-  if (chosen === undefined) return main;
-  const moves = main.at(-1)?.moves ?? [];
-  return [...main, { type: 'title', text: chosen.title, moves }, ...partItems(story, chosen.parts, moves)];
+  const selectedBranch = storyBranches(story).find(({ name }) => name === branch);
+  const trunkItems = partItems(story, trunk, []);
+  if (selectedBranch === undefined) return trunkItems;
+  const moves = trunkItems.at(-1)?.moves ?? [];
+  return [
+    ...trunkItems,
+    { type: 'title', text: selectedBranch.title, moves },
+    ...partItems(story, selectedBranch.parts, moves),
+  ];
 }
 
 function partItems(

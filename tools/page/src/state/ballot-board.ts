@@ -94,6 +94,6 @@ export function boardExtent(states: readonly StateText[]): {
     ...proposed.values(),
     ...votes.map(({ value }) => value),
   ]);
-  const highest = boards.flatMap(({ started, promised }) => [...started, ...promised.values()]);
-  return { values: [...new Set(values)].toSorted(), ballots: Math.max(1, ...highest) + 1 };
+  const ballotNumbers = boards.flatMap(({ started, promised }) => [...started, ...promised.values()]);
+  return { values: [...new Set(values)].toSorted(), ballots: Math.max(1, ...ballotNumbers) + 1 };
 }

@@ -18,19 +18,21 @@ export interface PaxosScenario extends ClusterSetup {
 }
 
 /** A single-decree or replicated-log cluster and the moves made in it. */
-export type Scenario = ({ readonly of: 'value' } & PaxosScenario) | ({ readonly of: 'log' } & LogScenario);
+export type Scenario =
+  | ({ readonly kind: 'paxos' } & PaxosScenario)
+  | ({ readonly kind: 'log' } & LogScenario);
 
 const proposers = ['p0', 'p1'];
 
 /** Three acceptors, and two proposers that are also learners. */
 export const newCluster: Scenario = {
-  of: 'value',
+  kind: 'paxos',
   cluster: clusterOf(['a1', 'a2', 'a3'], { name: 'play', proposers, learners: proposers }),
   moves: [],
 };
 
 const newLog: Scenario = {
-  of: 'log',
+  kind: 'log',
   cluster: clusterOf(['m1', 'm2', 'm3'], { name: 'play' }),
   timing: {},
   limits: {},
@@ -39,7 +41,7 @@ const newLog: Scenario = {
 
 interface ClusterProps {
   readonly cluster: Scenario;
-  readonly go: (scenario: Scenario | ((current: Scenario) => Scenario)) => void;
+  readonly setScenario: (scenario: Scenario | ((current: Scenario) => Scenario)) => void;
   /** Starts another simulation. The current one is kept as `previous`. */
   readonly startScenario: (scenario: Scenario) => void;
   readonly previous: Scenario | undefined;
@@ -49,67 +51,67 @@ interface ClusterProps {
 
 /** Lets the user drive a simulated cluster, which runs the production protocol code. */
 export function ClusterView(props: ClusterProps): JSX.Element {
-  const { cluster: scenario, go, startScenario, previous, showCounterexample } = props;
+  const { cluster: scenario, setScenario, startScenario, previous, showCounterexample } = props;
   const { moves } = scenario;
   // A schedule does not record the implementation, so it would not reproduce a seeded bug.
-  const hasSeededBug = scenario.of === 'value' && scenario.protocol !== undefined;
+  const hasSeededBug = scenario.kind === 'paxos' && scenario.protocol !== undefined;
   const save = (): void =>
     saveFile(
       'schedule.ndjson',
-      scenario.of === 'value'
+      scenario.kind === 'paxos'
         ? scheduleText(scenario)
         : logScheduleText({ ...scenario, timing: scenario.timing ?? {}, limits: scenario.limits ?? {} }),
     );
   return (
     <>
       <ViewHeader
-        headline={scenario.of === 'value' ? paxosHeadline(scenario) : logHeadline(scenario)}
-        about={<Instructions {...{ hasSeededBug, showCounterexample }} />}
+        headline={scenario.kind === 'paxos' ? paxosHeadline(scenario) : logHeadline(scenario)}
+        description={<Instructions {...{ hasSeededBug, showCounterexample }} />}
       >
-        <div class="pick">
+        <div class="tabs">
           <button
             type="button"
-            aria-pressed={scenario.of === 'value'}
+            aria-pressed={scenario.kind === 'paxos'}
             onClick={() => startScenario(newCluster)}
           >
             Single-decree Paxos
           </button>
-          <button type="button" aria-pressed={scenario.of === 'log'} onClick={() => startScenario(newLog)}>
+          <button type="button" aria-pressed={scenario.kind === 'log'} onClick={() => startScenario(newLog)}>
             Replicated log
           </button>
         </div>
         <button
           type="button"
-          class="do"
+          class="btn"
           disabled={moves.length === 0}
           onClick={() => startScenario({ ...scenario, moves: [] })}
         >
           Reset
         </button>
-        <button type="button" class="do" disabled={moves.length === 0 || hasSeededBug} onClick={save}>
+        <button type="button" class="btn" disabled={moves.length === 0 || hasSeededBug} onClick={save}>
           Save schedule
         </button>
         {previous !== undefined && (
-          <button type="button" class="do" onClick={() => startScenario(previous)}>
+          <button type="button" class="btn" onClick={() => startScenario(previous)}>
             Restore previous run
           </button>
         )}
       </ViewHeader>
-      {scenario.of === 'value' ? (
+      {scenario.kind === 'paxos' ? (
         <PaxosCluster
           {...scenario}
-          go={(next) => go({ of: 'value', ...next })}
+          setScenario={(next) => setScenario({ kind: 'paxos', ...next })}
           // Use an updater function, because two messages may be clicked before the next render.
           applyMove={(move) =>
-            go((current) =>
-              current.of === 'value'
+            setScenario((current) =>
+              current.kind === 'paxos'
                 ? { ...current, moves: withSyncs(current, current.moves, move) }
                 : current,
             )
           }
         />
       ) : (
-        <LogStage scenario={scenario} go={(next) => go({ ...next, of: 'log' })} />
+        <LogStage scenario={scenario} setScenario={(next) => setScenario({ ...next, kind: 'log' })} />
       )}
     </>
   );
@@ -131,40 +133,40 @@ function Instructions(
 }
 
 interface PaxosProps extends PaxosScenario {
-  readonly go: (scenario: PaxosScenario) => void;
+  readonly setScenario: (scenario: PaxosScenario) => void;
   readonly applyMove: (move: Move) => void;
 }
 
-function PaxosCluster({ cluster, protocol, moves, go, applyMove }: PaxosProps): JSX.Element {
+function PaxosCluster({ cluster, protocol, moves, setScenario, applyMove }: PaxosProps): JSX.Element {
   const simulation = useMemo(() => simulate({ cluster, protocol }, moves), [cluster, protocol, moves]);
   const { rows, values, start } = simulation;
-  const backTo = (row: number): void =>
-    go({ cluster, protocol, moves: moves.slice(0, rows[row]?.moves ?? 0) });
-  const last = rows.findLast((row) => row.marker !== 'nothing' && row.marker !== 'crashes');
+  const rewindTo = (row: number): void =>
+    setScenario({ cluster, protocol, moves: moves.slice(0, rows[row]?.moves ?? 0) });
+  const last = rows.findLast((row) => row.marker !== 'stuttering' && row.marker !== 'crash');
   const before = last && (rows[rows.indexOf(last) - 1]?.state ?? start);
   return (
-    <div class="two">
+    <div class="two-columns">
       <Panel
         title="Steps"
         aside={
           rows.length > 0 && (
-            <button type="button" class="link" onClick={() => backTo(rows.length - 2)}>
+            <button type="button" class="link" onClick={() => rewindTo(rows.length - 2)}>
               Undo
             </button>
           )
         }
       >
-        {rows.length === 0 && <p class="quiet">Click Propose on p0 or p1 to start.</p>}
+        {rows.length === 0 && <p class="muted">Click Propose on p0 or p1 to start.</p>}
         <RunList
-          order={laneOrder(cluster)}
+          laneOrder={laneOrder(cluster)}
           rows={rows}
-          at={rows.length}
+          position={rows.length}
           values={values}
-          go={(at) => backTo(at - 1)}
+          goTo={(position) => rewindTo(position - 1)}
         />
-        {rows.length > 0 && <p class="quiet small">Small dots and dashes mark stuttering steps.</p>}
+        {rows.length > 0 && <p class="muted small">Small dots and dashes mark stuttering steps.</p>}
       </Panel>
-      <div class="now">
+      <div class="current">
         <Panel title="Current state">
           <ClusterStage {...{ cluster, simulation, applyMove }} />
         </Panel>

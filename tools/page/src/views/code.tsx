@@ -11,55 +11,55 @@ interface CodeLine {
 export interface ActionTexts {
   readonly module: string;
   readonly name: string;
-  readonly says: string;
+  readonly summary: string;
   /** The file that contains the action's transcription. */
   readonly typeScript: string;
   readonly rows: readonly {
-    readonly words: string;
+    readonly description: string;
     readonly tla: readonly CodeLine[];
     readonly typeScript: readonly CodeLine[];
     /** The lines of production code that enforce this conjunct. */
-    readonly program: readonly CodeLine[];
+    readonly production: readonly CodeLine[];
   }[];
   /** The production functions that implement the action. */
-  readonly program: readonly { readonly file: string; readonly lines: readonly CodeLine[] }[];
+  readonly production: readonly { readonly file: string; readonly lines: readonly CodeLine[] }[];
 }
 
 interface CodeProps {
   readonly actions: readonly ActionTexts[];
   /** The action's name, and the line of the specification to highlight. */
   readonly route: readonly string[];
-  readonly go: (route: readonly string[]) => void;
+  readonly navigate: (route: readonly string[]) => void;
 }
 
 /**
  * Shows an action in English, TLA+ and TypeScript, one conjunct per row, followed by the production code that
  * implements it.
  */
-export function CodeView({ actions, route, go }: CodeProps): JSX.Element | null {
+export function CodeView({ actions, route, navigate }: CodeProps): JSX.Element | null {
   const [name = 'Phase2b', line = ''] = route;
   const action = actions.find((candidate) => candidate.name === name) ?? actions[0];
   if (action === undefined) return null;
   return (
     <>
       <ViewHeader
-        headline={`${action.says}.`}
-        about="Each line of the specification is shown next to the code that implements it."
+        headline={`${action.summary}.`}
+        description="Each line of the specification is shown next to the code that implements it."
       >
-        <div class="pick">
+        <div class="tabs">
           {actions.map((option) => (
             <button
               type="button"
               key={option.name}
               aria-pressed={option === action}
-              onClick={() => go([option.name])}
+              onClick={() => navigate([option.name])}
             >
               <code>{option.name}</code>
             </button>
           ))}
         </div>
       </ViewHeader>
-      <table class="texts">
+      <table class="code-table">
         <thead>
           <tr>
             <th scope="col">Description</th>
@@ -70,14 +70,14 @@ export function CodeView({ actions, route, go }: CodeProps): JSX.Element | null 
               TypeScript transcription <small>{action.typeScript}</small>
             </th>
             <th scope="col">
-              Production code <small>{action.program[0]?.file}</small>
+              Production code <small>{action.production[0]?.file}</small>
             </th>
           </tr>
         </thead>
         <tbody>
-          {action.rows.map(({ words, tla, typeScript, program }, index) => (
-            <tr key={index} class={tla.some((tlaLine) => String(tlaLine.line) === line) ? 'meant' : ''}>
-              <td>{words}</td>
+          {action.rows.map(({ description, tla, typeScript, production }, index) => (
+            <tr key={index} class={tla.some((tlaLine) => String(tlaLine.line) === line) ? 'highlighted' : ''}>
+              <td>{description}</td>
               <td data-title="TLA+">
                 <CodeLines lines={tla} language="tla" />
               </td>
@@ -85,14 +85,14 @@ export function CodeView({ actions, route, go }: CodeProps): JSX.Element | null 
                 <CodeLines lines={typeScript} />
               </td>
               <td data-title="Production code">
-                <CodeLines lines={program} />
+                <CodeLines lines={production} />
               </td>
             </tr>
           ))}
         </tbody>
       </table>
-      {action.program.map(({ file, lines }) => (
-        <section class="part program" key={`${file} ${lines[0]?.line}`}>
+      {action.production.map(({ file, lines }) => (
+        <section class="panel production-code" key={`${file} ${lines[0]?.line}`}>
           <h2>
             Full production code <small>{file}</small>
           </h2>

@@ -9,9 +9,9 @@ import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
 import type { SpecificationViewState, Violation } from '../types.js';
 
 interface CounterexampleProps {
-  readonly place: SpecificationViewState;
+  readonly viewState: SpecificationViewState;
   readonly violation: Violation;
-  readonly openSpecification: (place: SpecificationViewState) => void;
+  readonly openSpecification: (viewState: SpecificationViewState) => void;
 }
 
 /**
@@ -19,44 +19,48 @@ interface CounterexampleProps {
  * specification, so it also works for one that the page cannot evaluate.
  */
 export function CounterexampleView({
-  place,
+  viewState,
   violation,
   openSpecification,
 }: CounterexampleProps): JSX.Element {
-  const { source, path, states = [], says } = place;
+  const { source, path, states = [], says: caption } = viewState;
   const { headline, loop } = violation;
-  const rows = useMemo(() => counterexampleRows(place, violation), [place]);
-  const [at, go] = useState(rows.length);
+  const rows = useMemo(() => counterexampleRows(viewState, violation), [viewState]);
+  const [position, goTo] = useState(rows.length);
   // The row that closes a loop leads back to an earlier state.
-  const index = at > states.length ? (loop?.start ?? 0) : at - 1;
+  const index = position > states.length ? (loop?.start ?? 0) : position - 1;
   const state = states[index];
   const board = state && toBallotBoard(state);
   return (
     <>
-      <ViewHeader headline={headline} isViolation about={aboutText(source.root, states.length, violation)}>
+      <ViewHeader
+        headline={headline}
+        isViolation
+        description={counterexampleSummary(source.root, states.length, violation)}
+      >
         <button
           type="button"
-          class="do"
+          class="btn"
           onClick={() => openSpecification({ source, states, path: path.slice(0, index + 1) })}
         >
           Explore from here
         </button>
       </ViewHeader>
-      <div class="two counterexample">
+      <div class="two-columns counterexample">
         <Panel
           title="Counterexample"
           aside={
             <Stepper
-              at={at - 1}
-              of={rows.length - 1}
-              position={`state ${index + 1} of ${states.length}`}
-              go={(next) => go(next + 1)}
+              position={position - 1}
+              lastPosition={rows.length - 1}
+              label={`state ${index + 1} of ${states.length}`}
+              goTo={(next) => goTo(next + 1)}
             />
           }
         >
-          <RunList {...{ rows, at, go }} values={[]} order={[]} loopStart={loop?.start} />
+          <RunList {...{ rows, position, goTo }} values={[]} laneOrder={[]} loopStart={loop?.start} />
         </Panel>
-        <div class="now">
+        <div class="current">
           <ViolationReasons violation={violation} />
           {state !== undefined && (
             <Panel title={`State ${index + 1}`} aside={source.root}>
@@ -66,12 +70,12 @@ export function CounterexampleView({
                   <BoardLegend />
                 </>
               )}
-              <StateTables state={state} before={states[at - 2]} />
+              <StateTables state={state} before={states[position - 2]} />
             </Panel>
           )}
-          <details class="part">
+          <details class="panel">
             <summary>Model checker output</summary>
-            <pre>{says}</pre>
+            <pre>{caption}</pre>
           </details>
         </div>
       </div>
@@ -88,7 +92,7 @@ function ViolationReasons({
   return (
     <Panel title="Why">
       {reasons.map((reason) => (
-        <p class="fault" key={reason}>
+        <p class="error" key={reason}>
           {reason.split('`').map((part, index) => (index % 2 === 0 ? part : <code key={index}>{part}</code>))}
         </p>
       ))}
@@ -99,7 +103,7 @@ function ViolationReasons({
   );
 }
 
-function aboutText(root: string, length: number, { loop }: Violation): string {
+function counterexampleSummary(root: string, length: number, { loop }: Violation): string {
   if (length === 0) return `No behaviour of ${root} is involved.`;
   if (loop === undefined) return `${root} can reach state ${length} by these steps.`;
   if (loop.start === length - 1) return `${root} can stay in state ${length} forever.`;
@@ -114,10 +118,10 @@ function counterexampleRows(
   const rows = states.map((state, index): RunRow => {
     const step = describeStep(index === 0 ? 'initial state' : path[index] || 'unnamed action', state);
     const isFailing = loop === undefined ? index === states.length - 1 : index > loop.start;
-    return { ...step, number: index + 1, reads: [], ...(isFailing && { marker: 'refused' }) };
+    return { ...step, number: index + 1, reads: [], ...(isFailing && { marker: 'rejected' }) };
   });
   if (loop === undefined) return rows;
   const { start, stuttering, action = 'unnamed action' } = loop;
   const label = stuttering ? 'stuttering forever' : `${action}, back to state ${start + 1}`;
-  return [...rows, { label, description: label, number: start + 1, lane: '', marker: 'refused', reads: [] }];
+  return [...rows, { label, description: label, number: start + 1, lane: '', marker: 'rejected', reads: [] }];
 }

@@ -16,15 +16,26 @@ interface CoverageProps {
 
 /** Shows which transitions of a specification a set of traces covers, and the shortest paths to uncovered ones. */
 export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.Element {
-  const { spec, against, actions, steps, states, byAction, byDepth, missing, traces, warnings } = coverage;
+  const {
+    spec,
+    against: modelName,
+    actions,
+    steps,
+    states,
+    byAction,
+    byDepth,
+    missing,
+    traces,
+    warnings,
+  } = coverage;
   return (
     <>
       <ViewHeader
         headline={`${percentText(steps)}% of the transitions of ${spec} are covered.`}
-        about={`${thousands(traces.length)} ${traces.length === 1 ? 'trace' : 'traces'}, measured against ${against}.`}
+        description={`${thousands(traces.length)} ${traces.length === 1 ? 'trace' : 'traces'}, measured against ${modelName}.`}
       />
       {warnings.map((warning) => (
-        <p class="quiet" key={warning}>
+        <p class="muted" key={warning}>
           {warning}
         </p>
       ))}
@@ -47,12 +58,12 @@ export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.El
       <Panel title="Shortest paths to uncovered transitions" aside="one per action">
         {missing.length === 0 && <p>Every transition is covered.</p>}
         <ul class="behaviours">
-          {missing.map(({ behaviour, perhaps }) => (
+          {missing.map(({ behaviour, perhaps: possiblyCovered }) => (
             <li key={behaviour.join()}>
               {behaviour.map((label, index) => (
                 <code key={index}>{label}</code>
               ))}
-              {perhaps && <span class="quiet small">possibly covered</span>}
+              {possiblyCovered && <span class="muted small">possibly covered</span>}
               {openBehaviour && (
                 <button type="button" class="link" onClick={() => openBehaviour(behaviour)}>
                   Step through
@@ -87,7 +98,7 @@ function TraceTable({ traces }: { traces: readonly CoveredTrace[] }): JSX.Elemen
               return (
                 <tr key={index}>
                   <th scope="row">{filesText(trace)}</th>
-                  <td class={trace.verdict === 'diverges' ? 'wrong' : ''}>
+                  <td class={trace.verdict === 'diverges' ? 'violation' : ''}>
                     {verdictLabel(trace.verdict)}
                     {trace.reason !== undefined && `: ${trace.reason}`}
                     {isCounted && !trace.exact && ', not all interleavings explored'}
@@ -102,15 +113,15 @@ function TraceTable({ traces }: { traces: readonly CoveredTrace[] }): JSX.Elemen
         </table>
       </div>
       {traces.length > maxTraceRows && (
-        <p class="quiet">and {thousands(traces.length - maxTraceRows)} more; use --json for the full list</p>
+        <p class="muted">and {thousands(traces.length - maxTraceRows)} more; use --json for the full list</p>
       )}
     </Panel>
   );
 }
 
 /** Rounds down, so that 100 means full coverage. */
-function percentText({ taken, total }: CoverageCount): string {
-  return total === 0 ? '100' : (Math.floor((taken * 1000) / total) / 10).toFixed(1);
+function percentText({ taken: covered, total }: CoverageCount): string {
+  return total === 0 ? '100' : (Math.floor((covered * 1000) / total) / 10).toFixed(1);
 }
 
 /** One bar per row: covered, then possibly covered. */
@@ -123,25 +134,25 @@ function CountTable({
     <table class="counts">
       <tbody>
         {rows.map(([name, count]) => {
-          const { taken, perhaps, total } = count;
+          const { taken: covered, perhaps: possiblyCovered, total } = count;
           const width = (part: number): string => `width: ${total === 0 ? 0 : (part * 100) / total}%`;
           return (
-            <tr key={name} class={taken + perhaps === 0 && total > 0 ? 'wrong' : ''}>
+            <tr key={name} class={covered + possiblyCovered === 0 && total > 0 ? 'violation' : ''}>
               <th scope="row">{name}</th>
               <td>
                 <span
-                  class="share"
+                  class="coverage-bar"
                   role="img"
-                  aria-label={`${thousands(taken)} of ${thousands(total)} covered, ${thousands(perhaps)} possibly covered`}
+                  aria-label={`${thousands(covered)} of ${thousands(total)} covered, ${thousands(possiblyCovered)} possibly covered`}
                 >
-                  <i style={width(taken)} />
-                  <i class="perhaps" style={width(perhaps)} />
+                  <i style={width(covered)} />
+                  <i class="possibly-covered" style={width(possiblyCovered)} />
                 </span>
               </td>
               <td>{percentText(count)}%</td>
               <td>
-                {thousands(taken)} of {thousands(total)}
-                {perhaps > 0 && `, ${thousands(perhaps)} possibly`}
+                {thousands(covered)} of {thousands(total)}
+                {possiblyCovered > 0 && `, ${thousands(possiblyCovered)} possibly`}
               </td>
             </tr>
           );

@@ -1,7 +1,7 @@
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { Bundled } from '../bundled-files.js';
+import type { BundledContent } from '../bundled-files.js';
 import { BoardLegend, BoardPicture, ValueMark } from '../components/board.js';
 import { ConditionLine, ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
 import { GroupedIndex } from '../components/grouped-index.js';
@@ -13,65 +13,72 @@ import { ValenceGraph } from '../components/valence-graph.js';
 import { describeStep, messageSources } from '../describe/step.js';
 import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
 import type { EnabledStep, ModelSource, Problem, SearchResult, SpecificationViewState } from '../types.js';
-import { type SteppedSpecification, toPath, useSpecification } from './use-specification.js';
+import { type SpecificationExplorer, toPath, useSpecification } from './use-specification.js';
 
 interface SpecificationProps {
-  readonly bundled: Bundled;
-  readonly place: SpecificationViewState;
+  readonly bundled: BundledContent;
+  readonly viewState: SpecificationViewState;
   /** Records the current path in the URL, without rendering again. */
   readonly onPathChange: (target: SpecificationViewState) => void;
-  readonly go: (place: SpecificationViewState) => void;
+  readonly setViewState: (viewState: SpecificationViewState) => void;
 }
 
 /** Steps through any specification: shows the path so far, the current state, and the enabled and disabled steps. */
 export function SpecificationView(props: SpecificationProps): JSX.Element {
-  const { place, onPathChange, go } = props;
-  const { source, says } = place;
-  const stepped = useSpecification(place, onPathChange);
+  const { viewState, onPathChange, setViewState } = props;
+  const { source, says: caption } = viewState;
+  const explorer = useSpecification(viewState, onPathChange);
   const [isEditing, setEditing] = useState(false);
-  const { run, at, problem, searchResult } = stepped;
+  const { run, position, problem, searchResult } = explorer;
   const edit = (file: string, text: string): void => {
     const changed = file.endsWith('.cfg') ? { cfg: text } : { files: { ...source.files, [file]: text } };
-    go({ source: { ...source, ...changed }, path: toPath(run.slice(0, at + 1)) });
+    setViewState({ source: { ...source, ...changed }, path: toPath(run.slice(0, position + 1)) });
   };
   return (
     <>
-      <SpecificationHeader {...props} {...{ stepped, isEditing }} edit={() => setEditing(!isEditing)} />
+      <SpecificationHeader {...props} {...{ explorer, isEditing }} edit={() => setEditing(!isEditing)} />
       {problem !== undefined && <ErrorMessage problem={problem} />}
-      {stepped.activity !== undefined && !isEditing && <Progress>{stepped.activity}</Progress>}
-      {says !== undefined && <p class="found">{says}</p>}
+      {explorer.activity !== undefined && !isEditing && <Progress>{explorer.activity}</Progress>}
+      {caption !== undefined && <p class="notice">{caption}</p>}
       {searchResult !== undefined && (
-        <p class={searchResult.outcome === undefined ? 'found' : 'fault'} role="status">
+        <p class={searchResult.outcome === undefined ? 'notice' : 'error'} role="status">
           {searchResultText(searchResult)}
         </p>
       )}
       {isEditing && <Editors {...{ source, problem, edit }} />}
-      {run[at] !== undefined && <SteppedView {...{ stepped }} state={run[at]} />}
+      {run[position] !== undefined && <ExplorerView {...{ explorer }} state={run[position]} />}
     </>
   );
 }
 
 function searchResultText({ outcome, states, isComplete }: SearchResult): string {
   if (outcome !== undefined) return `${outcome} after these steps. This is a shortest counterexample.`;
-  const all = `${isComplete ? 'any of the' : 'the first'} ${thousands(states)} states`;
-  return `No violation found in ${all}.${isComplete ? '' : ' Run "synod explore" to check the full state space.'}`;
+  const scope = `${isComplete ? 'any of the' : 'the first'} ${thousands(states)} states`;
+  return `No violation found in ${scope}.${isComplete ? '' : ' Run "synod explore" to check the full state space.'}`;
 }
 
 interface HeaderProps extends SpecificationProps {
-  readonly stepped: SteppedSpecification;
+  readonly explorer: SpecificationExplorer;
   readonly isEditing: boolean;
   readonly edit: () => void;
 }
 
-function SpecificationHeader({ bundled, place, go, stepped, isEditing, edit }: HeaderProps): JSX.Element {
-  const { root } = place.source;
-  const { title, about } = bundled.modelInfo(root);
-  const [first] = stepped.details.violated ?? [];
+function SpecificationHeader({
+  bundled,
+  viewState,
+  setViewState,
+  explorer,
+  isEditing,
+  edit,
+}: HeaderProps): JSX.Element {
+  const { root } = viewState.source;
+  const { title, description } = bundled.modelInfo(root);
+  const [first] = explorer.details.violated ?? [];
   return (
     <ViewHeader
       headline={first === undefined ? `${title}, step by step.` : `${first.label} is violated.`}
       isViolation={first !== undefined}
-      about={about}
+      description={description}
     >
       <GroupedIndex
         label="All specifications"
@@ -80,15 +87,15 @@ function SpecificationHeader({ bundled, place, go, stepped, isEditing, edit }: H
           entries: models.map((model) => ({ name: model.root, title: model.title })),
         }))}
         current={root}
-        choose={(name) => go({ source: bundled.source(name), path: [] })}
+        onSelect={(name) => setViewState({ source: bundled.source(name), path: [] })}
       />
-      <button type="button" class="do" aria-pressed={isEditing} onClick={edit}>
+      <button type="button" class="btn" aria-pressed={isEditing} onClick={edit}>
         Edit
       </button>
-      <button type="button" class="do" onClick={stepped.search}>
+      <button type="button" class="btn" onClick={explorer.search}>
         Find counterexample
       </button>
-      <button type="button" class="do" onClick={() => stepped.go(0)}>
+      <button type="button" class="btn" onClick={() => explorer.goTo(0)}>
         Reset
       </button>
     </ViewHeader>
@@ -96,34 +103,32 @@ function SpecificationHeader({ bundled, place, go, stepped, isEditing, edit }: H
 }
 
 /** The path, the current state and the next steps. */
-export function SteppedView({
-  stepped,
-  state,
-}: {
-  stepped: SteppedSpecification;
-  state: EnabledStep;
-}): JSX.Element {
-  const { run, at, details, opened, go, take, replay } = stepped;
-  const { violated = [], decidable, reach } = details;
+export function ExplorerView(props: { explorer: SpecificationExplorer; state: EnabledStep }): JSX.Element {
+  const { explorer, state } = props;
+  const { run, position, details, openedModel, goTo, takeStep, replay } = explorer;
+  const { violated = [], valences, valenceLevels } = details;
   const isViolated = violated.length > 0;
   const rows = useMemo(
     () =>
       toRows(run).map(
-        (row, index): RunRow => (isViolated && index === at - 1 ? { ...row, marker: 'refused' } : row),
+        (row, index): RunRow => (isViolated && index === position - 1 ? { ...row, marker: 'rejected' } : row),
       ),
-    [run, at, isViolated],
+    [run, position, isViolated],
   );
   const { values, ballots } = useMemo(() => boardExtent(run.map((step) => step.state)), [run]);
   const board = toBallotBoard(state.state);
-  const valence = decidable?.[0];
-  const colours = values.length > 0 ? values : [...new Set(decidable?.flat())].toSorted();
+  const valence = valences?.[0];
+  const colours = values.length > 0 ? values : [...new Set(valences?.flat())].toSorted();
   return (
-    <div class="three">
-      <Panel title="Behaviour" aside={<Stepper at={at} of={run.length - 1} go={go} />}>
-        {rows.length === 0 && <p class="quiet">No steps taken yet.</p>}
-        <RunList {...{ rows, at, values, go }} />
+    <div class="three-columns">
+      <Panel
+        title="Behaviour"
+        aside={<Stepper position={position} lastPosition={run.length - 1} goTo={goTo} />}
+      >
+        {rows.length === 0 && <p class="muted">No steps taken yet.</p>}
+        <RunList {...{ rows, position, values, goTo }} />
       </Panel>
-      <div class="now">
+      <div class="current">
         {violated.map(({ label, conditions }) => (
           <Panel key={label} title={`Violation of ${label}`}>
             {conditions.map((condition, index) => (
@@ -137,10 +142,10 @@ export function SteppedView({
             <BoardLegend />
           </Panel>
         )}
-        <Panel title={board === undefined ? 'Current state' : 'Variables'} aside={opened?.name}>
-          <StateTables state={state.state} before={at > 0 ? run[at - 1]?.state : undefined} />
+        <Panel title={board === undefined ? 'Current state' : 'Variables'} aside={openedModel?.name}>
+          <StateTables state={state.state} before={position > 0 ? run[position - 1]?.state : undefined} />
           {valence !== undefined && (
-            <p class="still">
+            <p class="valence">
               {valence.length === 0 ? 'No value can be decided from this state.' : 'Can still be decided: '}
               {valence.map((value) => (
                 <ValueMark key={value} value={value} values={colours} />
@@ -148,19 +153,19 @@ export function SteppedView({
             </p>
           )}
         </Panel>
-        {reach !== undefined && reach.length > 1 && (
+        {valenceLevels !== undefined && valenceLevels.length > 1 && (
           <Panel title="Decidable values, up to three steps ahead">
             <ValenceGraph
-              levels={reach}
+              levels={valenceLevels}
               values={colours}
-              go={({ labels }) => replay([...toPath(run.slice(0, at + 1)), ...labels])}
+              onSelect={({ labels }) => replay([...toPath(run.slice(0, position + 1)), ...labels])}
             />
           </Panel>
         )}
       </div>
-      <div class="then">
-        <NextSteps at={state} values={colours} {...{ details, take }} />
-        {at === 0 && <InitialStates {...{ stepped }} />}
+      <div class="next-column">
+        <NextSteps current={state} values={colours} {...{ details, takeStep }} />
+        {position === 0 && <InitialStates {...{ explorer }} />}
         <DisabledSteps state={state.state} details={details} />
       </div>
     </div>
@@ -171,11 +176,11 @@ const maxInitialStates = 12;
 
 /** Lists the other initial states by the variables in which they differ from the current one. */
 function InitialStates({
-  stepped: { opened, run, replay },
+  explorer: { openedModel, run, replay },
 }: {
-  stepped: SteppedSpecification;
+  explorer: SpecificationExplorer;
 }): JSX.Element | null {
-  const initial = opened?.initial ?? [];
+  const initial = openedModel?.initial ?? [];
   const current = run[0]?.state;
   if (initial.length < 2 || current === undefined) return null;
   const differences = ({ state }: EnabledStep): string =>
@@ -221,7 +226,7 @@ function Editors({ source, problem, edit }: EditorsProps): JSX.Element {
           file={file}
           text={file.endsWith('.cfg') ? cfg : (files[file] ?? '')}
           problem={problem}
-          change={(text) => edit(file, text)}
+          onChange={(text) => edit(file, text)}
         />
       ))}
     </div>

@@ -19,14 +19,14 @@ export function StartView({ result }: { result: ValidatedTrace }): JSX.Element {
   const { report, allowed } = result;
   const conditions = falseConjuncts(report);
   const { divergence } = report;
-  const [at, setAt] = useState(allowed + 1);
+  const [position, setPosition] = useState(allowed + 1);
   const { explanation, rows, values, ballots } = useMemo(() => {
     const last = stateAfter(result, allowed) ?? {};
     const explained = divergence && explainDivergence(divergence, toBallotBoard(last));
     return { explanation: explained, rows: traceRows(result, explained), ...boardExtent([last]) };
   }, [result]);
-  const isAtDivergence = at > allowed;
-  const state = stateAfter(result, Math.min(at, allowed));
+  const isAtDivergence = position > allowed;
+  const state = stateAfter(result, Math.min(position, allowed));
   const board = state && toBallotBoard(state);
   const [condition] = conditions;
   return (
@@ -48,14 +48,14 @@ export function StartView({ result }: { result: ValidatedTrace }): JSX.Element {
       </div>
       <figure>
         <figcaption>
-          <p class={isAtDivergence ? 'wrong' : ''}>
+          <p class={isAtDivergence ? 'violation' : ''}>
             {isAtDivergence
               ? explanation?.text
-              : at === 0
+              : position === 0
                 ? 'Three acceptors vote in numbered rounds called ballots.'
-                : `${rows[at - 1]?.description}.`}
+                : `${rows[position - 1]?.description}.`}
           </p>
-          <Stepper at={at} of={allowed + 1} go={setAt} />
+          <Stepper position={position} lastPosition={allowed + 1} goTo={setPosition} />
         </figcaption>
         {board !== undefined && (
           <BoardPicture
@@ -67,12 +67,12 @@ export function StartView({ result }: { result: ValidatedTrace }): JSX.Element {
         )}
         <BoardLegend />
         {condition !== undefined && (
-          <div class={isAtDivergence ? '' : 'unseen'}>
+          <div class={isAtDivergence ? '' : 'invisible'}>
             <ConditionLine condition={condition} />
           </div>
         )}
       </figure>
-      <p class="quiet small">
+      <p class="muted small">
         This page is a single file. It works offline, and the files that you open stay on your machine.
       </p>
     </div>

@@ -1,7 +1,7 @@
 import { logStories, type Move, stories } from '@synod/simulator';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import type { Bundled } from '../bundled-files.js';
+import type { BundledContent } from '../bundled-files.js';
 import { Panel, Stepper, ViewHeader } from '../components/common.js';
 import { GroupedIndex } from '../components/grouped-index.js';
 import { LogStage } from '../components/log-cluster.js';
@@ -14,10 +14,10 @@ import type { Scenario } from './cluster.js';
 interface StoriesProps {
   /** The story's name, the position in it, and the chosen branch. */
   readonly route: readonly string[];
-  readonly bundled: Bundled;
-  readonly go: (route: readonly string[]) => void;
+  readonly bundled: BundledContent;
+  readonly navigate: (route: readonly string[]) => void;
   /** Continues in the cluster view, where the user makes the moves. */
-  readonly takeOver: (route: Scenario) => void;
+  readonly takeOver: (scenario: Scenario) => void;
   readonly showCounterexample: (root: string) => void;
 }
 
@@ -26,22 +26,34 @@ const lessons = stories.filter(({ title }) => title.startsWith('Lesson '));
 
 const isLesson = (name: string): boolean => lessons.some((lesson) => lesson.name === name);
 
-/** Narrates well-known Paxos scenarios next to a cluster in the matching state. A move by the user leaves the story. */
-export function StoriesView({ route, bundled, go, takeOver, showCounterexample }: StoriesProps): JSX.Element {
-  const [name = 'one-proposer', position = '0', branch] = route;
+/**
+ * Narrates well-known Paxos scenarios next to a cluster in the matching state. If the user makes a move, the run
+ * continues in the cluster view.
+ */
+export function StoriesView({
+  route,
+  bundled,
+  navigate,
+  takeOver,
+  showCounterexample,
+}: StoriesProps): JSX.Element {
+  const [name = 'one-proposer', requestedPosition = '0', branch] = route;
   // For these algorithms, the specification view finds and shows a counterexample.
-  const failing = bundled.modelGroups.at(-1) ?? { group: '', models: [] };
+  const failingAlgorithms = bundled.modelGroups.at(-1) ?? { group: '', models: [] };
   const logStory = logStories.find((story) => story.name === name);
   const { title } = logStory ??
     stories.find((story) => story.name === name) ?? { title: 'Scenario not found' };
-  const goTo = (at: number): void => go([name, String(at), ...(branch === undefined ? [] : [branch])]);
-  const choose = (value: string): void =>
-    failing.models.some(({ root }) => root === value) ? showCounterexample(value) : go([value]);
+  const goTo = (position: number): void =>
+    navigate([name, String(position), ...(branch === undefined ? [] : [branch])]);
+  const onSelect = (value: string): void =>
+    failingAlgorithms.models.some(({ root }) => root === value)
+      ? showCounterexample(value)
+      : navigate([value]);
   return (
     <>
       <ViewHeader
         headline={`${title}.`}
-        about={`Step with the arrows. Click a message${isLesson(name) ? '' : ' or a control'} to take over the run.`}
+        description={`Step with the arrows. Click a message${isLesson(name) ? '' : ' or a control'} to take over the run.`}
       >
         <GroupedIndex
           label="All scenarios"
@@ -50,22 +62,26 @@ export function StoriesView({ route, bundled, go, takeOver, showCounterexample }
             { group: 'Single-decree Paxos', entries: stories.filter((story) => !isLesson(story.name)) },
             { group: 'Replicated log', entries: logStories },
             {
-              group: failing.group,
-              entries: failing.models.map((model) => ({ name: model.root, title: model.title })),
+              group: failingAlgorithms.group,
+              entries: failingAlgorithms.models.map((model) => ({ name: model.root, title: model.title })),
             },
           ]}
           current={name}
-          choose={choose}
+          onSelect={onSelect}
         />
       </ViewHeader>
       {logStory === undefined ? (
         <PaxosStory
           key={`${name} ${branch}`}
-          {...{ name, branch, goTo, go, takeOver }}
-          position={Number(position) || 0}
+          {...{ name, branch, goTo, navigate, takeOver }}
+          requestedPosition={Number(requestedPosition) || 0}
         />
       ) : (
-        <LogStory key={name} {...{ name, goTo, takeOver }} position={Number(position) || 0} />
+        <LogStory
+          key={name}
+          {...{ name, goTo, takeOver }}
+          requestedPosition={Number(requestedPosition) || 0}
+        />
       )}
     </>
   );
@@ -73,45 +89,45 @@ export function StoriesView({ route, bundled, go, takeOver, showCounterexample }
 
 interface StoryProps {
   readonly name: string;
-  readonly position: number;
-  readonly goTo: (at: number) => void;
+  readonly requestedPosition: number;
+  readonly goTo: (position: number) => void;
   readonly takeOver: StoriesProps['takeOver'];
 }
 
 function PaxosStory({
   name,
   branch,
-  position,
+  requestedPosition,
   goTo,
-  go,
+  navigate,
   takeOver,
 }: StoryProps & {
   readonly branch: string | undefined;
-  readonly go: StoriesProps['go'];
+  readonly navigate: StoriesProps['navigate'];
 }): JSX.Element | null {
   const story = stories.find((candidate) => candidate.name === name);
   const items = useMemo(() => (story === undefined ? [] : storyItems(story, branch)), []);
-  const at = Math.max(0, Math.min(position, items.length - 1));
-  const { moves = [] } = items[at] ?? {};
+  const position = Math.max(0, Math.min(requestedPosition, items.length - 1));
+  const { moves = [] } = items[position] ?? {};
   const simulation = useMemo(() => story && simulate(story, moves), [moves]);
   if (story === undefined || simulation === undefined) return null;
   const { cluster, protocol } = story;
-  const following = isLesson(name) ? stories[stories.indexOf(story) + 1] : undefined;
+  const nextStory = isLesson(name) ? stories[stories.indexOf(story) + 1] : undefined;
   const branches = storyBranches(story);
   return (
-    <div class="two">
-      <Panel title="Scenario" aside={<StoryStepper {...{ at, goTo }} length={items.length} />}>
-        <StoryText items={items} at={at} go={goTo} />
-        {at === items.length - 1 && following !== undefined && (
+    <div class="two-columns">
+      <Panel title="Scenario" aside={<StoryStepper {...{ position, goTo }} length={items.length} />}>
+        <StoryText items={items} position={position} goTo={goTo} />
+        {position === items.length - 1 && nextStory !== undefined && (
           <p>
-            <button type="button" class="do main" onClick={() => go([following.name])}>
-              {isLesson(following.name) ? 'Next lesson' : 'More scenarios'}
+            <button type="button" class="btn primary" onClick={() => navigate([nextStory.name])}>
+              {isLesson(nextStory.name) ? 'Next lesson' : 'More scenarios'}
             </button>
           </p>
         )}
-        {at === items.length - 1 && branches.length > 0 && (
-          <div class="choices on">
-            <p class="quiet">
+        {position === items.length - 1 && branches.length > 0 && (
+          <div class="choices">
+            <p class="muted">
               {branch === undefined ? 'Choose a continuation:' : 'Other continuations from the same point:'}
             </p>
             {branches.map((ending) => (
@@ -119,7 +135,7 @@ function PaxosStory({
                 type="button"
                 key={ending.name}
                 disabled={ending.name === branch}
-                onClick={() => go([name, String(storyItems(story, undefined).length), ending.name])}
+                onClick={() => navigate([name, String(storyItems(story, undefined).length), ending.name])}
               >
                 {ending.title}
               </button>
@@ -127,13 +143,13 @@ function PaxosStory({
           </div>
         )}
       </Panel>
-      <div class="now">
+      <div class="current">
         <Panel title="Current state">
           <ClusterStage
             {...{ cluster, simulation }}
             isLesson={isLesson(name)}
             applyMove={(move: Move) =>
-              takeOver({ of: 'value', cluster, protocol, moves: withSyncs(story, moves, move) })
+              takeOver({ kind: 'paxos', cluster, protocol, moves: withSyncs(story, moves, move) })
             }
           />
         </Panel>
@@ -142,22 +158,29 @@ function PaxosStory({
   );
 }
 
-function LogStory({ name, position, goTo, takeOver }: StoryProps): JSX.Element | null {
+function LogStory({ name, requestedPosition, goTo, takeOver }: StoryProps): JSX.Element | null {
   const items = useMemo(() => {
     const story = logStories.find((candidate) => candidate.name === name);
     return story === undefined ? [] : logStoryItems(story);
   }, []);
-  const at = Math.min(position, items.length - 1);
-  const item = items[at];
+  const position = Math.min(requestedPosition, items.length - 1);
+  const item = items[position];
   if (item === undefined) return null;
   return (
-    <div class="two">
-      <Panel title="Scenario" aside={<StoryStepper {...{ at, goTo }} length={items.length} />}>
-        <StoryText items={items.map(({ text }) => ({ type: 'text', text }))} at={at} go={goTo} />
+    <div class="two-columns">
+      <Panel title="Scenario" aside={<StoryStepper {...{ position, goTo }} length={items.length} />}>
+        <StoryText
+          items={items.map(({ text }) => ({ type: 'text', text }))}
+          position={position}
+          goTo={goTo}
+        />
       </Panel>
-      <div class="now">
+      <div class="current">
         <Panel title="Current state">
-          <LogStage scenario={item.scenario} go={(route) => takeOver({ of: 'log', ...route })} />
+          <LogStage
+            scenario={item.scenario}
+            setScenario={(scenario) => takeOver({ kind: 'log', ...scenario })}
+          />
         </Panel>
       </div>
     </div>
@@ -165,31 +188,39 @@ function LogStory({ name, position, goTo, takeOver }: StoryProps): JSX.Element |
 }
 
 function StoryStepper({
-  at,
+  position,
   length,
   goTo,
 }: {
-  at: number;
+  position: number;
   length: number;
-  goTo: (at: number) => void;
+  goTo: (position: number) => void;
 }): JSX.Element {
-  return <Stepper at={at} of={length - 1} position={`${at + 1} of ${length}`} go={goTo} />;
+  return (
+    <Stepper
+      position={position}
+      lastPosition={length - 1}
+      label={`${position + 1} of ${length}`}
+      goTo={goTo}
+    />
+  );
 }
 
 function StoryText(props: {
   items: readonly Pick<StoryItem, 'type' | 'text'>[];
-  at: number;
-  go: (at: number) => void;
+  position: number;
+  goTo: (position: number) => void;
 }): JSX.Element {
-  const { items, at, go } = props;
+  const { items, position, goTo } = props;
   // A narrow screen shows only the current step and the paragraph that introduces it.
-  const paragraph = items.findLastIndex(({ type }, index) => type === 'text' && index <= at);
+  const paragraph = items.findLastIndex(({ type }, index) => type === 'text' && index <= position);
   const current = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     // Scroll only the text, so that the diagram and the navigation buttons stay in place.
-    const [line, box] = [current.current, current.current?.parentElement];
-    if (line && box) box.scrollTop = line.offsetTop - box.offsetTop - box.clientHeight / 2;
-  }, [at]);
+    const [line, container] = [current.current, current.current?.parentElement];
+    if (line && container)
+      container.scrollTop = line.offsetTop - container.offsetTop - container.clientHeight / 2;
+  }, [position]);
   return (
     <div class="story">
       {items.map(({ type, text }, index) =>
@@ -199,10 +230,10 @@ function StoryText(props: {
           <button
             type="button"
             key={index}
-            ref={index === at ? current : null}
-            class={`${type} ${index < at ? 'past' : ''} ${index === paragraph ? 'paragraph' : ''}`}
-            aria-current={index === at ? 'step' : undefined}
-            onClick={() => go(index)}
+            ref={index === position ? current : null}
+            class={`${type} ${index < position ? 'past' : ''} ${index === paragraph ? 'paragraph' : ''}`}
+            aria-current={index === position ? 'step' : undefined}
+            onClick={() => goTo(index)}
           >
             {text}
           </button>

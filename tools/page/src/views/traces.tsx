@@ -2,7 +2,7 @@ import type { TraceReport } from '@synod/conformance/internal';
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Bundled } from '../bundled-files.js';
+import type { BundledContent } from '../bundled-files.js';
 import { BoardLegend, BoardPicture } from '../components/board.js';
 import { ConditionLine, ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
 import { DivergencePanels } from '../components/divergence.js';
@@ -30,14 +30,14 @@ import type { TraceFile } from '../worker/validate-trace.js';
 /** The trace files to validate, or the results of a command that has already validated them. */
 export interface TraceSelection {
   readonly files?: readonly OpenedFile[];
-  readonly judged?: readonly ValidatedTrace[];
+  readonly results?: readonly ValidatedTrace[];
 }
 
 interface TracesProps {
-  readonly bundled: Bundled;
+  readonly bundled: BundledContent;
   readonly selection: TraceSelection;
   /** Opens the specification view, where the user continues from the current step of the trace. */
-  readonly openSpecification: (selection: SpecificationViewState) => void;
+  readonly openSpecification: (viewState: SpecificationViewState) => void;
 }
 
 /** The time allowed for finding missing events. The verdict is shown first, because this search can be slow. */
@@ -45,7 +45,7 @@ const suggestTimeoutMs = 3000;
 
 /** Validates the opened files in the worker, unless a command has already done so. */
 function useValidation(
-  bundled: Bundled,
+  bundled: BundledContent,
   selection: TraceSelection,
 ): readonly [readonly ValidatedTrace[] | undefined, Problem | undefined] {
   const worker = useRef(new WorkerClient());
@@ -54,7 +54,7 @@ function useValidation(
   useEffect(() => {
     setValidated(undefined);
     setProblem(undefined);
-    if (selection.judged !== undefined) return undefined;
+    if (selection.results !== undefined) return undefined;
     const { files = [] } = selection;
     void (async () => {
       const { traces, mapping } = groupFiles(files);
@@ -72,7 +72,7 @@ function useValidation(
     })().catch((error: unknown) => setProblem(problemOf(error)));
     return () => worker.current.stop();
   }, [selection]);
-  return [selection.judged ?? validated, problem];
+  return [selection.results ?? validated, problem];
 }
 
 /** Shows recorded traces and the first step of each that its specification does not allow. */
@@ -84,7 +84,7 @@ export function TracesView({ bundled, selection, openSpecification }: TracesProp
     const headline = problem === undefined ? 'Validating…' : 'Cannot validate this trace.';
     return (
       <>
-        <ViewHeader headline={headline} about={files?.map(({ name }) => name).join(', ')} />
+        <ViewHeader headline={headline} description={files?.map(({ name }) => name).join(', ')} />
         {problem === undefined ? (
           <Progress>Compiling the specification and matching the events.</Progress>
         ) : (
@@ -94,18 +94,18 @@ export function TracesView({ bundled, selection, openSpecification }: TracesProp
     );
   }
   const first = results.findIndex(({ report }) => report.verdict === 'diverges');
-  const at = selected ?? Math.max(first, 0);
-  const shown = results[at];
+  const position = selected ?? Math.max(first, 0);
+  const result = results[position];
   // A report does not include its specification, so only a bundled model can be explored from it.
   const source: ModelSource =
-    files === undefined ? bundled.source(shown?.report.against ?? '') : bundled.sourceForFiles(files);
+    files === undefined ? bundled.source(result?.report.against ?? '') : bundled.sourceForFiles(files);
   return (
     <>
-      {results.length > 1 && <VerdictTable {...{ result: results, at, select }} />}
-      {shown !== undefined && (
+      {results.length > 1 && <VerdictTable {...{ results, position, select }} />}
+      {result !== undefined && (
         <TraceView
-          key={at}
-          result={shown}
+          key={position}
+          result={result}
           continueFrom={source.cfg === '' ? undefined : (path) => openSpecification({ source, path })}
         />
       )}
@@ -115,21 +115,21 @@ export function TracesView({ bundled, selection, openSpecification }: TracesProp
 
 /** Lists all traces with their verdicts. */
 function VerdictTable(props: {
-  result: readonly ValidatedTrace[];
-  at: number;
-  select: (at: number) => void;
+  results: readonly ValidatedTrace[];
+  position: number;
+  select: (position: number) => void;
 }): JSX.Element {
   return (
     <table class="verdicts">
       <tbody>
-        {props.result.map(({ report: { files, verdict, matched, events } }, index) => (
-          <tr key={index} aria-current={index === props.at ? 'true' : undefined}>
+        {props.results.map(({ report: { files, verdict, matched, events } }, index) => (
+          <tr key={index} aria-current={index === props.position ? 'true' : undefined}>
             <th scope="row">
               <button type="button" onClick={() => props.select(index)}>
                 {files.join(', ')}
               </button>
             </th>
-            <td class={verdict === 'diverges' ? 'wrong' : ''}>{verdictLabel(verdict)}</td>
+            <td class={verdict === 'diverges' ? 'violation' : ''}>{verdictLabel(verdict)}</td>
             <td>
               {thousands(matched)} of {thousands(events)} events match
             </td>
@@ -148,7 +148,7 @@ interface TraceProps {
 /** A position in a validated trace. */
 interface TracePosition {
   readonly result: ValidatedTrace;
-  readonly at: number;
+  readonly position: number;
   readonly explanation: DivergenceExplanation | undefined;
   readonly rows: readonly RunRow[];
   readonly values: readonly string[];
@@ -159,7 +159,7 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
   const { report, start, steps, allowed } = result;
   const { divergence, warnings } = report;
   const end = divergence === undefined ? steps.length : allowed + 1;
-  const [at, setAt] = useState(divergence === undefined ? violatingStep(result) + 1 || end : end);
+  const [position, setPosition] = useState(divergence === undefined ? violatingStep(result) + 1 || end : end);
   const derived = useMemo(() => {
     const last = stateAfter(result, allowed);
     const explanation = divergence && explainDivergence(divergence, last && toBallotBoard(last));
@@ -174,40 +174,47 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
     };
   }, [result]);
   const { explanation, rows, folds, causes, values } = derived;
-  const path = (): string[] => steps.slice(0, Math.min(at, allowed)).map(({ text }) => text);
+  const path = (): string[] => steps.slice(0, Math.min(position, allowed)).map(({ text }) => text);
   return (
     <>
       <ViewHeader
         headline={explanation?.text ?? verdictText(report)}
         isViolation={report.verdict === 'diverges' || violatedInvariant(report) !== undefined}
-        about={<TraceSummary report={report} consequence={explanation?.consequence} />}
+        description={<TraceSummary report={report} consequence={explanation?.consequence} />}
       >
         {start !== undefined && continueFrom !== undefined && (
-          <button type="button" class="do" onClick={() => continueFrom(['0', ...path()])}>
+          <button type="button" class="btn" onClick={() => continueFrom(['0', ...path()])}>
             Explore from here
           </button>
         )}
       </ViewHeader>
       {warnings.map((warning) => (
-        <p class="quiet" key={warning}>
+        <p class="muted" key={warning}>
           {warning}
         </p>
       ))}
-      <div class={divergence === undefined ? 'two' : 'three'}>
+      <div class={divergence === undefined ? 'two-columns' : 'three-columns'}>
         <Panel
           title="Trace"
-          aside={<Stepper at={at} of={end} position={positionText(rows, at)} go={setAt} />}
+          aside={
+            <Stepper
+              position={position}
+              lastPosition={end}
+              label={positionText(rows, position)}
+              goTo={setPosition}
+            />
+          }
         >
-          <RunList {...{ rows, folds, at, values }} go={(next) => setAt(Math.min(next, end))} />
-          {steps.length > end && <p class="quiet small">Events after the divergence were not checked.</p>}
+          <RunList {...{ rows, folds, position, values }} goTo={(next) => setPosition(Math.min(next, end))} />
+          {steps.length > end && <p class="muted small">Events after the divergence were not checked.</p>}
         </Panel>
-        <CurrentState {...{ result, at }} {...derived} />
+        <CurrentState {...{ result, position }} {...derived} />
         {divergence !== undefined && (
           <DivergencePanels
             {...{ report, divergence, rows, causes }}
             loggedLine={result.loggedLine}
-            promiseRow={rows[allowed]?.brokenBy}
-            go={setAt}
+            promiseRow={rows[allowed]?.brokenPromiseRow}
+            goTo={setPosition}
           />
         )}
       </div>
@@ -215,9 +222,9 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
   );
 }
 
-/** Gives the position in a trace as a line number rather than a step number. */
-function positionText(rows: readonly RunRow[], at: number): string {
-  return at === 0 ? 'start' : `line ${rows[at - 1]?.number} of ${rows.at(-1)?.number}`;
+/** Formats the position in a trace as a line number rather than a step number. */
+function positionText(rows: readonly RunRow[], position: number): string {
+  return position === 0 ? 'start' : `line ${rows[position - 1]?.number} of ${rows.at(-1)?.number}`;
 }
 
 function TraceSummary({
@@ -241,19 +248,19 @@ function TraceSummary({
 }
 
 /** Shows the state after a step. For the diverging step, shows the state before it and the false conjuncts. */
-function CurrentState({ result, at, explanation, rows, values, ballots }: TracePosition): JSX.Element {
+function CurrentState({ result, position, explanation, rows, values, ballots }: TracePosition): JSX.Element {
   const { report, allowed } = result;
   const { divergence, spec } = report;
-  const isAtDivergence = divergence !== undefined && at > allowed;
-  const shown = Math.min(at, allowed);
-  const state = stateAfter(result, shown);
+  const isAtDivergence = divergence !== undefined && position > allowed;
+  const stepCount = Math.min(position, allowed);
+  const state = stateAfter(result, stepCount);
   const board = state && toBallotBoard(state);
   const conditions = isAtDivergence ? falseConjuncts(report) : [];
-  const when = at === 0 ? 'Before the first line' : `After line ${rows[at - 1]?.number}`;
+  const title = position === 0 ? 'Before the first line' : `After line ${rows[position - 1]?.number}`;
   return (
-    <div class="now">
+    <div class="current">
       {board !== undefined && (
-        <Panel title={isAtDivergence ? 'State at the divergence' : when}>
+        <Panel title={isAtDivergence ? 'State at the divergence' : title}>
           <BoardPicture
             {...{ board, values, ballots }}
             illegalVote={isAtDivergence ? explanation?.illegalVote : undefined}
@@ -274,8 +281,8 @@ function CurrentState({ result, at, explanation, rows, values, ballots }: TraceP
         </Panel>
       )}
       {state === undefined && result.start !== undefined && (
-        <Panel title={when}>
-          <p class="quiet">
+        <Panel title={title}>
+          <p class="muted">
             This state was not retained. States are kept only for the last 500 steps and for the steps that
             the divergence depends on.
           </p>
@@ -285,7 +292,7 @@ function CurrentState({ result, at, explanation, rows, values, ballots }: TraceP
         <Panel title="Variables" aside={spec}>
           <StateTables
             state={state}
-            before={shown < at || shown === 0 ? undefined : stateAfter(result, shown - 1)}
+            before={stepCount < position || stepCount === 0 ? undefined : stateAfter(result, stepCount - 1)}
           />
         </Panel>
       )}

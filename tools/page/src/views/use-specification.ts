@@ -15,24 +15,24 @@ import { problemOf, WorkerClient } from '../worker/client.js';
 export interface StateDetails extends Partial<StateInfo> {
   readonly disabled?: readonly FalseFormula[];
   /** The valence of the current state, followed by the valence after each enabled step. */
-  readonly decidable?: readonly (readonly string[])[] | undefined;
-  readonly reach?: readonly (readonly ValenceNode[])[] | undefined;
+  readonly valences?: readonly (readonly string[])[] | undefined;
+  readonly valenceLevels?: readonly (readonly ValenceNode[])[] | undefined;
 }
 
 /** The state and controls of the specification view. */
-export interface SteppedSpecification {
-  readonly opened: OpenedModel | undefined;
+export interface SpecificationExplorer {
+  readonly openedModel: OpenedModel | undefined;
   readonly problem: Problem | undefined;
   /** The states on the path, each with the step that led to it, including those that the user has stepped back from. */
   readonly run: readonly EnabledStep[];
-  readonly at: number;
+  readonly position: number;
   readonly details: StateDetails;
   /** The result of the last search for a counterexample. */
   readonly searchResult: SearchResult | undefined;
   /** What the worker is doing, while the user has to wait for it. */
   readonly activity: string | undefined;
-  readonly go: (at: number) => void;
-  readonly take: (step: EnabledStep) => void;
+  readonly goTo: (position: number) => void;
+  readonly takeStep: (step: EnabledStep) => void;
   /** Replays a path of labels from an initial state. */
   readonly replay: (path: readonly string[]) => void;
   readonly search: () => void;
@@ -40,22 +40,25 @@ export interface SteppedSpecification {
 
 /** Opens a specification in the worker, and queries the worker about the current state. */
 export function useSpecification(
-  place: SpecificationViewState,
-  onPathChange: (place: SpecificationViewState) => void,
-): SteppedSpecification {
+  viewState: SpecificationViewState,
+  onPathChange: (viewState: SpecificationViewState) => void,
+): SpecificationExplorer {
   const worker = useRef(new WorkerClient());
-  const [opened, setOpened] = useState<OpenedModel>();
+  const [openedModel, setOpened] = useState<OpenedModel>();
   const [problem, setProblem] = useState<Problem>();
-  const [{ run, at }, setRun] = useState<{ run: readonly EnabledStep[]; at: number }>({ run: [], at: 0 });
+  const [{ run, position }, setRun] = useState<{ run: readonly EnabledStep[]; position: number }>({
+    run: [],
+    position: 0,
+  });
   const [searchResult, setSearchResult] = useState<SearchResult>();
   const [activity, setActivity] = useState<string>();
-  const { call, attempt } = useWorkerCalls(worker.current, (error) => {
+  const { call, runTask } = useWorkerCalls(worker.current, (error) => {
     setActivity(undefined);
     setProblem(error);
   });
   const replay = async (model: OpenedModel, target: Path): Promise<void> => {
     const steps = await replayPath(worker.current, model, target);
-    setRun({ run: steps, at: steps.length - 1 });
+    setRun({ run: steps, position: steps.length - 1 });
     setActivity(undefined);
     setProblem(replayProblem(steps.length, target));
   };
@@ -68,76 +71,77 @@ export function useSpecification(
   };
   useEffect(() => {
     setSearchResult(undefined);
-    setActivity(`Compiling ${place.source.root}…`);
+    setActivity(`Compiling ${viewState.source.root}…`);
     // Restart a busy worker, because the previous model may never finish.
     const { isBusy } = worker.current;
     if (isBusy) worker.current.stop();
-    attempt(async () => {
-      const model = await call('open', place.source).catch((error: unknown) => {
-        if (isBusy) setRun({ run: [], at: 0 });
+    runTask(async () => {
+      const model = await call('open', viewState.source).catch((error: unknown) => {
+        if (isBusy) setRun({ run: [], position: 0 });
         throw error;
       });
       setOpened(model);
       setProblem(undefined);
-      await (place.find === true ? search(model) : replay(model, place));
+      await (viewState.find === true ? search(model) : replay(model, viewState));
     });
-  }, [place]);
+  }, [viewState]);
   useEffect(() => () => worker.current.stop(), []);
-  const state = run[at];
-  const details = useStateDetails(state, { call, attempt });
+  const state = run[position];
+  const details = useStateDetails(state, { call, runTask });
   useLayoutEffect(() => {
-    if (state !== undefined) onPathChange({ source: place.source, path: toPath(run.slice(0, at + 1)) });
+    if (state !== undefined)
+      onPathChange({ source: viewState.source, path: toPath(run.slice(0, position + 1)) });
   }, [state]);
   return {
-    opened,
+    openedModel,
     problem,
     run,
-    at,
+    position,
     details,
     searchResult,
     activity,
-    go: (next) => setRun({ run, at: next }),
-    take: (step) => setRun({ run: [...run.slice(0, at + 1), step], at: at + 1 }),
-    replay: (path) => opened && attempt(() => replay(opened, { path })),
-    search: () => opened && attempt(() => search(opened)),
+    goTo: (next) => setRun({ run, position: next }),
+    takeStep: (step) => setRun({ run: [...run.slice(0, position + 1), step], position: position + 1 }),
+    replay: (path) => openedModel && runTask(() => replay(openedModel, { path })),
+    search: () => openedModel && runTask(() => search(openedModel)),
   };
 }
 
 /** Queries the worker about a state. Late responses about a previous state are discarded. */
-function useStateDetails(state: EnabledStep | undefined, { call, attempt }: WorkerCalls): StateDetails {
-  const [details, setDetails] = useState<StateDetails & { readonly of?: EnabledStep }>({});
+function useStateDetails(state: EnabledStep | undefined, { call, runTask }: WorkerCalls): StateDetails {
+  const [details, setDetails] = useState<StateDetails & { readonly forState?: EnabledStep }>({});
   useLayoutEffect(() => {
     if (state === undefined) return undefined;
     let isStale = false;
-    setDetails({ of: state });
-    const add = (more: StateDetails): boolean => {
-      if (!isStale) setDetails((now) => ({ ...now, ...more }));
+    setDetails({ forState: state });
+    const add = (fields: StateDetails): boolean => {
+      if (!isStale) setDetails((current) => ({ ...current, ...fields }));
       return !isStale;
     };
-    attempt(async () => {
+    runTask(async () => {
       const info = await call('inspect', state.to);
       if (!add(info) || !add({ disabled: await call('disabledSteps', state.to) })) return;
-      const decidable = await call('decidable', [state.to, ...info.next.map(({ to }) => to)]);
-      if (add({ decidable })) add({ reach: await call('valenceLevels', state.to) });
+      const valences = await call('valences', [state.to, ...info.next.map(({ to }) => to)]);
+      if (add({ valences })) add({ valenceLevels: await call('valenceLevels', state.to) });
     });
     return () => {
       isStale = true;
     };
   }, [state]);
-  return details.of === state ? details : {};
+  return details.forState === state ? details : {};
 }
 
 interface WorkerCalls {
   readonly call: WorkerClient['call'];
   /** Runs an asynchronous task, and shows any error that the worker reports. */
-  readonly attempt: (work: () => Promise<void>) => void;
+  readonly runTask: (task: () => Promise<void>) => void;
 }
 
 function useWorkerCalls(worker: WorkerClient, setProblem: (problem: Problem) => void): WorkerCalls {
   return {
     call: (name, ...args) => worker.call(name, ...args),
-    attempt(work) {
-      void work().catch((error: unknown) => setProblem(problemOf(error)));
+    runTask(task) {
+      void task().catch((error: unknown) => setProblem(problemOf(error)));
     },
   };
 }

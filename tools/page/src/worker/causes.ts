@@ -1,4 +1,4 @@
-import type { DivergenceReport, Judgement } from '@synod/conformance/browser';
+import type { DivergenceReport, ModelValidation } from '@synod/conformance/browser';
 import { firstMismatch } from '@synod/conformance/text';
 import { key, type TlaValue } from '@synod/tla';
 import { elementsOf, entriesOf } from '../state/values.js';
@@ -14,7 +14,7 @@ type Projection = (values: readonly TlaValue[]) => unknown;
  */
 export function findCauses(
   divergence: DivergenceReport,
-  space: Judgement['validation']['space'],
+  space: ModelValidation['validation']['space'],
   states: readonly number[],
 ): ReadonlySet<number> {
   const causes = new Set<number>();

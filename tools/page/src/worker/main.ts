@@ -17,7 +17,7 @@ export interface WorkerApi {
   open(source: ModelSource): OpenedModel;
   inspect(state: number): StateInfo;
   disabledSteps(state: number): readonly FalseFormula[];
-  decidable(states: readonly number[]): readonly (readonly string[])[] | undefined;
+  valences(states: readonly number[]): readonly (readonly string[])[] | undefined;
   valenceLevels(state: number): readonly (readonly ValenceNode[])[] | undefined;
   findCounterexample(): SearchResult;
   validate(files: readonly TraceFile[], source: ModelSource, options: ValidationOptions): ValidatedTrace;
@@ -46,10 +46,10 @@ function currentSession(): ModelSession {
 const handlers: { readonly [Name in keyof WorkerApi]: (...args: Parameters<WorkerApi[Name]>) => unknown } = {
   async open(source) {
     session = await ModelSession.open(source);
-    return session.opened;
+    return session.info;
   },
   inspect: (state) => currentSession().inspect(state),
-  decidable: (states) => currentSession().decidable(states),
+  valences: (states) => currentSession().valences(states),
   valenceLevels: (state) => currentSession().valenceLevels(state),
   findCounterexample: () => currentSession().findCounterexample(),
   disabledSteps: (state) => currentSession().disabledSteps(state),

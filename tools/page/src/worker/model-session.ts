@@ -67,7 +67,7 @@ export class ModelSession {
     return withConfig(root, cfg, (config) => new ModelSession(modules, root, config));
   }
 
-  get opened(): OpenedModel {
+  get info(): OpenedModel {
     const { engine, warnings } = this.#model;
     const initial = new Set<number>();
     engine.init(() => {
@@ -79,8 +79,8 @@ export class ModelSession {
   }
 
   /** Returns the enabled steps of a state and the invariants that it violates. */
-  inspect(at: number): StateInfo {
-    const steps = this.#stepsFrom(at).slice(0, maxEnabledSteps);
+  inspect(stateId: number): StateInfo {
+    const steps = this.#stepsFrom(stateId).slice(0, maxEnabledSteps);
     const next = steps.map(({ label, to }, index): EnabledStep => {
       const occurrence = steps.slice(0, index).filter((step) => step.label.key === label.key).length;
       const description = actionSentence(this.#modules, label);
@@ -93,12 +93,12 @@ export class ModelSession {
         ...(occurrence === 0 ? {} : { occurrence }),
       };
     });
-    const words = this.#words(at);
+    const words = this.#words(stateId);
     const violated = this.#model.engine.invariants.filter(({ holds }) => !holds(words, 0));
     return {
       next,
       violated: violated.map(({ name }) => {
-        const { conjuncts } = this.#evaluator.explainValue(name, this.#valuesOf(at));
+        const { conjuncts } = this.#evaluator.explainValue(name, this.#valuesOf(stateId));
         return { label: name, conditions: shownConjuncts(conjuncts) };
       }),
     };
@@ -125,7 +125,7 @@ export class ModelSession {
    * Returns the valence of each state: the values of `answers` or `chosen` in the states reachable from it. Returns
    * undefined if the specification defines neither, or has too many states.
    */
-  decidable(states: readonly number[]): readonly (readonly string[])[] | undefined {
+  valences(states: readonly number[]): readonly (readonly string[])[] | undefined {
     const { isComplete, incoming } = this.#explore();
     const decided =
       this.#decidedIn(0) === undefined || !isComplete
@@ -136,19 +136,19 @@ export class ModelSession {
 
   /**
    * Returns a state and its successors up to three steps ahead, by level, each with its valence. Returns undefined when
-   * `decidable` does.
+   * `valences` does.
    */
   valenceLevels(start: number): readonly (readonly ValenceNode[])[] | undefined {
-    const valence = (state: number): readonly string[] => this.decidable([state])?.[0] ?? [];
-    if (this.decidable([start]) === undefined) return undefined;
+    const valence = (state: number): readonly string[] => this.valences([state])?.[0] ?? [];
+    if (this.valences([start]) === undefined) return undefined;
     const levels: ValenceNode[][] = [[{ to: start, from: [], labels: [], valence: valence(start) }]];
     const seen = new Set([start]);
     for (let depth = 0; depth < 3; depth++) {
       const level = new Map<number, { from: number[]; labels: readonly string[] }>();
       for (const node of levels.at(-1) ?? []) {
         for (const { label, to } of this.#stepsFrom(node.to)) {
-          const known = level.get(to);
-          if (known !== undefined) known.from.push(node.to);
+          const existing = level.get(to);
+          if (existing !== undefined) existing.from.push(node.to);
           else if (!seen.has(to) && level.size < maxStatesPerLevel)
             level.set(to, {
               from: [node.to],
@@ -173,15 +173,15 @@ export class ModelSession {
       if (violated !== undefined)
         return { ...searched, outcome: `${violated.name} is violated`, labels: this.#labelsTo(state) };
     }
-    const stuck = [...incoming.keys()].find((state) => this.decidable([state])?.[0]?.length === 0);
+    const stuck = [...incoming.keys()].find((state) => this.valences([state])?.[0]?.length === 0);
     const outcome = 'No value can ever be decided';
     return stuck === undefined ? searched : { ...searched, outcome, labels: this.#labelsTo(stuck) };
   }
 
   /** Formats the values of a state as TLA+. */
-  stateText(number: number): StateText {
+  stateText(stateId: number): StateText {
     return Object.fromEntries(
-      Object.entries(this.#valuesOf(number)).map(([name, value]) => [name, key(value)]),
+      Object.entries(this.#valuesOf(stateId)).map(([name, value]) => [name, key(value)]),
     );
   }
 
@@ -197,10 +197,10 @@ export class ModelSession {
 
   /** Explores the state space breadth-first, up to `maxStates` states. */
   #explore(maxStates: number = maxSearchStates): StateGraph {
-    const known = this.#graphs.get(maxStates);
-    if (known !== undefined) return known;
+    const existing = this.#graphs.get(maxStates);
+    if (existing !== undefined) return existing;
     const steps = new Map<number, { from: number; label: Label }[]>(
-      this.opened.initial.map(({ to }) => [to, []]),
+      this.info.initial.map(({ to }) => [to, []]),
     );
     for (const state of steps.keys()) {
       for (const { label, to } of this.#stepsFrom(state)) {
@@ -216,11 +216,11 @@ export class ModelSession {
 
   #labelsTo(state: number): readonly string[] {
     const labels: string[] = [];
-    for (let at = state; ; ) {
-      const [first] = this.#explore().incoming.get(at) ?? [];
-      if (first === undefined || first.from === at) return [String(at), ...labels];
-      labels.unshift(this.#pathSegment(first.from, first.label, at));
-      at = first.from;
+    for (let current = state; ; ) {
+      const [first] = this.#explore().incoming.get(current) ?? [];
+      if (first === undefined || first.from === current) return [String(current), ...labels];
+      labels.unshift(this.#pathSegment(first.from, first.label, current));
+      current = first.from;
     }
   }
 
@@ -243,19 +243,19 @@ export class ModelSession {
 
   /** Computes the valence of every state by propagating decided values backwards to a fixed point. */
   #propagateValence(steps: StateGraph['incoming']): ReadonlyMap<number, ReadonlySet<string>> {
-    const all = new Map(Array.from(steps.keys(), (state) => [state, new Set(this.#decidedIn(state))]));
-    const worklist = new Set([...all.keys()].toReversed());
+    const valences = new Map(Array.from(steps.keys(), (state) => [state, new Set(this.#decidedIn(state))]));
+    const worklist = new Set([...valences.keys()].toReversed());
     for (const state of worklist) {
       worklist.delete(state);
-      const values = all.get(state) as ReadonlySet<string>;
+      const values = valences.get(state) as ReadonlySet<string>;
       for (const { from } of steps.get(state) ?? []) {
-        const before = all.get(from) as Set<string>;
+        const before = valences.get(from) as Set<string>;
         const { size } = before;
         for (const value of values) before.add(value);
         if (before.size > size) worklist.add(from);
       }
     }
-    return all;
+    return valences;
   }
 
   /** The distinct transitions from a state, with stuttering steps last. */
@@ -263,14 +263,14 @@ export class ModelSession {
     const { engine } = this.#model;
     const steps = new Map<string, { readonly label: Label; readonly to: number }>();
     const words = this.#words(from);
-    engine.next(words, 0, (number) => {
+    engine.next(words, 0, (labelId) => {
       const { successor, actionConstraints } = engine;
       if (
         !actionConstraints.every(({ holds }) => holds(words, 0, successor, 0)) ||
         !this.#satisfiesConstraints()
       )
         return;
-      const [label, to] = [engine.label(number), this.#internSuccessor()];
+      const [label, to] = [engine.label(labelId), this.#internSuccessor()];
       steps.set(`${label.key} ${to}`, { label, to });
     });
     return [...steps.values()].toSorted((a, b) => Number(a.to === from) - Number(b.to === from));
@@ -286,20 +286,20 @@ export class ModelSession {
     const { successor, width } = this.#model.engine;
     const words = successor.slice(0, width);
     const name = words.join();
-    const known = this.#ids.get(name) ?? this.#states.push(words) - 1;
-    this.#ids.set(name, known);
-    return known;
+    const existing = this.#ids.get(name) ?? this.#states.push(words) - 1;
+    this.#ids.set(name, existing);
+    return existing;
   }
 
-  #words(number: number): Int32Array {
-    const words = this.#states[number];
-    if (words === undefined) throw new RangeError(`unknown state ${number}`);
+  #words(stateId: number): Int32Array {
+    const words = this.#states[stateId];
+    if (words === undefined) throw new RangeError(`unknown state ${stateId}`);
     return words;
   }
 
-  #valuesOf(number: number): { readonly [variable: string]: TlaValue } {
+  #valuesOf(stateId: number): { readonly [variable: string]: TlaValue } {
     const { engine } = this.#model;
-    const values = engine.decode(this.#words(number), 0);
+    const values = engine.decode(this.#words(stateId), 0);
     return Object.fromEntries(engine.variables.map((name, index) => [name, values[index] as TlaValue]));
   }
 }

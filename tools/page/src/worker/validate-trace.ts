@@ -3,8 +3,8 @@ import {
   type BehaviourStep,
   type EventReport,
   eventReport,
-  type Judgement,
   joinTraces,
+  type ModelValidation,
   modulesModel,
   readExecution,
   readMappedLog,
@@ -14,7 +14,7 @@ import {
   type TraceEvent,
   type TraceReport,
 } from '@synod/conformance/browser';
-import { shorten, visible } from '@synod/conformance/text';
+import { escapeInvisible, shorten } from '@synod/conformance/text';
 import { InputError, type TlaValue } from '@synod/tla';
 import { valueText } from '../state/values.js';
 import type { ModelSource, OpenedFile, StateText, TraceStep, ValidatedTrace } from '../types.js';
@@ -58,20 +58,20 @@ export async function validateTraceFiles(
   const model = withConfig(root, cfg, (config) => modulesModel(modules, root, config));
   const trace = withoutConstants(await readTraceFiles(files, mapping), quotedConstants);
   const names = files.map(({ name }) => name);
-  let judgement: Judgement | undefined;
+  let validationResult: ModelValidation | undefined;
   const deadline = performance.now() + (suggestTimeoutMs ?? 0);
   const report = reportTrace(trace, model, names, {
     onJudged: (result) => {
-      judgement = result;
+      validationResult = result;
     },
     ...(suggestTimeoutMs !== undefined && {
       suggestHidden: true,
       expired: () => performance.now() > deadline,
     }),
   });
-  const result = judgedLog(report, judgement);
+  const result = toValidatedTrace(report, validationResult);
   const textOf = (file: string): string => new TextDecoder().decode(files[names.indexOf(file)]?.bytes);
-  return visible(mapping === undefined ? result : withLoggedLine(result, textOf));
+  return escapeInvisible(mapping === undefined ? result : withLoggedLine(result, textOf));
 }
 
 function withoutConstants(trace: Trace, names: readonly string[]): Trace {
@@ -115,37 +115,42 @@ export function withLoggedLine(
  * Prepares a validation result for the page. Lists the matched events in the order of a behaviour, followed by the
  * unmatched events.
  */
-export function judgedLog(report: TraceReport, judgement: Judgement | undefined): ValidatedTrace {
+export function toValidatedTrace(
+  report: TraceReport,
+  validationResult: ModelValidation | undefined,
+): ValidatedTrace {
   const { divergence, matched } = report;
-  if (judgement === undefined || report.verdict === 'could not tell')
+  if (validationResult === undefined || report.verdict === 'could not tell')
     return { report, start: undefined, steps: listedSteps(report), allowed: matched };
-  const { order, outcome, search, space } = judgement.validation;
+  const { order, outcome, search, space } = validationResult.validation;
   const cut = outcome.maximal[0]?.cut ?? order.counts;
   const walk = (divergence && fullWalk(search, cut)) ?? search.walk(cut, retainedStates);
-  const { start, steps: walked = [] } = walk ?? {};
+  const { start, steps: walkSteps = [] } = walk ?? {};
   const causes =
-    divergence && walk && findCauses(divergence, space, [walk.start, ...walked.map(({ state }) => state)]);
+    divergence && walk && findCauses(divergence, space, [walk.start, ...walkSteps.map(({ state }) => state)]);
   const addedCounts = cut.map(() => 0);
   const steps: TraceStep[] = [];
-  const add = (process: number, more?: Partial<TraceStep>): void => {
+  const add = (process: number, extraFields?: Partial<TraceStep>): void => {
     const index = addedCounts[process] as number;
     addedCounts[process] = index + 1;
     steps.push({
       ...toTraceStep(eventReport(order.event(process, index) as TraceEvent, index, space)),
-      ...more,
+      ...extraFields,
     });
   };
-  const walkedCount = (process: number): number => walked.filter((step) => step.process === process).length;
+  const walkStepCount = (process: number): number =>
+    walkSteps.filter((step) => step.process === process).length;
   const addUpTo = (counts: readonly number[]): void => {
     for (const [process, count] of counts.entries())
       while ((addedCounts[process] as number) < count) add(process);
   };
-  addUpTo(cut.map((count, process) => count - walkedCount(process)));
+  addUpTo(cut.map((count, process) => count - walkStepCount(process)));
   const hidden = hiddenStepsByEvent(divergence?.prefixes[0]?.behaviour ?? []);
-  for (const [index, { process, state }] of walked.entries()) {
-    for (const text of hidden.at(index - walked.length) ?? []) steps.push({ text, isHidden: true });
+  for (const [index, { process, state }] of walkSteps.entries()) {
+    for (const text of hidden.at(index - walkSteps.length) ?? []) steps.push({ text, isHidden: true });
     const isCause = causes?.has(index) === true;
-    const keepsState = isCause || causes?.has(index + 1) === true || index >= walked.length - retainedStates;
+    const keepsState =
+      isCause || causes?.has(index + 1) === true || index >= walkSteps.length - retainedStates;
     add(process, { ...(keepsState && { state: stateText(space, state) }), ...(isCause && { isCause }) });
   }
   const allowed = steps.length;
@@ -155,7 +160,7 @@ export function judgedLog(report: TraceReport, judgement: Judgement | undefined)
   return { report, start: start === undefined ? undefined : stateText(space, start), steps, allowed };
 }
 
-type Validation = Judgement['validation'];
+type Validation = ModelValidation['validation'];
 
 /** Reconstructs the behaviour from its initial state. Returns undefined if that exceeds a search limit. */
 function fullWalk(search: Validation['search'], cut: readonly number[]): ReturnType<typeof search.walk> {

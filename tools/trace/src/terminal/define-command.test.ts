@@ -12,13 +12,13 @@ describe('an option marked "(formerly --name)"', () => {
   const parse = (...args: string[]): object => define().parse(args, { from: 'user' }).opts();
 
   it.each(['--decision-timeout', '--bound'])('is parsed and validated as %s', (flag) => {
-    expect(parse(flag, '7')).toEqual({ bound: 7 });
-    expect(parse(`${flag}=7`)).toEqual({ bound: 7 });
+    expect(parse(flag, '7')).toEqual({ decisionTimeout: 7 });
+    expect(parse(`${flag}=7`)).toEqual({ decisionTimeout: 7 });
     expect(() => parse(flag, 'soon')).toThrow('--decision-timeout');
   });
 
   it('keeps its default', () => {
-    expect(parse()).toEqual({ bound: 10 });
+    expect(parse()).toEqual({ decisionTimeout: 10 });
   });
 
   it('appears in the help only under its new name', () => {

@@ -88,10 +88,8 @@ function createOption(flags: string, description: string): Option {
     .hideHelp(description.endsWith(' (hidden)'));
   const parser = parsers[/<([a-z]+)>/.exec(flags)?.[1] ?? ''];
   if (parser !== undefined) option.argParser(parser);
-  // The help shows only the new name, but the parsed value stays under the old one.
-  return formerName === undefined
-    ? option
-    : Object.assign(option, { flags, attributeName: () => formerName });
+  // The help shows only the new name.
+  return formerName === undefined ? option : Object.assign(option, { flags });
 }
 
 const specificationHelp = `

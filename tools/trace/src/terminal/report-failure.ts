@@ -1,18 +1,18 @@
 import { getHeapStatistics } from 'node:v8';
-import { formatError, InputError, isOutOfMemory, SynodError, whyUnreadable } from '@synod/tla';
+import { describeFileError, formatError, InputError, isOutOfMemory, SynodError } from '@synod/tla';
 import { CommanderError } from 'commander';
 import { failureJson, hasJsonFlag } from './json-result.js';
 
 /**
  * Prints an error as one line and returns the exit code. Anything other than a user error is a bug: its stack trace is
- * printed, and it is not a verdict either.
+ * printed, and it also exits with 2, so that it is not mistaken for a failed check.
  *
- * @param isPrinted whether the command has already printed its JSON result, which must be the only JSON output
+ * @param hasPrintedJson whether the command has already printed its JSON result, which must be the only JSON output
  */
-export function reportFailure(error: unknown, isPrinted: boolean): number {
+export function reportFailure(error: unknown, hasPrintedJson: boolean): number {
   const fail = (message: string): number => {
     console.error(`synod: ${message}`);
-    if (!isPrinted && hasJsonFlag(process.argv.slice(2))) console.log(failureJson(message));
+    if (!hasPrintedJson && hasJsonFlag(process.argv.slice(2))) console.log(failureJson(message));
     return 2;
   };
   if (error instanceof CommanderError) {
@@ -28,7 +28,7 @@ export function reportFailure(error: unknown, isPrinted: boolean): number {
   if (isOutOfMemory(error)) {
     return fail(`out of memory (${(error as Error).message}); use a smaller input`);
   }
-  if (path !== undefined && syscall !== undefined) return fail(`${path}: ${whyUnreadable(error)}`);
+  if (path !== undefined && syscall !== undefined) return fail(`${path}: ${describeFileError(error)}`);
   console.error(error);
   return fail('internal error: please report this bug, and include the output above');
 }

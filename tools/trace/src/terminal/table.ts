@@ -49,21 +49,21 @@ function stackedRow(
     width(cell) + 2 <= columns
       ? [[', ', cell] as const]
       : cell.split(' ').flatMap((word, index) => {
-          const [part = '', ...more] = splitToFit(word, columns - 2);
+          const [part = '', ...continuations] = splitToFit(word, columns - 2);
           return [
             [index === 0 ? ', ' : ' ', part] as const,
-            ...more.map((continuation) => ['', continuation] as const),
+            ...continuations.map((continuation) => ['', continuation] as const),
           ];
         }),
   );
   const lines: string[] = [];
   for (const [separator, fragment] of fragments) {
-    const longer = `${lines.at(-1) ?? ''}${separator}${fragment}`;
-    if (lines.length > 0 && width(longer) <= columns) lines.splice(-1, 1, longer);
+    const joined = `${lines.at(-1) ?? ''}${separator}${fragment}`;
+    if (lines.length > 0 && width(joined) <= columns) lines.splice(-1, 1, joined);
     else lines.push(`  ${fragment}`);
   }
-  const [name = '', ...more] = splitToFit(row[0] ?? '', columns, columns - 4);
-  const rest = more.map((part) => `    ${colours.bold(part)}`);
+  const [name = '', ...continuations] = splitToFit(row[0] ?? '', columns, columns - 4);
+  const rest = continuations.map((part) => `    ${colours.bold(part)}`);
   return [[colours.bold(name), ...verdict].join('  '), ...rest, ...lines].join('\n');
 }
 
@@ -77,8 +77,8 @@ function splitToFit(text: string, firstWidth: number, restWidth: number = firstW
   // Text with colour codes cannot be split safely.
   if (width(text) <= firstWidth || width(text) !== text.length) return [text];
   const limit = Math.max(1, firstWidth);
-  const fitting = new RegExp(`^.{0,${limit - 1}}(?:[/:,;(→]|.(?= ))`, 'su').exec(text)?.[0];
-  const part = fitting ?? text.slice(0, limit);
+  const firstLine = new RegExp(`^.{0,${limit - 1}}(?:[/:,;(→]|.(?= ))`, 'su').exec(text)?.[0];
+  const part = firstLine ?? text.slice(0, limit);
   return [part, ...splitToFit(text.slice(part.length).trimStart(), restWidth)];
 }
 

@@ -25,7 +25,7 @@ export async function writeToStandardOutput(chunks: Iterable<string>): Promise<v
 export async function writeToFile(file: string, chunks: Iterable<string>): Promise<void> {
   try {
     const target = await resolveTarget(file);
-    if (target.special) await writeAll(await open(target.path, 'w'), chunks);
+    if (target.isSpecialFile) await writeAll(await open(target.path, 'w'), chunks);
     else await replaceAtomically(target.path, chunks);
   } catch (cause) {
     if (!(cause instanceof Error) || !('syscall' in cause)) throw cause;
@@ -34,12 +34,14 @@ export async function writeToFile(file: string, chunks: Iterable<string>): Promi
 }
 
 /** Resolves symlinks, and detects special files such as devices, which cannot be replaced by a rename. */
-async function resolveTarget(file: string): Promise<{ readonly path: string; readonly special: boolean }> {
+async function resolveTarget(
+  file: string,
+): Promise<{ readonly path: string; readonly isSpecialFile: boolean }> {
   try {
     const stats = await stat(file);
-    return { path: await realpath(file), special: !stats.isFile() };
+    return { path: await realpath(file), isSpecialFile: !stats.isFile() };
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return { path: file, special: false };
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return { path: file, isSpecialFile: false };
     throw error;
   }
 }

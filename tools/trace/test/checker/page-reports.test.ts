@@ -34,7 +34,7 @@ async function reportOf(...args: string[]): Promise<PageContent> {
   const { status, stderr } = await synod([...args, '--html', 'report.html'], { cwd: folder });
   expect(status, stderr).toBe(1);
   const html = readFileSync(join(folder, 'report.html'), 'utf8');
-  return JSON.parse(/id="given">(.*)<\/script>/.exec(html)?.[1] ?? '') as PageContent;
+  return JSON.parse(/id="content">(.*)<\/script>/.exec(html)?.[1] ?? '') as PageContent;
 }
 
 it('the report of a liveness violation has the property, the loop and the reason', async () => {
@@ -49,11 +49,18 @@ it('the report of a liveness violation has the property, the loop and the reason
 });
 
 it('the report of a mapped log has the diverging line as it was logged', async () => {
-  const { judged } = await reportOf('validate', 'app.log', '--map', 'map.json', '--spec', 'Wait.tla');
-  expect(judged?.[0]?.loggedLine).toBe('{"op":"Wake","note":"too early"}');
+  const { judged: results } = await reportOf(
+    'validate',
+    'app.log',
+    '--map',
+    'map.json',
+    '--spec',
+    'Wait.tla',
+  );
+  expect(results?.[0]?.loggedLine).toBe('{"op":"Wake","note":"too early"}');
 });
 
 it('the report writes a model value that is not an identifier as a string, which the page can parse', async () => {
-  const { judged } = await reportOf('validate', 'paxos.ndjson', '--engine', 'model');
-  expect(judged?.[0]?.start?.['maxBal']).toContain('"node-1"');
+  const { judged: results } = await reportOf('validate', 'paxos.ndjson', '--engine', 'model');
+  expect(results?.[0]?.start?.['maxBal']).toContain('"node-1"');
 });

@@ -26,7 +26,7 @@ export interface Sandbox {
     env?: NodeJS.ProcessEnv,
   ) => { readonly status: number; readonly output: string };
   /** Removes the directory. */
-  readonly clear: () => void;
+  readonly remove: () => void;
 }
 
 /** Creates a sandbox, optionally as a copy of a directory, with `synod`, `npx` and all packages available. */
@@ -64,7 +64,7 @@ function createSandbox(from?: string): Sandbox {
       });
       return { status: status ?? -1, output: stdout.replaceAll(`${actualRoot}/`, `${expectedRoot}/`) };
     },
-    clear: () => rmSync(scratch, { recursive: true, force: true }),
+    remove: () => rmSync(scratch, { recursive: true, force: true }),
   };
 }
 
@@ -166,7 +166,7 @@ function applyDiff(text: string, change: string): string {
 export type Page = readonly [
   page: string,
   folder?: string | undefined,
-  needs?: 'TLC' | 'python3' | undefined,
+  requires?: 'TLC' | 'python3' | undefined,
   before?: string,
 ];
 
@@ -174,7 +174,7 @@ const tlc = await findTlc({ offline: true }).then(
   () => true,
   () => false,
 );
-const has = { TLC: tlc, python3: spawnSync('python3', ['--version']).status === 0 };
+const isAvailable = { TLC: tlc, python3: spawnSync('python3', ['--version']).status === 0 };
 
 /** Defines one test per page. */
 export function testPages(pages: readonly Page[]): void {
@@ -185,7 +185,7 @@ export function testPages(pages: readonly Page[]): void {
       modules = undefined;
     });
     for (const [page, from, requiredTool, before] of pages) {
-      const skipped = requiredTool !== undefined && !has[requiredTool];
+      const skipped = requiredTool !== undefined && !isAvailable[requiredTool];
       const skipNote = skipped ? ` (skipped: ${requiredTool} is not available)` : '';
       it.skipIf(skipped)(`${page}${skipNote}`, { timeout: 600_000 }, async () => {
         const sandbox = createSandbox(from === undefined ? undefined : join(root, from));
@@ -195,7 +195,7 @@ export function testPages(pages: readonly Page[]): void {
           expect(text).toContain('```console\n$ ');
           await expect(text).toMatchFileSnapshot(join(root, page));
         } finally {
-          sandbox.clear();
+          sandbox.remove();
         }
       });
     }

@@ -126,22 +126,22 @@ describe('a guard that is too strong', () => {
 describe('other bugs', () => {
   it.each([
     {
-      what: 'a weakened guard, with the false conjunct of the specification',
+      title: 'a weakened guard, with the false conjunct of the specification',
       change: { package: 'paxos', file: 'Phase1b.js', from: 'm.bal > at(', to: 'm.bal >= at(' },
       model: 'MCPaxosOne',
-      says: [
+      patterns: [
         /the TypeScript allows the step Phase1b\(a1\), but TLC and the compiled specification do not/,
         /caused by: m\.bal > maxBal\[a\] .*Paxos\.tla:\d+/,
       ],
     },
     {
-      what: 'a missing assignment, with the conjunct that assigns the variable',
+      title: 'a missing assignment, with the conjunct that assigns the variable',
       change: { package: 'paxos', file: 'Phase2b.js', from: 'except(s.maxVBal, a, m.bal)', to: 's.maxVBal' },
       model: 'MCPaxosOne',
-      says: [/caused by: maxVBal' = \[maxVBal EXCEPT !\[a\] = m\.bal\] .*Paxos\.tla:\d+/],
+      patterns: [/caused by: maxVBal' = \[maxVBal EXCEPT !\[a\] = m\.bal\] .*Paxos\.tla:\d+/],
     },
     {
-      what: 'an incorrect operator, with the arguments for which it differs',
+      title: 'an incorrect operator, with the arguments for which it differs',
       change: {
         package: 'voting',
         file: 'safety.js',
@@ -149,13 +149,13 @@ describe('other bugs', () => {
         to: 'at(s.maxBal, a) >= b',
       },
       model: 'MCVoting',
-      says: [
+      patterns: [
         /CannotVoteAt has a different value in the TypeScript than in TLC and the compiled specification/,
         /for the arguments: a1, 0/,
       ],
     },
     {
-      what: 'a broken initial state',
+      title: 'a broken initial state',
       change: {
         package: 'paxos',
         file: 'Init.js',
@@ -163,12 +163,12 @@ describe('other bugs', () => {
         to: 'functionOn(k.Acceptor, () => 0)',
       },
       model: 'MCPaxosOne',
-      says: [
+      patterns: [
         /TLC and the compiled specification have an initial state that the TypeScript lacks/,
         /the TypeScript has an initial state that TLC and the compiled specification lack/,
       ],
     },
-  ])('are reported: $what', slow, async ({ change, model, says: patterns }) => {
+  ])('are reported: $title', slow, async ({ change, model, patterns }) => {
     const { status, stdout, stderr } = await synodWith(change, ['check', model]);
     expect(status, stderr).toBe(1);
     for (const text of patterns) expect(stdout).toMatch(text);
@@ -178,14 +178,14 @@ describe('other bugs', () => {
 describe('when two sides agree and the third differs', () => {
   it.each([
     {
-      what: 'a compiler that mistranslates a comparison',
+      title: 'a compiler that mistranslates a comparison',
       change: {
         package: 'conformance',
         file: 'check/transcription/open-sides.js',
         from: 'compileModel({ modules,',
         to: `compileModel({ modules: new Map([...modules].map(([name, one]) => [name, name === 'Paxos' ? JSON.parse(JSON.stringify(one).replace('"name":">"', '"name":">="')) : one])),`,
       },
-      says: [
+      patterns: [
         /the compiled specification allows the step Phase1b\(a1\), but TLC and the TypeScript do not/,
         /compiled: +Phase1b\(a1\) leads to/,
         /TypeScript: same as TLC/,
@@ -194,19 +194,19 @@ describe('when two sides agree and the third differs', () => {
       ],
     },
     {
-      what: 'incorrectly compiled operators',
+      title: 'incorrectly compiled operators',
       change: {
         package: 'conformance',
         file: 'check/operators/evaluate-compiled.js',
         from: 'decode(rows.at(row, i)) === true ? 1 : 0',
         to: 'decode(rows.at(row, i)) === true ? 0 : 1',
       },
-      says: [
+      patterns: [
         /V!ChosenAt has a different value in the compiled specification than in TLC and the TypeScript/,
         /TLC and the TypeScript agree, .* bug in the compiler/,
       ],
     },
-  ])('blames $what', slow, async ({ change, says: patterns }) => {
+  ])('attributes the divergence to $title', slow, async ({ change, patterns }) => {
     const { status, stdout, stderr } = await synodWith(change, ['check', 'MCPaxosOne']);
     expect(status, stderr).toBe(1);
     for (const text of patterns) expect(stdout).toMatch(text);

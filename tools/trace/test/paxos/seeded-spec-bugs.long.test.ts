@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { compileModel, exploreEngine, loadModules, type Modules } from '@synod/compiler';
-import { lookAtText } from '@synod/conformance/internal';
+import { exploreCompiled } from '@synod/conformance/internal';
 import { type Config, parseConfig } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 
@@ -51,7 +51,7 @@ async function findViolations(module: string, config: Config): Promise<SeededBug
   const { engine } = compileModel({ modules, root: module, config, labels: true });
   const { ending } = await exploreEngine(engine, { limit: 1 });
   const assumption = ending.type === 'assumption' ? [[ending.name, 0] as const] : [];
-  const { broken } = lookAtText(engine, { expected: 50_000, operators: [], domain: () => [] });
+  const { broken } = exploreCompiled(engine, { expected: 50_000, operators: [], domain: () => [] });
   const violations = broken.map((item) => {
     const states = item.path.steps.length + 1;
     // For an action property, the violating step comes after the path.
@@ -90,9 +90,9 @@ async function findFirstViolations(
 const rows = Object.values(seededBugs)
   .flat()
   .filter(({ cfg }) => cfg !== '')
-  .map(({ mistake, cfg, fails }) => {
+  .map(({ mistake: description, cfg, fails }) => {
     const shown = Object.entries(fails).filter(([name]) => name !== 'NothingChosen');
-    return `| ${mistake} | \`${cfg}\` | ${shown.map(([name, states]) => `${name} ${states}`).join(', ')} |`;
+    return `| ${description} | \`${cfg}\` | ${shown.map(([name, states]) => `${name} ${states}`).join(', ')} |`;
   });
 
 it('the documentation lists each seeded bug with the properties that detect it', () => {

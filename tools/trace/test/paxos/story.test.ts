@@ -88,17 +88,19 @@ describe('synod story rejects with a one-line error', () => {
   it('a file that is not a schedule, naming the invalid line', async () => {
     const file = join(folder, 'bad.ndjson');
     writeFileSync(file, `${storyScheduleText(leaderDies, 'two-met').split('\n')[0]}\n{"move":"jump"}\n`);
-    expect(await errorLine(undefined, { tell: file })).toContain(`${file}:2: `);
-    expect(await errorLine(undefined, { tell: join(folder, 'none') })).toContain('cannot read the schedule');
-    expect(await errorLine(undefined, { tell: folder })).toContain('not a regular file');
+    expect(await errorLine(undefined, { narrate: file })).toContain(`${file}:2: `);
+    expect(await errorLine(undefined, { narrate: join(folder, 'none') })).toContain(
+      'cannot read the schedule',
+    );
+    expect(await errorLine(undefined, { narrate: folder })).toContain('not a regular file');
   });
 
   it('conflicting options', async () => {
-    expect(await errorLine('duel', { tell: 'x' })).toContain('not both');
+    expect(await errorLine('duel', { narrate: 'x' })).toContain('not both');
     expect(await errorLine(undefined, { schedule: true })).toContain('requires a story name');
-    expect(await errorLine(undefined, { schedule: true, tell: 'x' })).toContain(
+    expect(await errorLine(undefined, { schedule: true, narrate: 'x' })).toContain(
       'cannot be used with --narrate',
     );
-    expect(await errorLine('duel', { words: 'paxos' })).toContain('--terminology requires --narrate');
+    expect(await errorLine('duel', { terminology: 'paxos' })).toContain('--terminology requires --narrate');
   });
 });

@@ -10,7 +10,7 @@ export interface CoverageOptions
     | 'spec'
     | 'cfg'
     | 'config'
-    | 'log'
+    | 'tlcOutput'
     | 'variables'
     | 'map'
     | 'together'
@@ -26,7 +26,7 @@ export interface CoverageOptions
   readonly minActions?: number;
   readonly minSteps?: number;
   readonly minStates?: number;
-  /** Print the shortest behaviour for every missing step, instead of about ten lines. */
+  /** Print the shortest behaviour for every uncovered transition, instead of about ten lines. */
   readonly all?: boolean;
   /** Output file for the JSON report. */
   readonly out?: string;

@@ -4,18 +4,18 @@ import {
   coverageSuite,
   eventCount,
   explainTrace,
-  type Judgement,
   type Model,
+  type ModelValidation,
   type SearchOptions,
   traceReportFields,
   validateAgainstSpace,
 } from '@synod/conformance/internal';
-import { headline, visible } from '@synod/conformance/text';
+import { escapeInvisible, headline } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
-import { formatError, InputError, jsonFault } from '@synod/tla';
+import { findJsonSyntaxError, formatError, InputError } from '@synod/tla';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
 import { resultJson } from '../../terminal/json-result.js';
-import { quoted } from '../../terminal/quoted.js';
+import { shellQuote } from '../../terminal/shell-quote.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import { assertSpecificationOptions, cfgOf, openFromOptions } from '../open/specification.js';
 import {
@@ -43,16 +43,16 @@ export async function coverageCommand(
   options: CoverageOptions,
 ): Promise<number> {
   assertValidOptions(paths, options);
-  const { map, graph, spec, log, html, out, merge = [] } = options;
-  const inputs = traceFiles(paths, [map, graph, spec, cfgOf(options), log, html, out, ...merge]);
-  const earlier: EarlierReport[] = [];
-  for (const file of options.merge ?? []) earlier.push(await readEarlierReport(file));
+  const { map, graph, spec, tlcOutput, html, out, merge = [] } = options;
+  const inputs = traceFiles(paths, [map, graph, spec, cfgOf(options), tlcOutput, html, out, ...merge]);
+  const earlierReports: EarlierReport[] = [];
+  for (const file of options.merge ?? []) earlierReports.push(await readEarlierReport(file));
   const progress = terminalProgress();
   let report: CoverageReport;
   try {
     progress('loading the state graph');
     const model = await openFromOptions(openProject, options);
-    report = await countTraces(inputs, earlier, { model, options, progress });
+    report = await measureCoverage(inputs, earlierReports, { model, options, progress });
   } finally {
     progress.done();
   }
@@ -68,9 +68,9 @@ export async function coverageCommand(
     return 2;
   }
   const { minActions: actions, minSteps: steps, minStates: states } = options;
-  const missed = missedThresholds(report, { actions, steps, states });
-  for (const message of missed) console.error(`synod: ${message}`);
-  const code = missed.length > 0 ? 1 : exitCode(report.traces);
+  const thresholdFailures = missedThresholds(report, { actions, steps, states });
+  for (const message of thresholdFailures) console.error(`synod: ${message}`);
+  const code = thresholdFailures.length > 0 ? 1 : exitCode(report.traces);
   await writeReport(report, code, options);
   return code;
 }
@@ -109,7 +109,7 @@ function uncountedLines(
   options: CoverageOptions,
 ): readonly string[] {
   return traces.flatMap((rawTrace) => {
-    const trace = visible(rawTrace);
+    const trace = escapeInvisible(rawTrace);
     if (trace.verdict === 'conforms') return [];
     const { verdict, files, reason = 'inconclusive' } = trace;
     const message = verdict === 'diverges' && reason === '' ? 'the trace diverges' : reason;
@@ -123,17 +123,17 @@ function uncountedLines(
 
 /** Returns the shell command that explains a divergence. */
 function validateCommandLine(files: readonly string[], options: CoverageOptions): string {
-  const { model, graph, spec, log, variables, map, together } = options;
+  const { model, graph, spec, tlcOutput, variables, map, together } = options;
   const cfg = cfgOf(options);
-  const flags = Object.entries({ model, graph, spec, cfg, log, variables, map });
+  const flags = Object.entries({ model, graph, spec, cfg, 'tlc-output': tlcOutput, variables, map });
   const flagArgs = flags.flatMap(([name, value]) =>
-    value === undefined ? [] : [`--${name}`, quoted(value)],
+    value === undefined ? [] : [`--${name}`, shellQuote(value)],
   );
   const extraArgs = [
     ...(graph === undefined && spec !== undefined ? ['--engine spec'] : []),
     ...(together === true ? ['--together'] : []),
   ];
-  return ['synod validate', ...files.map(quoted), ...flagArgs, ...extraArgs].join(' ');
+  return ['synod validate', ...files.map(shellQuote), ...flagArgs, ...extraArgs].join(' ');
 }
 
 interface CoverageContext {
@@ -147,23 +147,23 @@ interface CoverageContext {
  *
  * @throws InputError if an earlier report is corrupt or belongs to another graph
  */
-async function countTraces(
+async function measureCoverage(
   inputs: TraceFiles,
-  earlier: readonly EarlierReport[],
+  earlierReports: readonly EarlierReport[],
   context: CoverageContext,
 ): Promise<CoverageReport> {
   const { model, options, progress } = context;
-  const { files, uncertain } = inputs;
+  const { files, ambiguousFiles } = inputs;
   const graph = model.graph();
   const search = searchOptions(options);
   const { expired } = search;
   const spec = model.space.name === '' ? graph.name : model.space.name;
   const suite = coverageSuite({ graph, spec, against: model.name, limits: { expired } });
-  for (const { file, json } of earlier) suite.merge(json, { file });
+  for (const { file, json } of earlierReports) suite.merge(json, { file });
   const warnings = new Set(model.warnings);
   let filesRead = 0;
   const skipped: SkippedFile[] = [...skippedByName(inputs)];
-  for await (const result of eachExecution(files, { ...options, uncertain })) {
+  for await (const result of eachExecution(files, { ...options, ambiguousFiles })) {
     if ('error' in result && result.isNonTrace === true) {
       skipped.push(...result.files.map((file) => ({ file, reason: '' })));
     } else if ('error' in result) {
@@ -201,7 +201,7 @@ function addExecution(suite: CoverageSuite, execution: Execution, search: Search
 /** Returns the `synod validate` headline for a divergence, or undefined if the trace conforms. */
 function divergenceText(
   { files, trace }: Execution,
-  { validation, guards }: Judgement,
+  { validation, guards }: ModelValidation,
   { name }: Model,
 ): string | undefined {
   const { conforms, matched } = validation.outcome;
@@ -230,7 +230,7 @@ async function readEarlierReport(file: string): Promise<EarlierReport> {
   try {
     return { file, json: JSON.parse(text) };
   } catch (cause) {
-    const syntaxCause = jsonFault(text)?.cause;
+    const syntaxCause = findJsonSyntaxError(text)?.cause;
     const reason = syntaxCause === undefined ? '' : ` (${syntaxCause})`;
     const message = `--merge expects reports from "synod coverage --json", but this file is not a JSON object${reason}. List traces before --merge.`;
     throw new InputError('coverage-report', message, { file }, { cause });

@@ -2,14 +2,17 @@ import type { ActionCoverage, CoverageCount, CoverageReport, CoveredTrace } from
 import { thousands } from '@synod/tla';
 
 /** Returns a note for an action whose count of covered steps needs an explanation, or else ''. */
-export function actionNote({ action, steps, taken }: ActionCoverage, { sets }: CoverageReport): string {
-  if (taken) return steps.taken === 0 && steps.total > 0 ? 'covered, transition unknown' : '';
+export function actionNote(
+  { action, steps, taken: isCovered }: ActionCoverage,
+  { sets }: CoverageReport,
+): string {
+  if (isCovered) return steps.taken === 0 && steps.total > 0 ? 'covered, transition unknown' : '';
   return steps.perhaps > 0 || sets.actionsPerhaps.includes(action) ? 'possibly covered' : 'not covered';
 }
 
 /** Whether a trace conforms but covers no step that earlier traces had not covered. */
-function isRedundant({ verdict, fresh }: CoveredTrace): boolean {
-  return verdict === 'conforms' && fresh === 0;
+function isRedundant({ verdict, fresh: newTransitions }: CoveredTrace): boolean {
+  return verdict === 'conforms' && newTransitions === 0;
 }
 
 /** Formats `12 traces: 9 conform, 2 diverge, 1 inconclusive; 3 conforming traces add no coverage`. */
@@ -33,7 +36,7 @@ export function tracesText(traces: readonly CoveredTrace[]): string {
 }
 
 /** Formats coverage as a percentage. It rounds down, so `100.0` means full coverage. */
-export function percentText({ taken, total }: Pick<CoverageCount, 'taken' | 'total'>): string {
+export function percentText({ taken: covered, total }: Pick<CoverageCount, 'taken' | 'total'>): string {
   if (total === 0) return '–';
-  return (Math.floor((taken * 1000) / total) / 10).toFixed(1);
+  return (Math.floor((covered * 1000) / total) / 10).toFixed(1);
 }

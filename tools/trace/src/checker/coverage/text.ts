@@ -1,22 +1,25 @@
 import type { CoverageReport, MissingStep } from '@synod/conformance';
-import { type Colours, shorten, visible } from '@synod/conformance/text';
+import { type Colours, escapeInvisible, shorten } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import { plainTable } from '../../terminal/table.js';
 import { actionNote, percentText, tracesText } from './summary.js';
 
 /** Formats a coverage report: totals, uncovered actions, behaviours that reach missing steps, and a trace summary. */
-export function coverageText(rawReport: CoverageReport, all: boolean, colours: Colours): string {
-  const report = visible(rawReport);
+export function coverageText(rawReport: CoverageReport, showAll: boolean, colours: Colours): string {
+  const report = escapeInvisible(rawReport);
   const parts = [totalsTable(report, colours)];
   const uncovered = uncoveredActionLines(report, colours);
   if (uncovered.length > 0) parts.push(uncovered.join('\n'));
   if (report.byAction.length > 0) parts.push(actionTable(report, colours));
-  if (report.missing.length > 0) parts.push(missingText(report.missing, all, colours));
+  if (report.missing.length > 0) parts.push(missingText(report.missing, showAll, colours));
   parts.push(tracesText(report.traces));
   return parts.join('\n\n');
 }
 
-function totalsTable({ actions, steps, states, against }: CoverageReport, colours: Colours): string {
+function totalsTable(
+  { actions, steps, states, against: modelName }: CoverageReport,
+  colours: Colours,
+): string {
   const rows = Object.entries({ actions, transitions: steps, states }).map(([kind, count]) => [
     kind,
     thousands(count.total),
@@ -24,7 +27,7 @@ function totalsTable({ actions, steps, states, against }: CoverageReport, colour
     percentText(count),
     thousands(count.perhaps),
   ]);
-  return plainTable([against, 'total', 'covered', '%', 'possibly'], rows, colours);
+  return plainTable([modelName, 'total', 'covered', '%', 'possibly'], rows, colours);
 }
 
 function uncoveredActionLines(report: CoverageReport, colours: Colours): readonly string[] {
@@ -55,11 +58,11 @@ function actionTable(report: CoverageReport, colours: Colours): string {
 const [maxColumns, maxLines] = [100, 10];
 
 /** Formats the shortest behaviours that reach uncovered steps. */
-function missingText(missing: readonly MissingStep[], all: boolean, colours: Colours): string {
+function missingText(missing: readonly MissingStep[], showAll: boolean, colours: Colours): string {
   const lines = [colours.bold('shortest path to an uncovered transition of each action')];
   for (const [index, step] of missing.entries()) {
-    const stepLines = behaviourLines(step, all, colours);
-    if (!all && index > 0 && lines.length - 1 + stepLines.length > maxLines) {
+    const stepLines = behaviourLines(step, showAll, colours);
+    if (!showAll && index > 0 && lines.length - 1 + stepLines.length > maxLines) {
       lines.push(`  and ${thousands(missing.length - index)} more (use --all to show them)`);
       break;
     }
@@ -69,13 +72,17 @@ function missingText(missing: readonly MissingStep[], all: boolean, colours: Col
 }
 
 /** Formats a behaviour as labels joined by arrows and wrapped. The last label is the uncovered step. */
-function behaviourLines({ behaviour, perhaps }: MissingStep, all: boolean, colours: Colours): string[] {
+function behaviourLines(
+  { behaviour, perhaps: isPossiblyCovered }: MissingStep,
+  showAll: boolean,
+  colours: Colours,
+): string[] {
   const lines: string[] = [];
   let [line, length] = ['', 0];
   for (const [index, label] of behaviour.entries()) {
     const isLast = index === behaviour.length - 1;
-    const text = all ? label : shorten(label, maxColumns - 8);
-    const suffix = isLast ? (perhaps ? '  (possibly covered)' : '') : ' →';
+    const text = showAll ? label : shorten(label, maxColumns - 8);
+    const suffix = isLast ? (isPossiblyCovered ? '  (possibly covered)' : '') : ' →';
     const labelWidth = text.length + suffix.length;
     if (length > 0 && length + 1 + labelWidth > maxColumns) {
       lines.push(line);

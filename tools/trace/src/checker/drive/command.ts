@@ -1,4 +1,4 @@
-import type { Cover } from '@synod/conformance';
+import type { CoverageCriterion } from '@synod/conformance';
 import type { Option } from 'commander';
 import {
   addSpecification,
@@ -6,7 +6,7 @@ import {
   defineCommand,
   parsePositiveInteger,
 } from '../../terminal/define-command.js';
-import { covers } from '../generate/options.js';
+import { coverKinds } from '../generate/options.js';
 import type { SpecificationOptions } from '../open/specification.js';
 
 const positiveInteger = (option: Option): Option => option.argParser(parsePositiveInteger);
@@ -17,7 +17,7 @@ Test a program against a specification (model-based testing): the program must p
 [command...]         the program and its arguments, after --; it reads JSON requests from standard input and responds to each, one per line
 --roles              test the bundled Paxos implementation instead of a program
 --restart            with --roles: crash and restart the nodes before each step
---cover <what>       cover all actions, states or steps (transitions) (default: steps)
+--cover <kind>       cover all actions, states or steps (transitions) (default: steps)
 --max-length <n>     reset the program after at most n steps
 --random <n>         run n random behaviours instead of covering the state graph
 --seed <n>           with --random: random seed; the same seed gives the same behaviours
@@ -31,7 +31,7 @@ synod drive --model MCPaxosTiny --roles --restart`,
   async ({ project, color }, command: string[], options: Omit<DriveCommandOptions, 'color'>) =>
     (await import('./handler.js')).driveCommand(project, command, { ...options, color }),
   {
-    cover: (option) => option.choices(covers),
+    cover: (option) => option.choices(coverKinds),
     'max-length': positiveInteger,
     random: positiveInteger,
     length: positiveInteger,
@@ -45,7 +45,7 @@ export interface DriveCommandOptions extends SpecificationOptions {
   readonly roles?: boolean;
   /** Crash and restart the roles before each step. */
   readonly restart?: boolean;
-  readonly cover?: Cover;
+  readonly cover?: CoverageCriterion;
   readonly maxLength?: number;
   /** The number of random behaviours. */
   readonly random?: number;

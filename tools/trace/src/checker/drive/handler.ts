@@ -42,13 +42,13 @@ export async function driveCommand(
     const report = await run(model, implementation, selection, options, progress, coveredSteps);
     progress.done();
     for (const warning of report.warnings) console.error(`synod: warning: ${warning}`);
-    const reached = { reached: coveredSteps.size, total: model.graph().targets.length };
+    const coverage = { reached: coveredSteps.size, total: model.graph().targets.length };
     const { description, seed } = selection;
     const exitCode = report.failure === undefined ? 0 : 1;
     const text =
       options.json === true
-        ? resultJson(exitCode, { ...report, ...(seed === undefined ? {} : { seed }), graphSteps: reached })
-        : driveText(report, description, reached, colours(options.color));
+        ? resultJson(exitCode, { ...report, ...(seed === undefined ? {} : { seed }), graphSteps: coverage })
+        : driveText(report, description, coverage, colours(options.color));
     await writeToStandardOutput([`${text}\n`]);
     return exitCode;
   } finally {

@@ -3,7 +3,7 @@ import { type Colours, divergenceText } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 
 /** How many of the graph's transitions the implementation definitely took. */
-export interface StepsReached {
+export interface TransitionCoverage {
   readonly reached: number;
   readonly total: number;
 }
@@ -12,21 +12,29 @@ export interface StepsReached {
 export function driveText(
   report: DriveReport,
   description: string,
-  reached: StepsReached,
+  coverage: TransitionCoverage,
   colours: Colours,
 ): string {
-  const { spec, against, behaviours, steps, refusals, left, failure } = report;
+  const {
+    spec,
+    against: modelName,
+    behaviours,
+    steps,
+    refusals: rejections,
+    left: abandoned,
+    failure,
+  } = report;
   const verdict = failure === undefined ? colours.green('conforms') : colours.red('diverges');
-  const percent = reached.total === 0 ? 100 : Math.floor((1000 * reached.reached) / reached.total) / 10;
+  const percent = coverage.total === 0 ? 100 : Math.floor((1000 * coverage.reached) / coverage.total) / 10;
   const lines = [
-    `${spec === '' ? against : spec} (${against}): ${verdict}`,
+    `${spec === '' ? modelName : spec} (${modelName}): ${verdict}`,
     `  behaviours  ${thousands(behaviours)} ${description}`,
-    `  steps       ${thousands(steps)} executed, covering ${thousands(reached.reached)} of ${thousands(reached.total)} transitions (${percent} %)`,
-    `  rejected    ${thousands(refusals)} disabled actions, as expected`,
-    ...(left === 0
+    `  steps       ${thousands(steps)} executed, covering ${thousands(coverage.reached)} of ${thousands(coverage.total)} transitions (${percent} %)`,
+    `  rejected    ${thousands(rejections)} disabled actions, as expected`,
+    ...(abandoned === 0
       ? []
       : [
-          `  abandoned   ${thousands(left)} behaviours, in which the program took another transition with the same label`,
+          `  abandoned   ${thousands(abandoned)} behaviours, in which the program took another transition with the same label`,
         ]),
   ];
   return failure === undefined ? lines.join('\n') : `${failureText(failure, colours)}\n\n${lines.join('\n')}`;
@@ -34,7 +42,7 @@ export function driveText(
 
 /** Formats a failure: the message, the shortest counterexample, and why the specification does not allow it. */
 function failureText(failure: DriveFailure, colours: Colours): string {
-  const { message, labels, foundIn, report } = failure;
+  const { message, labels, foundIn: originalLength, report } = failure;
   const divergence = report && divergenceText(report, colours);
   const counterexample =
     labels.length === 0
@@ -43,7 +51,7 @@ function failureText(failure: DriveFailure, colours: Colours): string {
   return [
     colours.bold(message),
     '',
-    `Counterexample (found in a behaviour of ${thousands(foundIn)} ${foundIn === 1 ? 'step' : 'steps'}):`,
+    `Counterexample (found in a behaviour of ${thousands(originalLength)} ${originalLength === 1 ? 'step' : 'steps'}):`,
     ...counterexample,
     ...(divergence === undefined ? [] : ['', divergence]),
   ].join('\n');

@@ -1,10 +1,11 @@
 import { relative } from 'node:path';
-import { quoted } from '../../terminal/quoted.js';
+import { shellQuote } from '../../terminal/shell-quote.js';
 import type { Report } from './report.js';
 
 /** A command to try on a model that is too large to explore. The field names appear in the JSON output. */
 export interface Alternative {
   readonly command: string;
+  /** A description of the command, starting with a verb. */
   readonly does: string;
 }
 
@@ -12,7 +13,7 @@ export interface Alternative {
 export function alternatives({ result: { reason }, source, flags }: Report): readonly Alternative[] {
   const hitLimit = reason === 'memory' || reason === 'max-states' || reason === 'timeout';
   if (!hitLimit || flags.simulate === true) return [];
-  const [file = '', cfg = ''] = [source.file, source.cfg].map((path) => quoted(relative('', path)));
+  const [file = '', cfg = ''] = [source.file, source.cfg].map((path) => shellQuote(relative('', path)));
   const explore = `synod explore ${file}${cfg === file.replace(/\.tla$/, '.cfg') ? '' : ` --cfg ${cfg}`}`;
   const java = 'java -cp tla2tools.jar tlc2.tool.distributed';
   return [

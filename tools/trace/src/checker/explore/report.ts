@@ -22,7 +22,7 @@ export function toReport(run: CheckRun, flags: ExploreFlags, expected: ModelEntr
       'timeout',
       `${result.model}: inconclusive: timed out after ${flags.timeout} seconds`,
     );
-  if (search.ending.type === 'walked' && flags.until === undefined) {
+  if (search.outcome.type === 'walked' && flags.until === undefined) {
     if (result.stats.states === 0)
       throw new InputError('options', '--simulate checked nothing: the model has no initial state');
     const [first] = undecidedChecks(result);
@@ -32,7 +32,7 @@ export function toReport(run: CheckRun, flags: ExploreFlags, expected: ModelEntr
   return { ...run, search, flags, expected, peakBytes: process.resourceUsage().maxRSS * 1024 };
 }
 
-/** For these incomplete checks the command exits with 0, and its output says what was left out. */
+/** For these incomplete checks the command exits with 0, and its output lists what was not checked. */
 const acceptedReasons: ReadonlySet<InconclusiveReason> = new Set([
   'skipped',
   'simulated',
@@ -45,7 +45,7 @@ const acceptedReasons: ReadonlySet<InconclusiveReason> = new Set([
  * the command adds a warning.
  */
 export function isUnreachable({ search, flags }: Report): boolean {
-  return flags.until !== undefined && search.ending.type === 'complete' && (search.left ?? 0) === 0;
+  return flags.until !== undefined && search.outcome.type === 'complete' && (search.left ?? 0) === 0;
 }
 
 /** 0: no violation, or the `--until` state was found. 1: violation. 2: inconclusive. 130: interrupted. */
@@ -66,7 +66,8 @@ export function countMismatch({
   expected,
   flags,
 }: Report): string | undefined {
-  if (expected === undefined || symmetry !== undefined || search.ending.type !== 'complete') return undefined;
+  if (expected === undefined || symmetry !== undefined || search.outcome.type !== 'complete')
+    return undefined;
   const { distinct, generated, depth } = expected;
   const hasDepth = flags.depthFirst === true || stats.depth === depth;
   if (stats.states === distinct && search.generated === generated && hasDepth) return undefined;

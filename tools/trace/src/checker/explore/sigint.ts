@@ -33,8 +33,8 @@ export function prestartSigintWatcher(): void {
 /**
  * Calls `handler` on the first SIGINT. A second SIGINT terminates the process.
  *
- * During an evaluation, V8 takes over SIGINT in order to interrupt it (`inTime`), and Node suspends its own listeners. If the command runs
- * in a worker thread, the main thread would have to take part in each handover, and a signal in between would kill the process. A
+ * During an evaluation, V8 takes over SIGINT in order to interrupt it, and Node suspends its own listeners. If the command runs
+ * in a worker thread, the main thread would have to remove and reinstall its listener each time, and a signal in between would kill the process. A
  * dedicated worker therefore listens all the time, through the same V8 mechanism. The most recent listener receives the signal.
  *
  * @returns a function that removes the handler

@@ -42,7 +42,10 @@ export function summaryText(report: Report): string {
     ...result.ignored.map((text) => ['ignored', text] as const),
     ...result.warnings.map((text) => ['warning', text] as const),
   ];
-  const suggestions = alternatives(report).flatMap(({ command, does }) => [`  ${command}`, `    ${does}`]);
+  const suggestions = alternatives(report).flatMap(({ command, does: description }) => [
+    `  ${command}`,
+    `    ${description}`,
+  ]);
   return [
     outcomeLine(report),
     ...rows.map(([label, text]) => `  ${label.padEnd(9)}${text}`),

@@ -32,7 +32,7 @@ export async function enumerateArguments(
   if (tuples === undefined) return undefined;
   const expression = await parseFormula(tuples, spec);
   const { formulas, modules } = spec;
-  const dependsOnState = mentions(
+  const dependsOnState = containsExpression(
     modules,
     (inner) => inner.type === 'apply' && (inner.name === "'" || formulas.variables.includes(inner.name)),
   );
@@ -103,16 +103,19 @@ function uses(text: string, names: readonly string[]): boolean {
 }
 
 /** Tests whether an expression, or any definition that it uses, contains a matching subexpression. */
-export type Mentions = (expression: Expression) => boolean;
+export type ExpressionPredicate = (expression: Expression) => boolean;
 
 /**
- * Creates a memoized {@link Mentions} predicate. Names are resolved in all modules, so if two modules define the same
+ * Creates a memoized predicate for whether an expression contains a match of `test`. Names are resolved in all modules, so if two modules define the same
  * name, both definitions count.
  */
-export function mentions(modules: Modules, test: (expression: Expression) => boolean): Mentions {
+export function containsExpression(
+  modules: Modules,
+  test: (expression: Expression) => boolean,
+): ExpressionPredicate {
   const definitions = definitionsOf(modules);
   const memo = new Map<string, boolean>();
-  const visit: Mentions = (expression) => {
+  const visit: ExpressionPredicate = (expression) => {
     if (test(expression) || subexpressions(expression).some(visit)) return true;
     if (expression.type !== 'apply') return false;
     const cached = memo.get(expression.name);

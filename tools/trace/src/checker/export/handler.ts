@@ -12,7 +12,7 @@ import { exportWithProgress, planExport } from './plan.js';
 /** Options of `synod export`. */
 export interface ExportOptions {
   readonly out?: string;
-  readonly check?: boolean;
+  readonly compare?: boolean;
   readonly orManifests?: boolean;
 }
 
@@ -32,7 +32,7 @@ export async function exportCommand(
   if (tlc === undefined) return verifyCommitted(project, models);
   let exitCode = 0;
   for (const entry of models) {
-    if (options.check === true)
+    if (options.compare === true)
       exitCode = Math.max(exitCode, await compareWithNewExport(project, entry, tlc));
     else await writeExport(project, entry, tlc, options.out ?? project.traces);
   }

@@ -1,7 +1,7 @@
 import { type Expression, type Modules, type StepFormulas, subexpressions } from '@synod/compiler';
 import type { OpenedModule } from '@synod/conformance/internal';
 import type { ExportedInstance, ExportPlan } from '@synod/tlc';
-import { definitionsOf, enumerateArguments, mentions } from './arguments.js';
+import { containsExpression, definitionsOf, enumerateArguments } from './arguments.js';
 
 /**
  * Plans the TLC export of a user's specification.
@@ -39,11 +39,11 @@ function moduleOf(root: string, modules: OpenedModule['modules']): string {
     name,
     ...(modules.get(name)?.extends ?? []).flatMap((extended) => withAncestors(extended.name)),
   ];
-  const declaring = withAncestors(root).filter((name) =>
+  const declaringModules = withAncestors(root).filter((name) =>
     modules.get(name)?.units.some((unit) => unit.type === 'variables'),
   );
-  const [only, another] = new Set(declaring);
-  return only === undefined || another !== undefined ? root : only;
+  const [only, second] = new Set(declaringModules);
+  return only === undefined || second !== undefined ? root : only;
 }
 
 /** The action instances that make up Next. */
@@ -86,7 +86,7 @@ const branchingTypes: ReadonlySet<Expression['type']> = new Set([
 function leafActions(modules: Modules, { actions }: StepFormulas): readonly string[] {
   const definitions = definitionsOf(modules);
   const names = new Set(Array.from(actions.keys(), unqualifiedName));
-  const changesState = mentions(
+  const changesState = containsExpression(
     modules,
     (expression) =>
       expression.type === 'apply' && (expression.name === "'" || expression.name === 'UNCHANGED'),
@@ -94,8 +94,8 @@ function leafActions(modules: Modules, { actions }: StepFormulas): readonly stri
   const callsAction = (expression: Expression): boolean => {
     if (expression.type === 'apply') return names.has(expression.name);
     if (expression.type === 'conjunction') {
-      const [only, ...others] = expression.items.filter(changesState);
-      return only !== undefined && others.length === 0 && callsAction(only);
+      const [only, ...rest] = expression.items.filter(changesState);
+      return only !== undefined && rest.length === 0 && callsAction(only);
     }
     return branchingTypes.has(expression.type) && subexpressions(expression).some(callsAction);
   };

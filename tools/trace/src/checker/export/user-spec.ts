@@ -17,8 +17,8 @@ export interface ExportSpecOptions {
   readonly out?: string;
   /** Leave TLC's output uncompressed. */
   readonly plain?: boolean;
-  /** `check` and `orManifests` apply to bundled models only. */
-  readonly check?: boolean;
+  /** `compare` and `orManifests` apply to bundled models only. */
+  readonly compare?: boolean;
   readonly orManifests?: boolean;
 }
 
@@ -33,9 +33,9 @@ export async function exportSpecCommand(
   models: readonly string[],
   options: ExportSpecOptions,
 ): Promise<number> {
-  const { spec, out, plain, check, orManifests } = options;
+  const { spec, out, plain, compare, orManifests } = options;
   if (models.length > 0) rejectOptions('specify either --spec or a model name, not both');
-  if (check === true || orManifests === true)
+  if (compare === true || orManifests === true)
     rejectOptions('--compare and --or-manifests apply only to bundled models');
   if (out === undefined) return rejectOptions('--spec requires an output directory: specify it with --out');
   const model = basename(spec, '.tla');

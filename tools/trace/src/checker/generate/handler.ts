@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import {
-  type Generated,
+  type GeneratedSuite,
   type GenerateOptions,
   generateBehaviours,
   type Model,
@@ -65,7 +65,7 @@ function withModuleName(model: Model): Model {
 }
 
 /** Generates the behaviours, and adds the graph's file name to input errors. */
-function generateForModel(model: Model, options: GenerateOptions): Generated {
+function generateForModel(model: Model, options: GenerateOptions): GeneratedSuite {
   const graph = model.graph();
   try {
     return generateBehaviours(graph, options);

@@ -1,21 +1,21 @@
-import type { Cover, Observe } from '@synod/conformance';
+import type { CoverageCriterion, ObservationMode } from '@synod/conformance';
 import type { SpecificationOptions } from '../open/specification.js';
 
 /** Options of `synod generate`. */
 export interface GenerateCommandOptions extends SpecificationOptions {
-  readonly cover: Cover;
+  readonly cover: CoverageCriterion;
   readonly maxLength?: number;
   readonly out?: string;
-  readonly observe?: Observe;
+  readonly observe?: ObservationMode;
   readonly json?: boolean;
   readonly color: boolean;
 }
 
 /** Duplicated from @synod/conformance so that parsing the options does not load that package. */
-export const covers: readonly Cover[] = ['actions', 'states', 'steps'];
-export const observations: readonly Observe[] = ['all', 'changed', 'none'];
+export const coverKinds: readonly CoverageCriterion[] = ['actions', 'states', 'steps'];
+export const observeModes: readonly ObservationMode[] = ['all', 'changed', 'none'];
 
 /** The term that reports use for a `--cover` value. */
-export function coverNoun(cover: Cover): string {
+export function coverNoun(cover: CoverageCriterion): string {
   return cover === 'steps' ? 'transitions' : cover;
 }

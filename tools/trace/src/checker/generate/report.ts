@@ -1,4 +1,10 @@
-import type { Cover, Generated, Model, SpaceBehaviour, Uncovered } from '@synod/conformance';
+import type {
+  CoverageCriterion,
+  GeneratedSuite,
+  Model,
+  SpaceBehaviour,
+  UncoveredGoal,
+} from '@synod/conformance';
 import { counted, thousands } from '@synod/tla';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import { doneJson } from '../../terminal/json-result.js';
@@ -23,26 +29,36 @@ export function generatedText(
 }
 
 function statisticsText(statistics: GenerationStatistics, colours: Colours): string {
-  const { against, cover, covered, total, behaviours, events, longest, bound, ratio } = statistics;
+  const {
+    against: modelName,
+    cover,
+    covered,
+    total,
+    behaviours,
+    events,
+    longest: maxSteps,
+    bound,
+    ratio,
+  } = statistics;
   const minBehaviours = bound.behaviours === undefined ? '' : ` in ${counted(bound.behaviours, 'behaviour')}`;
   const comparison = bound.exact
     ? 'the event count is optimal'
     : `the result has ${ratio.toFixed(3)} times as many`;
   const rows = [
     ['covered', `${thousands(covered)} of ${thousands(total)} ${coverNoun(cover)}`],
-    ['behaviours', `${thousands(behaviours)}, longest ${counted(longest, 'step')}`],
+    ['behaviours', `${thousands(behaviours)}, longest ${counted(maxSteps, 'step')}`],
     ['events', thousands(events)],
     ['lower bound', `${counted(bound.events, 'event')}${minBehaviours}: ${comparison}`],
   ];
   return [
-    colours.bold(against),
+    colours.bold(modelName),
     ...rows.map(([heading = '', row = '']) => `  ${heading.padEnd(13)}${row}`),
   ].join('\n');
 }
 
 function uncoveredText({ uncovered, maxLength, cover }: GenerationStatistics): string {
-  const tooDeep = uncovered.filter(({ needs }) => needs !== undefined);
-  const unreachable = uncovered.filter(({ needs }) => needs === undefined);
+  const tooDeep = uncovered.filter(({ needs: minSteps }) => minSteps !== undefined);
+  const unreachable = uncovered.filter(({ needs: minSteps }) => minSteps === undefined);
   const parts: string[] = [];
   if (tooDeep.length > 0)
     parts.push(
@@ -53,7 +69,7 @@ function uncoveredText({ uncovered, maxLength, cover }: GenerationStatistics): s
   return parts.join('\n');
 }
 
-function uncoveredLines(items: readonly Uncovered[]): readonly string[] {
+function uncoveredLines(items: readonly UncoveredGoal[]): readonly string[] {
   const more = items.length - maxUncoveredShown;
   return [
     ...items.slice(0, maxUncoveredShown).map((item) => `  ${uncoveredLine(item)}`),
@@ -61,15 +77,15 @@ function uncoveredLines(items: readonly Uncovered[]): readonly string[] {
   ];
 }
 
-function uncoveredLine(item: Uncovered): string {
-  const needs = item.needs === undefined ? '' : ` (needs ${counted(item.needs, 'step')})`;
+function uncoveredLine(item: UncoveredGoal): string {
+  const minStepsNote = item.needs === undefined ? '' : ` (needs ${counted(item.needs, 'step')})`;
   switch (item.type) {
     case 'action':
-      return `${displayLabel(item.action)}${needs}`;
+      return `${displayLabel(item.action)}${minStepsNote}`;
     case 'state':
-      return `state ${item.state}${needs}`;
+      return `state ${item.state}${minStepsNote}`;
     case 'step':
-      return `${displayLabel(item.label.key)} from state ${item.from} to ${item.to}${needs}`;
+      return `${displayLabel(item.label.key)} from state ${item.from} to ${item.to}${minStepsNote}`;
   }
 }
 
@@ -102,7 +118,7 @@ export interface GenerationStatistics {
   /** The name of the state graph. */
   readonly against: string;
   readonly spec: string;
-  readonly cover: Cover;
+  readonly cover: CoverageCriterion;
   readonly maxLength?: number;
   readonly total: number;
   readonly covered: number;
@@ -110,17 +126,17 @@ export interface GenerationStatistics {
   readonly events: number;
   /** The number of steps in the longest behaviour. */
   readonly longest: number;
-  readonly bound: Generated['bound'];
+  readonly bound: GeneratedSuite['bound'];
   /** The number of events divided by the lower bound. */
   readonly ratio: number;
-  readonly uncovered: readonly Uncovered[];
+  readonly uncovered: readonly UncoveredGoal[];
   /** The output directory. */
   readonly out?: string;
 }
 
 export function toStatistics(
   { name, spec }: Model,
-  { behaviours, events, total, covered, bound, uncovered }: Generated,
+  { behaviours, events, total, covered, bound, uncovered }: GeneratedSuite,
   { cover, maxLength, out }: GenerateCommandOptions,
 ): GenerationStatistics {
   return {

@@ -1,6 +1,7 @@
 import {
   type Behaviour,
   behaviourTo,
+  closestMatch,
   dotText,
   type ExportedGraph,
   graphStatistics,
@@ -8,7 +9,6 @@ import {
   jsonText,
   type Numbering,
   ndjsonText,
-  nearest,
   numberStates,
   openGraph,
   standardInput,
@@ -27,7 +27,7 @@ export interface GraphOptions {
   readonly json?: boolean;
   readonly out?: string;
   readonly path?: string;
-  readonly log?: string;
+  readonly tlcOutput?: string;
   readonly cfg?: string;
   readonly variables?: string;
   readonly color: boolean;
@@ -50,7 +50,7 @@ export async function graphCommand(path: string, options: GraphOptions): Promise
   let exported: ExportedGraph;
   try {
     exported = await openGraph(path, {
-      log: options.log,
+      log: options.tlcOutput,
       cfg: options.cfg,
       variables: options.variables?.split(',').map((name) => name.trim()),
     });
@@ -76,7 +76,7 @@ export async function graphCommand(path: string, options: GraphOptions): Promise
 function outputFormat({ to, stats, json, out, path }: GraphOptions): Format | undefined {
   const format = formats.find((candidate) => candidate === to);
   if (to !== undefined && format === undefined) {
-    const suggestion = nearest(to, formats);
+    const suggestion = closestMatch(to, formats);
     const hint = suggestion === undefined ? '' : `, did you mean ${suggestion}?`;
     const message = `unknown format ${to}${hint} (${formats.join(', ')})`;
     throw new InputError('unknown-format', message);

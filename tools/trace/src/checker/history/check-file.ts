@@ -41,7 +41,7 @@ export function checkHistoryFile(
     const history = readHistory(text, { independent: options.independent });
     const { timeout: seconds = 60, maxConfigurations: configurations } = options;
     const deadline = Date.now() + seconds * 1000;
-    const name = customModel === undefined ? modelNamed(options.model ?? '') : undefined;
+    const name = customModel === undefined ? modelNamed(options.object ?? '') : undefined;
     const initial = options.initial === undefined ? undefined : parseInitialValue(options.initial);
     const model = customModel ?? modelFor(history.events, { name, initial });
     const verdict = checkLinearizability(history.events, model, { seconds, configurations });
@@ -73,7 +73,7 @@ function mayStartAtZero({ name }: Model, { events }: HistoryText): boolean {
   return (name === 'register' || name === 'store') && !events.some(({ f }) => f === 'append');
 }
 
-/** Parses a JSON value or EDN's `nil`. Any other text is taken as a string. */
+/** Parses a JSON value or EDN's `nil`. Any other text is treated as a string. */
 function parseInitialValue(text: string): unknown {
   if (text === 'nil') return null;
   try {
@@ -115,7 +115,8 @@ export async function loadCustomModel(name: string | undefined): Promise<CustomM
 }
 
 export interface HistoryOptions {
-  readonly model?: string;
+  /** The object type: the name of a built-in model, or a file that exports one. */
+  readonly object?: string;
   readonly initial?: string;
   readonly independent?: boolean;
   readonly timeout?: number;

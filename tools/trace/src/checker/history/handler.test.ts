@@ -128,7 +128,7 @@ it('accepts a user-defined model', async () => {
     { process: 0, type: 'ok', f: 'next', value },
   ]);
   const twice = file('twice.json', JSON.stringify(events));
-  expect(await run([twice], { model })).toContain('process 0: next → 2 cannot be linearized');
+  expect(await run([twice], { object: model })).toContain('process 0: next → 2 cannot be linearized');
   await expect(run([twice])).rejects.toThrow('supports the operations "next"');
-  await expect(run([twice], { model: 'counter' })).rejects.toThrow('unknown model "counter"');
+  await expect(run([twice], { object: 'counter' })).rejects.toThrow('unknown model "counter"');
 });

@@ -22,7 +22,7 @@ export async function historyCommand(files: readonly string[], options: HistoryO
   if (picture !== undefined && files.length > 1) {
     throw new InputError('options', '--picture requires exactly one history file');
   }
-  const customModel = await loadCustomModel(options.model);
+  const customModel = await loadCustomModel(options.object);
   const results: object[] = [];
   const exitCodes = new Set<number>();
   for (const file of files) {
@@ -36,16 +36,16 @@ export async function historyCommand(files: readonly string[], options: HistoryO
       console.error(`synod: ${formatError(result)}`);
       results.push({ file, verdict: verdictName(2), reason: result.message });
     } else {
-      const misplaced = findOutOfOrder(result.history.events);
-      if (misplaced !== undefined) {
-        const location = misplaced.line === undefined ? file : `${file}:${misplaced.line}`;
+      const outOfOrder = findOutOfOrder(result.history.events);
+      if (outOfOrder !== undefined) {
+        const location = outOfOrder.line === undefined ? file : `${file}:${outOfOrder.line}`;
         console.error(
           `synod: ${location}: this operation's timestamps are earlier than those of preceding lines; if the file combines the logs of several clients, sort it by time first`,
         );
       }
       results.push(resultToJson(result));
       if (!json) console.log(formatResult(result, colours(color)));
-      if (picture !== undefined) await draw(result, picture);
+      if (picture !== undefined) await writePicture(result, picture);
     }
   }
   const exitCode = exitCodes.has(1) ? 1 : exitCodes.has(2) ? 2 : 0;
@@ -67,7 +67,7 @@ function tryCheckFile(
   }
 }
 
-async function draw({ verdict }: HistoryResult, picture: string): Promise<void> {
+async function writePicture({ verdict }: HistoryResult, picture: string): Promise<void> {
   if (verdict.type === 'not-linearizable') await writeToFile(picture, [drawSvg(verdict)]);
   else console.error(`synod: ${picture} was not written: there is no counterexample to draw`);
 }

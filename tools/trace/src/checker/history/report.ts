@@ -26,23 +26,26 @@ export function resultToJson(result: HistoryResult): object {
 }
 
 /**
- * Finds an operation whose timestamps say that it completed before an operation earlier in the file was invoked. This
+ * Finds an operation whose timestamps show that it completed before an operation earlier in the file was invoked. This
  * happens when the histories of several clients or runs are concatenated.
  *
  * @returns the operation's invocation, or undefined if there is none
  */
 export function findOutOfOrder(events: readonly HistoryEvent[]): HistoryEvent | undefined {
   /** Pending invocations, each with the latest invocation time of the operations that completed before it. */
-  const pending = new Map<HistoryEvent['process'], { readonly call: HistoryEvent; readonly after: number }>();
+  const pending = new Map<
+    HistoryEvent['process'],
+    { readonly invocationEvent: HistoryEvent; readonly minTime: number }
+  >();
   let latest = -Infinity;
   for (const event of events) {
     const { process, type, time = Number.NaN } = event;
     const invocation = pending.get(process);
-    if (type === 'invoke') pending.set(process, { call: event, after: latest });
+    if (type === 'invoke') pending.set(process, { invocationEvent: event, minTime: latest });
     else if (invocation !== undefined) {
-      if (time < invocation.after) return invocation.call;
+      if (time < invocation.minTime) return invocation.invocationEvent;
       pending.delete(process);
-      latest = Math.max(latest, invocation.call.time ?? -Infinity);
+      latest = Math.max(latest, invocation.invocationEvent.time ?? -Infinity);
     }
   }
   return undefined;

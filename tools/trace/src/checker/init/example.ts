@@ -8,38 +8,38 @@
 export const specification: string = String.raw`------------------------------- MODULE Tickets -------------------------------
 \* An online ticket shop: a buyer holds a seat, and must pay before the hold expires.
 CONSTANTS Buyer, Seat
-ASSUME "nobody" \notin Buyer
-VARIABLES held,   \* for each seat, the buyer who holds it, or "nobody"
+ASSUME "none" \notin Buyer
+VARIABLES held,   \* for each seat, the buyer who holds it, or "none"
           paid    \* for each seat, the set of buyers who have paid for it
 
 Init ==
-   /\ held = [s \in Seat |-> "nobody"]
+   /\ held = [s \in Seat |-> "none"]
    /\ paid = [s \in Seat |-> {}]
 
 Hold(b, s) ==      \* A buyer chooses a free seat.
-   /\ held[s] = "nobody"
+   /\ held[s] = "none"
    /\ paid[s] = {}
    /\ held' = [held EXCEPT ![s] = b]
    /\ UNCHANGED paid
 
 Expire(s) ==       \* The hold expires, and the seat is free again.
-   /\ held[s] # "nobody"
-   /\ held' = [held EXCEPT ![s] = "nobody"]
+   /\ held[s] # "none"
+   /\ held' = [held EXCEPT ![s] = "none"]
    /\ UNCHANGED paid
 
 Pay(b, s) ==       \* A payment arrives, and the buyer still holds the seat.
    /\ held[s] = b
-   /\ held' = [held EXCEPT ![s] = "nobody"]
+   /\ held' = [held EXCEPT ![s] = "none"]
    /\ paid' = [paid EXCEPT ![s] = paid[s] \cup {b}]
 
 Next == \E s \in Seat : Expire(s) \/ (\E b \in Buyer : Hold(b, s) \/ Pay(b, s))
 
-\* Every behaviour starts in Init, and each of its steps satisfies Next or changes nothing.
+\* Every behaviour starts in Init, and each of its steps satisfies Next or stutters (changes nothing).
 Spec == Init /\ [][Next]_<<held, paid>>
 
 \* Invariants: no seat is sold twice, and a sold seat cannot be held.
 SoldOnce == \A s \in Seat : \A b, c \in paid[s] : b = c
-SoldIsGone == \A s \in Seat : paid[s] # {} => held[s] = "nobody"
+SoldSeatNotHeld == \A s \in Seat : paid[s] # {} => held[s] = "none"
 =============================================================================
 `;
 
@@ -49,7 +49,7 @@ CONSTANTS
    Buyer = {"alice", "bob"}
    Seat = {"A1", "A2"}
 SPECIFICATION Spec
-INVARIANTS SoldOnce SoldIsGone
+INVARIANTS SoldOnce SoldSeatNotHeld
 \* No action is enabled once all seats are sold. That is expected, so do not report a deadlock.
 CHECK_DEADLOCK FALSE
 `;
@@ -63,27 +63,27 @@ export class Tickets {
   constructor(seats, log = () => {}) {
     this.log = log;
     for (const seat of seats) {
-      this.held[seat] = 'nobody';
+      this.held[seat] = 'none';
       this.paid[seat] = new Set();
     }
   }
 
   hold(buyer, seat) {
-    if (this.held[seat] !== 'nobody' || this.paid[seat].size > 0) return false;
+    if (this.held[seat] !== 'none' || this.paid[seat].size > 0) return false;
     this.held[seat] = buyer;
     return this.record('Hold', { b: buyer, s: seat });
   }
 
   expire(seat) {
-    if (this.held[seat] === 'nobody') return false;
-    this.held[seat] = 'nobody';
+    if (this.held[seat] === 'none') return false;
+    this.held[seat] = 'none';
     return this.record('Expire', { s: seat });
   }
 
   pay(buyer, seat) {
     // Delete the next line to make the checks fail: a late payment then buys a seat that another buyer holds.
     if (this.held[seat] !== buyer) return false;
-    this.held[seat] = 'nobody';
+    this.held[seat] = 'none';
     this.paid[seat].add(buyer);
     return this.record('Pay', { b: buyer, s: seat });
   }
@@ -149,8 +149,8 @@ tickets.pay('bob', 'A1');
 
 /** `trace.ndjson` as `run.mjs` writes it, as an example for users of other languages. */
 export const trace: string = String.raw`{"trace":1,"spec":"Tickets"}
-{"action":"Hold","params":{"b":"alice","s":"A1"},"state":{"held":{"A1":"alice","A2":"nobody"},"paid":{"A1":{"#set":[]},"A2":{"#set":[]}}}}
-{"action":"Expire","params":{"s":"A1"},"state":{"held":{"A1":"nobody","A2":"nobody"},"paid":{"A1":{"#set":[]},"A2":{"#set":[]}}}}
-{"action":"Hold","params":{"b":"bob","s":"A1"},"state":{"held":{"A1":"bob","A2":"nobody"},"paid":{"A1":{"#set":[]},"A2":{"#set":[]}}}}
-{"action":"Pay","params":{"b":"bob","s":"A1"},"state":{"held":{"A1":"nobody","A2":"nobody"},"paid":{"A1":{"#set":["bob"]},"A2":{"#set":[]}}}}
+{"action":"Hold","params":{"b":"alice","s":"A1"},"state":{"held":{"A1":"alice","A2":"none"},"paid":{"A1":{"#set":[]},"A2":{"#set":[]}}}}
+{"action":"Expire","params":{"s":"A1"},"state":{"held":{"A1":"none","A2":"none"},"paid":{"A1":{"#set":[]},"A2":{"#set":[]}}}}
+{"action":"Hold","params":{"b":"bob","s":"A1"},"state":{"held":{"A1":"bob","A2":"none"},"paid":{"A1":{"#set":[]},"A2":{"#set":[]}}}}
+{"action":"Pay","params":{"b":"bob","s":"A1"},"state":{"held":{"A1":"none","A2":"none"},"paid":{"A1":{"#set":["bob"]},"A2":{"#set":[]}}}}
 `;

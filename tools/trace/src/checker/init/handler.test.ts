@@ -35,7 +35,7 @@ const read = (file: string): string => readFileSync(join(repository, file), 'utf
 const files = (): readonly string[] =>
   readdirSync(repository, { recursive: true, encoding: 'utf8' }).toSorted();
 
-function put(file: string, text: string): void {
+function writeFile(file: string, text: string): void {
   mkdirSync(dirname(join(repository, file)), { recursive: true });
   writeFileSync(join(repository, file), text);
 }
@@ -47,8 +47,8 @@ it('writes a program and its trace, and the suggested bug shows up in the trace'
   await import(join(repository, 'synod/run.mjs'));
   expect(read('synod/trace.ndjson')).toBe(trace);
 
-  put('broken/tickets.mjs', withBug(read('synod/tickets.mjs')));
-  put('broken/run.mjs', read('synod/run.mjs'));
+  writeFile('broken/tickets.mjs', withBug(read('synod/tickets.mjs')));
+  writeFile('broken/run.mjs', read('synod/run.mjs'));
   await import(join(repository, 'broken/run.mjs'));
   const actions = Array.from(
     read('broken/trace.ndjson').matchAll(/"action":"(\w+)","params":\{"b":"(\w+)"/g),
@@ -62,7 +62,7 @@ it('writes a program and its trace, and the suggested bug shows up in the trace'
 });
 
 it.each(['synod/tickets.mjs', '.github/workflows/synod.yml'])('writes nothing if %s exists', (file) => {
-  put(file, 'mine');
+  writeFile(file, 'mine');
   const before = files();
   expect(() => initCommand('synod', repository)).toThrow(`${file} already exists`);
   expect(files()).toEqual(before);
@@ -71,7 +71,7 @@ it.each(['synod/tickets.mjs', '.github/workflows/synod.yml'])('writes nothing if
 });
 
 it('leaves nothing behind when a file cannot be written', () => {
-  put('.github/workflows', 'a file in place of a directory');
+  writeFile('.github/workflows', 'a file in place of a directory');
   const before = files();
   expect(() => initCommand('synod', repository)).toThrow('no files were written');
   expect(files()).toEqual(before);
@@ -88,7 +88,7 @@ it.each([
   const app = 'packages/app';
   mkdirSync(join(repository, app), { recursive: true });
   if (version !== undefined)
-    put(`${app}/package.json`, `\uFEFF${JSON.stringify({ devDependencies: { synod: version } })}`);
+    writeFile(`${app}/package.json`, `\uFEFF${JSON.stringify({ devDependencies: { synod: version } })}`);
   expect(initCommand('synod', join(repository, app))).toBe(0);
   const text = read('.github/workflows/synod.yml');
   expect(text).toContain(`SYNOD: ${JSON.stringify(source)} # <-`);
@@ -108,8 +108,8 @@ it.each([
 ])(
   'prints the allow-git hint for npm 12 only if needed: %s with %j in .npmrc: %s',
   (version, npmrc, printsHint) => {
-    put('app/package.json', JSON.stringify({ dependencies: { synod: version } }));
-    if (npmrc !== undefined) put('.npmrc', npmrc);
+    writeFile('app/package.json', JSON.stringify({ dependencies: { synod: version } }));
+    if (npmrc !== undefined) writeFile('.npmrc', npmrc);
     expect(initCommand('synod', join(repository, 'app'))).toBe(0);
     expect(printed.includes('echo allow-git=root >>.npmrc')).toBe(printsHint);
   },

@@ -14,9 +14,9 @@ import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { deserialize, serialize } from 'node:v8';
-import type { Keep, Side } from '@synod/conformance/internal';
+import type { ResultCache, Side } from '@synod/conformance/internal';
 import type { ModelEntry, Project } from '@synod/models/internal';
-import { cacheFolder } from '@synod/tlc';
+import { cacheDirectory } from '@synod/tlc';
 
 /** A source of a state graph that depends only on files and on this program. The TypeScript model is always rerun. */
 export type CacheableSide = Exclude<Side, 'actual'>;
@@ -54,8 +54,8 @@ export function cachePath(
  *
  * @param fresh ignore entries from earlier runs
  */
-export function createModelCache(model: string, fresh: boolean): Keep {
-  return async <T>(inputs: Parameters<Keep>[0], compute: () => T | Promise<T>): Promise<T> => {
+export function createModelCache(model: string, fresh: boolean): ResultCache {
+  return async <T>(inputs: Parameters<ResultCache>[0], compute: () => T | Promise<T>): Promise<T> => {
     const hash = createHash('sha256');
     for (const input of inputs) hash.update(`\n${input.length}\n`).update(input);
     const file = entryPath(model, hash);
@@ -70,7 +70,11 @@ export function createModelCache(model: string, fresh: boolean): Keep {
 
 function entryPath(name: string, inputs: Hash): string | undefined {
   try {
-    return join(cacheFolder(process.env), 'sides', `${name}-${inputs.update(programDigest()).digest('hex')}`);
+    return join(
+      cacheDirectory(process.env),
+      'sides',
+      `${name}-${inputs.update(programDigest()).digest('hex')}`,
+    );
   } catch {
     // Caching is disabled if the program's own files cannot be read.
     return undefined;

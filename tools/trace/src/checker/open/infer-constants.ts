@@ -2,7 +2,7 @@ import type { Trace } from '@synod/conformance/internal';
 import { InputError, type Json } from '@synod/tla';
 
 /** The values that a trace of Consensus, Voting or Paxos mentions, by the constant that they belong to. */
-export type Mentions = { readonly [constant in 'Acceptor' | 'Ballot' | 'Value']: Set<Json> };
+export type MentionedValues = { readonly [constant in 'Acceptor' | 'Ballot' | 'Value']: Set<Json> };
 
 const formals: { readonly [action: string]: readonly string[] } = {
   Phase1a: ['b'],
@@ -14,14 +14,14 @@ const formals: { readonly [action: string]: readonly string[] } = {
 };
 
 /** The constant that each parameter and message field ranges over. */
-const ranges = new Map<string, keyof Mentions>([
+const ranges = new Map<string, keyof MentionedValues>([
   ...['a', 'acc'].map((name) => [name, 'Acceptor'] as const),
   ...['b', 'bal', 'mbal', 'maxBal', 'maxVBal'].map((name) => [name, 'Ballot'] as const),
   ...['v', 'val', 'mval', 'maxVal'].map((name) => [name, 'Value'] as const),
 ]);
 
-export function findMentions(trace: Trace): Mentions {
-  const mentions: Mentions = { Acceptor: new Set(), Ballot: new Set(), Value: new Set() };
+export function findMentions(trace: Trace): MentionedValues {
+  const mentions: MentionedValues = { Acceptor: new Set(), Ballot: new Set(), Value: new Set() };
   const add = (name: string, json: Json): void => {
     const constant = ranges.get(name);
     if (constant !== undefined) mentions[constant].add(json);
@@ -102,11 +102,12 @@ export function inferConstants(
   );
   if (unknown.length === 0) return new Map(missing.map((name) => [name, candidates[name] as Json]));
   // A key of a JSON object is a string even if the acceptor is a number, so prefer the first spelling.
-  const seen = [...mentions.Acceptor].filter(
+  const loggedAcceptors = [...mentions.Acceptor].filter(
     (name, i, all) => all.findIndex((other) => isSameName(other, name)) === i,
   );
   const fields = unknown.map(
-    (name) => `"${name}":${name === 'Acceptor' && seen.length > 0 ? JSON.stringify(seen) : '[...]'}`,
+    (name) =>
+      `"${name}":${name === 'Acceptor' && loggedAcceptors.length > 0 ? JSON.stringify(loggedAcceptors) : '[...]'}`,
   );
   const note = unknown.includes('Acceptor') ? ' List every acceptor, including any that logged nothing.' : '';
   const message = `constants: cannot infer ${unknown.join(', ')}, which ${module} requires. Add "constants":{${fields.join(',')}} to the trace header or mapping.${note}`;

@@ -1,7 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Keep, Model } from '@synod/conformance';
-import { nearest, refuseOtherConstants } from '@synod/conformance/judge';
+import type { Model, ResultCache } from '@synod/conformance';
+import {
+  refuseOtherConstants as assertConstantsMatch,
+  nearest as closestMatch,
+} from '@synod/conformance/judge';
 import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { type Manifest, readManifest, verifySources } from '@synod/tla/node';
@@ -16,7 +19,7 @@ export interface SpecificationOptions {
   /** Alias of `cfg`. */
   readonly config?: string;
   readonly library?: readonly string[];
-  readonly log?: string;
+  readonly tlcOutput?: string;
   readonly variables?: string;
   /** Ignore cached data for a bundled model. */
   readonly fresh?: boolean;
@@ -32,14 +35,14 @@ export async function openFromOptions(
   openProject: () => Promise<Project>,
   options: SpecificationOptions,
 ): Promise<Model> {
-  const { model, graph, spec, library, log, variables } = options;
+  const { model, graph, spec, library, tlcOutput, variables } = options;
   if (model !== undefined)
     return openBundled(await openProject(), model, createModelCache(model, options.fresh === true));
   const cfg = cfgOf(options);
   const { openSpecification } = await import('@synod/conformance');
   if (graph !== undefined) {
-    const order = variables?.split(',').map((name) => name.trim());
-    return openSpecification({ graph, spec, cfg, library, log, variables: order });
+    const variableNames = variables?.split(',').map((name) => name.trim());
+    return openSpecification({ graph, spec, cfg, library, log: tlcOutput, variables: variableNames });
   }
   if (spec !== undefined) return openSpecification({ spec, cfg, library });
   throw noSpecificationError('given');
@@ -50,8 +53,8 @@ export async function openFromOptions(
  *
  * @param file the trace being validated
  */
-export function noSpecificationError(which: string, file?: string): InputError {
-  const message = `no specification ${which}: use --spec FILE.tla for your own, --graph FILE for a TLC export, or --model NAME for a bundled model ("synod models" lists them)`;
+export function noSpecificationError(qualifier: string, file?: string): InputError {
+  const message = `no specification ${qualifier}: use --spec FILE.tla for your own, --graph FILE for a TLC export, or --model NAME for a bundled model ("synod models" lists them)`;
   return new InputError('options', message, { file });
 }
 
@@ -60,7 +63,7 @@ export function noSpecificationError(which: string, file?: string): InputError {
  *
  * @throws InputError if the model is unknown, or its export is missing or belongs to another model
  */
-export async function openBundled(project: Project, name: string, cache?: Keep): Promise<Model> {
+export async function openBundled(project: Project, name: string, cache?: ResultCache): Promise<Model> {
   const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
   const graph = join(project.traces, name);
   if (!existsSync(join(graph, 'manifest.json'))) {
@@ -102,7 +105,7 @@ export function restrictToBundled(model: Model, { name, module }: ModelEntry): M
         const message = `spec: the trace is for ${spec}, but is being validated against ${module}. Pass a model or a graph of ${spec}.`;
         throw new InputError('other-spec', message, place);
       }
-      if (model.constants !== undefined) refuseOtherConstants(trace, model.constants, name);
+      if (model.constants !== undefined) assertConstantsMatch(trace, model.constants, name);
       return [];
     },
   };
@@ -122,7 +125,7 @@ export function cfgOf({ cfg, config }: Pick<SpecificationOptions, 'cfg' | 'confi
  * @throws InputError
  */
 export function assertSpecificationOptions(options: SpecificationOptions): void {
-  const { model, graph, spec, log, variables } = options;
+  const { model, graph, spec, tlcOutput, variables } = options;
   const cfg = cfgOf(options);
   if (model !== undefined && graph !== undefined)
     rejectOptions('specify either --model or --graph, not both');
@@ -130,7 +133,7 @@ export function assertSpecificationOptions(options: SpecificationOptions): void 
     rejectOptions('--spec and --cfg cannot be used with --model: a bundled model has its own module');
   if (graph === undefined && spec === undefined && cfg !== undefined)
     rejectOptions('--cfg requires --spec or --graph');
-  if (graph === undefined && (log ?? variables) !== undefined)
+  if (graph === undefined && (tlcOutput ?? variables) !== undefined)
     rejectOptions('--tlc-output and --variables require --graph');
 }
 
@@ -158,7 +161,7 @@ export function chooseModels(
       throw new InputError('too-large', message);
     }
     if (model !== undefined) return model;
-    const suggestion = nearest(
+    const suggestion = closestMatch(
       name,
       models.map((candidate) => candidate.name),
     );

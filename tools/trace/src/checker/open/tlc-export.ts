@@ -46,34 +46,34 @@ export async function committedSource(project: Project, entry: ModelEntry): Prom
 }
 
 /** Runs TLC on a model, reads the export and deletes its files. */
-export async function liveExport(
+export async function exportWithTlc(
   project: Project,
   entry: ModelEntry,
   onProgress: (text: string) => void,
 ): Promise<TlcExport & Pick<TlcExportSource, 'counts'>> {
   // Drop the expected state counts: a specification with different counts should be compared, not rejected.
   const { expected: _, ...plan } = await planExport(project, entry);
-  return withLiveExport(plan, onProgress, async (folder, manifest) => {
+  return withTemporaryExport(plan, onProgress, async (folder, manifest) => {
     const source = await openExportSource(folder, manifest, entry);
     return { ...(await readTlcExport(source)), counts: source.counts };
   });
 }
 
 /** Runs TLC on a model and returns the certificate (digest) of its state graph. */
-export async function liveCertificate(
+export async function certifyWithTlc(
   project: Project,
   { entry }: { readonly entry: ModelEntry },
   onProgress: (text: string) => void,
 ): Promise<GraphCertificate> {
   const plan = { ...(await planExport(project, entry)), operators: [] };
-  return withLiveExport(plan, onProgress, async (folder, manifest) => {
+  return withTemporaryExport(plan, onProgress, async (folder, manifest) => {
     const source = await openExportSource(folder, manifest, entry);
     const open = (): AsyncIterable<Uint8Array> => readExportFile(folder, manifest, 'steps.dot');
     return certifyExport({ ...source, steps: { open, file: source.steps.file } });
   });
 }
 
-async function withLiveExport<T>(
+async function withTemporaryExport<T>(
   plan: ExportPlan,
   onProgress: (text: string) => void,
   read: (folder: string, manifest: Manifest) => Promise<T>,

@@ -1,11 +1,11 @@
 import type { Pattern } from '@synod/conformance';
 import {
   headerConstants,
-  type Judgement,
-  type Judging,
+  type ModelValidation,
   modelSpace,
   type SearchOptions,
   type Trace,
+  type TraceValidator,
   type Validation,
   validateAgainstSpace,
 } from '@synod/conformance/internal';
@@ -29,26 +29,30 @@ export async function typeScriptTarget(
   module: string,
   model: Model | undefined,
   ballots: number | undefined,
-): Promise<Judging> {
+): Promise<TraceValidator> {
   const { specification } = transcriptionOf(module);
   const { constantNames } = specification;
-  const guardsWith = await guardsFor(project, module);
-  const validateWith = (trace: Trace, constants: Constants, options: SearchOptions): Judgement => {
+  const createGuards = await guardsFor(project, module);
+  const validateWith = (trace: Trace, constants: Constants, options: SearchOptions): ModelValidation => {
     const space = modelSpace(instantiate(specification, constants));
     // Ballots are widened to fit the trace, so they are not a bound here.
     const { Ballot: _, ...bounds } = constants;
-    const target = { space, guards: guardsWith(constants, space), constants: bounds };
+    const target = { space, guards: createGuards(constants, space), constants: bounds };
     return validateAgainstSpace(trace, target, options, (name, value) =>
       headerAdvice(module, bounds, name, value),
     );
   };
-  const validateWithBallots = (trace: Trace, options: SearchOptions, inferred: Constants): Judgement => {
+  const validateWithBallots = (
+    trace: Trace,
+    options: SearchOptions,
+    inferred: Constants,
+  ): ModelValidation => {
     const fromHeader = headerConstants(trace, constantNames);
     const constants = { ...inferred, ...model?.constants, ...fromHeader };
     if (!constantNames.includes('Ballot')) return validateWith(trace, constants, options);
     const declared = fromHeader['Ballot'];
-    const largest = largestMentionedBallot(trace, constants);
-    const bound = declared === undefined ? (ballots ?? largest) : largestBallot(declared);
+    const maxSeen = maxMentionedBallot(trace, constants);
+    const bound = declared === undefined ? (ballots ?? maxSeen) : maxDeclaredBallot(declared);
     const withBallots = (maxBallot: number): Constants =>
       maxBallot === bound && declared !== undefined
         ? constants
@@ -56,18 +60,21 @@ export async function typeScriptTarget(
     const result = { ...validateWith(trace, withBallots(bound), options), ballots: bound };
     if (result.validation.outcome.conforms) return result;
     // Declared ballots are intentional, so widen them only to a ballot that the trace itself mentions.
-    const wider = declared === undefined ? Math.max(bound, largest) + 1 : largest;
-    if (wider <= bound) return result;
-    const { validation } = validateWith(trace, withBallots(wider), options);
+    const widened = declared === undefined ? Math.max(bound, maxSeen) + 1 : maxSeen;
+    if (widened <= bound) return result;
+    const { validation } = validateWith(trace, withBallots(widened), options);
     if (!matchesFurther(validation, result.validation)) return result;
-    return { ...result, reason: ballotBoundReason(result.validation, bound, wider, declared !== undefined) };
+    return {
+      ...result,
+      reason: ballotBoundReason(result.validation, bound, widened, declared !== undefined),
+    };
   };
   return {
     name: model === undefined ? `${module} in TypeScript` : `${model.entry.name} in TypeScript`,
     warnings: [],
     judge(trace, options) {
-      const given = { ...model?.constants, ...headerConstants(trace, constantNames) };
-      const missing = constantNames.filter((name) => name !== 'Ballot' && given[name] === undefined);
+      const specified = { ...model?.constants, ...headerConstants(trace, constantNames) };
+      const missing = constantNames.filter((name) => name !== 'Ballot' && specified[name] === undefined);
       const inferred = missing.length === 0 ? undefined : inferConstants(trace, missing, module);
       if (inferred === undefined) return validateWithBallots(trace, options, {});
       const constants = headerConstants({ header: { ...trace.header, constants: inferred } }, constantNames);
@@ -91,57 +98,59 @@ function ballotRange(maxBallot: number, trace: Trace): TlaValue {
   throw new InputError('limit', message, trace.header.place);
 }
 
-function largestBallot(ballots: TlaValue): number {
+function maxDeclaredBallot(ballots: TlaValue): number {
   if (!(ballots instanceof TlaSet)) return 0;
   return Math.max(0, ...ballots.elements.map(Number).filter(Number.isInteger));
 }
 
-function matchesFurther(wider: Validation, { outcome }: Validation): boolean {
+function matchesFurther(widened: Validation, { outcome }: Validation): boolean {
   return (
-    wider.outcome.conforms || wider.outcome.matched > outcome.matched || wider.outcome.first !== outcome.first
+    widened.outcome.conforms ||
+    widened.outcome.matched > outcome.matched ||
+    widened.outcome.first !== outcome.first
   );
 }
 
 function ballotBoundReason(
   { outcome }: Validation,
   bound: number,
-  wider: number,
+  widened: number,
   isDeclared: boolean,
 ): string {
   const { line, file = '' } = outcome.first?.place ?? {};
   const location = line === undefined ? file : `${file}:${line}`;
   const advice = isDeclared
     ? 'list all ballots in constants.Ballot'
-    : `raise the bound with --ballots ${wider}`;
-  return `the trace cannot continue at ${location} with ballots 0..${bound}, but it can with 0..${wider}; ${advice}`;
+    : `raise the bound with --ballots ${widened}`;
+  return `the trace cannot continue at ${location} with ballots 0..${bound}, but it can with 0..${widened}; ${advice}`;
 }
 
 /** If values or acceptors are numbers too, only the positions that hold ballots are examined. */
-function largestMentionedBallot(trace: Trace, { Acceptor, Value }: Constants): number {
+function maxMentionedBallot(trace: Trace, { Acceptor, Value }: Constants): number {
   const hasNumbers = [Acceptor, Value].some(
     (set) => set instanceof TlaSet && set.elements.some((element) => typeof element === 'number'),
   );
-  return hasNumbers ? largestInJson([...findMentions(trace).Ballot]) : largestInteger(trace);
+  return hasNumbers ? maxInJson([...findMentions(trace).Ballot]) : maxInteger(trace);
 }
 
 /** Returns the largest integer in a trace, at least 0. It is an upper bound on the ballots that the trace mentions. */
-function largestInteger(trace: Trace): number {
-  let largest = largestInPatterns(trace.header.init.values());
+function maxInteger(trace: Trace): number {
+  let maxSeen = maxInPatterns(trace.header.init.values());
   // A long trace stores each distinct event payload once.
   for (const { parameters, state, derived } of trace.log?.said ?? trace.events) {
     const patterns = [...(parameters?.values.values() ?? []), ...state.values(), ...derived.values()];
-    largest = Math.max(largest, largestInPatterns(patterns));
+    maxSeen = Math.max(maxSeen, maxInPatterns(patterns));
   }
-  return largest;
+  return maxSeen;
 }
 
-function largestInPatterns(patterns: Iterable<Pattern>): number {
-  return largestInJson(Array.from(patterns, ({ json }) => json));
+function maxInPatterns(patterns: Iterable<Pattern>): number {
+  return maxInJson(Array.from(patterns, ({ json }) => json));
 }
 
-function largestInJson(json: unknown): number {
+function maxInJson(json: unknown): number {
   if (typeof json === 'number') return json;
   if (typeof json !== 'object' || json === null) return 0;
   const { '#bigint': digits } = json as { readonly '#bigint'?: unknown };
-  return Math.max(0, ...(digits === undefined ? Object.values(json).map(largestInJson) : [Number(digits)]));
+  return Math.max(0, ...(digits === undefined ? Object.values(json).map(maxInJson) : [Number(digits)]));
 }

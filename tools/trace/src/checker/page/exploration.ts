@@ -61,7 +61,7 @@ function headlineOf({ kind, name }: NonNullable<CheckResult['violation']>): stri
   }
 }
 
-/** Returns the source of a specification and its cfg file, without the standard modules that the viewer includes. */
+/** Returns the source of a specification and its cfg file, without the standard modules that the page includes. */
 function modelSource(modules: Modules, root: string, cfg: string): ModelSource {
   const userModules = [...modules.values()].filter(({ isBuiltIn }) => isBuiltIn !== true);
   const files = Object.fromEntries(userModules.map(({ name, lines }) => [`${name}.tla`, lines.join('\n')]));

@@ -13,7 +13,7 @@ export interface PageOptions {
 }
 
 /**
- * `synod page`: writes the trace viewer as an HTML file and opens it.
+ * `synod page`: writes the web UI as an HTML file and opens it.
  *
  * @param args files, or the name of a story or a model
  * @throws InputError if a file cannot be read
@@ -27,7 +27,7 @@ export function pageCommand(args: readonly string[], { out }: PageOptions): 0 {
   return 0;
 }
 
-/** Returns the viewer's initial content: a built-in story or model, or files together with their dependencies. */
+/** Returns the page's initial content: a built-in story or model, or files together with their dependencies. */
 export function contentOf(args: readonly string[]): PageContent {
   const [first] = args;
   if (first === undefined) return {};
@@ -55,7 +55,7 @@ export function contentOf(args: readonly string[]): PageContent {
   return { files: Array.from(texts, ([file, text]) => ({ name: basename(file), text })) };
 }
 
-/** Finds the sibling modules that a module mentions, because the viewer has no file system access. */
+/** Finds the sibling modules that a module mentions, because the page has no file system access. */
 function siblingDependencies(file: string, text: string): readonly string[] {
   const identifiers = new Set(text.match(/\w+/g));
   return readdirSync(dirname(file))

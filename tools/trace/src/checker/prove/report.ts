@@ -33,8 +33,8 @@ export function toReport(modules: readonly ModuleReport[], isInterrupted: boolea
 export function countsText(modules: readonly ModuleReport[]): string {
   const rows = modules.flatMap(({ theorems }) => theorems);
   const count = (outcome: Row['outcome']): number => rows.filter((row) => row.outcome === outcome).length;
-  const others = (['failed', 'unknown', 'not attempted'] as const)
+  const otherCounts = (['failed', 'unknown', 'not attempted'] as const)
     .filter((outcome) => count(outcome) > 0)
     .map((outcome) => `${count(outcome)} ${outcome}`);
-  return [`${counted(count('proved'), 'theorem')} proved`, ...others].join(', ');
+  return [`${counted(count('proved'), 'theorem')} proved`, ...otherCounts].join(', ');
 }

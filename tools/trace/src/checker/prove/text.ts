@@ -56,7 +56,7 @@ function counterexampleLines(row: Row, counterexample: Counterexample, paint: Co
     induction: 'a state that may be unreachable',
     state: 'state',
   }[kind];
-  const where = row.at === undefined ? '' : `  at ${placeText(row.at)}`;
+  const location = row.at === undefined ? '' : `  at ${placeText(row.at)}`;
   return [
     paint.bold(wrapToTerminal(`${row.name}: ${headline}`)),
     ...(Object.keys(constants).length === 0 ? [] : ['  constants', ...stateText(constants)]),
@@ -67,8 +67,8 @@ function counterexampleLines(row: Row, counterexample: Counterexample, paint: Co
         : [`  ${index + 1}. ${action}`, ...changesText(previous.values, values)];
     }),
     error === undefined
-      ? `  ${paint.bold('false:')} ${violated}${where}`
-      : `  ${paint.bold('error:')} ${error}${where}`,
+      ? `  ${paint.bold('false:')} ${violated}${location}`
+      : `  ${paint.bold('error:')} ${error}${location}`,
     ...advice.map((line) => wrapToTerminal(line)),
   ];
 }

@@ -3,10 +3,10 @@ import { basename, dirname, join } from 'node:path';
 import {
   getOrCreate,
   headerConstants,
-  type Judging,
   type Model,
   type TlcModel,
   type Trace,
+  type TraceValidator,
 } from '@synod/conformance/internal';
 import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
 import { InputError, key } from '@synod/tla';
@@ -21,7 +21,7 @@ import {
 import type { ValidateOptions } from './command.js';
 
 /** The model that a trace is validated against. */
-export type Target = Model | Judging;
+export type Target = Model | TraceValidator;
 
 /** The engine and the target for validating a trace. */
 export type EngineChoice =
@@ -47,15 +47,16 @@ export function createTargetChooser(
     if (engine === 'window')
       throw new InputError('options', '--engine window supports only complete runs of ReplicatedLog');
     if ((graph ?? spec) !== undefined) {
-      const chosen = engine ?? (graph === undefined ? 'spec' : 'graph');
-      if (graph === undefined && (chosen === 'graph' || chosen === 'model')) {
-        const message = `--engine ${chosen} cannot be used with --spec alone; omit --engine to compile the specification`;
+      const selectedEngine = engine ?? (graph === undefined ? 'spec' : 'graph');
+      if (graph === undefined && (selectedEngine === 'graph' || selectedEngine === 'model')) {
+        const message = `--engine ${selectedEngine} cannot be used with --spec alone; omit --engine to compile the specification`;
         throw new InputError('options', message);
       }
-      const target = (): Promise<Target> => once('own', () => openFromOptions(openProject, options));
-      if (chosen !== 'tlc') return { engine: chosen, target: withDisplayName(await target(), chosen) };
+      const target = (): Promise<Target> => once('user', () => openFromOptions(openProject, options));
+      if (selectedEngine !== 'tlc')
+        return { engine: selectedEngine, target: withDisplayName(await target(), selectedEngine) };
       return {
-        engine: chosen,
+        engine: selectedEngine,
         model: userTlcModel(options),
         target: graph === undefined ? undefined : await target(),
       };
@@ -82,11 +83,11 @@ export function createTargetChooser(
     // A model without an export is too large to check exhaustively. It only supplies default constants.
     const isBounded =
       options.ballots === undefined && (hasExport || !(await importTranscriptions()).isTranscribed(entry));
-    const chosen = engine ?? (isBounded ? 'spec' : 'model');
-    if (chosen === 'graph') return { engine: chosen, target: await openGraph() };
-    if (chosen === 'model')
+    const selectedEngine = engine ?? (isBounded ? 'spec' : 'model');
+    if (selectedEngine === 'graph') return { engine: selectedEngine, target: await openGraph() };
+    if (selectedEngine === 'model')
       return {
-        engine: chosen,
+        engine: selectedEngine,
         target: await once(`model ${name}`, () => openTypeScript(entry.module, entry)),
       };
     const file = join(folderOf(project, entry), `${name}.tla`);
@@ -94,7 +95,7 @@ export function createTargetChooser(
     const target = await once(`spec ${name}`, () =>
       openSpecification({ spec: file, name, keep: cache }).then((model) => restrictToBundled(model, entry)),
     );
-    return { engine: chosen, target: withDisplayName(target, chosen) };
+    return { engine: selectedEngine, target: withDisplayName(target, selectedEngine) };
   };
 }
 

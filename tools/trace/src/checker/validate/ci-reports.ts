@@ -4,15 +4,15 @@ import { standardInput, type TraceReport } from '@synod/conformance/internal';
 import {
   divergencePlace,
   divergenceText,
+  escapeInvisible,
   firstMismatch,
   headline,
-  kinds,
+  mismatchLabels,
   mismatchText,
   noColours,
   type ReportPlace,
   remediesText,
   specText,
-  visible,
 } from '@synod/conformance/text';
 import { type JunitCase, junitXml } from '../../terminal/junit-xml.js';
 import { posix } from '../init/repository.js';
@@ -35,7 +35,7 @@ export function skippedFileAnnotations(skipped: readonly SkippedFile[], strict: 
  */
 export function annotations(reports: readonly TraceReport[], root: string = workspace()): readonly string[] {
   return reports
-    .map((report) => visible(report))
+    .map((report) => escapeInvisible(report))
     .flatMap((report) => [
       ...divergenceAnnotation(report, root),
       ...reasonAnnotation(report, root),
@@ -62,7 +62,7 @@ function divergenceAnnotation(report: TraceReport, root: string): readonly strin
   const mismatch = divergence && firstMismatch(divergence)?.mismatch;
   const location =
     divergence === undefined ? (report.invariants?.[0] ?? fileOf(report)) : divergencePlace(divergence);
-  const title = `${specText(report)}: ${mismatch === undefined ? 'diverges' : kinds[mismatch.kind]}`;
+  const title = `${specText(report)}: ${mismatch === undefined ? 'diverges' : mismatchLabels[mismatch.kind]}`;
   const details = mismatch === undefined ? [] : mismatchText(mismatch, noColours);
   const text = [message, ...details, ...remediesText(report, noColours)].join('\n');
   return [workflowCommand('error', location, title, text, root)];
@@ -120,7 +120,7 @@ export function reportsJunit(
   strict = false,
 ): string {
   const cases: JunitCase[] = reports.map((report) => {
-    const printable = visible(report);
+    const printable = escapeInvisible(report);
     const { files, seconds, verdict, reason } = printable;
     const message = headline(printable);
     const output = warningLines(printable).join('\n');

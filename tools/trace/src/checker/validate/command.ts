@@ -18,7 +18,7 @@ export interface ValidateOptions {
   /** Additional directories and archives to search for modules. */
   readonly library?: readonly string[];
   /** TLC's console output from the run that exported the graph. */
-  readonly log?: string;
+  readonly tlcOutput?: string;
   /** Comma-separated variable names, for a graph that does not include them. */
   readonly variables?: string;
   /** A mapping file that converts application log lines to events. */

@@ -8,7 +8,7 @@ import type {
 } from '@synod/conformance/internal';
 import { graphBytes, joinTraces, readExecution, standardInput } from '@synod/conformance/judge';
 import { configurationNumber } from '@synod/models/internal';
-import { InputError, whyUnreadable } from '@synod/tla';
+import { describeFileError, InputError } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import type { ValidateOptions } from './command.js';
 import { groupRotatedLogs, type RotatedLog } from './rotated-logs.js';
@@ -31,8 +31,8 @@ interface ReadFailure {
 
 /** How to read traces: with or without a mapping, and separately or as one execution. */
 export interface ReadOptions extends Pick<ValidateOptions, 'map' | 'together'> {
-  /** Files that may not be traces. Their content decides. */
-  readonly uncertain?: ReadonlySet<string>;
+  /** Files with an ambiguous extension, which are skipped if their content is not a trace. */
+  readonly ambiguousFiles?: ReadonlySet<string>;
 }
 
 /** Returns the search limits. The timeout starts now. */
@@ -63,7 +63,7 @@ export async function readExecutions(
 /** Reads executions lazily, one at a time. */
 export async function* eachExecution(
   files: readonly string[],
-  { map, together, uncertain }: ReadOptions,
+  { map, together, ambiguousFiles }: ReadOptions,
 ): AsyncGenerator<ReadResult> {
   const mapping = map === undefined ? undefined : await loadMapping(map);
   const isPart = together === true;
@@ -84,7 +84,7 @@ export async function* eachExecution(
   if (!isPart) {
     for (const file of files) {
       const result = await tryRead([file], () => read(file));
-      yield isNonTrace(result, uncertain) ? { ...result, isNonTrace: true } : withAdvice(result, false);
+      yield isNonTrace(result, ambiguousFiles) ? { ...result, isNonTrace: true } : withAdvice(result, false);
     }
     return;
   }
@@ -95,7 +95,7 @@ export async function* eachExecution(
     const logs = mapping === undefined ? files.map((file) => ({ files: [file] })) : groupRotatedLogs(files);
     for (const log of logs) {
       const result = await tryRead(log.files, () => read(log.files.at(-1) as string, log));
-      if (isNonTrace(result, uncertain)) skipped.push({ ...result, isNonTrace: true });
+      if (isNonTrace(result, ambiguousFiles)) skipped.push({ ...result, isNonTrace: true });
       else if ('error' in result) throw result.error;
       else {
         traces.push(result.trace);
@@ -131,11 +131,14 @@ function withAdvice(result: ReadResult, isOneOfSeveral: boolean): ReadResult {
     : result;
 }
 
-function isNonTrace(result: ReadResult, uncertain: ReadonlySet<string> | undefined): result is ReadFailure {
+function isNonTrace(
+  result: ReadResult,
+  ambiguousFiles: ReadonlySet<string> | undefined,
+): result is ReadFailure {
   return (
     'error' in result &&
     nonTraceCodes.has(result.error.code) &&
-    uncertain?.has(result.files[0] ?? '') === true
+    ambiguousFiles?.has(result.files[0] ?? '') === true
   );
 }
 
@@ -170,7 +173,7 @@ async function loadMapping(file: string): Promise<Mapping> {
 export async function readOptionFile(file: string, code: string, failure: string): Promise<string> {
   return readText(file).catch((cause: unknown) => {
     if (cause instanceof InputError) throw cause;
-    throw new InputError(code, `${failure}: ${whyUnreadable(cause)}`, { file }, { cause });
+    throw new InputError(code, `${failure}: ${describeFileError(cause)}`, { file }, { cause });
   });
 }
 
@@ -195,12 +198,12 @@ export interface PartitionedTraces {
  * Separates out runs of the replicated log. They need no model, because the window engine validates them unless the
  * options select something else. Only the start of each file is read.
  *
- * @param uncertain files that may not be traces
+ * @param ambiguousFiles files that may not be traces
  */
 export async function separateReplicatedLogRuns(
   files: readonly string[],
   options: ValidateOptions,
-  uncertain: ReadonlySet<string>,
+  ambiguousFiles: ReadonlySet<string>,
 ): Promise<PartitionedTraces> {
   const { engine, model, graph, spec, map, follow, ballots, together } = options;
   const isAutomatic = (engine ?? model ?? graph ?? spec ?? map ?? ballots) === undefined && follow !== true;
@@ -220,7 +223,7 @@ export async function separateReplicatedLogRuns(
   if (logs.size === 0) return { runs: [], files, skipped: [] };
   const skipped: SkippedFile[] = [];
   for (const file of files) {
-    const reason = uncertain.has(file) ? await nonTraceReason(file) : undefined;
+    const reason = ambiguousFiles.has(file) ? await nonTraceReason(file) : undefined;
     if (reason !== undefined) skipped.push({ file, reason });
   }
   const skippedFiles = new Set(skipped.map(({ file }) => file));

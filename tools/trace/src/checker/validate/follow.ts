@@ -1,9 +1,9 @@
 import {
   followTrace,
   graphBytes,
-  type LeftOut,
   reportTrace,
   type SearchOptions,
+  type SkippedLines,
   standardInput,
   type Trace,
   type TraceEvent,
@@ -12,7 +12,7 @@ import {
   validateAgainstModel,
   withoutViolations,
 } from '@synod/conformance/internal';
-import { visible } from '@synod/conformance/text';
+import { escapeInvisible } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
 import { counted, InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
@@ -72,14 +72,15 @@ async function follow(
   const chunks =
     file === '-' ? untilAborted(graphBytes(file), stop.signal) : tail(file, stop.signal, listener);
   const name = file === '-' ? standardInput : file;
-  const { header, events, warnings, leftOut } = await openTraceStream(options.map, { chunks, file: name });
+  const stream = await openTraceStream(options.map, { chunks, file: name });
+  const { header, events, warnings, leftOut: skippedLines } = stream;
   const received: TraceEvent[] = [];
   let isRejected = false;
   const trace = (): Trace => ({
     header,
     events: received,
     warnings: [...warnings, ...lossWarnings],
-    leftOut: isRejected ? markRotatedLines(received.at(-1) as TraceEvent, leftOut) : leftOut,
+    leftOut: isRejected ? markRotatedLines(received.at(-1) as TraceEvent, skippedLines) : skippedLines,
   });
   const choice = await createTargetChooser(openProject, options)(trace());
   const { target } = choice;
@@ -111,7 +112,7 @@ async function follow(
       const { verdict, invariants = [] } = reportNow();
       if (verdict === 'diverges') break;
       progress.done();
-      for (const { message } of visible(invariants)) console.error(`synod: warning: ${message}`);
+      for (const { message } of escapeInvisible(invariants)) console.error(`synod: warning: ${message}`);
     }
     progress(`${name}: ${received.length} events conform so far; waiting for more`);
     // After an interrupt, drain everything already written. After a timeout, stop immediately.
@@ -134,9 +135,9 @@ function inconclusiveIfIncomplete(report: Report, reason: string | undefined): R
 /** Reading stops at a rejected event, so a corrupt line with a higher number must belong to an earlier file. */
 function markRotatedLines(
   { place: { line = 0 } }: TraceEvent,
-  leftOut: readonly LeftOut[],
-): readonly LeftOut[] {
-  return leftOut.map((lines) =>
+  skippedLines: readonly SkippedLines[],
+): readonly SkippedLines[] {
+  return skippedLines.map((lines) =>
     (lines.damaged ?? -1) < line ? lines : { ...lines, file: `${lines.file} (before rotation)` },
   );
 }
@@ -149,6 +150,7 @@ function createEventValidator(
   target: Target,
   search: SearchOptions,
 ): ((event: TraceEvent) => boolean) | undefined {
+  // A target with its own validation function (`judge`) builds its state space from the whole trace.
   if (header.order !== 'total' || 'judge' in target) return undefined;
   target.admit?.({ header });
   const { space } = target.searched ?? target;

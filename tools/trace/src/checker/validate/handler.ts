@@ -1,7 +1,7 @@
 import type { TraceReport } from '@synod/conformance';
 import {
   inconclusiveVerdict,
-  type Judgement,
+  type ModelValidation,
   reportTrace,
   traceReportFields,
 } from '@synod/conformance/internal';
@@ -33,15 +33,15 @@ export async function validateCommand(
 ): Promise<number> {
   const cfg = cfgOf({ ...rest, ...(config === undefined ? {} : { config }) });
   const options: ValidateOptions = cfg === undefined ? rest : { ...rest, cfg };
-  const { map, graph, spec, log, junit, html } = options;
+  const { map, graph, spec, tlcOutput, junit, html } = options;
   if (followsDirectories(paths, options))
     return printReports(
       await validateRotatingTraces(openProject, paths, options),
       options,
       colours(options.color),
     );
-  const inputs = traceFiles(paths, [map, graph, spec, cfg, log, junit, html]);
-  const { uncertain } = inputs;
+  const inputs = traceFiles(paths, [map, graph, spec, cfg, tlcOutput, junit, html]);
+  const { ambiguousFiles } = inputs;
   const files = inputs.files.filter((file) => segmentName(file) === undefined);
   const hasSegments = files.length < inputs.files.length;
   if (hasSegments && options.follow === true)
@@ -56,7 +56,7 @@ export async function validateCommand(
   const progress = terminalProgress();
   const search = searchOptions(options);
   try {
-    const separated = await separateReplicatedLogRuns(files, options, uncertain);
+    const separated = await separateReplicatedLogRuns(files, options, ambiguousFiles);
     const runs = hasSegments ? [...(await validateRotatingTraces(openProject, paths, options))] : [];
     if (separated.runs.length > 0) {
       const { validateLogs } = await import('@synod/models/internal');
@@ -65,7 +65,9 @@ export async function validateCommand(
       );
     }
     const inputTraces =
-      separated.files.length === 0 ? [] : await readExecutions(separated.files, { ...options, uncertain });
+      separated.files.length === 0
+        ? []
+        : await readExecutions(separated.files, { ...options, ambiguousFiles });
     const { executions, skipped } = separateNonTraces(inputTraces);
     const viewerTraces: ValidatedTrace[] = [];
     raiseOptimisationThreshold();
@@ -85,7 +87,7 @@ export async function validateCommand(
 }
 
 function assertValidOptions(files: readonly string[], options: ValidateOptions): void {
-  const { model, graph, engine, spec, cfg, log, map, variables, follow, together, ballots } = options;
+  const { model, graph, engine, spec, cfg, tlcOutput, map, variables, follow, together, ballots } = options;
   if (model !== undefined && graph !== undefined)
     rejectOptions('specify either --model or --graph, not both');
   if (graph !== undefined && engine === 'model') {
@@ -97,7 +99,7 @@ function assertValidOptions(files: readonly string[], options: ValidateOptions):
     rejectOptions('--spec cannot be used with --model: a bundled model has its own module');
   if (spec === undefined && cfg !== undefined && graph === undefined)
     rejectOptions('--cfg requires --spec or --graph');
-  if (graph === undefined && (log ?? variables) !== undefined)
+  if (graph === undefined && (tlcOutput ?? variables) !== undefined)
     rejectOptions('--tlc-output and --variables require --graph');
   if (ballots !== undefined && ((graph ?? spec) !== undefined || (engine ?? 'model') !== 'model'))
     rejectOptions("--ballots applies only to --engine model: other engines use their model's ballots");
@@ -134,7 +136,8 @@ async function validateAll(
   const choose = createTargetChooser(openProject, options);
   const { engine = options.graph === undefined ? 'spec' : 'graph' } = options;
   const reports: (TraceReport | undefined)[] = [];
-  const judgedLog = options.html === undefined ? undefined : (await import('@synod/page')).judgedLog;
+  const toValidatedTrace =
+    options.html === undefined ? undefined : (await import('@synod/page')).toValidatedTrace;
   const tlcCases: (TlcCase & { readonly index: number })[] = [];
   for (const [index, input] of inputTraces.entries()) {
     if ('error' in input) {
@@ -150,11 +153,11 @@ async function validateAll(
       tlcCases.push({ index, execution: input, ...choice });
     } else {
       const reportOptions = { ...options, ...search, engine: choice.engine };
-      let judgement: Judgement | undefined;
-      const onJudged = (result: Judgement): void => void (judgement = result);
+      let validationResult: ModelValidation | undefined;
+      const onJudged = (result: ModelValidation): void => void (validationResult = result);
       const report = reportTrace(input.trace, choice.target, input.files, { ...reportOptions, onJudged });
       reports[index] = report;
-      if (judgedLog !== undefined) viewerTraces.push(judgedLog(report, judgement));
+      if (toValidatedTrace !== undefined) viewerTraces.push(toValidatedTrace(report, validationResult));
     }
   }
   if (tlcCases.length > 0) {

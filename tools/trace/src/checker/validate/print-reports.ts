@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import type { TraceReport } from '@synod/conformance';
 import { standardInput } from '@synod/conformance/judge';
-import { divergenceText, filesText, shorten, visible } from '@synod/conformance/text';
+import { divergenceText, escapeInvisible, filesText, shorten } from '@synod/conformance/text';
 import type { ValidatedTrace } from '@synod/page';
 import { InputError, thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
@@ -57,13 +57,14 @@ export async function printReports(
     await writeReportFile(options.junit, reportsJunit(reports, skipped, strict));
   }
   if (options.html !== undefined) {
-    const { judgedLog, pageText } = await import('@synod/page');
-    const logs = reports.map(
-      (report) => viewerTraces.find((trace) => trace.report === report) ?? judgedLog(report, undefined),
+    const { toValidatedTrace, pageText } = await import('@synod/page');
+    const results = reports.map(
+      (report) =>
+        viewerTraces.find((trace) => trace.report === report) ?? toValidatedTrace(report, undefined),
     );
     const { withLoggedLines } = await import('../page/logged-lines.js');
-    const shown = options.map === undefined ? logs : withLoggedLines(logs);
-    await writeReportFile(options.html, pageText({ judged: shown }));
+    const pageResults = options.map === undefined ? results : withLoggedLines(results);
+    await writeReportFile(options.html, pageText({ judged: pageResults }));
   }
   return exitCode(reports, skipped, strict);
 }
@@ -74,8 +75,8 @@ export function reportsJson(
   skipped: readonly SkippedFile[] = [],
   strict = false,
 ): string {
-  const leftOut = skipped.length === 0 ? {} : { leftOut: skipped };
-  return resultJson(exitCode(reports, skipped, strict), { executions: reports, ...leftOut });
+  const skippedField = skipped.length === 0 ? {} : { leftOut: skipped };
+  return resultJson(exitCode(reports, skipped, strict), { executions: reports, ...skippedField });
 }
 
 /**
@@ -104,21 +105,21 @@ async function writeReportFile(file: string, text: string): Promise<void> {
 /** Formats every divergence, followed by a table with one row per execution. */
 export function reportText(reports: readonly TraceReport[], colours: Colours): string {
   const divergences = reports.flatMap((report) => divergenceText(report, colours) ?? []);
-  const printable = reports.map((report) => visible(report));
+  const printable = reports.map((report) => escapeInvisible(report));
   const ranges = printable.flatMap(({ covered }) => (covered === undefined ? [] : coveredRangeText(covered)));
   return [...divergences, ...ranges, reportTable(printable, colours)].join('\n\n');
 }
 
 /** Returns an execution's warnings for standard error, whatever the verdict: the parts that could not be compared. */
 export function warningLines(report: TraceReport): readonly string[] {
-  const { warnings, files } = visible({ warnings: report.warnings, files: report.files });
+  const { warnings, files } = escapeInvisible({ warnings: report.warnings, files: report.files });
   return warnings.map((warning) => withLocation(warning, files));
 }
 
 /** Returns the reason for an inconclusive verdict, for standard error, or undefined for other verdicts. */
 export function reasonLine(report: TraceReport): string | undefined {
   if (report.verdict !== 'could not tell') return undefined;
-  const { reason, files } = visible({ reason: report.reason, files: report.files });
+  const { reason, files } = escapeInvisible({ reason: report.reason, files: report.files });
   return withLocation(reason ?? 'inconclusive', files);
 }
 

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import type { TraceReport } from '@synod/conformance';
-import { visible } from '@synod/conformance/text';
+import { escapeInvisible } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { terminalProgress } from '../../terminal/display.js';
@@ -37,13 +37,13 @@ export async function validateRotatingTraces(
   const interrupt = (): void => stop.abort();
   const onGap = (message: string): void => {
     progress.done();
-    console.error(`synod: warning: ${visible(message)}`);
+    console.error(`synod: warning: ${escapeInvisible(message)}`);
   };
   const timer = timeout === undefined ? undefined : setTimeout(interrupt, timeout * 1000);
   const validate = async (
-    more: Partial<Parameters<typeof validateSegments>[1]>,
+    extraOptions: Partial<Parameters<typeof validateSegments>[1]>,
   ): Promise<readonly TraceReport[]> => {
-    const reports = await validateSegments(openProject, { ...common, ...more });
+    const reports = await validateSegments(openProject, { ...common, ...extraOptions });
     return reports.map((report) => (report.files.length > 0 ? report : { ...report, files: paths }));
   };
   try {

@@ -4,7 +4,7 @@ import {
   gapReason,
   getOrCreate,
   inconclusiveVerdict,
-  type Judgement,
+  type ModelValidation,
   type SearchOptions,
   strictReason,
   type TlcModel,
@@ -140,7 +140,7 @@ function tryOtherEngine(
   target: Target,
   { trace }: Execution,
   { search }: ValidationContext,
-): Judgement | undefined {
+): ModelValidation | undefined {
   try {
     return validateAgainstModel(target, trace, search);
   } catch (error) {
@@ -149,7 +149,7 @@ function tryOtherEngine(
   }
 }
 
-function enginesAgree({ validation }: Judgement, outcome: TlcTraceOutcome): boolean {
+function enginesAgree({ validation }: ModelValidation, outcome: TlcTraceOutcome): boolean {
   return (
     validation.outcome.first === outcome.first &&
     cutsText(validation.outcome.maximal) === cutsText(outcome.maximal)

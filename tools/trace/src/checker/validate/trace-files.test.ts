@@ -52,7 +52,10 @@ describe('a directory expands to its traces', () => {
   });
 
   it.each([false, true])('except files whose content is not a trace (together: %s)', async (together) => {
-    const results = await readExecutions(expanded.files, { together, uncertain: expanded.uncertain });
+    const results = await readExecutions(expanded.files, {
+      together,
+      ambiguousFiles: expanded.ambiguousFiles,
+    });
     const { skipped } = separateNonTraces(results);
     expect(inFolder(skipped.map(({ file }) => file))).toEqual(['a/report.json']);
     expect(skippedFilesText([...skippedByName(expanded), ...skipped])).toMatch(
@@ -62,7 +65,7 @@ describe('a directory expands to its traces', () => {
 
   it('and it is an error if no file is a trace', async () => {
     const file = join(folder, 'a/report.json');
-    const results = await readExecutions([file], { uncertain: new Set([file]) });
+    const results = await readExecutions([file], { ambiguousFiles: new Set([file]) });
     expect(separateNonTraces(results)).toEqual({ executions: results, skipped: [] });
   });
 });

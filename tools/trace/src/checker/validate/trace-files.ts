@@ -1,15 +1,15 @@
 import { type Dirent, readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TraceReport } from '@synod/conformance';
-import { InputError, whyUnreadable } from '@synod/tla';
+import { describeFileError, InputError } from '@synod/tla';
 import type { ReadResult, SkippedFile } from './executions.js';
 
 /** The files that the command-line arguments expand to. */
 export interface TraceFiles {
   /** The files to read, in argument order. */
   readonly files: readonly string[];
-  /** The subset of `files` found in directories whose extension is ambiguous. Their content decides. */
-  readonly uncertain: ReadonlySet<string>;
+  /** The subset of `files` found in directories whose extension is ambiguous. Their content determines whether they are traces. */
+  readonly ambiguousFiles: ReadonlySet<string>;
   /** Files in directories whose names are not trace names. */
   readonly skipped: readonly string[];
 }
@@ -32,14 +32,17 @@ const maxFiles = 100_000;
 /**
  * Expands arguments to files. A directory is searched recursively for files with a trace extension.
  *
- * @param used files named by other options, which count neither as traces nor as skipped
+ * @param optionFiles files named by other options, which count neither as traces nor as skipped
  * @throws InputError if a directory cannot be read or contains no trace
  */
-export function traceFiles(paths: readonly string[], used: readonly (string | undefined)[] = []): TraceFiles {
+export function traceFiles(
+  paths: readonly string[],
+  optionFiles: readonly (string | undefined)[] = [],
+): TraceFiles {
   const files: string[] = [];
-  const uncertain = new Set<string>();
+  const ambiguousFiles = new Set<string>();
   const skipped: string[] = [];
-  const excluded = used.flatMap((file) => (file === undefined ? [] : (realPath(file) ?? [])));
+  const excluded = optionFiles.flatMap((file) => (file === undefined ? [] : (realPath(file) ?? [])));
   for (const name of paths) {
     if (name === '-' || tryStat(name)?.isDirectory() !== true) {
       files.push(name);
@@ -51,17 +54,17 @@ export function traceFiles(paths: readonly string[], used: readonly (string | un
       const isFile = tryStat(file)?.isFile() ?? true;
       const isTrace = isFile && (traceExtension.test(file) || ambiguousExtension.test(file));
       (isTrace ? files : skipped).push(file);
-      if (isTrace && !traceExtension.test(file)) uncertain.add(file);
+      if (isTrace && !traceExtension.test(file)) ambiguousFiles.add(file);
     }
     if (files.length > before) continue;
     const message =
       'No traces found in this directory. Trace file names end in .ndjson, .jsonl, .json, .log or .txt, optionally followed by .gz.';
     throw new InputError('no-traces', message, { file: name });
   }
-  return { files, uncertain, skipped };
+  return { files, ambiguousFiles, skipped };
 }
 
-/** Yields a directory's files, then those of its subdirectories. Symlinked directories come last, so real paths win. */
+/** Yields a directory's files, then those of its subdirectories. Symlinked directories come last, so real paths take precedence. */
 function* walkFiles(root: string, visited: Set<string>): Generator<string> {
   let count = 0;
   const queue = [root];
@@ -94,7 +97,7 @@ function readSortedEntries(folder: string): readonly Dirent[] {
     const entries = readdirSync(folder, { withFileTypes: true });
     return entries.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   } catch (cause) {
-    const message = `Cannot read the directory: ${whyUnreadable(cause)}`;
+    const message = `Cannot read the directory: ${describeFileError(cause)}`;
     throw new InputError('no-traces', message, { file: folder }, { cause });
   }
 }
@@ -152,7 +155,9 @@ export function skippedFilesText(skipped: readonly SkippedFile[]): string | unde
 }
 
 /** Formats `3 lines skipped`, to print next to a verdict. Returns undefined if none were skipped. */
-export function skippedLinesText({ leftOut = [] }: Pick<TraceReport, 'leftOut'>): string | undefined {
-  const count = leftOut.reduce((sum, lines) => sum + lines.count, 0);
+export function skippedLinesText({
+  leftOut: skippedLines = [],
+}: Pick<TraceReport, 'leftOut'>): string | undefined {
+  const count = skippedLines.reduce((sum, lines) => sum + lines.count, 0);
   return count === 0 ? undefined : `${count} ${count === 1 ? 'line' : 'lines'} skipped`;
 }

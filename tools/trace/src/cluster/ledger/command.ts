@@ -18,9 +18,9 @@ synod ledger shop.backup`,
 );
 
 export interface LedgerOptions {
-  readonly trial?: boolean;
+  readonly crashTest?: boolean;
   readonly everyValue?: boolean;
-  readonly check?: boolean;
+  readonly verify?: boolean;
   readonly json?: boolean;
   readonly color: boolean;
 }

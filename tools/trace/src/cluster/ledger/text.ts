@@ -1,18 +1,22 @@
-import type { LogIn } from '@synod/log';
+import type { StoredLog } from '@synod/log';
 import type { LedgerRecord, StoredEntry } from '@synod/roles';
-import type { readLedgerIn } from '@synod/runtime';
+import type { inspectLedger } from '@synod/runtime';
 import { counted, thousands } from '@synod/tla';
 
 /** Longer values are truncated. */
 const maxValueLength = 60;
 
 /** Formats a ledger: its owner, and each instance's records, numbered by their position in the file. */
-export function ledgerText({ file, length, reading }: Awaited<ReturnType<typeof readLedgerIn>>): string {
-  const { head, entries, end, rest, at } = reading;
+export function ledgerText({
+  file,
+  length,
+  reading: contents,
+}: Awaited<ReturnType<typeof inspectLedger>>): string {
+  const { head: header, entries, end, rest: tail, at: offset } = contents;
   const owner =
-    head === undefined
+    header === undefined
       ? file
-      : `${file}: node ${formatName(head.node)} of cluster ${formatName(head.cluster)}${head.configuration === undefined ? '' : ` (configuration ${formatName(head.configuration)})`}`;
+      : `${file}: node ${formatName(header.node)} of cluster ${formatName(header.cluster)}${header.configuration === undefined ? '' : ` (configuration ${formatName(header.configuration)})`}`;
   const lines = [`${owner}, ${counted(entries.length, 'record')}, ${counted(length, 'byte')}`];
   for (const [instance, numbered] of groupByInstance(entries)) {
     lines.push('', instance === undefined ? 'no instance' : `instance ${formatName(instance)}`);
@@ -21,14 +25,14 @@ export function ledgerText({ file, length, reading }: Awaited<ReturnType<typeof 
       lines.push(`  ${`${index + 1}`.padStart(width)}  ${formatLedgerRecord(record)}`);
     }
   }
-  if (rest === 'torn' && head !== undefined) {
-    const torn =
-      end > at
-        ? `the last record lacks its trailing newline at byte ${at}, but is valid`
-        : `torn write at byte ${at} (${counted(length - at, 'byte')}): the record was never acknowledged and will be truncated`;
-    lines.push('', torn);
+  if (tail === 'torn' && header !== undefined) {
+    const tornTail =
+      end > offset
+        ? `the last record lacks its trailing newline at byte ${offset}, but is valid`
+        : `torn write at byte ${offset} (${counted(length - offset, 'byte')}): the record was never acknowledged and will be truncated`;
+    lines.push('', tornTail);
   }
-  if (rest === 'damaged') lines.push('', `corrupt at byte ${at}: ${reading.reason ?? ''}`);
+  if (tail === 'damaged') lines.push('', `corrupt at byte ${offset}: ${contents.reason ?? ''}`);
   return lines.join('\n');
 }
 
@@ -67,11 +71,11 @@ export function formatName(instance: string): string {
   return /^[\w.:/-]+$/.test(instance) ? instance : quote(instance);
 }
 
-type LogRecord = LogIn['records'][number];
+type LogRecord = StoredLog['records'][number];
 type Batch = Extract<LogRecord, { type: 'vote' }>['batch'];
 
 /** Formats a member's log: its owner, its snapshot, and the records after the snapshot. */
-export function logText(folder: string, log: LogIn): string {
+export function logText(folder: string, log: StoredLog): string {
   const { node, cluster, configuration, members, files, snapshot, records } = log;
   const length = files.reduce((sum, file) => sum + file.length, 0);
   const lines = [
@@ -90,17 +94,17 @@ export function logText(folder: string, log: LogIn): string {
   const width = `${records.length}`.length;
   for (const [index, record] of records.entries())
     lines.push(`  ${`${index + 1}`.padStart(width)}  ${formatLogRecord(record)}`);
-  const torn = tornText(log);
-  if (torn !== undefined) lines.push('', torn);
+  const tornTail = tornText(log);
+  if (tornTail !== undefined) lines.push('', tornTail);
   return lines.join('\n');
 }
 
 /** Describes the torn tail that a crash left, if there is one. */
-export function tornText({ torn, files }: LogIn): string | undefined {
+export function tornText({ torn: tornOffset, files }: StoredLog): string | undefined {
   const last = files.at(-1);
-  if (torn === undefined || last === undefined) return undefined;
-  const length = counted(last.length - torn, 'byte');
-  return `torn write at byte ${torn} of ${last.file} (${length}): the data was never acknowledged`;
+  if (tornOffset === undefined || last === undefined) return undefined;
+  const length = counted(last.length - tornOffset, 'byte');
+  return `torn write at byte ${tornOffset} of ${last.file} (${length}): the data was never acknowledged`;
 }
 
 function formatLogRecord(record: LogRecord): string {
@@ -121,7 +125,7 @@ function formatBatch({ bal, slot, commands }: Batch): string {
 }
 
 /** Converts the log for JSON output. Commands are base64, because they may contain arbitrary bytes. */
-export function logJson({ records, ...log }: LogIn): object {
+export function logJson({ records, ...log }: StoredLog): object {
   return {
     ...log,
     records: records.map((record) => {

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Backup, type LogIn, openBackup, readLogsIn } from '@synod/log';
-import { readLedgerIn } from '@synod/runtime';
+import { type Backup, inspectLogs, openBackup, type StoredLog } from '@synod/log';
+import { inspectLedger } from '@synod/runtime';
 import { counted, thousands } from '@synod/tla';
 import { resultJson } from '../../terminal/json-result.js';
 import { isUserError } from '../user-errors.js';
@@ -13,7 +13,7 @@ interface Verification {
   readonly lines: readonly string[];
   readonly json: object;
   /** One message per corruption, with the file and the byte offset. */
-  readonly damage: readonly string[];
+  readonly corruptions: readonly string[];
 }
 
 /** Whether the path is a file, and therefore a backup rather than a data directory. */
@@ -29,11 +29,12 @@ export async function isFile(path: string): Promise<boolean> {
  * @throws RuntimeError if the files cannot be read
  */
 export async function verify(path: string, json: boolean): Promise<0 | 1> {
-  const { lines, json: fields, damage } = await verifyPath(path);
-  const exitCode = damage.length === 0 ? 0 : 1;
+  const { lines, json: fields, corruptions } = await verifyPath(path);
+  const exitCode = corruptions.length === 0 ? 0 : 1;
   const verdict = exitCode === 0 ? 'whole' : 'damaged';
-  if (json) console.log(resultJson(exitCode, { verdict, ...fields, damage }));
-  else for (const line of [...lines, ...damage.map((message) => `corrupt: ${message}`)]) console.log(line);
+  if (json) console.log(resultJson(exitCode, { verdict, ...fields, damage: corruptions }));
+  else
+    for (const line of [...lines, ...corruptions.map((message) => `corrupt: ${message}`)]) console.log(line);
   if (!json && exitCode === 0) console.log('intact: all checksums match and no data is missing');
   return exitCode;
 }
@@ -49,20 +50,20 @@ async function verifyBackup(file: string): Promise<Verification> {
   let backup: Backup | undefined;
   try {
     backup = await openBackup(file);
-    const { cluster, node, configuration, index, taken, size, length } = backup;
-    const json = { backup: { file, cluster, node, configuration, index, taken, size, length } };
-    const when = taken === undefined ? '' : `, taken at ${taken}`;
+    const { cluster, node, configuration, index, taken: takenAt, size, length } = backup;
+    const json = { backup: { file, cluster, node, configuration, index, taken: takenAt, size, length } };
+    const timeNote = takenAt === undefined ? '' : `, taken at ${takenAt}`;
     const lines = [
-      `${file}: backup of ${formatName(cluster)} from ${formatName(node)}${when}`,
+      `${file}: backup of ${formatName(cluster)} from ${formatName(node)}${timeNote}`,
       `state at index ${thousands(index)}: ${counted(size, 'byte')}`,
     ];
-    const damage = await collectCorruption(async () => {
+    const corruptions = await collectCorruption(async () => {
       for (let offset = 0; offset < size; offset += chunkBytes) await backup?.read(offset, chunkBytes);
     });
-    return { lines, json, damage };
+    return { lines, json, corruptions };
   } catch (error) {
     // The header or the trailer is unreadable.
-    return { lines: [], json: {}, damage: [corruptionMessage(error)] };
+    return { lines: [], json: {}, corruptions: [corruptionMessage(error)] };
   } finally {
     await backup?.close();
   }
@@ -88,51 +89,50 @@ const retryDelayMs = 100;
 const maxAttempts = 5;
 
 async function verifyLogs(folder: string): Promise<Verification | undefined> {
-  let { logs, damage } = await readLogsIn(folder);
-  for (let attempt = 1; damage.length > 0 && attempt < maxAttempts; attempt += 1) {
+  let { logs, damage: corruptions } = await inspectLogs(folder);
+  for (let attempt = 1; corruptions.length > 0 && attempt < maxAttempts; attempt += 1) {
     await sleep(retryDelayMs);
-    const before = damage.map(({ message }) => message).join('\n');
-    ({ logs, damage } = await readLogsIn(folder));
-    if (damage.map(({ message }) => message).join('\n') === before) break;
+    const before = corruptions.map(({ message }) => message).join('\n');
+    ({ logs, damage: corruptions } = await inspectLogs(folder));
+    if (corruptions.map(({ message }) => message).join('\n') === before) break;
   }
-  if (logs.length === 0 && damage.length === 0) return undefined;
+  if (logs.length === 0 && corruptions.length === 0) return undefined;
   return {
     lines: logs.flatMap((log) => summarizeLog(folder, log)),
     json: { logs: logs.map(({ records, ...log }) => ({ ...log, records: records.length })) },
-    damage: damage.map(({ message }) => message),
+    corruptions: corruptions.map(({ message }) => message),
   };
 }
 
-function summarizeLog(folder: string, log: LogIn): readonly string[] {
-  const { node, cluster, configuration, members, files, records, executed, hasEnded, beginning } = log;
+function summarizeLog(folder: string, log: StoredLog): readonly string[] {
+  const { node, cluster, configuration, members, files, records, executed, hasEnded, beginning: start } = log;
   const length = files.reduce((sum, file) => sum + file.length, 0);
-  const memberList =
-    beginning === undefined ? members : Object.keys(beginning.configuration.members).join(', ');
+  const memberList = start === undefined ? members : Object.keys(start.configuration.members).join(', ');
   const state =
     executed === undefined
       ? 'no state yet (it will be fetched from the other members)'
       : `complete up to index ${thousands(executed.index)}`;
-  const torn = tornText(log);
+  const tornTail = tornText(log);
   return [
     `${folder}: member ${formatName(node)} of cluster ${formatName(cluster)}, configuration ${configuration} (${memberList})${hasEnded === true ? ', superseded' : ''}`,
     `  ${state}; ${counted(records.length, 'record')}, ${counted(length, 'byte')} in ${counted(files.length, 'file')}`,
-    ...(torn === undefined ? [] : [`  ${torn}`]),
+    ...(tornTail === undefined ? [] : [`  ${tornTail}`]),
   ];
 }
 
 async function verifyLedger(folder: string): Promise<Verification> {
-  const { file, length, reading } = await readLedgerIn(folder);
-  const { head, entries, rest, at, reason = 'the header is incomplete' } = reading;
-  const isIntact = rest !== 'damaged' && head !== undefined;
+  const { file, length, reading: contents } = await inspectLedger(folder);
+  const { head: header, entries, rest: tail, at: offset, reason = 'the header is incomplete' } = contents;
+  const isIntact = tail !== 'damaged' && header !== undefined;
   const owner =
-    head === undefined ? '' : `node ${formatName(head.node)} of cluster ${formatName(head.cluster)}, `;
+    header === undefined ? '' : `node ${formatName(header.node)} of cluster ${formatName(header.cluster)}, `;
   return {
     lines: [`${file}: ${owner}${counted(entries.length, 'record')}, ${counted(length, 'byte')}`],
-    json: { ledger: { file, length, head, records: entries.length } },
-    damage: isIntact
+    json: { ledger: { file, length, head: header, records: entries.length } },
+    corruptions: isIntact
       ? []
       : [
-          `${file} is corrupt at byte ${at}: ${reason}. The node may have lost promises and will refuse to start.`,
+          `${file} is corrupt at byte ${offset}: ${reason}. The node may have lost promises and will refuse to start.`,
         ],
   };
 }

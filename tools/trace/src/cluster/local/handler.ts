@@ -24,13 +24,13 @@ export async function clusterCommand(options: ClusterCommandOptions): Promise<0 
 async function runInDataDir(options: ClusterCommandOptions, signal: AbortSignal): Promise<0 | 1 | 2> {
   const { data } = options;
   const folder = data ?? mkdtempSync(join(tmpdir(), 'synod-cluster-'));
-  let keep = data !== undefined;
+  let keepsData = data !== undefined;
   try {
     const exitCode = await run(folder, options, signal);
-    keep ||= exitCode !== 0;
+    keepsData ||= exitCode !== 0;
     return exitCode;
   } finally {
-    if (!keep) rmSync(folder, { recursive: true, force: true });
+    if (!keepsData) rmSync(folder, { recursive: true, force: true });
   }
 }
 
@@ -46,8 +46,8 @@ async function run(folder: string, options: ClusterCommandOptions, signal: Abort
 }
 
 /** Whether the options select a fault-injection test rather than a plain cluster. */
-function isFaultInjection({ rounds, log, services, life, soak }: ClusterCommandOptions): boolean {
-  return (rounds ?? life ?? soak) !== undefined || log === true || services === true;
+function isFaultInjection({ rounds, log, services, lifecycle, soak }: ClusterCommandOptions): boolean {
+  return (rounds ?? lifecycle ?? soak) !== undefined || log === true || services === true;
 }
 
 function parseProposals(text: string): readonly string[] {
@@ -58,13 +58,13 @@ function parseProposals(text: string): readonly string[] {
 }
 
 function validateOptions(options: ClusterCommandOptions): void {
-  const { nodes, propose, rounds, seed, log, commands, services, life, earlier } = options;
-  if (life !== undefined && (services ?? log ?? propose ?? rounds) !== undefined)
+  const { nodes, propose, rounds, seed, log, commands, services, lifecycle, upgradeFrom } = options;
+  if (lifecycle !== undefined && (services ?? log ?? propose ?? rounds) !== undefined)
     throw new InputError(
       'options',
       '--lifecycle is a separate test and cannot be used with --services, --log, --propose or --rounds',
     );
-  if (life === undefined && earlier !== undefined)
+  if (lifecycle === undefined && upgradeFrom !== undefined)
     throw new InputError('options', '--upgrade-from requires --lifecycle');
   if (services === true && (log === true || propose !== undefined))
     throw new InputError(
@@ -93,14 +93,14 @@ function validateOptions(options: ClusterCommandOptions): void {
 function validateSoakOptions({
   soak,
   nodes,
-  life,
+  lifecycle,
   services,
   log,
   propose,
   rounds,
 }: ClusterCommandOptions): void {
   if (soak === undefined) return;
-  if ((life ?? services ?? log ?? propose ?? rounds) !== undefined || nodes !== 3)
+  if ((lifecycle ?? services ?? log ?? propose ?? rounds) !== undefined || nodes !== 3)
     throw new InputError('options', '--soak can only be combined with --data and --seed');
   if (soak < 16) throw new InputError('options', '--soak must be at least 16 (MiB)');
 }
@@ -113,11 +113,11 @@ export interface ClusterCommandOptions {
   readonly log?: boolean;
   readonly commands?: number;
   readonly services?: boolean;
-  readonly life?: number;
-  readonly earlier?: string;
+  readonly lifecycle?: number;
+  readonly upgradeFrom?: string;
   readonly soak?: number;
   readonly seed?: number;
-  readonly bound: number;
+  readonly decisionTimeout: number;
 }
 
 /**
@@ -189,16 +189,16 @@ async function runOnce(cluster: LocalCluster, values: readonly string[]): Promis
         ),
       );
       const chosenValues = results.map((result) =>
-        result.type === 'answer' && result.answer.type === 'chosen' ? result.answer.val : undefined,
+        result.type === 'response' && result.response.type === 'chosen' ? result.response.val : undefined,
       );
       const [val] = chosenValues;
-      const agree = val !== undefined && chosenValues.every((other) => other === val);
+      const allAgree = val !== undefined && chosenValues.every((other) => other === val);
       print(
-        agree
+        allAgree
           ? `all ${nodes.length} nodes report that ${JSON.stringify(val)} is chosen`
           : `the nodes disagree: ${JSON.stringify(chosenValues)}`,
       );
-      return agree;
+      return allAgree;
     },
   );
 }

@@ -11,7 +11,7 @@ export interface Exit {
   readonly signal: NodeJS.Signals | null;
 }
 
-/** A child process that runs a node or a log member. */
+/** A child process that runs a node or a log member. The member names are those of `Child` in `@synod/trials`. */
 export interface Child {
   readonly id: string;
   /** Undefined if the process could not be spawned. */
@@ -19,7 +19,7 @@ export interface Child {
   /** Resolves when the process accepts connections. @throws InputError with its error message, if it exits first */
   readonly ready: Promise<void>;
   readonly exited: Promise<Exit>;
-  /** The last line on standard error that is not a log line. */
+  /** Returns the process's error message: its last line on standard error that is not a log line. */
   readonly lastWords: () => string;
   readonly signal: (signal: NodeJS.Signals) => void;
   /** Writes a JSON line to the process's standard input. */

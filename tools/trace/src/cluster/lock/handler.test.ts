@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { runUnder } from './handler.js';
+import { runUnderLock } from './handler.js';
 
 let folder = '';
 let stderr: string[] = [];
@@ -39,21 +39,21 @@ describe('a command run under a lock', () => {
   it('is named in the error if it does not exist or is not executable', async () => {
     const script = join(folder, 'backup.sh');
     writeFileSync(script, 'true');
-    const run = (program: string): Promise<unknown> => runUnder(lock, 'job', [program]);
+    const run = (program: string): Promise<unknown> => runUnderLock(lock, 'job', [program]);
     await expect(run('no-such-program')).rejects.toThrow('cannot run no-such-program: command not found.');
     await expect(run(script)).rejects.toThrow(`cannot run ${script}: not executable`);
   });
 
   it('is terminated if the lock was lost before it started', async () => {
     const endlessCommand = [process.execPath, '-e', 'setInterval(() => {}, 1000)'];
-    expect(await runUnder({ token: 7, lost: AbortSignal.abort() }, 'job', endlessCommand)).toBe(2);
+    expect(await runUnderLock({ token: 7, lost: AbortSignal.abort() }, 'job', endlessCommand)).toBe(2);
     expect(stderr).toEqual([expect.stringContaining('lost lock job')]);
   });
 
   it('finishes only when all its descendants have exited, and keeps its exit code', async () => {
     const background = 'until [ -e go ]; do sleep 0.02; done; echo > late';
     const script = `cd ${folder}; (sh -c '${background}' &); echo $$ > first; exit 5`;
-    const run = runUnder(lock, 'job', ['sh', '-c', script]);
+    const run = runUnderLock(lock, 'job', ['sh', '-c', script]);
     const first = await waitForFile('first');
     await vi.waitFor(() => expect(isRunning(first)).toBe(false), 60_000);
     writeFileSync(join(folder, 'go'), '');
@@ -63,7 +63,7 @@ describe('a command run under a lock', () => {
 
   it.runIf(process.platform === 'linux')('does not wait for a daemon in another session', async () => {
     const daemon = `cd ${folder}; setsid sh -c 'echo $$ > daemon; exec sleep 60' & until [ -s daemon ]; do sleep 0.02; done`;
-    expect(await runUnder(lock, 'job', ['sh', '-c', daemon])).toBe(0);
+    expect(await runUnderLock(lock, 'job', ['sh', '-c', daemon])).toBe(0);
     const pid = await waitForFile('daemon');
     expect(isRunning(pid)).toBe(true);
     process.kill(Number(pid), 'SIGKILL');
@@ -75,7 +75,7 @@ describe('a command run under a lock', () => {
       const loss = new AbortController();
       // timeout starts a new process group.
       const script = `cd ${folder}; timeout 60 sh -c 'echo $$ > inner; sleep 60'; echo > next`;
-      const run = runUnder({ token: 7, lost: loss.signal }, 'job', ['sh', '-c', script]);
+      const run = runUnderLock({ token: 7, lost: loss.signal }, 'job', ['sh', '-c', script]);
       const inner = await waitForFile('inner');
       loss.abort();
       expect(await run).toBe(2);
@@ -101,8 +101,8 @@ describe('a command run under a lock', () => {
     ];
     const file = new URL('../../../dist/cluster/lock/handler.js', import.meta.url).href;
     const held = '{ token: 7, lost: new AbortController().signal }';
-    const program = `import { runUnder } from '${file}';
-      process.exitCode = await runUnder(${held}, 'job', ${JSON.stringify(command)});`;
+    const program = `import { runUnderLock } from '${file}';
+      process.exitCode = await runUnderLock(${held}, 'job', ${JSON.stringify(command)});`;
     const child = spawn(process.execPath, ['--input-type=module', '-e', program], {
       detached: true,
       stdio: ['ignore', 'pipe', 'inherit'],

@@ -29,7 +29,7 @@ export async function lockCommand(
     // On an interrupt, leave the queue, so that the next waiter is not blocked.
     const lock: Lock = await untilInterrupted((signal) => store.lock(name, { ...lockOptions, signal }));
     try {
-      return await runUnder(lock, name, command);
+      return await runUnderLock(lock, name, command);
     } finally {
       await lock.release();
     }
@@ -62,7 +62,7 @@ interface RunningCommand {
  *
  * @returns the command's exit code, or 2 if the lock was lost, once all its descendants have exited
  */
-export async function runUnder(
+export async function runUnderLock(
   lock: Pick<Lock, 'token' | 'lost'>,
   name: string,
   args: readonly string[],

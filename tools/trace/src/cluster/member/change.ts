@@ -208,8 +208,8 @@ export async function fetchMembership({ addresses, ...target }: Target): Promise
 
 /** Picks the status with the newest configuration. A node that is waiting to be added has none. */
 function newestStatus(all: readonly (LogStatus | undefined)[]): LogStatus | undefined {
-  const known = all.filter((status) => status?.members !== undefined && status.configuration > 0);
-  return known.toSorted((a, b) => (b?.configuration ?? 0) - (a?.configuration ?? 0))[0];
+  const configured = all.filter((status) => status?.members !== undefined && status.configuration > 0);
+  return configured.toSorted((a, b) => (b?.configuration ?? 0) - (a?.configuration ?? 0))[0];
 }
 
 /** Explains why no response listed any members. Returns undefined if there was no response. */

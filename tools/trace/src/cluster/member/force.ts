@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline/promises';
-import type { Survivor } from '@synod/log';
+import type { ForcedRecovery } from '@synod/log';
 import { counted, thousands } from '@synod/tla';
 import { printResult } from '../../terminal/json-result.js';
 import { readMemberConfig, withUserErrors } from '../user-errors.js';
@@ -19,17 +19,22 @@ export interface ForceOptions {
  */
 export function force({ config, id, yes, json }: ForceOptions): Promise<0 | 1> {
   return withUserErrors(async () => {
-    const { forceLog } = await import('@synod/log');
+    const { forceNewCluster } = await import('@synod/log');
     const { id: node, data: folder, cluster, members } = await readMemberConfig(config, id);
     const survivor = { folder, node, cluster, address: members[node] ?? '' };
-    const dryRun = await forceLog(survivor, true);
-    const { known, voted } = dryRun;
+    const dryRun = await forceNewCluster(survivor, true);
+    const { known: committed, voted: uncommitted } = dryRun;
     if (json !== true) console.log(dataLossWarning(node, dryRun));
     if (yes !== true && !(json !== true && (await confirm()))) {
       const reason = 'nothing was changed. Use --yes to proceed.';
-      return printResult(json, 1, { verdict: 'not done', known, voted, reason }, reason);
+      return printResult(
+        json,
+        1,
+        { verdict: 'not done', known: committed, voted: uncommitted, reason },
+        reason,
+      );
     }
-    const { number, identity, members: remaining } = (await forceLog(survivor)).configuration;
+    const { number, identity, members: remaining } = (await forceNewCluster(survivor)).configuration;
     const next = [
       `${node} is now the only member of a new cluster. Start it:`,
       ...startInstructions(config, node, members),
@@ -37,7 +42,7 @@ export function force({ config, id, yes, json }: ForceOptions): Promise<0 | 1> {
     return printResult(
       json,
       0,
-      { known, voted, configuration: number, identity, members: remaining },
+      { known: committed, voted: uncommitted, configuration: number, identity, members: remaining },
       next.join('\n'),
     );
   });
@@ -49,23 +54,23 @@ export function startInstructions(
   id: string,
   members: Readonly<Record<string, string>>,
 ): readonly string[] {
-  const others = Object.entries(members).filter(([other]) => other !== id);
+  const otherMembers = Object.entries(members).filter(([other]) => other !== id);
   return [
     `  synod serve --config ${config} --id ${id}`,
-    ...(others.length === 0
+    ...(otherMembers.length === 0
       ? []
       : ['Then start the other members with empty data directories, and add them one at a time:']),
-    ...others.map(([other, address]) => `  synod member add ${other} ${address} --config ${config}`),
+    ...otherMembers.map(([other, address]) => `  synod member add ${other} ${address} --config ${config}`),
   ];
 }
 
-function dataLossWarning(node: string, { known, voted }: Survivor): string {
-  const uncertain =
-    voted === 0
+function dataLossWarning(node: string, { known: committed, voted: uncommitted }: ForcedRecovery): string {
+  const uncommittedNote =
+    uncommitted === 0
       ? ''
-      : `, and ${thousands(voted)} more that may not have reached a majority and will be treated as committed`;
+      : `, and ${thousands(uncommitted)} more that may not have reached a majority and will be treated as committed`;
   return [
-    `${node} has ${counted(known, 'committed command')}${uncertain}.`,
+    `${node} has ${counted(committed, 'committed command')}${uncommittedNote}.`,
     'Commands stored only on the other members will be lost, even if they were acknowledged to clients.',
     "If another member's disk survived, run this command there too, and confirm on the member with the most commands.",
     'The new cluster gets a new identity, and rejects the members and clients of the old one.',

@@ -1,4 +1,4 @@
-import type { LogLevel, Moment } from '@synod/runtime';
+import type { CrashPoint, LogLevel } from '@synod/runtime';
 import { InvalidArgumentError } from 'commander';
 import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import { logLevels } from '../log-levels.js';
@@ -13,7 +13,7 @@ Run one node of a single-decree Paxos cluster until it is stopped. The exit code
 --trace <dir>         write a trace to this directory, for "synod validate"
 --metrics <port>      serve Prometheus metrics at http://127.0.0.1:PORT/metrics
 --log-level <level>   log level; debug logs every step
---die-after <moment:n>  for fault injection: crash the nth time that this point is reached (hidden)
+--die-after <point:n>  for fault injection: crash the nth time that this point is reached (hidden)
 --with-parent  exit when standard input closes (hidden)
 synod node --config cluster.json --id n1 --data n1`,
   async (_, options: NodeCommandOptions) => (await import('./handler.js')).runNode(options),
@@ -38,13 +38,15 @@ export interface NodeCommandOptions {
 }
 
 export interface DieAfter {
-  readonly moment: Moment;
+  /** Where to crash. */
+  readonly moment: CrashPoint;
+  /** The node crashes when it has reached that point this many times. */
   readonly times: number;
 }
 
 /** Parses a value such as `ledger:3`. */
 export function parseDieAfter(text: string): DieAfter {
-  const [, moment, times] = /^(ledger|trace|send):([1-9]\d{0,8})$/.exec(text) ?? [];
-  if (moment === undefined) throw new InvalidArgumentError('Expected ledger:N, trace:N or send:N.');
-  return { moment: moment as Moment, times: Number(times) };
+  const [, point, times] = /^(ledger|trace|send):([1-9]\d{0,8})$/.exec(text) ?? [];
+  if (point === undefined) throw new InvalidArgumentError('Expected ledger:N, trace:N or send:N.');
+  return { moment: point as CrashPoint, times: Number(times) };
 }

@@ -1,5 +1,5 @@
 import { createServer, type ServerResponse } from 'node:http';
-import type { Moment, Prometheus } from '@synod/runtime';
+import type { CrashPoint, Prometheus } from '@synod/runtime';
 import { InputError } from '@synod/tla';
 import { untilStopped } from '../until-stopped.js';
 import { readConfigFile, withUserErrors } from '../user-errors.js';
@@ -81,8 +81,8 @@ async function run(options: NodeCommandOptions, defer: (close: () => void) => vo
   );
   defer(() => clearInterval(compactionTimer));
   const listenNote =
-    listenAddress === undefined ? '' : `, listening on ${runtime.addressText(transport.address)}`;
-  console.log(`${id} of ${cluster.name} is ready at ${runtime.addressText(address)}${listenNote}`);
+    listenAddress === undefined ? '' : `, listening on ${runtime.formatAddress(transport.address)}`;
+  console.log(`${id} of ${cluster.name} is ready at ${runtime.formatAddress(address)}${listenNote}`);
   await untilStopped(node, options.withParent === true);
   return 0;
 }
@@ -120,10 +120,10 @@ async function respondWithMetrics(prometheus: Prometheus, response: ServerRespon
 }
 
 /** Returns a hook that sends SIGKILL to this process at the nth crash point, so nothing more is written or closed. */
-function crashHook({ moment: crashPoint, times }: DieAfter): (moment: Moment) => void {
+function crashHook({ moment: crashPoint, times }: DieAfter): (point: CrashPoint) => void {
   let remaining = times;
-  return (moment) => {
-    if (moment !== crashPoint) return;
+  return (point) => {
+    if (point !== crashPoint) return;
     remaining -= 1;
     if (remaining === 0) process.kill(process.pid, 'SIGKILL');
   };

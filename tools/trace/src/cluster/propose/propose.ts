@@ -27,7 +27,7 @@ export function proposeCommand(value: string, options: ClientCommandOptions): Pr
       const message = `${reason} Your value may still be chosen; check with "synod query".`;
       throw new InputError('time-out', message);
     }
-    const { val } = result.answer;
+    const { val } = result.response;
     const note = val === value ? '' : `, not ${JSON.stringify(value)}`;
     print(
       json,

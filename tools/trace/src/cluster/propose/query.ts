@@ -46,6 +46,6 @@ export function queryCommand(options: ClientCommandOptions): Promise<0 | 1> {
 function chosenValue(
   result: RequestResult<{ readonly type: 'chosen'; readonly val: string } | { readonly type: 'unknown' }>,
 ): { readonly chosen: string; readonly node: string } | undefined {
-  if (result.type === 'time-out' || result.answer.type === 'unknown') return undefined;
-  return { chosen: result.answer.val, node: result.node };
+  if (result.type === 'time-out' || result.response.type === 'unknown') return undefined;
+  return { chosen: result.response.val, node: result.node };
 }

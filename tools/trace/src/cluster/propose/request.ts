@@ -21,7 +21,7 @@ export interface RequestTarget {
  * failed on one of them.
  */
 export type RequestResult<T> =
-  | { readonly type: 'answer'; readonly node: string; readonly answer: T }
+  | { readonly type: 'response'; readonly node: string; readonly response: T }
   /**
    * `errors` lists each node's error, if the requests failed before the deadline. `waitingNodes` lists the nodes
    * that are not participating yet, and the peers that they are waiting for.
@@ -79,7 +79,7 @@ export async function sendToAnyNode<T>(
       const client = await connectTo(target, node, nodeTimeoutMs);
       isAnyReachable = true;
       const onWaiting = (peers: string): void => void waitingNodes.push(`${node.id} is waiting for ${peers}`);
-      return { type: 'answer', node: node.id, answer: await requestAndClose(client, request, onWaiting) };
+      return { type: 'response', node: node.id, response: await requestAndClose(client, request, onWaiting) };
     } catch (error) {
       if (!isUserError(error) || !retryableCodes.has(error.code)) throw error;
       if (error.code === 'time-out') timedOut = true;

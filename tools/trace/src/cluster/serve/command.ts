@@ -68,6 +68,7 @@ export interface ServeCommandOptions extends EtcdOptions, TraceOptions, Settings
   readonly id?: string;
   readonly logLevel?: LogLevel;
   readonly logFormat?: LogFormat;
+  /** The version of synod, which the member reports in its status. */
   readonly program?: string;
   readonly dev?: boolean;
   readonly data?: string;
@@ -79,6 +80,7 @@ export interface ServerOptions extends EtcdOptions, TraceOptions, StoreSettings,
   readonly id?: string;
   readonly logLevel: LogLevel;
   readonly logFormat: LogFormat;
+  /** The version of synod, which the member reports in its status. */
   readonly program?: string;
   /** Stop when standard input closes, so that the member never outlives its parent. */
   readonly withParent?: boolean;

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { resolve as absolute, join } from 'node:path';
-import type { logText, NodeLogLine } from '@synod/runtime';
+import type { formatLogLine, NodeLogLine } from '@synod/runtime';
 import type { ElectionSettings, StoreSettings } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
@@ -55,7 +55,7 @@ async function run(
   const { config, members } = cluster;
   const runtime = await import('@synod/runtime');
   const format = (line: JsonLogLine): string =>
-    logFormat === 'json' ? JSON.stringify(line) : runtime.logText(...toLogTextArgs(line));
+    logFormat === 'json' ? JSON.stringify(line) : runtime.formatLogLine(...toFormatArgs(line));
   const onLogLine = leaderAnnouncer(
     logLevel === undefined ? undefined : (line) => console.error(format(line)),
   );
@@ -98,7 +98,7 @@ async function run(
 /** The etcd address of each member: the given one, then consecutive ports. @throws InputError */
 function etcdAddresses(
   first: string | undefined,
-  { parseAddress, addressText }: typeof import('@synod/runtime'),
+  { parseAddress, formatAddress }: typeof import('@synod/runtime'),
 ): readonly string[] {
   if (first === undefined) return [];
   const address = parseAddress(first);
@@ -107,7 +107,7 @@ function etcdAddresses(
       'options',
       `invalid --etcd ${first}: expected HOST:PORT with room for the next two ports, such as 127.0.0.1:2379.`,
     );
-  return ids.map((_, index) => addressText({ ...address, port: address.port + index }));
+  return ids.map((_, index) => formatAddress({ ...address, port: address.port + index }));
 }
 
 /** Under npx, the program is not on the shell's PATH. */
@@ -150,12 +150,13 @@ async function reportExit(child: Child, options: string, signal: AbortSignal): P
   console.log(`  ${synodCommand} serve ${options}`);
 }
 
-/** Returns a log handler that announces each new leader once, and passes every line to `show`, if given. */
+/** Returns a log handler that announces each new leader once, and passes every line to `printLine`, if given. */
 function leaderAnnouncer(printLine: ((line: JsonLogLine) => void) | undefined): (line: JsonLogLine) => void {
   let lastBallot = -1;
   return (line) => {
     const { event, ballot, leader } = line;
     printLine?.(line);
+    // A member that has no leader logs the placeholder "nobody".
     if (event !== 'leader' || typeof ballot !== 'number' || ballot <= lastBallot || leader === 'nobody')
       return;
     lastBallot = ballot;
@@ -163,8 +164,8 @@ function leaderAnnouncer(printLine: ((line: JsonLogLine) => void) | undefined): 
   };
 }
 
-/** Converts a JSON log line back to the arguments of `logText`. */
-function toLogTextArgs({
+/** Converts a JSON log line back to the arguments of `formatLogLine`. */
+function toFormatArgs({
   node,
   level,
   event,
@@ -172,7 +173,7 @@ function toLogTextArgs({
   time,
   peer,
   ...fields
-}: JsonLogLine): Parameters<typeof logText> {
+}: JsonLogLine): Parameters<typeof formatLogLine> {
   const logged = {
     level: levels[Number(level)] ?? 'info',
     event: String(event),

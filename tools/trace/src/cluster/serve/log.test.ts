@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { logText, textLog } from '@synod/runtime';
+import { formatLogLine, textLog } from '@synod/runtime';
 import { afterEach, expect, it, vi } from 'vitest';
 import { root } from '../../../test/synod.js';
 
@@ -28,7 +28,7 @@ it('every log event has a readable message', () => {
   const withoutMessage = events
     .filter(({ around: source }) => !/\bmessage\b/.test(source))
     .map(({ event }) => event)
-    .filter((event) => logText('a1', { level: 'info', event, fields }).includes(`: ${event}`));
+    .filter((event) => formatLogLine('a1', { level: 'info', event, fields }).includes(`: ${event}`));
   expect(withoutMessage).toEqual([]);
 });
 

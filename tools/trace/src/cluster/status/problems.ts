@@ -40,8 +40,8 @@ export function assessHealth(members: readonly MemberReport[], flags = ''): Clus
   }
   // A deposed leader may not know yet that it was replaced, so prefer the highest ballot.
   const byBallot = statuses.toSorted((a, b) => b.ballot - a.ballot);
-  const leading = byBallot.find(({ role, leader }) => role === 'leading' || leader !== undefined);
-  const leader = leading?.role === 'leading' ? leading.member : leading?.leader;
+  const leaderSource = byBallot.find(({ role, leader }) => role === 'leading' || leader !== undefined);
+  const leader = leaderSource?.role === 'leading' ? leaderSource.member : leaderSource?.leader;
   const { since } = statuses.find(({ member }) => member === leader) ?? {};
   // Do not take the membership from a waiting node: it still lists the members from before its disk was lost or a
   // backup was restored.
@@ -77,8 +77,8 @@ function activeAlarms(members: readonly MemberReport[]): readonly AlarmType[] {
 
 function alarmProblem(alarm: AlarmType, flags: string): Problem {
   const advice: Readonly<Record<AlarmType, string>> = {
-    NOSPACE: `puts and new leases of etcd clients are rejected. Delete keys and run "etcdctl compaction REVISION", or raise the quota with "synod kv quota BYTES${flags}". Then run "etcdctl alarm disarm"`,
-    CORRUPT: `key requests of etcd clients are rejected. Restart the affected member with an empty data directory and run "synod member replace ID${flags}". If the alarm remains, run "etcdctl alarm disarm"`,
+    NOSPACE: `puts and new leases from etcd clients are rejected. Delete keys and run "etcdctl compaction REVISION", or raise the quota with "synod kv quota BYTES${flags}". Then run "etcdctl alarm disarm"`,
+    CORRUPT: `key requests from etcd clients are rejected. Restart the affected member with an empty data directory and run "synod member replace ID${flags}". If the alarm remains, run "etcdctl alarm disarm"`,
   };
   return {
     key: alarm,
@@ -87,7 +87,7 @@ function alarmProblem(alarm: AlarmType, flags: string): Problem {
   };
 }
 
-const troubleTexts: Readonly<Record<Trouble, readonly [text: string, resolved: string]>> = {
+const warningTexts: Readonly<Record<Trouble, readonly [text: string, resolved: string]>> = {
   'disk-slow': ['has a slow disk, which is delaying commands', 'no longer has a slow disk'],
   'far-behind': ['is far behind the leader', 'has caught up with the leader'],
 };
@@ -136,7 +136,7 @@ function memberProblems(
     ...(status.full === true && status.paused !== true
       ? [createProblem('disk-full', 'is low on disk space', 'has enough disk space again')]
       : []),
-    ...(status.troubles ?? []).map((trouble) => createProblem(trouble, ...troubleTexts[trouble])),
+    ...(status.troubles ?? []).map((warning) => createProblem(warning, ...warningTexts[warning])),
   ];
 }
 
@@ -153,16 +153,16 @@ function clusterProblems(members: readonly MemberReport[]): readonly Problem[] {
       resolved: 'all members belong to the same cluster',
     });
   }
-  if (statuses.some(({ short }) => short === true)) {
+  if (statuses.some(({ short: isLowOnSpace }) => isLowOnSpace === true)) {
     const text = 'too few members have free disk space: writes that would grow the store are rejected';
     problems.push({ key: 'disk-space', text, resolved: 'enough members have free disk space again' });
   }
-  const different = statuses.find((status) => status.different !== undefined)?.different;
-  if (different !== undefined) {
-    const names = different.members.join(' and ');
+  const divergence = statuses.find((status) => status.different !== undefined)?.different;
+  if (divergence !== undefined) {
+    const names = divergence.members.join(' and ');
     // States are compared only periodically, so the exact point of divergence is unknown.
-    const isFirst = different.isFirst !== false && different.in !== 'state';
-    const text = `the state of ${names} diverged ${isFirst ? 'at' : 'at or before'} index ${thousands(different.index)}`;
+    const isFirst = divergence.isFirst !== false && divergence.in !== 'state';
+    const text = `the state of ${names} diverged ${isFirst ? 'at' : 'at or before'} index ${thousands(divergence.index)}`;
     problems.push({ key: 'diverged', text, resolved: 'no member reports diverged states any more' });
   }
   const store = members.find((member) => member.store !== undefined)?.store;

@@ -53,9 +53,9 @@ function tableRow(
   const name = id ?? address;
   const state = stateText(status, problem);
   if (status === undefined) return [name, state, '–', '–', '–', '–', '–'];
-  const { applied, space, program = '–' } = status;
+  const { applied, space, program: version = '–' } = status;
   const leaderStatus = members.find((member) => member.id === leader)?.status;
-  const behind =
+  const lag =
     leaderStatus === undefined || leaderStatus === status
       ? '–'
       : thousands(Math.max(0, leaderStatus.index - applied));
@@ -63,10 +63,10 @@ function tableRow(
     name,
     state,
     thousands(applied),
-    behind,
+    lag,
     space === undefined ? '–' : sizeText(space.data),
     space === undefined ? '–' : sizeText(space.free),
-    program,
+    version,
   ];
 }
 
@@ -92,8 +92,8 @@ export function stateText(status: LogStatus | undefined, problem?: string): stri
   return role === 'leading' ? 'leader' : 'follower';
 }
 
-function joiningText({ size = 0, here = 0 }: NonNullable<LogStatus['joining']>): string {
-  return size === 0 ? 'joining' : `joining (${Math.floor((100 * here) / size)}%)`;
+function joiningText({ size = 0, here: receivedBytes = 0 }: NonNullable<LogStatus['joining']>): string {
+  return size === 0 ? 'joining' : `joining (${Math.floor((100 * receivedBytes) / size)}%)`;
 }
 
 /** Formats a local time, with the date unless it is today. */

@@ -21,7 +21,7 @@ import { resultTable } from './table.js';
 
 /** The options of `synod check`. */
 export interface CheckOptions {
-  readonly live?: boolean;
+  readonly tlc?: boolean;
   readonly fresh?: boolean;
   readonly json?: boolean;
   readonly junit?: string;
@@ -42,15 +42,15 @@ export async function checkCommand(
   const models = chooseModels(
     project,
     names,
-    (model) => !model.byName && (model.committed || options.live === true),
+    (model) => !model.byName && (model.committed || options.tlc === true),
   );
   if (models.length === 0) throw new InputError('no-models', 'no models to check');
   const progress = terminalProgress();
   const cachedSides: Side[] = [];
   let results: readonly Result[];
   try {
-    const { live = false, fresh = false, color } = options;
-    results = await checkModels(project, models, { live, fresh, color }, (model, event) => {
+    const { tlc: runsTlc = false, fresh = false, color } = options;
+    results = await checkModels(project, models, { runsTlc, fresh, color }, (model, event) => {
       if ('cached' in event) cachedSides.push(event.cached);
       else progress(`${model}: ${event.activity}`);
     });
@@ -81,7 +81,7 @@ async function checkModels(
     results.set(entry, await run({ ...options, project, entry }, (event) => onEvent(entry.name, event)));
   };
   raiseOptimisationThreshold();
-  if (options.live || models.every(({ distinct }) => distinct < smallModelStates)) {
+  if (options.runsTlc || models.every(({ distinct }) => distinct < smallModelStates)) {
     for (const entry of models) await check(entry, checkConformance);
   } else {
     const pool = jobPool<CheckJob, Result, CheckEvent>({
@@ -148,8 +148,8 @@ function print(results: readonly Result[], options: CheckOptions): void {
 
 /** A plain-language summary, for readers who do not know what the columns mean. */
 function conformsText(models: number): string {
-  const which = models === 1 ? '1 model conforms' : `${models} models conform`;
-  return `${which}: the TypeScript has exactly the transitions that its specification allows, and TLC agrees.`;
+  const subject = models === 1 ? '1 model conforms' : `${models} models conform`;
+  return `${subject}: the TypeScript has exactly the transitions that its specification allows, and TLC agrees.`;
 }
 
 /** A JUnit XML report with one test case per model. */

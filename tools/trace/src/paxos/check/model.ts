@@ -1,21 +1,21 @@
 import { join } from 'node:path';
 import {
+  type CompiledResult,
   checkTranscription,
   compareWithTlc,
-  type Found,
-  type FoundInText,
-  lookAtText,
+  exploreCompiled,
   openEngine,
-  type PackedFound,
-  packFound,
-  packText,
+  type PackedSideResult,
+  packCompiledResult,
+  packSideResult,
   readTlcExport,
   type Side,
+  type SideResult,
   signatures,
   type TlcExport,
   type TlcExportSource,
-  unpackFound,
-  unpackText,
+  unpackCompiledResult,
+  unpackSideResult,
   type Verdict,
 } from '@synod/conformance/internal';
 import { differenceText, type ExplainedDivergence, type SideNames } from '@synod/conformance/text';
@@ -29,7 +29,7 @@ import {
 } from '@synod/models/internal';
 import { formatError, InputError, SynodError } from '@synod/tla';
 import { type CacheableSide, cachePath, readCache, writeCache } from '../../checker/open/cache.js';
-import { assertStateCounts, committedSource, liveExport } from '../../checker/open/tlc-export.js';
+import { assertStateCounts, committedSource, exportWithTlc } from '../../checker/open/tlc-export.js';
 import { colours } from '../../terminal/display.js';
 import { divergenceJson } from '../../terminal/divergence-json.js';
 
@@ -54,7 +54,7 @@ export interface Result {
 
 export interface CheckJobOptions {
   /** Run TLC instead of reading its committed export. */
-  readonly live: boolean;
+  readonly runsTlc: boolean;
   /** Ignore cached results. */
   readonly fresh: boolean;
   /** Allow colours in the divergence reports. */
@@ -74,7 +74,7 @@ export type CheckEvent = { readonly activity: string } | { readonly cached: Side
 export const smallModelStates = 500;
 
 /**
- * Checks one model against its committed export or, with `live`, against a new TLC run. Invalid input is returned as a
+ * Checks one model against its committed export or, with `runsTlc`, against a new TLC run. Invalid input is returned as a
  * result rather than thrown, so that the other models are still checked.
  */
 export async function checkConformance(job: CheckJob, onEvent: (event: CheckEvent) => void): Promise<Result> {
@@ -91,7 +91,7 @@ export async function checkConformance(job: CheckJob, onEvent: (event: CheckEven
     const { differences, names, ...comparison } = await (isTranscribed(entry)
       ? checkWithTypeScript
       : checkCompiledOnly)(job, tlc, onEvent);
-    if (job.live && comparison.verdict === 'conforms') assertStateCounts(entry, tlc.counts);
+    if (job.runsTlc && comparison.verdict === 'conforms') assertStateCounts(entry, tlc.counts);
     const divergences = differences.map((explained) => {
       const text = (useColor: boolean): string =>
         `${entry.name}: ${differenceText(explained, colours(useColor), names)}`;
@@ -109,20 +109,20 @@ type Tlc = TlcExport & Pick<TlcExportSource, 'counts'>;
 
 /** Reads TLC's committed export, or runs TLC. */
 async function loadTlcResult(job: CheckJob, onEvent: (event: CheckEvent) => void): Promise<Tlc> {
-  const { project, entry, live } = job;
-  onEvent({ activity: live ? 'running TLC' : 'reading the export' });
-  if (live) return liveExport(project, entry, (activity) => onEvent({ activity }));
+  const { project, entry, runsTlc } = job;
+  onEvent({ activity: runsTlc ? 'running TLC' : 'reading the export' });
+  if (runsTlc) return exportWithTlc(project, entry, (activity) => onEvent({ activity }));
   const source = await committedSource(project, entry);
-  const read = (): Promise<Found> => readTlcExport(source);
+  const read = (): Promise<SideResult> => readTlcExport(source);
   return {
-    ...(await computeCached(job, 'expected', undefined, read, [packFound, unpackFound], onEvent)),
+    ...(await computeCached(job, 'expected', undefined, read, [packSideResult, unpackSideResult], onEvent)),
     counts: source.counts,
   };
 }
 
 /** Computes the exploration result of one side, or reads it from the cache if none of its inputs has changed. */
-async function computeCached<F, P extends PackedFound>(
-  { project, entry, live, fresh }: CheckJob,
+async function computeCached<F, P extends PackedSideResult>(
+  { project, entry, runsTlc, fresh }: CheckJob,
   side: CacheableSide,
   cacheKey: unknown,
   compute: () => F | Promise<F>,
@@ -130,7 +130,7 @@ async function computeCached<F, P extends PackedFound>(
   onEvent: (event: CheckEvent) => void,
 ): Promise<F> {
   const cacheEntry =
-    live || entry.distinct < smallModelStates ? undefined : cachePath(project, entry, side, cacheKey);
+    runsTlc || entry.distinct < smallModelStates ? undefined : cachePath(project, entry, side, cacheKey);
   const cached = cacheEntry === undefined || fresh ? undefined : readCache(cacheEntry);
   if (cached !== undefined) {
     onEvent({ cached: side });
@@ -161,12 +161,19 @@ async function checkWithTypeScript(
     source: url,
     tlc,
     keep: (system, compute) =>
-      computeCached(job, 'compiled', signatures(system), compute, [packText, unpackText], onEvent),
+      computeCached(
+        job,
+        'compiled',
+        signatures(system),
+        compute,
+        [packCompiledResult, unpackCompiledResult],
+        onEvent,
+      ),
     onProgress: (activity) => onEvent({ activity }),
   });
-  const { verdict, figures, differences, notCompared } = report;
-  if (figures === undefined) return { verdict, reason: notCompared.join(), differences };
-  return { verdict, compared: figures, differences };
+  const { verdict, figures: statistics, differences, notCompared } = report;
+  if (statistics === undefined) return { verdict, reason: notCompared.join(), differences };
+  return { verdict, compared: statistics, differences };
 }
 
 /** Only two sides are compared, so the compiled specification takes the place of the TypeScript. */
@@ -189,7 +196,7 @@ async function checkCompiledOnly(
   const onProgress = (activity: string): void => onEvent({ activity });
   onProgress('compiling the specification');
   const { engine } = await openEngine({ spec: modelFile(job, 'tla'), cfg: modelFile(job, 'cfg') });
-  const compiled: FoundInText = lookAtText(engine, {
+  const compiled: CompiledResult = exploreCompiled(engine, {
     expected: entry.distinct,
     operators: [],
     domain: () => [],

@@ -24,7 +24,7 @@ export function isAsExpected({ expected, verdict, tlc }: LiveRow): boolean {
   return expected && tlc.holds === verdict.holds && (!tlc.holds || tlc.states === verdict.states);
 }
 
-/** Returns 0 if every row of every model is as claimed, otherwise 1. */
+/** Returns 0 if every row of every model is as expected, otherwise 1. */
 export function liveExitCode(results: readonly LiveResult[]): 0 | 1 {
   return results.every(({ rows }) => rows.every(isAsExpected)) ? 0 : 1;
 }

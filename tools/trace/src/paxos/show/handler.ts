@@ -78,14 +78,14 @@ function edgeLines(edges: readonly Edge[], preposition: string): readonly string
 
 function viewText(view: StateView): string {
   const { graph } = view.exported;
-  const [out, into] = [outgoingEdges(view), incomingEdges(view)];
+  const [outgoing, incoming] = [outgoingEdges(view), incomingEdges(view)];
   return [
     `state ${view.numbers[view.state]} of ${thousands(graph.size)}${graph.initial.includes(view.state) ? ', initial' : ''}`,
     ...stateText(stateValues(graph, view.state)),
-    `  ${counted(out.length, 'outgoing transition')}`,
-    ...edgeLines(out, 'to'),
-    `  ${counted(into.length, 'incoming transition')}`,
-    ...edgeLines(into, 'from'),
+    `  ${counted(outgoing.length, 'outgoing transition')}`,
+    ...edgeLines(outgoing, 'to'),
+    `  ${counted(incoming.length, 'incoming transition')}`,
+    ...edgeLines(incoming, 'from'),
     '  definitions (for those with parameters, the arguments that make them TRUE)',
     ...operatorValues(view).map(([name, value]) => `    ${name}: ${value}`),
   ].join('\n');

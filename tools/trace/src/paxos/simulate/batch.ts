@@ -13,11 +13,11 @@ import { InputError } from '@synod/tla';
 import { openBundled } from '../../checker/open/specification.js';
 import { typeScriptTarget } from '../../checker/open/typescript-target.js';
 import { openRunChecker, type RunChecker, recordedText, traceForValidation } from './conformance.js';
-import type { Plan, Seeds } from './options.js';
+import type { Seeds, SimulationPlan } from './options.js';
 
 /** Everything needed to simulate and check runs. */
 export interface RunContext {
-  readonly plan: Plan;
+  readonly plan: SimulationPlan;
   readonly check: RunChecker;
   /** Collects coverage, if it was requested. */
   readonly suite: CoverageSuite | undefined;
@@ -37,17 +37,17 @@ export function runBatch(context: RunContext, seeds: Seeds): BatchResult {
     if (context.plan.record !== undefined && run.events.length > 0)
       writeTrace(context.plan.record, seed, recordedText(run, context.plan));
     const { failure, validation } = context.check(run);
-    if (failure !== undefined) return { seeds, tally, failed: seed };
+    if (failure !== undefined) return { seeds, tally, failedSeed: seed };
     if (validation !== undefined) context.suite?.add([`seed ${seed}`], { type: 'judged', validation });
   }
-  return { seeds, tally, failed: undefined };
+  return { seeds, tally, failedSeed: undefined };
 }
 
-/** @param count called for each injected fault */
+/** @param onFault called for each injected fault */
 function simulateSeed(
   { plan, protocol }: Pick<RunContext, 'plan' | 'protocol'>,
   seed: number,
-  count?: (fault: FaultName) => void,
+  onFault?: (fault: FaultName) => void,
 ): Run {
   const { cluster, values, faults, observe, moves } = plan;
   return simulate(seed, {
@@ -57,7 +57,7 @@ function simulateSeed(
     observe,
     moves,
     protocol,
-    count,
+    count: onFault,
   });
 }
 
@@ -73,12 +73,12 @@ export function writeTrace(folder: string, seed: number, text: string): void {
 }
 
 /** Opens the checker and the coverage suite for a plan. */
-export async function openRunContext(plan: Plan, protocol?: Protocol): Promise<RunContext> {
+export async function openRunContext(plan: SimulationPlan, protocol?: Protocol): Promise<RunContext> {
   return { plan, check: await openRunChecker(plan), suite: await openSuite(plan), protocol };
 }
 
 /** Opens a suite that counts the covered states and transitions of the plan's model, if coverage was requested. */
-export async function openSuite(plan: Plan): Promise<RunContext['suite']> {
+export async function openSuite(plan: SimulationPlan): Promise<RunContext['suite']> {
   if (!plan.coverage || plan.model === undefined) return undefined;
   const { graph, spec, name } = await openBundled(plan.project, plan.model);
   return coverageSuite({ graph: graph(), spec, against: name });
@@ -91,8 +91,9 @@ export interface Tally {
   readonly events: number;
   /** The number of runs in which a learner learned a value. */
   readonly learned: number;
-  /** The number of ballots started. `highest` is the highest ballot, or -1 if there was none. */
+  /** The number of ballots started. */
   readonly ballots: number;
+  /** The highest ballot started, or -1 if there was none. */
   readonly highest: number;
   /** The number of injected faults of each kind. */
   readonly faults: Readonly<Partial<Record<FaultName, number>>>;
@@ -104,7 +105,7 @@ export interface BatchResult<T = Tally> {
   /** Covers the runs up to and including the first failure. */
   readonly tally: T;
   /** The seed of the first failed run. */
-  readonly failed: number | undefined;
+  readonly failedSeed: number | undefined;
 }
 
 export const emptyTally: Tally = {
@@ -190,7 +191,11 @@ export async function shrinkFailure(context: RunContext, seed: number): Promise<
 }
 
 /** Validates a run's trace against the specification, and reports it as `synod validate` would. */
-export async function explainRun(run: Run, plan: Plan, file: string): Promise<TraceReport | undefined> {
+export async function explainRun(
+  run: Run,
+  plan: SimulationPlan,
+  file: string,
+): Promise<TraceReport | undefined> {
   const trace = traceForValidation(run, plan, file);
   if (trace === undefined) return undefined;
   const { project, model } = plan;

@@ -13,7 +13,7 @@ import { type Run, type SimulatedEvent, traceOf } from '@synod/simulator';
 import { instantiate } from '@synod/spec';
 import { interval } from '@synod/tla';
 import { openBundled } from '../../checker/open/specification.js';
-import type { Plan } from './options.js';
+import type { SimulationPlan } from './options.js';
 
 /** The result of checking a run. */
 interface RunVerdict {
@@ -30,7 +30,7 @@ export type RunChecker = (run: Run) => RunVerdict;
  * Opens the checker for a plan's runs. It uses TLC's exported graph if the plan has a model, and otherwise the
  * TypeScript specification, instantiated with each run's ballots.
  */
-export async function openRunChecker(plan: Plan): Promise<RunChecker> {
+export async function openRunChecker(plan: SimulationPlan): Promise<RunChecker> {
   const model = plan.model === undefined ? undefined : await openBundled(plan.project, plan.model);
   const validate =
     model === undefined
@@ -70,7 +70,7 @@ function failureKind({ violations }: Run, validation: Validation | undefined): s
 type Header = Run['header'] & { readonly model?: string };
 
 /** The header of a run's trace, with all constants. If there is a model, they are the model's. */
-function traceHeader(run: Run, { model, values }: Pick<Plan, 'model' | 'values'>): Header {
+function traceHeader(run: Run, { model, values }: Pick<SimulationPlan, 'model' | 'values'>): Header {
   const { constants } = run.header;
   // A model has all its values, whether or not they were proposed.
   const Value = model === undefined ? run.proposed : values;
@@ -82,7 +82,7 @@ function traceHeader(run: Run, { model, values }: Pick<Plan, 'model' | 'values'>
 }
 
 /** Serializes a run's trace, with the events in the order in which they occurred. */
-export function recordedText(run: Run, plan: Pick<Plan, 'model' | 'values'>): string {
+export function recordedText(run: Run, plan: Pick<SimulationPlan, 'model' | 'values'>): string {
   const lines = traceOf({ header: traceHeader(run, plan), events: run.events });
   return `${lines.join('\n')}\n`;
 }
@@ -95,7 +95,7 @@ export function recordedText(run: Run, plan: Pick<Plan, 'model' | 'values'>): st
  */
 export function traceForValidation(
   run: Run,
-  plan: Pick<Plan, 'model' | 'values'>,
+  plan: Pick<SimulationPlan, 'model' | 'values'>,
   file: string,
 ): Trace | undefined {
   const events: TraceEvent[] = [];

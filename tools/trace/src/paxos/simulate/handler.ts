@@ -6,7 +6,7 @@ import { readScheduleFile } from '../schedule-file.js';
 import { emptyTally, explainRun, openRunContext, openSuite, shrinkFailure } from './batch.js';
 import { openRunChecker } from './conformance.js';
 import { simulateLogCommand } from './log/handler.js';
-import { type Plan, parseSeeds, readPlan, type SimulateOptions } from './options.js';
+import { parseSeeds, readPlan, type SimulateOptions, type SimulationPlan } from './options.js';
 import { printReplay } from './replay-report.js';
 import { outcomeLines, printOutcome } from './report.js';
 import { contextPool, type Outcome, type RunPool, simulateSeeds, threadPool, workerCount } from './seeds.js';
@@ -32,25 +32,28 @@ export async function simulateCommand(
   const simulated = await simulateSeeds(seeds, workers, openPool, emptyTally);
   const { outcome } = simulated;
   const failure =
-    outcome.failed === undefined
+    outcome.failedSeed === undefined
       ? undefined
       : await shrinkFailure(
           await openRunContext({ ...plan, coverage: false, record: undefined }, protocol),
-          outcome.failed,
+          outcome.failedSeed,
         );
   const coverage = failure === undefined ? await mergeCoverage(plan, outcome) : undefined;
-  const missed =
+  const thresholdFailures =
     coverage === undefined || outcome.stopped
       ? []
       : missedThresholds(coverage, { states: options.minStates });
-  const result = { ...simulated, plan, failure, coverage, missed };
+  const result = { ...simulated, plan, failure, coverage, thresholdFailures };
   const exitCode = printOutcome(result, options, colours(options.color));
-  for (const message of missed) console.error(`synod: ${message}`);
+  for (const message of thresholdFailures) console.error(`synod: ${message}`);
   return exitCode;
 }
 
 /** Merges the coverage of all threads. */
-async function mergeCoverage(plan: Plan, { coverageReports }: Outcome): Promise<CoverageReport | undefined> {
+async function mergeCoverage(
+  plan: SimulationPlan,
+  { coverageReports }: Outcome,
+): Promise<CoverageReport | undefined> {
   const suite = await openSuite(plan);
   for (const report of coverageReports) suite?.merge(report);
   return suite?.report();
@@ -74,7 +77,7 @@ async function replayCommand(
   ];
   const basePlan = await readPlan(await openProject(), { ...options, coverage: false });
   // With a model, use the model's values.
-  const plan: Plan = {
+  const plan: SimulationPlan = {
     ...basePlan,
     cluster,
     ...(options.model === undefined ? { values } : {}),

@@ -1,6 +1,6 @@
 import { didYouMean } from '@synod/conformance/internal';
 import { type ModelEntry, openModel, type Project } from '@synod/models/internal';
-import { type Cluster, clusterOf, type Learning, type Timing } from '@synod/roles';
+import { type Cluster, clusterOf, type LearningMode, type Timing } from '@synod/roles';
 import { makeFolder } from '@synod/runtime';
 import { type FaultName, faultNames } from '@synod/simulator';
 import { InputError, key, TlaSet, type TlaValue } from '@synod/tla';
@@ -26,7 +26,7 @@ export interface SimulateOptions {
 }
 
 /** Everything that a worker needs: the cluster to simulate, and the model to check runs against. */
-export interface Plan {
+export interface SimulationPlan {
   readonly cluster: Cluster;
   /** The values that clients propose. */
   readonly values: readonly string[];
@@ -56,7 +56,7 @@ const maxNodes = 9;
 const defaultValues = ['v1', 'v2', 'v3'];
 
 /** Builds the simulation plan from the options. @throws InputError if they are invalid */
-export async function readPlan(project: Project, options: SimulateOptions): Promise<Plan> {
+export async function readPlan(project: Project, options: SimulateOptions): Promise<SimulationPlan> {
   const { model, coverage = false, minStates, nodes, learning, mapping } = options;
   if (minStates !== undefined && !coverage) rejectOptions('--min-states requires --coverage');
   if (coverage && model === undefined) rejectOptions('--coverage requires --model');
@@ -108,7 +108,7 @@ export function parseFaults(text: string): readonly FaultName[] {
 export function clusterFrom(count: number, learning: NonNullable<SimulateOptions['learning']>): Cluster {
   if (count < 1 || count > maxNodes) rejectOptions(`--nodes must be from 1 to ${maxNodes}`);
   const nodes = Array.from({ length: count }, (_, index) => `n${index + 1}`);
-  const strategies: Readonly<Record<typeof learning, Learning>> = {
+  const strategies: Readonly<Record<typeof learning, LearningMode>> = {
     all: { type: 'all' },
     distinguished: { type: 'distinguished', learner: 'n1' },
     set: { type: 'set', learners: nodes.slice(0, 2) },
@@ -147,7 +147,7 @@ const singleBallotTiming: Timing = { retry: 2000, tries: 1000, backoff: { least:
 async function modelBounds(
   project: Project,
   name: string,
-): Promise<Pick<Plan, 'cluster' | 'values' | 'moves'>> {
+): Promise<Pick<SimulationPlan, 'cluster' | 'values' | 'moves'>> {
   const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
   if (entry.module !== 'Paxos') {
     throw new InputError(

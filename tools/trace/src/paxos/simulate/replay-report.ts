@@ -78,15 +78,15 @@ const moveFormatters: { readonly [M in AnyMove['move']]: (move: AnyMove & { read
         : `a client proposes ${move.value} to ${move.node}`,
     read: ({ node }) => `a client requests a read from ${node}`,
     tick: ({ node }) => `${node} ticks`,
-    snapshot({ node, behind = 0 }) {
-      const lagNote = behind === 0 ? '' : `, ${counted(behind, 'slot')} behind`;
+    snapshot({ node, behind: lag = 0 }) {
+      const lagNote = lag === 0 ? '' : `, ${counted(lag, 'slot')} behind`;
       return `${node} takes a snapshot${lagNote}`;
     },
     query: ({ node }) => `a client queries ${node}`,
     deliver: (move) => `${messageText(move)} arrives`,
     lose: (move) => `${messageText(move)} is lost`,
     duplicate: (move) => `${messageText(move)} is duplicated`,
-    timeout: ({ node, of }) => `${node}'s ${of} times out`,
+    timeout: ({ node, of: role }) => `${node}'s ${role} times out`,
     sync: ({ node }) => `${node} syncs its disk`,
     crash: (move) => `${move.node} crashes${crashText(move)}`,
     restart: ({ node }) => `${node} restarts`,
@@ -103,9 +103,13 @@ function messageText({ from, to, type, bal, slot }: MessageName & { readonly slo
   return `${type}${ballot}${slot === undefined ? '' : ` for slot ${slot}`} from ${from} to ${to}`;
 }
 
-function crashText({ kept, between, sync }: Extract<Move, { readonly move: 'crash' }>): string {
+function crashText({
+  kept: survivingBytes,
+  between: crashPoint,
+  sync,
+}: Extract<Move, { readonly move: 'crash' }>): string {
   if (sync === 'failed') return ' after a failed sync: its writes are readable but not durable';
-  if (between === 'ledger') return ' after syncing its WAL, before writing its trace';
-  if (between === 'trace') return ' after writing its trace, before sending';
-  return kept === undefined ? '' : `, keeping ${counted(kept, 'unsynced byte')}`;
+  if (crashPoint === 'ledger') return ' after syncing its WAL, before writing its trace';
+  if (crashPoint === 'trace') return ' after writing its trace, before sending';
+  return survivingBytes === undefined ? '' : `, keeping ${counted(survivingBytes, 'unsynced byte')}`;
 }

@@ -7,16 +7,16 @@ import { percentText } from '../../checker/coverage/summary.js';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import { resultJson } from '../../terminal/json-result.js';
 import { type Failure, saveSchedule, type Tally } from './batch.js';
-import type { Plan, Seeds, SimulateOptions } from './options.js';
+import type { Seeds, SimulateOptions, SimulationPlan } from './options.js';
 import { shrunkText, verdicts, violationLines } from './replay-report.js';
 import type { TimedOutcome } from './seeds.js';
 
 interface SimulationResult extends TimedOutcome {
-  readonly plan: Plan;
+  readonly plan: SimulationPlan;
   readonly failure: Failure | undefined;
   readonly coverage: CoverageReport | undefined;
   /** One message per coverage threshold that was missed. */
-  readonly missed: readonly string[];
+  readonly thresholdFailures: readonly string[];
 }
 
 /** Prints the simulation result, and saves the schedule if a run failed. */
@@ -34,8 +34,8 @@ export function printOutcome(
   return exitCodeOf(result);
 }
 
-function exitCodeOf({ failure, outcome, missed }: SimulationResult): 0 | 1 | 2 {
-  if (failure !== undefined || missed.length > 0) return 1;
+function exitCodeOf({ failure, outcome, thresholdFailures }: SimulationResult): 0 | 1 | 2 {
+  if (failure !== undefined || thresholdFailures.length > 0) return 1;
   return outcome.stopped ? 2 : 0;
 }
 
@@ -79,7 +79,7 @@ export function stoppedText({ runs }: { readonly runs: number }, seeds: Seeds, c
   return `${colours.yellow('stopped')}: ${thousands(runs)} of ${all} runs completed, and none failed.`;
 }
 
-function replayHint({ model, observe }: Plan, file: string): string {
+function replayHint({ model, observe }: SimulationPlan, file: string): string {
   const flags = `${model === undefined ? '' : ` --model ${model}`}${observe === 'all' ? ' --mapping' : ''}`;
   return `Saved the schedule to ${file}. To replay it: synod simulate --replay ${file}${flags}`;
 }
@@ -119,14 +119,14 @@ const faultLabels: Readonly<Record<FaultName, readonly [singular: string, plural
 };
 
 /** Formats the statistics of the runs as a table. */
-function tallyText(plan: Plan, tally: Tally): string {
-  const { runs, moves, events, learned, ballots, highest, faults } = tally;
+function tallyText(plan: SimulationPlan, tally: Tally): string {
+  const { runs, moves, events, learned, ballots, highest: maxBallot, faults } = tally;
   return tableText([
     ['runs', `${thousands(runs)} with ${clusterText(plan.cluster)}; faults: ${faultNamesText(plan)}`],
     ['moves', thousands(moves)],
     ['events', `${thousands(events)}, each run checked against ${plan.model ?? 'the Paxos transcription'}`],
     ['learned', `a chosen value in ${counted(learned, 'run')}`],
-    ['ballots', ballots === 0 ? 'none' : `${thousands(ballots)} started, highest ${thousands(highest)}`],
+    ['ballots', ballots === 0 ? 'none' : `${thousands(ballots)} started, highest ${thousands(maxBallot)}`],
     ['faults', faultCountsText(faults)],
   ]);
 }
@@ -135,7 +135,7 @@ export function tableText(lines: readonly (readonly [name: string, text: string]
   return wrapToTerminal(lines.map(([name, text]) => `${name.padEnd(9)}${text}`).join('\n'));
 }
 
-export function faultNamesText({ faults }: Pick<Plan, 'faults'>): string {
+export function faultNamesText({ faults }: Pick<SimulationPlan, 'faults'>): string {
   return faults.length === allFaults.size ? 'all' : faults.join(', ') || 'none';
 }
 

@@ -33,9 +33,9 @@ export function savingsCommand(flags: readonly string[], color: boolean): 0 {
   if (unsupported !== undefined)
     rejectOptions(`${unsupported} cannot be used with --savings, which uses a fixed set of runs`);
   const measured = savings({ runs });
-  const rows = measured.map(({ optimisation, situation, without, with: used }) => {
-    const numbers = [without.messages, used.messages, without.delays, used.delays];
-    return [labels[optimisation] ?? optimisation, ...numbers.map((number) => number.toFixed(1)), situation];
+  const rows = measured.map(({ optimisation, situation: scenario, without: baseline, with: optimised }) => {
+    const numbers = [baseline.messages, optimised.messages, baseline.delays, optimised.delays];
+    return [labels[optimisation] ?? optimisation, ...numbers.map((number) => number.toFixed(1)), scenario];
   });
   const text = `${plainTable(headers, rows, colours(color))}\n\n${wrapToTerminal(notes)}`;
   return printResult(flags.includes('--json'), 0, { savings: measured }, text);

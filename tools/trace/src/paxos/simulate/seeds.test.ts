@@ -7,11 +7,15 @@ function fakePool(size: number, failing: readonly number[], finished: number[] =
   return {
     size,
     async run({ from, to }) {
-      const failed = failing.find((seed) => seed >= from && seed <= to);
+      const failedSeed = failing.find((seed) => seed >= from && seed <= to);
       // Earlier batches take longer.
       for (let turns = 1000 / from; turns > 0; turns -= 1) await Promise.resolve();
       finished.push(from);
-      return { seeds: { from, to }, tally: { ...emptyTally, runs: (failed ?? to) - from + 1 }, failed };
+      return {
+        seeds: { from, to },
+        tally: { ...emptyTally, runs: (failedSeed ?? to) - from + 1 },
+        failedSeed,
+      };
     },
     coverageReports: async () => Array.from({ length: size }, () => 'seen'),
     end: async () => {},
@@ -30,7 +34,7 @@ it('runs every seed, whatever the pool size', async () => {
   for (const count of [1, 2, 7]) {
     expect(await runWithPool(count, [])).toMatchObject({
       tally: { runs: 1010 },
-      failed: undefined,
+      failedSeed: undefined,
       stopped: false,
     });
   }
@@ -41,7 +45,7 @@ it('reports the lowest failing seed and counts no later runs', async () => {
   for (const count of [1, 2, 7]) {
     expect(await runWithPool(count, [180, 60, 300, 1010])).toMatchObject({
       tally: { runs: 60 },
-      failed: 60,
+      failedSeed: 60,
       stopped: false,
     });
   }

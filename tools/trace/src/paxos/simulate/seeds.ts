@@ -4,7 +4,7 @@ import { jobPool } from '@synod/tla/node';
 import { terminalProgress } from '../../terminal/display.js';
 import { addTallies, type BatchResult, type RunContext, runBatch, type Tally } from './batch.js';
 import type { LogPlan } from './log/batch.js';
-import type { Plan, Seeds, SimulateOptions } from './options.js';
+import type { Seeds, SimulateOptions, SimulationPlan } from './options.js';
 import type { SimulateJob } from './worker.js';
 
 /** The number of seeds sent to a worker at a time. */
@@ -15,7 +15,7 @@ export interface Outcome<T = Tally> {
   /** Covers the runs up to and including the first failure. */
   readonly tally: T;
   /** The lowest seed that failed. */
-  readonly failed: number | undefined;
+  readonly failedSeed: number | undefined;
   /** Whether the simulation was interrupted before all runs finished. */
   readonly stopped: boolean;
   /** The coverage of each worker's runs. */
@@ -41,9 +41,9 @@ export async function runSeeds<T extends { readonly runs: number }>(
 ): Promise<Outcome<T>> {
   const results: BatchResult<T>[] = [];
   let next = from;
-  let failed: number | undefined;
+  let failedSeed: number | undefined;
   let runs = 0;
-  const hasWork = (): boolean => next <= to && (failed === undefined || next < failed) && !stopped();
+  const hasWork = (): boolean => next <= to && (failedSeed === undefined || next < failedSeed) && !stopped();
   const work = async (): Promise<void> => {
     while (hasWork()) {
       const seeds = { from: next, to: Math.min(to, next + batchSize - 1) };
@@ -52,15 +52,16 @@ export async function runSeeds<T extends { readonly runs: number }>(
       results.push(result);
       runs += result.tally.runs;
       onRuns(runs);
-      if (result.failed !== undefined) failed = Math.min(failed ?? result.failed, result.failed);
+      if (result.failedSeed !== undefined)
+        failedSeed = Math.min(failedSeed ?? result.failedSeed, result.failedSeed);
     }
   };
   await Promise.all(Array.from({ length: pool.size }, work));
-  const counted = results.filter(({ seeds }) => failed === undefined || seeds.from <= failed);
+  const counted = results.filter(({ seeds }) => failedSeed === undefined || seeds.from <= failedSeed);
   return {
     tally: counted.reduce((sum, { tally }) => addTallies(sum, tally), emptyTally),
-    failed,
-    stopped: failed === undefined && next <= to,
+    failedSeed,
+    stopped: failedSeed === undefined && next <= to,
     coverageReports: await pool.coverageReports(),
   };
 }
@@ -104,7 +105,7 @@ export function localPool<T>(
   };
 }
 
-export function threadPool<T = Tally>(plan: Plan | LogPlan, size: number): RunPool<T> {
+export function threadPool<T = Tally>(plan: SimulationPlan | LogPlan, size: number): RunPool<T> {
   const threads = jobPool<SimulateJob, unknown>({
     worker: new URL('./worker.js', import.meta.url),
     data: plan,

@@ -2,7 +2,7 @@ import { workerData } from 'node:worker_threads';
 import { serveJobs } from '@synod/tla/node';
 import { openRunContext, type RunContext, runBatch } from './batch.js';
 import { type LogPlan, runLogBatch } from './log/batch.js';
-import type { Plan, Seeds } from './options.js';
+import type { Seeds, SimulationPlan } from './options.js';
 
 /** Asks a worker to run a range of seeds, or for the coverage report of all its runs. */
 export type SimulateJob = { readonly type: 'seeds'; readonly seeds: Seeds } | { readonly type: 'coverage' };
@@ -10,7 +10,7 @@ export type SimulateJob = { readonly type: 'seeds'; readonly seeds: Seeds } | { 
 let context: Promise<RunContext> | undefined;
 
 serveJobs<SimulateJob, unknown>(async (job) => {
-  const plan = workerData as Plan | LogPlan;
+  const plan = workerData as SimulationPlan | LogPlan;
   if ('isReplicatedLog' in plan) return job.type === 'seeds' ? runLogBatch(plan, job.seeds) : undefined;
   context ??= openRunContext(plan);
   const opened = await context;

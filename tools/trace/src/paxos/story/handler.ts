@@ -22,8 +22,8 @@ import { readScheduleFile } from '../schedule-file.js';
 export interface StoryOptions {
   /** A branch name, or `true` if the flag has no value. */
   readonly schedule?: string | true;
-  readonly tell?: string;
-  readonly words?: 'paxos' | 'parliament';
+  readonly narrate?: string;
+  readonly terminology?: 'paxos' | 'parliament';
   readonly color: boolean;
 }
 
@@ -39,11 +39,11 @@ export async function storyCommand(
   options: StoryOptions,
 ): Promise<0> {
   validateOptions(name, options);
-  const { tell, words } = options;
+  const { narrate: scheduleFile, terminology } = options;
   const text =
-    tell === undefined
+    scheduleFile === undefined
       ? await renderStory(project, name, options)
-      : narrateSchedule(readScheduleFile(tell), { words });
+      : narrateSchedule(readScheduleFile(scheduleFile), { words: terminology });
   // A schedule is machine-readable, so it is not wrapped.
   await writeToStandardOutput([options.schedule === undefined ? wrapToTerminal(text) : text]);
   return 0;
@@ -87,17 +87,17 @@ function validateOptions(name: string | undefined, options: StoryOptions): void 
 
 function optionConflict(
   name: string | undefined,
-  { schedule, tell, words }: StoryOptions,
+  { schedule, narrate: scheduleFile, terminology }: StoryOptions,
 ): string | undefined {
-  if (tell !== undefined && name !== undefined)
+  if (scheduleFile !== undefined && name !== undefined)
     return 'specify either a story name or --narrate FILE, not both';
-  if (schedule !== undefined && tell !== undefined) {
+  if (schedule !== undefined && scheduleFile !== undefined) {
     return '--schedule cannot be used with --narrate, whose input is already a schedule';
   }
   if (schedule !== undefined && name === undefined) {
     return '--schedule requires a story name before it; run "synod story" for a list';
   }
-  return words !== undefined && tell === undefined
+  return terminology !== undefined && scheduleFile === undefined
     ? '--terminology requires --narrate; each story has a fixed terminology'
     : undefined;
 }
@@ -105,15 +105,15 @@ function optionConflict(
 /**
  * Finds a story by name.
  *
- * @param others further stories to consider for the suggestion
+ * @param otherStories further stories to consider for the suggestion
  * @throws InputError if there is no such story
  */
-export function findStory(name: string, others: readonly { readonly name: string }[] = []): Story {
+export function findStory(name: string, otherStories: readonly { readonly name: string }[] = []): Story {
   const story = stories.find((candidate) => candidate.name === name);
   if (story !== undefined) return story;
   const suggestion = didYouMean(
     name,
-    [...stories, ...logStories, ...others].map((candidate) => candidate.name),
+    [...stories, ...logStories, ...otherStories].map((candidate) => candidate.name),
   );
   throw new InputError(
     'story',

@@ -1,7 +1,7 @@
 import { basename, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { evaluator, exploreEngine, type Modules, type PathState } from '@synod/compiler';
-import { named, openEngine, type StateValues } from '@synod/conformance/internal';
+import { namedValues, openEngine, type StateValues } from '@synod/conformance/internal';
 import { conjunctText } from '@synod/conformance/text';
 import { findAction, toFalseConditions } from '@synod/explorer/internal';
 import {
@@ -18,7 +18,7 @@ import { difference, key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla'
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 
 /** The closing sentence for each kind of liveness failure. */
-const endings: { readonly [type in 'stuck' | 'endless']: string } = {
+const closingSentences: { readonly [type in 'stuck' | 'endless']: string } = {
   stuck: 'No decision is reachable from this state, so every client waits forever.',
   endless:
     'The system is back in the state before these steps, so they can repeat forever without a decision (livelock).',
@@ -34,23 +34,29 @@ const propertiesByPriority: readonly AlgorithmProperty[] = [
 
 /** Narrates the shortest counterexample for an algorithm of the study. */
 export async function narrateAlgorithm(algorithm: Algorithm, colours: Colours): Promise<string> {
-  const { opened, graph, failures } = await checkAlgorithm(algorithm);
+  const { openedEngine, graph, failures } = await checkAlgorithm(algorithm);
   const property = propertiesByPriority.find((item) => failures[item] !== undefined);
   const heading = title(algorithm.alone ?? algorithm.title, colours);
-  const introduction = wrap(moduleComment(opened.spec));
+  const introduction = wrap(moduleComment(openedEngine.spec));
   if (property === undefined)
     return [...heading, ...introduction, '', 'No counterexample was found.', ''].join('\n');
   const { type, start, steps, cycle } = failures[property] as AlgorithmFailure;
   const run = resolveSteps(graph, { start, steps: [...steps, ...cycle] });
   const end =
-    type === 'false' ? violationLines(opened, property, finalState(run), colours) : wrap(endings[type]);
+    type === 'false'
+      ? violationLines(openedEngine, property, finalState(run), colours)
+      : wrap(closingSentences[type]);
   return [
     ...heading,
     ...introduction,
     '',
-    `Clients propose ${key(named(graph.variables, graph.values(start))['proposed'] ?? '')}.`,
+    `Clients propose ${key(namedValues(graph.variables, graph.values(start))['proposed'] ?? '')}.`,
     '',
-    ...markCycle(narrateRun({ modules: opened.spec.modules, ...run }, colours), steps.length, cycle.length),
+    ...markCycle(
+      narrateRun({ modules: openedEngine.spec.modules, ...run }, colours),
+      steps.length,
+      cycle.length,
+    ),
     '',
     ...end,
     '',
@@ -62,14 +68,14 @@ export async function narrateAlgorithm(algorithm: Algorithm, colours: Colours): 
 
 /** Narrates the shortest counterexample to an invariant in a model's cfg file. */
 export async function narrateModel({ specs }: Project, model: StoryModel, colours: Colours): Promise<string> {
-  const opened = await openEngine({ spec: join(specs, `${model.model}.tla`) });
-  const { engine, spec } = opened;
+  const openedEngine = await openEngine({ spec: join(specs, `${model.model}.tla`) });
+  const { engine, spec } = openedEngine;
   const heading = [...title(model.title, colours), ...wrap(moduleComment(spec)), ''];
   // The search stops at the first violation, and may merge states that are equivalent under SYMMETRY.
   const { ending } = await exploreEngine(engine);
   if (ending.type !== 'invariant') return [...heading, 'No counterexample was found.', ''].join('\n');
   const { name, path } = ending;
-  const states = path.map((state) => named(engine.variables, state));
+  const states = path.map((state) => namedValues(engine.variables, state));
   const steps = path.slice(1).map(
     (state, index): RunStep => ({
       label: findAction(engine, path[index] as PathState, state) as Label,
@@ -78,7 +84,9 @@ export async function narrateModel({ specs }: Project, model: StoryModel, colour
   );
   const run = { initial: states[0] as RunStep['state'], steps };
   const lines = narrateRun({ modules: spec.modules, ...run }, colours);
-  return [...heading, ...lines, '', ...violationLines(opened, name, finalState(run), colours), ''].join('\n');
+  return [...heading, ...lines, '', ...violationLines(openedEngine, name, finalState(run), colours), ''].join(
+    '\n',
+  );
 }
 
 /** Inserts a heading before the steps of the cycle. */
@@ -88,7 +96,7 @@ function markCycle(lines: readonly string[], prefixLength: number, cycleLength: 
   return [...lines.slice(0, first), '', 'The following steps form a cycle:', '', ...lines.slice(first)];
 }
 
-type Opened = Awaited<ReturnType<typeof openEngine>>;
+type OpenedEngine = Awaited<ReturnType<typeof openEngine>>;
 
 interface Run {
   readonly start: number;
@@ -101,7 +109,7 @@ function title(text: string, colours: Colours): readonly string[] {
 }
 
 /** Extracts the comment at the top of a module. */
-function moduleComment({ modules, root }: Opened['spec']): string {
+function moduleComment({ modules, root }: OpenedEngine['spec']): string {
   const lines = modules.get(root)?.lines ?? [];
   const first = lines.findIndex((line) => line.startsWith('(*'));
   const end = lines.findIndex((line, i) => i >= first && !line.startsWith('(*'));
@@ -122,7 +130,7 @@ function resolveSteps(
   graph: StateGraph,
   { start, steps }: Run,
 ): { readonly initial: RunStep['state']; readonly steps: readonly RunStep[] } {
-  const valuesOf = (state: number): RunStep['state'] => named(graph.variables, graph.values(state));
+  const valuesOf = (state: number): RunStep['state'] => namedValues(graph.variables, graph.values(state));
   return {
     initial: valuesOf(start),
     steps: steps.map((step) => ({
@@ -134,7 +142,7 @@ function resolveSteps(
 
 /** Formats a violated property with the conjuncts that make it false. */
 function violationLines(
-  { spec, config }: Opened,
+  { spec, config }: OpenedEngine,
   name: string,
   state: RunStep['state'],
   colours: Colours,
@@ -181,8 +189,8 @@ const width = 78;
 const maxRepeatedLength = 75;
 
 /**
- * Narrates a run step by step. The descriptions are the comments above the actions, so the story says only what the
- * specification says. Each step shows its source location and the variables that it changes. A long description is
+ * Narrates a run step by step. The descriptions are the comments above the actions, so the story cannot
+ * contradict the specification. Each step shows its source location and the variables that it changes. A long description is
  * printed only once per action.
  */
 export function narrateRun(

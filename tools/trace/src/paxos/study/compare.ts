@@ -37,12 +37,12 @@ export function compareWithExpected(checked: CheckedAlgorithm, entry: ModelEntry
   const { algorithm, graph, depth, failures } = checked;
   const { model, fails } = algorithm;
   const actualCounts = `${graph.size} states, ${graph.generated} generated and depth ${depth}`;
-  const committed =
+  const expectedCounts =
     entry && `${entry.distinct} states, ${entry.generated} generated and depth ${entry.depth}`;
   const differences = [
-    ...(actualCounts === committed
+    ...(actualCounts === expectedCounts
       ? []
-      : [`${model}: expected ${committed ?? 'an entry'} in specs/models.json, got ${actualCounts}`]),
+      : [`${model}: expected ${expectedCounts ?? 'an entry'} in specs/models.json, got ${actualCounts}`]),
     ...algorithmProperties.flatMap((property) => {
       const failure = failures[property];
       const actual = failure && (failure.type === 'endless' ? 'endless' : failure.steps.length);
@@ -63,9 +63,9 @@ export function compareWithExpected(checked: CheckedAlgorithm, entry: ModelEntry
 const cycleRepetitions = 5;
 
 /** The algorithm's implementation, configured with the model's constants, or undefined if there is none. */
-function implementationOf({ algorithm, opened }: CheckedAlgorithm): StudySystem | undefined {
+function implementationOf({ algorithm, openedEngine }: CheckedAlgorithm): StudySystem | undefined {
   const program = studyPrograms[algorithm.model];
-  const { constants = {}, text } = opened.spec;
+  const { constants = {}, text } = openedEngine.spec;
   if (program === undefined || text === undefined) return undefined;
   // Sort by the specification's `First`, so that the implementation breaks ties in the same way.
   const inOrder = (name: string): readonly string[] => {

@@ -26,31 +26,31 @@ export async function crossCheckAlgorithm(checked: CheckedAlgorithm, tlc: Tlc): 
   const { failures, stableLeaderFailures, graph, algorithm } = checked;
   const { model } = algorithm;
   const differences: string[] = [];
-  const holding = formulas.filter((property) => failures[property] === undefined);
-  const holdingVerdict = await runTlc(checked, tlc, holding, 'Spec');
+  const satisfied = formulas.filter((property) => failures[property] === undefined);
+  const satisfiedVerdict = await runTlc(checked, tlc, satisfied, 'Spec');
   const countsText = `${graph.size} states, ${graph.generated} generated`;
-  if (holdingVerdict.fails)
-    differences.push(`${model}: TLC reports a violation of one of ${holding.join(', ')}`);
-  else if (holdingVerdict.countsText !== countsText)
-    differences.push(`${model}: TLC reports ${holdingVerdict.countsText}, but Synod reports ${countsText}`);
+  if (satisfiedVerdict.isViolated)
+    differences.push(`${model}: TLC reports a violation of one of ${satisfied.join(', ')}`);
+  else if (satisfiedVerdict.countsText !== countsText)
+    differences.push(`${model}: TLC reports ${satisfiedVerdict.countsText}, but Synod reports ${countsText}`);
   for (const property of formulas) {
     const failure = failures[property];
     if (failure === undefined) continue;
     const verdict = await runTlc(checked, tlc, [property], 'Spec');
-    if (!verdict.fails) differences.push(`${model}: TLC reports that ${property} holds`);
+    if (!verdict.isViolated) differences.push(`${model}: TLC reports that ${property} holds`);
     else if (isInvariant(property) && verdict.length !== stateCount(failure))
       differences.push(
         `${model}: TLC's counterexample to ${property} has ${verdict.length} states, but Synod's has ${stateCount(failure)}`,
       );
   }
   if (stableLeaderFailures !== undefined) {
-    const holdingWithLeader = formulas.filter(
+    const satisfiedWithLeader = formulas.filter(
       (property) => !isInvariant(property) && stableLeaderFailures[property] === undefined,
     );
-    const verdict = await runTlc(checked, tlc, holdingWithLeader, 'CalmSpec');
-    if (verdict.fails)
+    const verdict = await runTlc(checked, tlc, satisfiedWithLeader, 'CalmSpec');
+    if (verdict.isViolated)
       differences.push(
-        `${model}: TLC reports a violation of one of ${holdingWithLeader.join(', ')} under CalmSpec`,
+        `${model}: TLC reports a violation of one of ${satisfiedWithLeader.join(', ')} under CalmSpec`,
       );
   }
   return differences;
@@ -59,7 +59,7 @@ export async function crossCheckAlgorithm(checked: CheckedAlgorithm, tlc: Tlc): 
 const stateCount = ({ steps }: AlgorithmFailure): number => steps.length + 1;
 
 interface TlcVerdict {
-  readonly fails: boolean;
+  readonly isViolated: boolean;
   /** The number of states in the counterexample. */
   readonly length: number;
   readonly countsText: string;
@@ -67,12 +67,12 @@ interface TlcVerdict {
 
 /** Runs TLC on copies of the modules, because it needs them all in one directory. */
 async function runTlc(
-  { opened, algorithm }: CheckedAlgorithm,
+  { openedEngine, algorithm }: CheckedAlgorithm,
   tlc: Tlc,
   selected: readonly AlgorithmProperty[],
   specification: string,
 ): Promise<TlcVerdict> {
-  const { modules, root } = opened.spec;
+  const { modules, root } = openedEngine.spec;
   return withScratch(async (folder, signal) => {
     for (const [name, { lines }] of modules) await writeFile(join(folder, `${name}.tla`), lines.join('\n'));
     const cfg = cfgWithProperties(
@@ -83,11 +83,11 @@ async function runTlc(
     await writeFile(join(folder, `${root}.cfg`), cfg);
     const outcome = await checkWithTlc(tlc, root, { cwd: folder, signal });
     const { exitCode, counts, trace } = outcome;
-    const fails = exitCode === 12 || exitCode === 13;
-    if (!fails && !isComplete(outcome, exitCode))
+    const isViolated = exitCode === 12 || exitCode === 13;
+    if (!isViolated && !isComplete(outcome, exitCode))
       throw new SynodError('tlc-failed', `TLC could not check ${root}: ${exitMeaning(exitCode)}`);
     const countsText = `${counts?.distinct} states, ${counts?.generated} generated`;
-    return { fails, length: trace.length, countsText };
+    return { isViolated, length: trace.length, countsText };
   });
 }
 

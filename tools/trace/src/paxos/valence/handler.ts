@@ -30,14 +30,14 @@ export async function valenceCommand(
   const progress = terminalProgress();
   let report: Report;
   try {
-    const annotated = await findValence(file, {
+    const valenceGraph = await findValence(file, {
       ...options,
       onProgress: (states) => progress(`${thousands(states)} states`),
     });
-    const analysis = analyzeValence(annotated);
+    const analysis = analyzeValence(valenceGraph);
     const variant =
-      bundled && analysis.critical && (await findVariant(bundled, annotated, analysis.critical));
-    report = { ...analysis, annotated, variant };
+      bundled && analysis.critical && (await findVariant(bundled, valenceGraph, analysis.critical));
+    report = { ...analysis, valenceGraph, variant };
   } finally {
     progress.done();
   }
@@ -55,7 +55,7 @@ async function findVariant(
   const algorithms = await readAlgorithms(project);
   const name = algorithms.find(({ model }) => model === entry.name)?.repaired;
   if (name === undefined || !algorithms.some(({ model }) => model === name)) return undefined;
-  const annotated = await findValence(join(folderOf(project, entry), `${name}.tla`));
-  const run = replayWithSlowProcess(original, critical, annotated);
-  return run && { ...run, name, annotated };
+  const valenceGraph = await findValence(join(folderOf(project, entry), `${name}.tla`));
+  const run = replayWithSlowProcess(original, critical, valenceGraph);
+  return run && { ...run, name, valenceGraph };
 }

@@ -6,7 +6,7 @@ import { type Report, stepLabels } from './report.js';
 
 /** The output of `--json`. */
 export function reportJson({
-  annotated,
+  valenceGraph,
   outcome,
   critical,
   bound,
@@ -14,7 +14,7 @@ export function reportJson({
   livelock,
   variant,
 }: Report): string {
-  const { model, graph, valence, decided, decisions } = annotated;
+  const { model, graph, valence, decided, decisions } = valenceGraph;
   const stateAt = (state: number): object => stateJson(stateValues(graph, state));
   return doneJson({
     model: model.engine.name,
@@ -39,8 +39,8 @@ export function reportJson({
     twice: conflict && { initial: stateAt(conflict.start), steps: labels(conflict) },
     loop: livelock && {
       initial: stateAt(livelock.start),
-      steps: stepLabels(annotated, livelock.prefix),
-      cycle: stepLabels(annotated, livelock.cycle),
+      steps: stepLabels(valenceGraph, livelock.prefix),
+      cycle: stepLabels(valenceGraph, livelock.cycle),
     },
     bound: bound && { constant: bound.constant, last: bound.last, withOneMore: bound.stillCritical ?? null },
     repaired: variant && {

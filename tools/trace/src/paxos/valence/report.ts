@@ -2,14 +2,14 @@ import type { SlowProcessRun, ValenceGraph, ValenceReport } from '@synod/explore
 
 /** Everything that `synod valence` prints. */
 export interface Report extends ValenceReport {
-  readonly annotated: ValenceGraph;
+  readonly valenceGraph: ValenceGraph;
   readonly variant: Variant | undefined;
 }
 
 /** A bundled algorithm that does not wait for the deciding process, and the run in which it decides twice. */
 export interface Variant extends SlowProcessRun {
   readonly name: string;
-  readonly annotated: ValenceGraph;
+  readonly valenceGraph: ValenceGraph;
 }
 
 /** The action labels of some edges of the graph. */

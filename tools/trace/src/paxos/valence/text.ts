@@ -24,21 +24,21 @@ const headlines: Readonly<Record<ValenceOutcome, string>> = {
 
 /** The text output of `synod valence`. */
 export function reportText(report: Report, paint: Colours): string {
-  const { annotated, outcome, critical, bound, conflict, livelock, variant } = report;
-  const { model, graph, valence, isConstrained } = annotated;
-  const hasCutSteps = Array.from({ length: graph.size }, (_, state) => state).some(isConstrained);
+  const { valenceGraph, outcome, critical, bound, conflict, livelock, variant } = report;
+  const { model, graph, valence, isConstrained } = valenceGraph;
+  const hasExcludedTransitions = Array.from({ length: graph.size }, (_, state) => state).some(isConstrained);
   // A run with two decisions makes a livelock or a critical state irrelevant.
   const evidence =
     conflict === undefined
       ? [
-          livelock && livelockLines(annotated, livelock, paint),
-          critical && criticalLines(annotated, critical, paint),
+          livelock && livelockLines(valenceGraph, livelock, paint),
+          critical && criticalLines(valenceGraph, critical, paint),
         ]
-      : [[paint.bold('Shortest run with two different decisions:'), ...runLines(annotated, conflict)]];
+      : [[paint.bold('Shortest run with two different decisions:'), ...runLines(valenceGraph, conflict)]];
   const sections = [
     [paint.bold(`${model.engine.name}: ${headlines[outcome]}`)],
-    countLines(annotated),
-    hasCutSteps
+    countLines(valenceGraph),
+    hasExcludedTransitions
       ? [
           'The constraints in the cfg file exclude some transitions; the states beyond them were not explored.',
         ]
@@ -51,16 +51,16 @@ export function reportText(report: Report, paint: Colours): string {
 }
 
 function countLines({
-  valence: { states, open, critical, answered },
+  valence: { states, open: bivalent, critical, answered: decided },
   hasCrashes,
 }: ValenceGraph): readonly string[] {
   return [
     countLine('states', states, hasCrashes ? 'reachable without a crash' : 'reachable (no crash actions)'),
-    countLine('bivalent', open.length, 'can still lead to different decisions'),
+    countLine('bivalent', bivalent.length, 'can still lead to different decisions'),
     countLine('critical', critical.length, 'are bivalent, but any next step determines the outcome'),
-    ...(answered.length === 0
+    ...(decided.length === 0
       ? []
-      : [countLine('decided', answered.length, 'have a decision, but can reach another')]),
+      : [countLine('decided', decided.length, 'have a decision, but can reach another')]),
   ];
 }
 
@@ -68,8 +68,12 @@ function countLine(label: string, count: number, description: string): string {
   return `  ${label.padEnd(9)}${thousands(count).padStart(9)}  ${description}`;
 }
 
-function livelockLines(annotated: ValenceGraph, { prefix, cycle }: Lasso, paint: Colours): readonly string[] {
-  const list = (steps: readonly number[]): string => stepLabels(annotated, steps).join(', ');
+function livelockLines(
+  valenceGraph: ValenceGraph,
+  { prefix, cycle }: Lasso,
+  paint: Colours,
+): readonly string[] {
+  const list = (steps: readonly number[]): string => stepLabels(valenceGraph, steps).join(', ');
   return [
     paint.bold('A fair run that never decides:'),
     ...wrap(`prefix: ${list(prefix) || 'none'}`).map((line) => `  ${line}`),
@@ -77,13 +81,17 @@ function livelockLines(annotated: ValenceGraph, { prefix, cycle }: Lasso, paint:
   ];
 }
 
-function criticalLines(annotated: ValenceGraph, critical: CriticalState, paint: Colours): readonly string[] {
+function criticalLines(
+  valenceGraph: ValenceGraph,
+  critical: CriticalState,
+  paint: Colours,
+): readonly string[] {
   const { path, processes, steps } = critical;
   const subject = processes.length === 0 ? 'The next step' : `The next step of ${processes.join(' or ')}`;
   const width = Math.max(...steps.map(({ transition }) => transition.label.key.length));
   return [
     paint.bold('Nearest critical state:'),
-    ...runLines(annotated, path),
+    ...runLines(valenceGraph, path),
     '',
     paint.bold(`${subject} determines the outcome:`),
     ...steps.map(
@@ -91,12 +99,12 @@ function criticalLines(annotated: ValenceGraph, critical: CriticalState, paint: 
         `  ${transition.label.key.padEnd(width)}  leads to ${decision ?? 'no decision'}`,
     ),
     '',
-    ...withoutProcessLines(annotated, critical, paint),
+    ...withoutProcessLines(valenceGraph, critical, paint),
   ];
 }
 
 function withoutProcessLines(
-  annotated: ValenceGraph,
+  valenceGraph: ValenceGraph,
   { processes: [process], withoutProcess }: CriticalState,
   paint: Colours,
 ): readonly string[] {
@@ -106,7 +114,7 @@ function withoutProcessLines(
     return [paint.bold(`Without ${process}, the others wait forever: no decision is reachable.`)];
   return [
     paint.bold(`Without ${process}, the others can still decide ${withoutProcess.decisions.join(' or ')}:`),
-    ...pathLines(annotated, withoutProcess.path),
+    ...pathLines(valenceGraph, withoutProcess.path),
   ];
 }
 
@@ -120,24 +128,24 @@ function boundText({ constant, last, stillCritical }: BallotBound, criticalCount
 }
 
 function variantLines(
-  { name, annotated, firstDecision, secondDecision }: Variant,
+  { name, valenceGraph, firstDecision, secondDecision }: Variant,
   { processes: [slow] }: CriticalState,
   paint: Colours,
 ): readonly string[] {
   return [
     paint.bold(`${name} does not wait for ${slow}, and decides after the same steps:`),
-    ...pathLines(annotated, firstDecision),
+    ...pathLines(valenceGraph, firstDecision),
     paint.bold(`But ${slow} was only slow. It resumes, and a second value is decided:`),
-    ...pathLines(annotated, secondDecision, firstDecision.transitions.length),
+    ...pathLines(valenceGraph, secondDecision, firstDecision.transitions.length),
   ];
 }
 
 /** A path from an initial state, preceded by the proposed values. */
-function runLines(annotated: ValenceGraph, path: Path): readonly string[] {
-  const { proposed } = stateValues(annotated.graph, path.start);
+function runLines(valenceGraph: ValenceGraph, path: Path): readonly string[] {
+  const { proposed } = stateValues(valenceGraph.graph, path.start);
   return [
     ...(proposed === undefined ? [] : [`     clients propose ${key(proposed)}`]),
-    ...pathLines(annotated, path),
+    ...pathLines(valenceGraph, path),
   ];
 }
 

@@ -20,11 +20,11 @@ import { InputError, thousands } from '@synod/tla';
 import { specFile } from '@synod/tla/node';
 import { sourcesOf } from '@synod/tlc';
 import { chooseModels } from '../../checker/open/specification.js';
-import { liveCertificate } from '../../checker/open/tlc-export.js';
+import { certifyWithTlc } from '../../checker/open/tlc-export.js';
 import { type Progress, terminalProgress } from '../../terminal/display.js';
 
 export interface CertificateOptions {
-  readonly live?: boolean;
+  readonly tlc?: boolean;
   readonly write?: boolean;
 }
 
@@ -69,16 +69,16 @@ function selectModels(project: Project, names: readonly string[]): readonly Mode
 async function compare(
   project: Project,
   model: Model,
-  { live, write }: CertificateOptions,
+  { tlc, write }: CertificateOptions,
   progress: Progress,
 ): Promise<string | undefined> {
   const { entry, system } = model;
   const report = (activity: string): void => progress(`${entry.name}: ${activity}`);
   // With `--write`, TLC's result is the reference. Otherwise the committed certificate is.
   const expected: GraphCertificate =
-    write === true ? await liveCertificate(project, model, report) : await readCertificate(project, entry);
-  if (live === true && write !== true) {
-    const difference = certificateDifference(expected, await liveCertificate(project, model, report));
+    write === true ? await certifyWithTlc(project, model, report) : await readCertificate(project, entry);
+  if (tlc === true && write !== true) {
+    const difference = certificateDifference(expected, await certifyWithTlc(project, model, report));
     if (difference !== undefined) return `TLC found ${difference}`;
   }
   const { graph } = explore(system, {

@@ -36,16 +36,16 @@ export async function disagreementCommand(
   return same ? 0 : 1;
 }
 
-function pathText(finder: string, path: Path): string {
+function pathText(checkerName: string, path: Path): string {
   return [
-    `${finder} found two chosen values after ${path.steps.length} steps:`,
+    `${checkerName} found two chosen values after ${path.steps.length} steps:`,
     ...path.steps.map(({ label }, index) => `    ${index + 1}. ${label.key}`),
     '  final state:',
     ...stateText(lastState(path)),
   ].join('\n');
 }
 
-/** Two disjoint quorums, which is the only thing that the proof of agreement rules out. */
+/** Two disjoint quorums. This violates the only assumption that the proof of agreement needs. */
 const cfg = `CONSTANTS
     Value = {v1, v2}
     Acceptor = {a1, a2}

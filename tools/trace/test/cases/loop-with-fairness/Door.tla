@@ -1,5 +1,5 @@
 ---- MODULE Door ----
-(* A door that is opened and shut for ever, and through which one can go while it is open. *)
+(* A door that opens and shuts forever. Passing through is enabled only while it is open. *)
 VARIABLE at
 Init == at = "shut"
 Open == at = "shut" /\ at' = "open"

@@ -1,5 +1,5 @@
 ---- MODULE Turns ----
-(* Each has a turn, one after the other, if the first is never the only one who has it. *)
+(* Processes take turns. The model checks liveness under SYMMETRY. *)
 EXTENDS TLC
 CONSTANT People
 VARIABLE turn

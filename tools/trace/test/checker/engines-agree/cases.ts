@@ -1,8 +1,8 @@
 import { linesOfDraft, split } from '../../../../../packages/checker/conformance/test/oracle/draft.js';
 import { type TraceLines, textOf } from '../../../../../packages/checker/conformance/test/oracle/lines.js';
-import type { Material } from '../../../../../packages/checker/conformance/test/oracle/material.js';
 import { mutateTrace } from '../../../../../packages/checker/conformance/test/oracle/mutate.js';
 import { randomTrace } from '../../../../../packages/checker/conformance/test/oracle/random-trace.js';
+import type { SampledSpec } from '../../../../../packages/checker/conformance/test/oracle/sampled-spec.js';
 import { random } from '../../../../../packages/checker/tla/fuzz/random.js';
 
 /** An execution on which all engines must agree. */
@@ -11,7 +11,7 @@ export interface Case {
   readonly seed: number;
   readonly run: number;
   /** The mutations applied to the trace. */
-  readonly damages: readonly string[];
+  readonly mutations: readonly string[];
   /** One trace, or one per process. */
   readonly files: readonly TraceLines[];
 }
@@ -21,17 +21,17 @@ export interface Case {
  *
  * @param hidden the maximum number of hidden actions per trace
  */
-export function cases(material: Material, count: number, seed: number, hidden: number): readonly Case[] {
+export function cases(sampled: SampledSpec, count: number, seed: number, hidden: number): readonly Case[] {
   return Array.from({ length: count }, (_, run) => {
     const rng = random(seed, run);
-    const draft = mutateTrace(randomTrace(material, rng, { hidden }), material, rng);
+    const draft = mutateTrace(randomTrace(sampled, rng, { hidden }), sampled, rng);
     const lines = linesOfDraft(draft);
     const isSplit = draft.order !== 'total' && rng.below(4) === 0;
-    return { seed, run, damages: draft.damages, files: isSplit ? split(lines) : [lines] };
+    return { seed, run, mutations: draft.mutations, files: isSplit ? split(lines) : [lines] };
   });
 }
 
 /** Formats a case for a failure message. */
-export function caseText({ seed, run, damages, files }: Case): string {
-  return `seed ${seed}, run ${run} (${damages.join(', ')}):\n${files.map(textOf).join('\n')}`;
+export function caseText({ seed, run, mutations, files }: Case): string {
+  return `seed ${seed}, run ${run} (${mutations.join(', ')}):\n${files.map(textOf).join('\n')}`;
 }

@@ -61,10 +61,10 @@ describe.each([
 
   beforeAll(async () => {
     spec = await openSubject(model);
-    const examples = cases(spec.material, Math.round(count * share), seed, hidden);
+    const examples = cases(spec.sampled, Math.round(count * share), seed, hidden);
     oracleCases = await Promise.all(
       examples.map(async (example) => {
-        const answer = bruteForce(example.files, spec.material);
+        const answer = bruteForce(example.files, spec.sampled);
         const trace = await parseTrace(example.files, `run ${example.run}`);
         return { example, trace, expected: oracleResult(answer), pairs: answer.visited };
       }),
@@ -83,12 +83,12 @@ describe.each([
   });
 
   it('get the brute-force result from the graph engine', () => {
-    const space = graphSpace(spec.graph, { parameters: true, ...spec.material });
+    const space = graphSpace(spec.graph, { parameters: true, ...spec.sampled });
     expectAgreement(oracleCases, ({ trace }) => searchResult(trace, space, spec.graph));
   });
 
   it('get the same result with partial-order reduction', () => {
-    const space = graphSpace(spec.graph, { parameters: true, ...spec.material });
+    const space = graphSpace(spec.graph, { parameters: true, ...spec.sampled });
     const partial = oracleCases.filter(({ trace }) => trace.header.order !== 'total');
     const sample = smallCases(partial, Math.ceil((slowEngineCases / 2) * share));
     expectAgreement(sample, ({ trace }) => searchResult(trace, space, spec.graph, { patience: 0 }));
@@ -167,12 +167,12 @@ function table(model: string, oracleCases: readonly OracleCase[]): string {
     const withOrder = oracleCases.filter(({ trace }) => trace.header.order === order);
     const bad = withOrder.filter(({ expected }) => !expected.conforms);
     const withSeveralCuts = bad.filter(({ expected }) => expected.maximal.length > 1);
-    const tenths = Array.from({ length: 10 }, (_, tenth) =>
+    const deciles = Array.from({ length: 10 }, (_, decile) =>
       bad.filter(
-        ({ trace, expected }) => Math.floor((10 * expected.matched) / trace.events.length) === tenth,
+        ({ trace, expected }) => Math.floor((10 * expected.matched) / trace.events.length) === decile,
       ),
     );
-    return `${order}: ${withOrder.length} traces, ${bad.length} diverge, ${withSeveralCuts.length} at several cuts; by the part that is matched: ${tenths.map(({ length }) => length).join(' ')}`;
+    return `${order}: ${withOrder.length} traces, ${bad.length} diverge, ${withSeveralCuts.length} at several cuts; by the part that is matched: ${deciles.map(({ length }) => length).join(' ')}`;
   });
   return [model, ...rows].join('\n  ');
 }

@@ -12,7 +12,7 @@ import {
 } from '@synod/conformance/internal';
 import type { StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
-import type { Answer } from '../../../../../packages/checker/conformance/test/oracle/brute-force.js';
+import type { OracleVerdict } from '../../../../../packages/checker/conformance/test/oracle/brute-force.js';
 import { type TraceLines, textOf } from '../../../../../packages/checker/conformance/test/oracle/lines.js';
 
 /** The part of a result on which all engines must agree. Events are numbered from 0 in line order. */
@@ -26,7 +26,7 @@ export interface EngineResult {
   readonly states: readonly string[];
 }
 
-export function oracleResult({ conforms, matched, first, maximal }: Answer): EngineResult {
+export function oracleResult({ conforms, matched, first, maximal }: OracleVerdict): EngineResult {
   const cuts = maximal.map(({ events, states }) => [events.join(' '), states.join(' ')] as const);
   return { conforms, matched, first, ...sorted(cuts) };
 }

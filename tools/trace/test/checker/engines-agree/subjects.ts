@@ -3,13 +3,16 @@ import { openModel, openProject } from '@synod/models/internal';
 import type { StateGraph, TransitionSystem } from '@synod/spec';
 import { parseValue, type TlaValue, toJson } from '@synod/tla';
 import { jobs } from '../../../../../packages/checker/conformance/test/oracle/jobs.js';
-import { type Material, material } from '../../../../../packages/checker/conformance/test/oracle/material.js';
+import {
+  type SampledSpec,
+  sampleSpec,
+} from '../../../../../packages/checker/conformance/test/oracle/sampled-spec.js';
 import { committedExport } from '../../../src/checker/open/tlc-export.js';
 
 /** A specification with the inputs that each engine needs. */
 export interface Subject {
   /** Input for the random trace generator. */
-  readonly material: Material;
+  readonly sampled: SampledSpec;
   readonly graph: StateGraph;
   /** The TypeScript transcription, if there is one. */
   readonly system: TransitionSystem | undefined;
@@ -21,29 +24,29 @@ export interface Subject {
 /** Opens a bundled model with its TLC export, or the test-only specification Jobs. */
 export async function openSubject(name: string): Promise<Subject> {
   if (name === 'Jobs') {
-    const jobsMaterial = jobs();
+    const jobsSpec = jobs();
     return {
-      material: jobsMaterial,
-      graph: jobsMaterial.graph,
+      sampled: jobsSpec,
+      graph: jobsSpec.graph,
       system: undefined,
       folder: import.meta.dirname,
       module: name,
     };
   }
   const project = await openProject(undefined);
-  const entry = project.models.find((one) => one.name === name);
+  const entry = project.models.find((item) => item.name === name);
   if (entry === undefined) throw new Error(`there is no model ${name}`);
   const model = await openModel(project, entry);
   const { system, constants } = model;
   const exported = await committedExport(project, model);
   const { graph } = exported;
   const formals = new Map(
-    system.actions.map((action) => [action.name, action.formals.map((one) => one.name)]),
+    system.actions.map((action) => [action.name, action.formals.map((item) => item.name)]),
   );
-  const json = Object.fromEntries(Object.entries(constants).map(([one, value]) => [one, toJson(value)]));
+  const json = Object.fromEntries(Object.entries(constants).map(([item, value]) => [item, toJson(value)]));
   const operators = operatorsOf(exported);
   return {
-    material: material({ graph, formals, operators, model: name, constants: json }),
+    sampled: sampleSpec({ graph, formals, operators, model: name, constants: json }),
     graph,
     system,
     folder: project.specs,

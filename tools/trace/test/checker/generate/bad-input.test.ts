@@ -16,7 +16,7 @@ const line = ['--graph', 'line.dot', '--cover', 'steps'];
 
 describe('bad input exits with 2 and a one-line error', () => {
   it.each<[string, readonly string[], string | RegExp]>([
-    ['a missing --cover', ['--graph', 'line.dot'], /--cover <what>' not specified/],
+    ['a missing --cover', ['--graph', 'line.dot'], /--cover <kind>' not specified/],
     [
       'an invalid --cover',
       ['--graph', 'line.dot', '--cover', 'paths'],

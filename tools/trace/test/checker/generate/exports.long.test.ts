@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { type Cover, generateBehaviours, openGraph } from '@synod/conformance';
+import { type CoverageCriterion, generateBehaviours, openGraph } from '@synod/conformance';
 import type { StateGraph } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../synod.js';
@@ -36,7 +36,7 @@ const voting = join(root, 'traces/tlc/MCVoting');
 const consensus = join(root, 'traces/tlc/MCConsensus');
 
 describe('generation from TLC exports', () => {
-  it.each<[string, string, Cover, number, number, number]>([
+  it.each<[string, string, CoverageCriterion, number, number, number]>([
     ['MCPaxosTiny', tiny, 'steps', 22_994, 49_896, 3_111],
     ['MCPaxosTiny', tiny, 'states', 3_921, 12_200, 1_028],
     ['MCPaxosTiny', tiny, 'actions', 4, 5, 1],

@@ -24,7 +24,7 @@ export function event(
 
 const onlyLane = (events: readonly EventReport[]): DivergenceReport['lanes'] => [{ events }];
 
-const opening = [
+const firstEvents = [
   event(0, 'Phase1a', ['0']),
   event(1, 'Phase1b', ['a1']),
   event(2, 'Phase1b', ['a2']),
@@ -81,13 +81,13 @@ export const observation: TraceReport = {
   matched: 4,
   divergence: {
     first: wrongVote,
-    lanes: onlyLane([...opening, wrongVote, event(5, 'Phase2b', ['a2'])]),
+    lanes: onlyLane([...firstEvents, wrongVote, event(5, 'Phase2b', ['a2'])]),
     prefixCount: 1,
     prefixes: [
       {
         matched: 4,
         cut: [4],
-        behaviour: opening.map(({ text, index }) => ({ label: text, event: index })),
+        behaviour: firstEvents.map(({ text, index }) => ({ label: text, event: index })),
         states: [afterPhase2a],
         stateCount: 1,
         enabled: enabledAfterPhase2a,
@@ -123,14 +123,14 @@ export const observation: TraceReport = {
     suggestions: [{ type: 'once', step: 'Phase1a(1)', matched: 5, conforms: false }],
     shrunk: {
       shortest: true,
-      events: [...opening, wrongVote],
+      events: [...firstEvents, wrongVote],
       lines: ['{"trace":1,"spec":"Paxos"}', '{"action":"Phase1a","params":["0"]}'],
     },
   },
 };
 
 /** The first line was lost, so ballot 0 has not started and no acceptor can promise. */
-const early = event(0, 'Phase1b', ['a1']);
+const prematurePromise = event(0, 'Phase1b', ['a1']);
 
 export const action: TraceReport = {
   ...base,
@@ -139,8 +139,8 @@ export const action: TraceReport = {
   events: 2,
   matched: 0,
   divergence: {
-    first: early,
-    lanes: onlyLane([early, event(1, 'Phase1b', ['a2'])]),
+    first: prematurePromise,
+    lanes: onlyLane([prematurePromise, event(1, 'Phase1b', ['a2'])]),
     prefixCount: 1,
     prefixes: [
       {
@@ -152,7 +152,7 @@ export const action: TraceReport = {
         enabled: ['Phase1a(0)', 'Phase1a(1)'],
         next: [
           {
-            event: early,
+            event: prematurePromise,
             kind: 'action',
             message: 'Phase1b is not enabled in this state',
             conjuncts: [
@@ -188,7 +188,7 @@ export const parameters: TraceReport = {
   matched: 3,
   divergence: {
     first: otherValue,
-    lanes: onlyLane([...opening.slice(0, 3), otherValue, event(4, 'Phase2b', ['a1'])]),
+    lanes: onlyLane([...firstEvents.slice(0, 3), otherValue, event(4, 'Phase2b', ['a1'])]),
     prefixCount: 1,
     prefixes: [
       {
@@ -229,8 +229,8 @@ export const init: TraceReport = {
   events: 4,
   matched: 0,
   divergence: {
-    first: opening[0] as EventReport,
-    lanes: onlyLane(opening),
+    first: firstEvents[0] as EventReport,
+    lanes: onlyLane(firstEvents),
     prefixCount: 1,
     prefixes: [
       {
@@ -241,7 +241,7 @@ export const init: TraceReport = {
         enabled: [],
         next: [
           {
-            event: opening[0] as EventReport,
+            event: firstEvents[0] as EventReport,
             kind: 'init',
             message: 'no initial state matches the values in "init"',
             conjuncts: [],

@@ -56,7 +56,7 @@ it('evaluates invariants with TLC', slow, async () => {
   ]);
   const reports = await validateWithTlc([...files, broken, '--spec', 'Till.tla', '--invariants']);
   expect(reports.map(({ verdict, reason = '' }) => [verdict, reason])).toEqual([
-    ...invariantCases.map(({ verdict, says: message = '' }): readonly unknown[] => [
+    ...invariantCases.map(({ verdict, reason: message = '' }): readonly unknown[] => [
       verdict,
       expect.stringContaining(message),
     ]),

@@ -15,11 +15,11 @@ interface Case {
   readonly next: string;
   readonly events: readonly object[];
   /** Additional definitions, placed before Next. */
-  readonly with?: string;
+  readonly definitions?: string;
   readonly header?: object;
 }
 
-async function validateCase({ next, events, with: definitions = '', header = {} }: Case): Promise<Run> {
+async function validateCase({ next, events, definitions = '', header = {} }: Case): Promise<Run> {
   const text = `---- MODULE Many ----
 EXTENDS Integers, Sequences
 CONSTANT Keys
@@ -69,7 +69,7 @@ describe('a trace whose parameters range over infinite sets', () => {
     [
       'takes one from a set that depends on another, through definitions',
       {
-        with: 'Far(a, b) == a > 2 /\\ \\E c \\in {b} : Go(a, c)',
+        definitions: 'Far(a, b) == a > 2 /\\ \\E c \\in {b} : Go(a, c)',
         next: '\\E x \\in Nat : \\E y \\in x..(x + 2000000) : Far(x, y)',
         events: [
           { action: 'Go', params: [3, 4] },
@@ -117,7 +117,7 @@ describe('a trace whose parameters range over infinite sets', () => {
       'has a set of functions on model values',
       {
         next: '\\E f \\in [{a} -> 0..2] : Send(f)',
-        with: 'a == CHOOSE k \\in Keys : TRUE',
+        definitions: 'a == CHOOSE k \\in Keys : TRUE',
         events: [{ action: 'Send', state: { sent: { '#set': [{ a: 1 }] } } }],
       },
     ],
@@ -131,7 +131,7 @@ describe('a trace whose parameters range over infinite sets', () => {
     [
       'determines a sequence element, then a value behind a guard',
       {
-        with: `Log(n) == at' = Append(at, n) /\\ UNCHANGED <<sum, store, sent>>\n${third}`,
+        definitions: `Log(n) == at' = Append(at, n) /\\ UNCHANGED <<sum, store, sent>>\n${third}`,
         next: '\\E n \\in Nat : Log(n) \\/ Third(n)',
         events: [
           { action: 'Log', state: { at: [0, 0, 4] } },
@@ -198,7 +198,11 @@ describe('a trace whose parameters range over infinite sets', () => {
     ],
     [
       'a guard that protects the inference of the parameter',
-      { with: third, next: '\\E n \\in Nat : Third(n)', events: [{ action: 'Third', state: { sum: 7 } }] },
+      {
+        definitions: third,
+        next: '\\E n \\in Nat : Third(n)',
+        events: [{ action: 'Third', state: { sum: 7 } }],
+      },
       ['Third does not lead from this state to the logged state'],
     ],
     [
@@ -247,7 +251,7 @@ describe('a trace whose parameters range over infinite sets', () => {
 
 it("a step can be named after any enclosing definition, with that definition's arguments", async () => {
   const testCase = {
-    with: 'Fill(n) == n > 0 /\\ Add(n)\nSpill(n) == Add(-n) /\\ n > 0\nTwice(n) == Fill(2 * n)',
+    definitions: 'Fill(n) == n > 0 /\\ Add(n)\nSpill(n) == Add(-n) /\\ n > 0\nTwice(n) == Fill(2 * n)',
     next: '\\E n \\in 1..3 : Fill(n) \\/ Spill(n) \\/ Twice(n)',
   };
   const events = [

@@ -45,9 +45,9 @@ async function runReconfiguration(): Promise<void> {
 }
 
 async function verdicts(): Promise<readonly string[]> {
-  const { files, uncertain } = traceFiles([traces]);
+  const { files, ambiguousFiles } = traceFiles([traces]);
   const options = { together: true, color: false };
-  const { runs } = await separateReplicatedLogRuns(files, options, uncertain);
+  const { runs } = await separateReplicatedLogRuns(files, options, ambiguousFiles);
   const context = { expired: () => false, progress: terminalProgress() };
   const reports = await validateLogs(() => openProject(root), runs, options, context);
   return reports.map(({ spec, verdict, reason }) =>

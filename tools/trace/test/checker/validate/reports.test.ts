@@ -108,10 +108,10 @@ describe('machine-readable output of one run', () => {
   it('writes an HTML report with trace content escaped', () => {
     const html = read('report.html');
     expect(html).toMatch(/^<!doctype html>\n/);
-    const data = /<script type="application\/json" id="given">(.*)<\/script>/.exec(html)?.[1] ?? '';
+    const data = /<script type="application\/json" id="content">(.*)<\/script>/.exec(html)?.[1] ?? '';
     expect(data).toContain('\\u003cimg src=x onerror=alert(1)>');
-    const { judged } = JSON.parse(data) as PageContent;
-    const lost = judged?.find(({ report }) => report.files.join() === 'lost.ndjson');
+    const { judged: results } = JSON.parse(data) as PageContent;
+    const lost = results?.find(({ report }) => report.files.join() === 'lost.ndjson');
     expect(lost?.report.divergence?.first.line).toBe(7);
     expect(lost?.report.divergence?.suggestions?.[0]?.step).toBe('Phase1a(1)');
     expect(lost?.steps.map(({ text }) => text).slice(0, 2)).toEqual(['Phase1a(0)', 'Phase1b(a1)']);

@@ -16,9 +16,9 @@ describe('a run of the replicated log', () => {
       string,
       string,
     ];
-    const uncertain = new Set([notesPath]);
+    const ambiguousFiles = new Set([notesPath]);
     const options = { color: false };
-    expect(await separateReplicatedLogRuns([logPath, paxosPath], options, uncertain)).toEqual({
+    expect(await separateReplicatedLogRuns([logPath, paxosPath], options, ambiguousFiles)).toEqual({
       runs: [[logPath]],
       files: [paxosPath],
       skipped: [],
@@ -26,14 +26,14 @@ describe('a run of the replicated log', () => {
     const together = await separateReplicatedLogRuns(
       [logPath, notesPath],
       { ...options, together: true },
-      uncertain,
+      ambiguousFiles,
     );
     expect([together.runs, together.files, together.skipped.map(({ file }) => file)]).toEqual([
       [[logPath]],
       [],
       [notesPath],
     ]);
-    const named = await separateReplicatedLogRuns([logPath], { ...options, spec: 'Log.tla' }, uncertain);
+    const named = await separateReplicatedLogRuns([logPath], { ...options, spec: 'Log.tla' }, ambiguousFiles);
     expect(named.runs).toEqual([]);
   });
 });

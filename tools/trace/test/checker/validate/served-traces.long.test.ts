@@ -130,8 +130,8 @@ describe.runIf(process.env['SYNOD_SERVED_TRACES'] === '1')(
         'a promise that is lost on restart',
         {
           file: 'replica/dist/recovery.js',
-          find: 'markChosen(highest);',
-          replace: 'markChosen(highest); state.maxBal = -1;',
+          find: 'markChosen(maxChosen);',
+          replace: 'markChosen(maxChosen); state.maxBal = -1;',
         },
         /traces\/a2\.c1\.000002\.ndjson:1: Start\(a2\)[^]*false: b > maxBal\[a\] .*a2 has lost a promise.*ReplicatedLog\.tla:\d+/,
       ],
@@ -162,7 +162,7 @@ describe.runIf(process.env['SYNOD_SERVED_TRACES'] === '1')(
         },
         /traces\/a\d\.c1\.000001\.ndjson:\d+: Applied\(a\d[^]*SameResults is violated[^]*on a\d, but \d+ on a\d/,
       ],
-    ])('are caught with %s', async (_, patch, report) => {
+    ])('reveal %s', async (_, patch, report) => {
       const store = await tracedStore();
       await Promise.all(ids.map((id) => store.start(id, patch)));
       await store.use();

@@ -119,7 +119,7 @@ describe('running mutants', { timeout: 120_000 }, () => {
     ['a no-op mutant survives', same.id, { type: 'survived' }],
     ['a no-op mutant survives even with a witness', sameWithWitness.id, { type: 'survived' }],
     [
-      'a witness for one that a model shows is stale',
+      'a witness is obsolete if a model kills its mutant',
       strict,
       { type: 'stale', by: { model: 'MCConsensus', kind: 'operator', what: 'Inv' } },
     ],

@@ -50,28 +50,31 @@ export function runLogBatch(plan: LogPlan, seeds: Seeds, protocol?: LogProtocol)
     });
     tally = addTallies(tally, tallyRun(run, faults));
     if (plan.record !== undefined && run.events.length > 0) writeTrace(plan.record, seed, traceText(run));
-    if (checkLogRun(run).failure !== undefined) return { seeds, tally, failed: seed };
+    if (checkLogRun(run).failure !== undefined) return { seeds, tally, failedSeed: seed };
   }
-  return { seeds, tally, failed: undefined };
+  return { seeds, tally, failedSeed: undefined };
 }
 
-function tallyRun({ schedule, events, log, answers }: LogRun, faults: LogTally['faults']): LogTally {
+function tallyRun(
+  { schedule, events, log, answers: responses }: LogRun,
+  faults: LogTally['faults'],
+): LogTally {
   const counts = { Phase1a: 0, Phase1b: 0, Phase2a: 0, Phase2b: 0, Execute: 0, Snapshot: 0, Install: 0 };
-  let highest = -1;
+  let maxBallot = -1;
   for (const { action, params } of events) {
     counts[action] += 1;
-    if (action === 'Phase1a') highest = Math.max(highest, params.b);
+    if (action === 'Phase1a') maxBallot = Math.max(maxBallot, params.b);
   }
   return {
     runs: 1,
     moves: schedule.moves.length,
     events: events.length,
     ballots: counts.Phase1a,
-    highest,
+    highest: maxBallot,
     commands: log.length,
     snapshots: counts.Snapshot,
     installed: counts.Install,
-    answers,
+    answers: responses,
     faults,
   };
 }
@@ -97,32 +100,32 @@ export function checkLogRun({ schedule: { cluster }, events, violations }: LogRu
   const { acceptors } = cluster;
   const quorums = quorumSystem(cluster.quorums, acceptors).smallest();
   const window = newWindow({ acceptors, quorums });
-  let refused: LogRunVerdict['refused'];
+  let rejectedStep: LogRunVerdict['refused'];
   for (const [index, event] of events.entries()) {
     const problem = window.take(event);
     if (problem === undefined) continue;
-    refused = { at: index + 1, event, problem };
+    rejectedStep = { at: index + 1, event, problem };
     break;
   }
   const [violation] = violations;
-  const step = refused === undefined ? undefined : `diverges at ${refused.event.action}`;
-  return { failure: violation?.type ?? step, refused };
+  const step = rejectedStep === undefined ? undefined : `diverges at ${rejectedStep.event.action}`;
+  return { failure: violation?.type ?? step, refused: rejectedStep };
 }
 
 /** Explains why a step is not allowed, in terms of the module's guards and invariants. */
 export function rejectedStepLines({
-  at,
+  at: position,
   event,
   problem,
 }: NonNullable<LogRunVerdict['refused']>): readonly string[] {
   const step = `${event.action}(${Object.values(event.params).join(', ')})`;
-  const prefix = `event ${at} (${event.process}): `;
+  const prefix = `event ${position} (${event.process}): `;
   if (problem.type === 'unjudged')
     return [`${prefix}could not determine whether ${step} is enabled: ${problem.because}`];
   if (problem.type === 'violated')
     return [`${prefix}${step} violates ${problem.invariant} of ReplicatedLog: ${problem.because}`];
   return [
     `${prefix}${step} is not enabled in ReplicatedLog`,
-    ...problem.guards.flatMap(({ guard, because }) => [`  false: ${guard}`, `      ${because}`]),
+    ...problem.guards.flatMap(({ guard, because: reason }) => [`  false: ${guard}`, `      ${reason}`]),
   ];
 }

@@ -49,8 +49,9 @@ export async function simulateLogCommand(
   const openPool = async (): Promise<RunPool<LogTally>> =>
     workers === 1 ? localPool((batch) => runLogBatch(plan, batch, protocol)) : threadPool(plan, workers);
   const simulated = await simulateSeeds(seeds, workers, openPool, emptyLogTally);
-  const { failed } = simulated.outcome;
-  const failure = failed === undefined ? undefined : shrinkAndSave(plan, failed, options.save, protocol);
+  const { failedSeed } = simulated.outcome;
+  const failure =
+    failedSeed === undefined ? undefined : shrinkAndSave(plan, failedSeed, options.save, protocol);
   return printLogResult({ ...simulated, plan, failure }, options, colours(options.color));
 }
 

@@ -42,10 +42,21 @@ function plainText(result: LogSimulationResult, paint: Colours): string {
 }
 
 function tallyText(plan: LogPlan, tally: LogTally): string {
-  const { runs, moves, events, commands, snapshots, installed, ballots, highest, answers, faults } = tally;
+  const {
+    runs,
+    moves,
+    events,
+    commands,
+    snapshots,
+    installed,
+    ballots,
+    highest: maxBallot,
+    answers: responses,
+    faults,
+  } = tally;
   const nodes = `${thousands(runs)}, replicated log with ${plan.cluster.acceptors.length} nodes`;
-  const { executed, unknown, none } = answers;
-  const outcomes = `${thousands(executed)} executed, ${thousands(answers['not-executed'])} not executed`;
+  const { executed, unknown, none } = responses;
+  const outcomes = `${thousands(executed)} executed, ${thousands(responses['not-executed'])} not executed`;
   return tableText([
     ['runs', `${nodes}; faults: ${faultNamesText(plan)}`],
     ['moves', thousands(moves)],
@@ -55,7 +66,7 @@ function tallyText(plan: LogPlan, tally: LogTally): string {
       `${thousands(commands)} commands; ${thousands(snapshots)} snapshots taken, ${thousands(installed)} installed`,
     ],
     ['clients', `${outcomes}, ${thousands(unknown)} unknown, ${thousands(none)} unanswered after a crash`],
-    ['ballots', ballots === 0 ? 'none' : `${thousands(ballots)} started, highest ${thousands(highest)}`],
+    ['ballots', ballots === 0 ? 'none' : `${thousands(ballots)} started, highest ${thousands(maxBallot)}`],
     ['faults', faultCountsText(faults)],
   ]);
 }
@@ -82,10 +93,10 @@ function failureText(shrunk: LogFailure, plan: LogPlan, paint: Colours): string 
 }
 
 function outcomeLines(run: LogRun, paint: Colours): readonly string[] {
-  const { refused } = checkLogRun(run);
+  const { refused: rejectedStep } = checkLogRun(run);
   return [
     ...violationLines(run.violations, paint),
-    ...(refused === undefined ? [] : rejectedStepLines(refused)),
+    ...(rejectedStep === undefined ? [] : rejectedStepLines(rejectedStep)),
   ];
 }
 
@@ -95,11 +106,11 @@ export function printLogReplay(
   run: LogRun,
   options: Pick<SimulateOptions, 'json' | 'color'>,
 ): 0 | 1 {
-  const { failure, refused } = checkLogRun(run);
-  const { log, answers, violations } = run;
+  const { failure, refused: rejectedStep } = checkLogRun(run);
+  const { log, answers: responses, violations } = run;
   return printReplay(schedule, run, options, {
     failure,
-    json: { log, answers, violations, refused },
+    json: { log, answers: responses, violations, refused: rejectedStep },
     lines: (paint) => outcomeLines(run, paint),
     specification: 'ReplicatedLog',
   });
