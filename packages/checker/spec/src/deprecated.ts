@@ -1,8 +1,6 @@
 // Exports of earlier releases, kept for compatibility.
 
 export {
-  /** @deprecated Renamed to `evaluateMemoized`. */
-  evaluateMemoized as answer,
   /** @deprecated Renamed to `PredicateMemoizer`. */
   type PredicateMemoizer as Answering,
   /** @deprecated Renamed to `PurePredicate`. */

@@ -1,12 +1,12 @@
-/** The key of the method through which a state, or part of a state, memoizes predicates. See {@link operator}. */
-export const evaluateMemoized: unique symbol = Symbol('evaluateMemoized');
+/** The key of the method that evaluates a predicate with memoization, on a state or part of a state. See {@link operator}. */
+export const answer: unique symbol = Symbol('answer');
 
 /** A Boolean-valued operator (a predicate). */
 export type PurePredicate = (k: unknown, state: unknown, ...formals: readonly unknown[]) => boolean;
 
 /** A state, or part of a state, that memoizes the results of predicates. */
 export interface PredicateMemoizer {
-  [evaluateMemoized](operator: PurePredicate, k: unknown, formals: readonly unknown[]): boolean;
+  [answer](operator: PurePredicate, k: unknown, formals: readonly unknown[]): boolean;
 }
 
 /**
@@ -20,7 +20,7 @@ export function operator<K, S, A extends [unknown?, unknown?, unknown?]>(
   const predicate = value as PurePredicate;
   // Fixed arity, because allocating a rest array for each call costs more than evaluating many operators.
   const memoized = (k: unknown, s: unknown, x?: unknown, y?: unknown, z?: unknown): boolean => {
-    const lookUp = (s as Partial<PredicateMemoizer>)[evaluateMemoized];
+    const lookUp = (s as Partial<PredicateMemoizer>)[answer];
     return lookUp === undefined
       ? predicate(k, s, x, y, z)
       : lookUp.call(s as PredicateMemoizer, predicate, k, [x, y, z]);

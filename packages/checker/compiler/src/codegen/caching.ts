@@ -58,7 +58,7 @@ export function cachedByParameters(
 
 /** A constant formula needs no cache, because it is evaluated once. */
 function isCacheable({ memo, analysis }: CodeWriter, formula: Formula): boolean {
-  return memo && !analysis.hasEffects(formula) && !analysis.isFixed(formula);
+  return memo && !analysis.hasEffects(formula) && !analysis.isConstant(formula);
 }
 
 /** Computes a formula from the values of its operands, and caches it by them. @param build must use no other names */
@@ -107,7 +107,7 @@ export function cachedLoop<Kind extends Loop>(
   w.locals.set(local, { name: set, mayBeThunk: false });
   const bound = { ...first, set: localUse(local, first.set.span) };
   const loop = { ...formula, ...('bounds' in formula ? { bounds: [bound, ...otherBounds] } : { bound }) };
-  const operands = operandsOf(w, loop)?.filter((name) => name !== set || !w.analysis.isFixed(first.set));
+  const operands = operandsOf(w, loop)?.filter((name) => name !== set || !w.analysis.isConstant(first.set));
   if (operands === undefined || operands.length > maxKeys) return write(w, formula);
   const { now, next } = w.analysis.reads(loop);
   const cache = declareCache(w, operands, now.size + next.size === 0 ? 'set' : 'setUnlessLazy');

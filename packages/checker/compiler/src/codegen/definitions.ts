@@ -157,7 +157,7 @@ function definitionFunction(outer: CodeWriter, definition: Definition): string {
  */
 function writeDefinitionBody(w: CodeWriter, definition: Definition): string {
   const { name, body } = definition;
-  if (!w.analysis.isOnce(definition) || !w.analysis.hasEffects(body)) return w.value(body);
+  if (!w.analysis.isEvaluatedOnce(definition) || !w.analysis.hasEffects(body)) return w.value(body);
   return w.call('withSeed', String(hashOfKey(name)), w.thunk(body));
 }
 
@@ -219,7 +219,7 @@ function mayChange(w: CodeWriter, definition: Definition, { assigned }: LetDefin
 /** Whether to cache a definition's results: they are expensive to recompute, and depend on few values. */
 function shouldCache({ analysis, memo }: CodeWriter, definition: Definition, keyCount: number): boolean {
   const { parameters, body } = definition;
-  if (analysis.isOnce(definition)) return true;
+  if (analysis.isEvaluatedOnce(definition)) return true;
   if (!memo || analysis.hasEffects(body) || keyCount > maxKeys || parameters.some(({ arity }) => arity > 0))
     return false;
   return keyCount === 0 || costOf(body) >= minCachedCost;

@@ -112,7 +112,7 @@ function shouldHoist({ analysis }: CodeWriter, formula: Formula): boolean {
     return false;
   // A definition without parameters has its own cache.
   if (formula.op === 'call' && (formula.arguments.length === 0 || formula.definition.inner)) return false;
-  return analysis.isFixed(formula);
+  return analysis.isConstant(formula);
 }
 
 /** Moves a constant formula to a top-level function that evaluates it once, on first use. */
@@ -246,7 +246,7 @@ function printableCode(w: CodeWriter, formula: Formula): string {
 function writeIn(w: CodeWriter, { span }: Formula<'builtin'>, element: Formula, set: Formula): string {
   const value = w.value(element);
   const isShort = set.op === 'set' && set.elements.length <= 4;
-  if (set.op === 'set' && set.elements.length > 0 && (isShort || !w.analysis.isFixed(set))) {
+  if (set.op === 'set' && set.elements.length > 0 && (isShort || !w.analysis.isConstant(set))) {
     const name = w.temporary(value, 'x');
     return `(${set.elements.map((member) => w.call('equal', name, w.value(member), span)).join(' || ')})`;
   }

@@ -88,7 +88,7 @@ export function writeChecks(w: CodeWriter, formula: Formula, constants: Constant
   if (formula.op === 'builtin') {
     const { name, span } = formula;
     const [left, right] = formula.arguments as [Formula, Formula];
-    if (name === '=>' && w.analysis.isFixed(left, constants))
+    if (name === '=>' && w.analysis.isConstant(left, constants))
       return w.block(`if (${w.boolean(left)})`, () => inner(right));
     if (name === '\\in' && isGrowing(w, left) && right.op === 'builtin' && right.name === 'SUBSET')
       return inner(builtin('\\subseteq', [left, ...right.arguments], span));
@@ -131,7 +131,7 @@ const maxParts = 64;
 /** The code that splits `\A p \in S : P(f[p])` or `f \in [S -> T]`, for a constant S, into a check for each element of S. */
 function perArgumentCode(w: CodeWriter, formula: Formula): string | undefined {
   const [domainCheck, quantified] = expandFunctionType(w, formula) ?? [undefined, formula];
-  if (quantified.op !== 'forall' || !quantified.bounds.every(({ set }) => w.analysis.isFixed(set)))
+  if (quantified.op !== 'forall' || !quantified.bounds.every(({ set }) => w.analysis.isConstant(set)))
     return undefined;
   const [first, ...otherBounds] = splitBounds(quantified.bounds) as [FormulaBound, ...FormulaBound[]];
   const body = otherBounds.length === 0 ? quantified.body : { ...quantified, bounds: otherBounds };
@@ -152,7 +152,7 @@ function expandFunctionType(w: CodeWriter, formula: Formula): readonly [Formula,
   if (formula.op !== 'builtin' || formula.name !== '\\in') return undefined;
   const { span } = formula;
   const [f, type] = formula.arguments as [Formula, Formula];
-  if (f.op !== 'variable' || type.op !== 'functionSet' || !w.analysis.isFixed(type)) return undefined;
+  if (f.op !== 'variable' || type.op !== 'functionSet' || !w.analysis.isConstant(type)) return undefined;
   const argument = newLocal(w.lowering, 'argument');
   const body = builtin(
     '\\in',

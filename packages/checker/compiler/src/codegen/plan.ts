@@ -193,7 +193,7 @@ export function writeLeaves(
   memoCode: ((inner: CodeWriter, plan: Plan, constants: Constants) => string) | undefined,
   constants: Constants = new Set(),
 ): void {
-  const isConstant = (formula: Formula): boolean => w.analysis.isFixed(formula, constants);
+  const isConstant = (formula: Formula): boolean => w.analysis.isConstant(formula, constants);
   if (plan.step === 'either') {
     for (const branch of plan.branches) writeLeaves(w, branch, onState, memoCode, constants);
   } else if (plan.step === 'each' && isConstant(plan.bound.set) && isSmallSet(plan.bound.set)) {

@@ -204,7 +204,7 @@ function namedConjuncts(
   const names = body.items.map((item) => {
     if (item.op !== 'call' || item.arguments.length > 0 || item.enters !== undefined) return undefined;
     const { definition } = item;
-    if (!analysis.isTruth(item) || analysis.isRecursive(definition)) return undefined;
+    if (!analysis.isBoolean(item) || analysis.isRecursive(definition)) return undefined;
     return operators.find(({ name, definition: lower }) => name === definition.name && lower() === definition)
       ?.name;
   });

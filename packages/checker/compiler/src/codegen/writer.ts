@@ -122,7 +122,7 @@ export class CodeWriter {
 
   /** A Boolean expression. It fails at run time if the value is not TRUE or FALSE. */
   boolean(formula: Formula): string {
-    if (this.analysis.isTruth(formula)) return this.value(formula);
+    if (this.analysis.isBoolean(formula)) return this.value(formula);
     // Check each branch separately, because some may be known to be Boolean.
     if (['if', 'case', 'let', 'prime'].includes(formula.op)) return this.write(this, formula, asBoolean);
     return this.call('requireBoolean', this.value(formula), formula.span);
@@ -131,7 +131,7 @@ export class CodeWriter {
   /** An expression for a concrete value, which contains nothing lazy and can be stored in a set, function or state. */
   concrete(formula: Formula): string {
     const text = this.value(formula);
-    const isConcrete = concreteKinds.has(formula.op) || this.analysis.isTruth(formula);
+    const isConcrete = concreteKinds.has(formula.op) || this.analysis.isBoolean(formula);
     return isConcrete ? text : this.call('concrete', text, formula.span);
   }
 

@@ -59,23 +59,23 @@ export class StaticAnalysis {
   }
 
   /** Whether a formula is constant (it reads no variable and has no side effects), given that the names in `constants` are. */
-  isFixed(formula: Formula, constants: ReadonlySet<Name> = none as ReadonlySet<Name>): boolean {
+  isConstant(formula: Formula, constants: ReadonlySet<Name> = none as ReadonlySet<Name>): boolean {
     return [...this.#dependencies(formula)].every((dependency) =>
       typeof dependency === 'string' ? !/^[xp]|^effects/.test(dependency) : constants.has(dependency),
     );
   }
 
   /** Type inference: whether a formula is statically known to have a Boolean value. */
-  isTruth(formula: Formula): boolean {
+  isBoolean(formula: Formula): boolean {
     if (formula.op === 'constant') return typeof formula.value === 'boolean';
     if (formula.op === 'builtin') return operations.get(formula.name)?.isBoolean === true;
-    if (formula.op === 'if') return this.isTruth(formula.consequent) && this.isTruth(formula.alternative);
-    if (formula.op === 'let') return this.isTruth(formula.body);
-    if (formula.op === 'prime') return this.isTruth(formula.of);
+    if (formula.op === 'if') return this.isBoolean(formula.consequent) && this.isBoolean(formula.alternative);
+    if (formula.op === 'let') return this.isBoolean(formula.body);
+    if (formula.op === 'prime') return this.isBoolean(formula.of);
     if (formula.op !== 'call') return booleanKinds.has(formula.op);
     const { definition } = formula;
     // A recursive call counts as unknown.
-    return getOrCompute(this.#booleans, definition, () => this.isTruth(definition.body), false);
+    return getOrCompute(this.#booleans, definition, () => this.isBoolean(definition.body), false);
   }
 
   /** Whether it contains a temporal operator, directly or through definitions. */
@@ -84,12 +84,32 @@ export class StaticAnalysis {
   }
 
   /** Whether a definition is a constant that is evaluated only once, as it is in TLC. */
-  isOnce(definition: Definition): boolean {
+  isEvaluatedOnce(definition: Definition): boolean {
     const dependencies = this.#definitionDependencies(definition);
     if (definition.parameters.length > 0 || definition.inner) return false;
     return ![...dependencies].some(
       (dependency) => typeof dependency === 'string' && /^[xp]|^tlcGet/.test(dependency),
     );
+  }
+
+  /** @deprecated Use `isConstant`. */
+  isFixed(formula: Formula, constants?: ReadonlySet<Name>): boolean {
+    return this.isConstant(formula, constants);
+  }
+
+  /** @deprecated Use `isBoolean`. */
+  isTruth(formula: Formula): boolean {
+    return this.isBoolean(formula);
+  }
+
+  /** @deprecated Use `isEvaluatedOnce`. */
+  isOnce(definition: Definition): boolean {
+    return this.isEvaluatedOnce(definition);
+  }
+
+  /** @deprecated Use `strictDependencies`. */
+  surely(formula: Formula): Dependencies {
+    return this.strictDependencies(formula);
   }
 
   #dependencies(formula: Formula): Dependencies {
@@ -165,7 +185,7 @@ export class StaticAnalysis {
     const { inner, parameters } = definition;
     const dependencies = new Set(this.#definitionDependencies(definition));
     const fromArguments = new Set<Name | string>();
-    if (this.isOnce(definition)) dependencies.delete('effects');
+    if (this.isEvaluatedOnce(definition)) dependencies.delete('effects');
     for (const [index, parameter] of parameters.entries()) {
       dependencies.delete(parameter);
       const operand = dependenciesOf(operands[index] as Formula);
@@ -221,7 +241,7 @@ export class StaticAnalysis {
    * Strictness analysis: the names and variables (`x3`, `p3`) that a formula always evaluates. An argument or
    * LET definition among them can be evaluated eagerly, although it is passed by name.
    */
-  surely(formula: Formula): Dependencies {
+  strictDependencies(formula: Formula): Dependencies {
     // A recursive call adds nothing.
     return getOrCompute(this.#strict, formula, () => this.#computeStrict(formula), none);
   }
@@ -235,13 +255,13 @@ export class StaticAnalysis {
     return (
       !dependencies.has('effects') &&
       !dependencies.has('asserts') &&
-      this.surely(definition.body).has(parameter)
+      this.strictDependencies(definition.body).has(parameter)
     );
   }
 
   #computeStrict(formula: Formula): Dependencies {
     const strictIn = (parts: readonly Formula[]): (Name | string)[] =>
-      parts.flatMap((part) => [...this.surely(part)]);
+      parts.flatMap((part) => [...this.strictDependencies(part)]);
     const names = new Set(strictIn(strictOperands(formula)));
     switch (formula.op) {
       case 'variable':
@@ -255,13 +275,13 @@ export class StaticAnalysis {
         return new Set([...(formula.op === 'prime' ? [] : names), ...toNextState(variables)]);
       }
       case 'if': {
-        const inAlternative = this.surely(formula.alternative);
+        const inAlternative = this.strictDependencies(formula.alternative);
         const inBothBranches = strictIn([formula.consequent]).filter((name) => inAlternative.has(name));
         return new Set([...names, ...inBothBranches]);
       }
       case 'call': {
         const { definition, arguments: operands } = formula;
-        const inner = this.surely(definition.body);
+        const inner = this.strictDependencies(definition.body);
         const strict = operands.filter((_, index) => inner.has(definition.parameters[index] as Local));
         return new Set([definition, ...inner, ...strictIn(strict)]);
       }

@@ -91,7 +91,7 @@ function unavoidableGet(
     if (formula.op === 'let') return find(formula.body, holds);
     if (formula.op !== 'call') return strictOperands(formula).flatMap((part) => find(part, false));
     const { definition } = formula;
-    const evaluated = analysis.surely(definition.body);
+    const evaluated = analysis.strictDependencies(definition.body);
     const inArguments = definition.parameters.flatMap((parameter, index) =>
       evaluated.has(parameter) ? find(formula.arguments[index] as Formula, false) : [],
     );

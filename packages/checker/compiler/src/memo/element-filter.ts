@@ -19,7 +19,7 @@ const not = (formula: Formula): Formula => builtin('~', [formula], formula.span)
 /** A filter that is TRUE only if `formula` evaluates to `value`. */
 export function evaluatesTo(formula: Formula, value: boolean, scope: StaticScope): Formula {
   const { span } = formula;
-  const isStatic = (part: Formula): boolean => scope.analysis.isFixed(part, scope.names);
+  const isStatic = (part: Formula): boolean => scope.analysis.isConstant(part, scope.names);
   const inner = (part: Formula): Formula => evaluatesTo(part, value, scope);
   if (isStatic(formula)) return value ? formula : not(formula);
   if (formula.op === 'and' || formula.op === 'or') {

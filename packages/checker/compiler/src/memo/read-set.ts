@@ -175,7 +175,7 @@ class ReadSetBuilder implements SymbolicReadSet {
   }
 
   #isConstant(formula: Formula): boolean {
-    return this.#context.lowering.facts.isFixed(formula, this.#constants);
+    return this.#context.lowering.facts.isConstant(formula, this.#constants);
   }
 
   /** An element of an element of a constant set ranges over the UNION of that set. */

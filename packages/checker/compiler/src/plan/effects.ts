@@ -48,7 +48,7 @@ export function createEffectAnalysis(lowering: Lowering, primed: boolean): (form
       case 'operator':
         return branching;
       case 'call':
-        if (analysis.isOnce(formula.definition)) return noEffects;
+        if (analysis.isEvaluatedOnce(formula.definition)) return noEffects;
         // A recursive call adds nothing.
         return getOrCompute(cache, formula.definition, () => visit(formula.definition.body), noEffects);
       case 'unchanged':

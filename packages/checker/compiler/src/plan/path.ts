@@ -120,7 +120,7 @@ export function withReads<const Terms extends readonly Formula[]>(
   const { lowering, variables, primed, inEnabled } = planner;
   const nameOf = (index: number): string => `${variables[index]}${primed ? "'" : ''}`;
   const isRead = (index: number): boolean =>
-    terms.some((term) => lowering.facts.surely(term).has(`${primed ? 'p' : 'x'}${index}`));
+    terms.some((term) => lowering.facts.strictDependencies(term).has(`${primed ? 'p' : 'x'}${index}`));
   const fail = (missing: readonly number[]): Plan => {
     const names = missing.map(nameOf).join(', ');
     if (!inEnabled && !missing.some((index) => isRead(index) || path.flags.has(index))) {

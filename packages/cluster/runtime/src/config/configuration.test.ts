@@ -68,11 +68,22 @@ describe('parseConfiguration', () => {
       { learning: { type: 'distinguished', learner: 'a9' } },
       'a9 is configured to receive votes, but is not a learner.',
     ],
-    [{ timing: { backoff: { least: 5, most: 1 } } }, 'timing.backoff: "least" must not exceed "most".'],
+    [{ timing: { backoff: { min: 5, max: 1 } } }, 'timing.backoff: expected "min" and "max", where'],
+    [{ timing: { backoff: { least: 5, most: 1 } } }, '"min" does not exceed "max".'],
+    [{ timing: { backoff: { min: 5 } } }, 'timing.backoff: expected "min" and "max"'],
+    [{ timing: { backoff: { min: 5, max: 9, most: 7 } } }, 'timing.backoff: expected "min" and "max"'],
+    [{ timing: { backoff: { min: 5, maximum: 9 } } }, 'maximum'],
   ])('rejects %j with a one-line message that names the file', (change, problem) => {
     expect(() => parse(change)).toThrow('invalid configuration in synod.json: ');
     expect(() => parse(change)).toThrow(problem);
     expect(() => parse(change)).not.toThrow('\n');
+  });
+
+  it.each([
+    { min: 5, max: 9 },
+    { least: 5, most: 9 },
+  ])('accepts the backoff %j', (backoff) => {
+    expect(parse({ timing: { backoff } }).cluster.timing.backoff).toEqual({ least: 5, most: 9 });
   });
 
   it('rejects invalid JSON and a missing file', () => {

@@ -125,13 +125,21 @@ const learning = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('set'), learners: z.array(nodeId) }),
 ]);
 
+/** `least` and `most` are the deprecated names of `min` and `max`. */
+const backoff = z
+  .partialRecord(z.enum(['min', 'max', 'least', 'most']), milliseconds)
+  .transform((fields, context) => {
+    const { min = fields.least, max = fields.most } = fields;
+    if (min !== undefined && max !== undefined && Object.keys(fields).length === 2 && min <= max)
+      return { least: min, most: max };
+    context.addIssue('expected "min" and "max", where "min" does not exceed "max"');
+    return z.NEVER;
+  });
+
 const timing = z.strictObject({
   retry: milliseconds.optional(),
   tries: z.int().min(1).max(1000).optional(),
-  backoff: z
-    .strictObject({ least: milliseconds, most: milliseconds })
-    .refine(({ least, most }) => least <= most, '"least" must not exceed "most"')
-    .optional(),
+  backoff: backoff.optional(),
 });
 
 const path = z.string().min(1, 'must not be empty');

@@ -1,4 +1,4 @@
-import { evaluateMemoized, type PredicateMemoizer, type PurePredicate } from '@synod/spec';
+import { answer, type PredicateMemoizer, type PurePredicate } from '@synod/spec';
 import { key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import type { Component, StateRead, Variable } from './state-read.js';
 
@@ -41,7 +41,7 @@ export function createReadTracker<S>(
       this.#stateId = stateId;
     }
 
-    [evaluateMemoized](operator: PurePredicate, constants: unknown, args: readonly unknown[]): boolean {
+    [answer](operator: PurePredicate, constants: unknown, args: readonly unknown[]): boolean {
       const truthValues = lookUp(operator, constants, args);
       if (truthValues === undefined) return operator(constants, this, ...args);
       recorder.record(truthValues.read);
@@ -184,7 +184,7 @@ class TrackedSet {
     return this.actual;
   }
 
-  [evaluateMemoized](operator: PurePredicate, constants: unknown, args: readonly unknown[]): boolean {
+  [answer](operator: PurePredicate, constants: unknown, args: readonly unknown[]): boolean {
     const read = this.component.operatorRead(operator, constants, args);
     if (read !== undefined) this.listener.record(read);
     return operator(constants, read === undefined ? this.readAll() : this.actual, ...args);
