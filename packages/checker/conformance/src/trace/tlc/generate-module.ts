@@ -58,7 +58,7 @@ export interface TraceModule {
 
 /**
  * Generates a module that makes TLC validate all traces in one run. For each cut that a trace reaches and each possible
- * state directly after it, the module prints a line for {@link parseReachedCut}.
+ * state directly after it, the module prints a line for `parseReachedCut`.
  *
  * @param invariants if given, it also prints the indices of those violated on the path to the state, under
  * `violatedTag`
