@@ -14,7 +14,7 @@ import { isTranscribed, type Transcription, transcriptionOf } from './transcript
 /** A transcribed specification, and the URL of the JavaScript module that exports it. */
 type TranscriptionSource = Pick<Transcription, 'specification' | 'url'>;
 
-/** A transcription instantiated with the constants of a model: the TypeScript side of a comparison. */
+/** A transcription instantiated with the constants of a model: the TypeScript side of a comparison with TLC. */
 export interface Model {
   readonly entry: ModelEntry;
   readonly constants: Constants;
@@ -88,7 +88,7 @@ function formatConstants(constants: Constants): { readonly [name: string]: strin
   return Object.fromEntries(Object.entries(constants).map(([name, value]) => [name, key(value)]));
 }
 
-/** The constants of a model. @throws InputError if the cfg file substitutes an operator for one */
+/** The constants of a model. @throws InputError if the cfg file overrides a constant with an operator */
 export function constantsOf({ constants, substitutions }: Config): Constants {
   const [first] = substitutions;
   if (first !== undefined) {

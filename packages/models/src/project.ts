@@ -15,11 +15,11 @@ export interface ModelEntry {
   readonly distinct: number;
   readonly generated: number;
   readonly depth: number;
-  /** Whether its TLC export is committed in `traces/tlc`. */
+  /** Whether the model's state graph, as exported by TLC, is committed in `traces/tlc`. */
   readonly committed: boolean;
-  /** Whether the model is explore-only: it is too large for an export or a certificate. */
+  /** Whether the model is explore-only: it is too large for a TLC export or a certificate. */
   readonly explored: boolean;
-  /** Whether `synod check` skips the model unless it is named, because its module is not part of the transcribed Paxos. */
+  /** Whether `synod check` skips the model unless it is requested by name, because its module is not part of the transcribed Paxos. */
   readonly byName: boolean;
 }
 

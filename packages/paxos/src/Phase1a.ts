@@ -4,7 +4,7 @@ import type { Ballot } from '@synod/voting';
 import { Send } from './Send.js';
 import type { State } from './state.js';
 
-/** The leader of ballot b starts it (prepare). @spec Paxos!Phase1a */
+/** The leader starts ballot b (prepare). @spec Paxos!Phase1a */
 export function* Phase1a(s: State, b: Ballot): Iterable<State> {
   yield {
     msgs: Send(s, { type: '1a', bal: b }),                                  // /\ Send([type |-> "1a", bal |-> b])

@@ -117,7 +117,7 @@ export async function validateLogs(
   return allConform ? [...reports, ...reconfigurationReports(configurations)] : reports;
 }
 
-/** The common header of the files, which must also agree on the configuration number. */
+/** Returns the files' common header. All files must have the same configuration number. */
 function commonHeader(traces: readonly TraceFile[]): { readonly header: TraceHeader } {
   const [first, ...otherTraces] = traces as readonly [TraceFile, ...TraceFile[]];
   const { header } =

@@ -3,18 +3,18 @@ import { join } from 'node:path';
 import { InputError } from '@synod/tla';
 import type { Project } from '../project.js';
 
-/** An algorithm of the study: an entry of `specs/study/study.json`. */
+/** An entry of the comparative study of consensus algorithms, `specs/study/study.json`. */
 export interface Algorithm {
-  /** Its model in `specs/study`. */
+  /** The name of the algorithm's model in `specs/study`. */
   readonly model: string;
   readonly title: string;
-  /** The standalone title, for use outside the table if `title` continues the previous row's. */
+  /** The full title, for use outside the results table, where `title` may be abbreviated ("… with four voters"). */
   readonly alone?: string;
   /** The name of the `synod story` that narrates its counterexample. */
   readonly story?: string;
-  /** The model of the algorithm that fixes this one's flaw, but has another. */
+  /** The model of a follow-up algorithm that fixes this algorithm's flaw but has a different flaw. */
   readonly repaired?: string;
-  /** Whether its Spec has fairness for each action as a whole (the default), or for each instance of an action. */
+  /** Whether its Spec has fairness per action (`actions`, the default) or per action instance (`steps`). */
   readonly fair?: 'actions' | 'steps';
   /** The action that starts a ballot. `CalmSpec` assumes a stable leader: eventually only `Leader` takes this action. */
   readonly calm?: string;
@@ -24,7 +24,7 @@ export interface Algorithm {
   readonly file: string;
 }
 
-/** A model whose cfg file has a violated invariant. A story narrates the counterexample. */
+/** A model that violates an invariant in its cfg file. `synod story` narrates the counterexample. */
 export interface StoryModel {
   readonly story: string;
   readonly title: string;
@@ -32,7 +32,7 @@ export interface StoryModel {
   readonly model: string;
 }
 
-/** Reads the models outside the study that have a story. */
+/** Reads the models that `synod story` narrates but that are not algorithms of the study. */
 export async function readStoryModels(project: Project): Promise<readonly StoryModel[]> {
   return (await readStudy(project)).models ?? [];
 }

@@ -5,8 +5,9 @@ import { key, TlaSet } from '@synod/tla';
 import type { Algorithm } from './algorithms.js';
 
 /**
- * The properties checked for each algorithm. The first four are defined in `Study.tla`, where the third and fourth are
- * termination without crashes and with one crash. The last, that a decision always stays reachable, cannot be expressed in TLA+.
+ * The properties checked for each algorithm. `DecidesWhenNobodyFails` is termination without crashes, and
+ * `DecidesAlthoughOneFails` is termination with one crash. `AlwaysPossible` means that a decision always stays reachable.
+ * It cannot be expressed in TLA+; the other properties are defined in `Study.tla`.
  */
 export const algorithmProperties = [
   'Agreement',
@@ -89,7 +90,7 @@ function withoutCrashes(graph: StateGraph): StepFilter {
 
 /**
  * The step filters under which a decision must stay reachable. If the module has a Crash action, further crashes are
- * excluded. Otherwise a crash is modelled as a process that takes part in no step, with one filter per process.
+ * excluded. Otherwise a crash is modelled as a process that stops taking steps, with one filter per process.
  */
 function crashFilters({ spec }: OpenedEngine, graph: StateGraph): readonly StepFilter[] {
   if (graph.labels.some(isCrash)) return [withoutCrashes(graph)];

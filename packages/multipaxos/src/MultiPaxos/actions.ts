@@ -22,7 +22,7 @@ export function Send<M extends TlaValue>(state: { readonly msgs: TlaSet<M> }, m:
   return including(state.msgs, m);                                          // msgs' = msgs \cup {m}
 }
 
-/** The leader of ballot b starts it, for all slots. @spec MultiPaxos!Phase1a */
+/** The leader starts ballot b for all slots (prepare). @spec MultiPaxos!Phase1a */
 export function* Phase1a(state: State, b: Ballot): Iterable<State> {
   yield {
     msgs: Send(state, { type: '1a', bal: b }),                              // /\ Send([type |-> "1a", bal |-> b])
@@ -42,7 +42,7 @@ export function* Phase1b(state: State, a: Acceptor, b: Ballot): Iterable<State> 
   };
 }
 
-/** The leader of b proposes v for slot s, which a quorum shows to be safe. @spec MultiPaxos!Phase2a */
+/** The leader of b proposes v for slot s, if a quorum's promises show that v is safe. @spec MultiPaxos!Phase2a */
 export function* Phase2a(k: Constants, state: State, b: Ballot, s: Slot, v: Command): Iterable<State> {
   if (Named(k, state, b, s)) return;                                        // /\ ~ Named(b, s)
   if (!exists(k.Quorum, (Q) =>                                              // /\ \E Q \in Quorum :

@@ -4,7 +4,7 @@ import { forAll, range } from '@synod/tla';
 import { assumeVoting, type Constants as VotingConstants } from '@synod/voting';
 import type { Constants } from './state.js';
 
-/** The shapes of the constants. */
+/** The expected type of each constant. */
 export const shapes: { readonly [name in keyof Constants]: Shape } = {
   Command: setOf(scalar),
   Acceptor: setOf(scalar),
@@ -32,7 +32,7 @@ export function assumeSlots(module: string, k: Constants): void {
   assume(module, 'SlotAssumption', SlotAssumption(k), 'Slot must be 1..n for some n, without gaps');
 }
 
-/** Converts the constants to Voting's, with the commands as its values. */
+/** Maps the constants to those of Voting: `Value <- Command`. */
 export function ofVoting({ Command: Value, Acceptor, Quorum, Ballot }: Constants): VotingConstants {
   return { Value, Acceptor, Quorum, Ballot };
 }

@@ -31,7 +31,7 @@ export function Ready(k: Constants, state: Voted): TlaSet<Slot> {
     Chosen(k, state, t).size !== 0));                                       //    Chosen(t) # {}}
 }
 
-/** The chosen log, which implements the variable of Log. @spec MultiPaxos!log */
+/** The chosen log, which implements the variable `log` of module Log. @spec MultiPaxos!log */
 export function log(k: Constants, state: Voted): readonly Command[] {
   return Ready(k, state).elements.map((s) =>                                // [s \in Ready |->
     Chosen(k, state, s).elements[0] as Command);                            //    CHOOSE v \in Command : v \in Chosen(s)]

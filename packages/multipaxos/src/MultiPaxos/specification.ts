@@ -21,8 +21,8 @@ const bQ = { b: 'Ballot', Q: 'Quorum' };
 const bs = { b: 'Ballot', s: 'Slot' };
 
 /**
- * The MultiPaxos module as an executable specification. It refines Voting in each slot, and Log. Only Voting's steps
- * are checked here, because its operators are checked in its own models.
+ * The MultiPaxos module as an executable specification. It refines Log and, in each slot, Voting. Only step
+ * refinement is checked here, because Voting's operators are checked in Voting's own models.
  */
 export const MultiPaxos: Specification<Constants, State, MultiPaxosVocabulary> = {
   name: 'MultiPaxos',

@@ -71,10 +71,10 @@ export type State = {
   readonly msgs: TlaSet<Message>;
 };
 
-/** The part of a state that operators on messages read. In ReplicatedLog, the messages include snapshots. */
+/** A state restricted to the sent messages, for operators that read only `msgs`. In ReplicatedLog, the messages include snapshots. */
 export type Sent = { readonly msgs: TlaSet<Message | { readonly type: 'snapshot' }> };
 
-/** The part of a state that the mapping to Voting reads. */
+/** A state restricted to the variables that the refinement mapping to Voting reads. */
 export type Voted = Sent & Pick<State, 'maxBal'>;
 
 /** A Boolean-valued operator. */

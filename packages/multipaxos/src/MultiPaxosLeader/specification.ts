@@ -45,7 +45,7 @@ export const MultiPaxosLeader: Specification<Constants, State, MultiPaxosVocabul
   Next: LeaderNext,
   actions: {
     ...MultiPaxos.actions,
-    // TLC labels the steps of Propose with the action after its guards, Phase2a.
+    // TLC labels Propose steps as Phase2a, the action that Propose applies after its guards.
     Phase2a: {
       definition: 'Propose',
       formals: { b: 'Ballot', s: 'Slot', v: 'Command' },

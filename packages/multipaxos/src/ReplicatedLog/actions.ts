@@ -19,7 +19,7 @@ export function* Init(k: Constants): Iterable<State> {
   };
 }
 
-/** The leader of ballot b starts it, for all slots. @spec ReplicatedLog!Phase1a */
+/** The leader starts ballot b for all slots (prepare). @spec ReplicatedLog!Phase1a */
 export function* Phase1a(state: State, b: Ballot): Iterable<State> {
   yield {
     msgs: Send(state, { type: '1a', bal: b }),                              // /\ Send([type |-> "1a", bal |-> b])
@@ -27,7 +27,7 @@ export function* Phase1a(state: State, b: Ballot): Iterable<State> {
   };
 }
 
-/** Acceptor a promises, and reports its last votes and how far it has compacted. @spec ReplicatedLog!Phase1b */
+/** Acceptor a promises, and reports its last votes and its last compacted slot. @spec ReplicatedLog!Phase1b */
 export function* Phase1b(state: State, a: Acceptor, b: Ballot): Iterable<State> {
   if (!state.msgs.has({ type: '1a', bal: b })) return;                      // /\ [type |-> "1a", bal |-> b] \in msgs
   if (!(b > at(state.maxBal, a))) return;                                   // /\ b > maxBal[a]

@@ -11,7 +11,7 @@ import type { Constants } from './state.js';
 export function constants(assignment: Assignment): Constants {
   const k = readConstants('ReplicatedLog', { ...shapes, Noop: scalar }, assignment) as Constants;
   assumeSlots('ReplicatedLog', k);
-  const advice = 'Noop must be in Command, and None must not';
+  const advice = 'Noop must be in Command, and None must not be';
   assume('ReplicatedLog', 'CommandAssumption', CommandAssumption(k), advice);
   return k;
 }

@@ -12,14 +12,14 @@ export const ExecutedChosen: Predicate = operator((k, state) => {
       Chosen(k, state, s).has(at(at(state.done, a), s))));                  //       done[a][s] \in Chosen(s)
 });
 
-/** @spec ReplicatedLog!ForgottenChosen */
+/** Every compacted slot has a chosen command. @spec ReplicatedLog!ForgottenChosen */
 export const ForgottenChosen: Predicate = operator((k, state) => {
   return forAll(k.Acceptor, (a) => forAll(                                  // \A a \in Acceptor :
     range(1, at(state.base, a)) as Iterable<Slot>, (s) =>                   //    \A s \in 1..base[a] :
       Chosen(k, state, s).size !== 0));                                     //       Chosen(s) # {}
 });
 
-/** @spec ReplicatedLog!ForgottenExecuted */
+/** A replica compacts only slots that it has executed. @spec ReplicatedLog!ForgottenExecuted */
 export const ForgottenExecuted: Predicate = operator((k, state) => {
   return forAll(k.Acceptor, (a) => at(state.base, a) <= at(state.done, a).length); // \A a \in Acceptor : base[a] <= Len(done[a])
 });

@@ -33,8 +33,8 @@ const bQs = { b: 'Ballot', Q: 'Quorum', s: 'Slot' };
 const logConstants = (k: Constants): object => ({ Command: k.Command, MaxLen: LastSlot(k) });
 
 /**
- * The ReplicatedLog module as an executable specification. It refines Voting in each slot, Log (both as chosen and as
- * executed), and MultiPaxos.
+ * The ReplicatedLog module as an executable specification. It refines Voting in each slot, Log (through both the chosen
+ * log and the executed log), and MultiPaxos.
  */
 export const ReplicatedLog: Specification<Constants, State, ReplicatedLogVocabulary> = {
   name: 'ReplicatedLog',

@@ -4,7 +4,7 @@ import { forAll, isFunctionOn } from '@synod/tla';
 import { type Command, isMessage as isPaxosMessage, isVote } from '../MultiPaxos/index.js';
 import type { Constants, Message, Predicate } from './state.js';
 
-/** `list \in Prefix`: a sequence of commands that fits in the slots. @spec ReplicatedLog!Prefix */
+/** `list \in Prefix`: a sequence of commands with at most one command per slot. @spec ReplicatedLog!Prefix */
 export function isPrefix(k: Constants, list: readonly Command[]): boolean {
   return forAll(list, (v) => k.Command.has(v))                              // UNION {[1..n -> Command] :
     && (list.length === 0 || k.Slot.has(list.length));                      //    n \in {0} \cup Slot}

@@ -21,8 +21,8 @@ import {
 
 /**
  * A validator for traces that start from checkpoints or have gaps. A checkpoint bounds the steps that are missing. An
- * event is rejected unless steps within these bounds could have enabled it, and above `trustedThrough` no vote is
- * missing.
+ * event that the recorded steps do not enable is rejected, unless missing steps within these bounds could have enabled
+ * it. No vote is missing in the slots above `trustedThrough`.
  */
 export interface CheckpointWindow extends Window {
   /** Checks that an acceptor has not lost a recorded promise, vote or snapshot. */
@@ -37,11 +37,11 @@ export interface CheckpointWindow extends Window {
   trust(a: string, checkpoint: AcceptorCheckpoint): Problem | undefined;
   /** Replaces an acceptor's state with a trusted checkpoint. */
   restore(a: string, checkpoint: AcceptorCheckpoint): void;
-  /** While an acceptor is absent, it may have taken any step. */
+  /** While an acceptor is absent (its trace is unavailable), it may have taken any step. */
   setAbsent(a: string, isAbsent: boolean): void;
   /** `Leads(b)` and `CaughtUp(b)` of Reads.tla, for a leader that has executed `done` slots. */
   leaderStatus(b: number, done: number): 'not-leading' | 'behind' | 'caught-up' | 'unknown';
-  /** Whether `v` is chosen for a slot even without these votes. */
+  /** Whether `v` is chosen for a slot even if `votes` are not counted. */
   isChosenWithout(
     s: number,
     v: string,

@@ -1,17 +1,17 @@
-/** The stop command that ended a configuration, as one of its members executed it. */
+/** The stop command that ended a configuration, as executed by one of its members. */
 export interface LogEnd {
-  /** The number of commands up to the stop, counted across all configurations. */
+  /** The number of commands up to the stop command, counted across all configurations. */
   readonly index: number;
   /** The number of the next configuration. `members` lists its members. */
   readonly number: number;
   readonly members: readonly string[];
 }
 
-/** The start of the next configuration, as one of its members recorded it. */
+/** The start of the next configuration, as recorded by one of its members. */
 export interface LogStart {
   readonly number: number;
   readonly members: readonly string[];
-  /** The number of commands before this configuration. Absent for a member that did not execute the stop. */
+  /** The number of commands before this configuration. Absent for a member that did not execute the stop command. */
   readonly before?: number;
 }
 
@@ -25,7 +25,7 @@ export interface BoundaryViolation {
  * Checks a configuration boundary: the new configuration must start from the state at which the previous one stopped.
  * No single trace can show this, because each configuration is a separate run of ReplicatedLog.tla.
  *
- * @param ends the stop as executed by members of the previous configuration; there must be at least one
+ * @param ends the stop command as executed by members of the previous configuration; there must be at least one
  * @param starts the start of the new configuration, from each of its traces
  * @returns the violated property, or undefined
  */

@@ -12,7 +12,7 @@ type Formals = typeof actions;
 
 /** The parameters of Phase2a: ballot `b` proposes command `v` for slot `s`. */
 export type Proposal = { readonly b: number; readonly s: number; readonly v: string };
-/** The parameters of Phase2b. Those of every other action are a subset. */
+/** The parameters of Phase2b. The parameters of every other action are a subset of these. */
 export type SlotVote = Proposal & { readonly a: string };
 
 /** An action of ReplicatedLog.tla with all its parameters, named as in the module. */
@@ -48,7 +48,7 @@ export interface LogConstants {
   readonly quorums: readonly (readonly string[])[];
   /** The name of the no-op command. Default: `noop`. */
   readonly noop?: string;
-  /** The acceptor that leads a ballot. Without it, any acceptor may. */
+  /** Returns the leader of a ballot. If omitted, any acceptor may lead any ballot. */
   readonly leaderOf?: (ballot: number) => string | undefined;
 }
 
@@ -60,7 +60,7 @@ export interface AcceptorCheckpoint {
   readonly done: number;
   /** Its last vote for each slot above `done`. */
   readonly votes: readonly Proposal[];
-  /** Its last proposal, if it has been the leader since it started. */
+  /** Its last proposal, if it has been a leader since its process last started. */
   readonly proposed?: { readonly bal: number; readonly slot: number } | undefined;
 }
 

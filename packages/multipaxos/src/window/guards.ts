@@ -166,7 +166,7 @@ function checkQuorumGuard(
 
 /**
  * `Allows(b, Q, s, v)`. Returns undefined if it holds, `dropped` or `unrecorded` if it cannot be evaluated, and otherwise the
- * reason.
+ * reason why it is false.
  */
 function allows(
   state: WindowState,
@@ -195,7 +195,7 @@ function allows(
   return `slot ${filledThrough + 1} is neither proposed in ballot ${b} nor chosen`;
 }
 
-/** The proposal with the highest ballot below `b` that one of these acceptors voted for in a slot. */
+/** The proposal with the highest ballot below `b` that one of `members` voted for in a slot. */
 function lastVote(
   { slots }: WindowState,
   members: AcceptorSet,

@@ -26,24 +26,24 @@ export interface Acceptor {
   /** `Len(done[a])`. The length suffices, because `Agreement` makes every executed log a prefix of one log. */
   done: number;
   base: number;
-  /** The highest slot in which it has ever voted. */
+  /** The highest slot in which the acceptor has ever voted. */
   lastVotedSlot: number;
   unrecorded: UnrecordedBounds;
 }
 
 /** Bounds on the unrecorded steps of an acceptor: those that precede a checkpoint or fall into a gap. */
 export interface UnrecordedBounds {
-  /** It may have started, promised, proposed or voted in the ballots up to this one. */
+  /** The acceptor may have started, promised, proposed or voted in the ballots up to this one. */
   readonly ballot: number;
-  /** It may have proposed or voted in the slots up to this one. Its last vote is known for those above `done`. */
+  /** The acceptor may have proposed or voted in the slots up to this one. Its last vote is known for slots above `done`. */
   readonly slot: number;
   readonly done: number;
-  /** It may have taken snapshots up to this slot. */
+  /** The acceptor may have taken snapshots up to this slot. */
   readonly base: number;
-  /** The ballot in which it is known to have proposed nothing above `slot`, if any. */
+  /** The ballot in which the acceptor is known to have proposed nothing above `slot`, if any. */
   readonly checkpointLeaderBallot?: number | undefined;
   /**
-   * The ballot of its last recorded proposal since the checkpoint. A leader never resumes a ballot after a restart, so
+   * The ballot of the acceptor's last recorded proposal since the checkpoint. A leader never resumes a ballot after a restart, so
    * the checkpoint bounds its earlier proposals in this ballot too.
    */
   readonly recordedLeaderBallot?: number;
@@ -59,7 +59,7 @@ export interface PromiseSummary {
   readonly members: AcceptorSet;
   readonly base: number;
   readonly lastVotedSlot: number;
-  /** The votes that they reported for the slots up to this one are not in the trace. */
+  /** The votes that `members` reported for the slots up to this one are not in the trace. */
   readonly unknownThrough?: number;
 }
 
@@ -73,7 +73,7 @@ export interface Ballot {
   readonly quorums: PromiseSummary[];
   /** Every slot up to this one is proposed in this ballot or chosen. */
   filledThrough: number;
-  /** The dropped slots that were proposed in this ballot, as inclusive ranges: from, to, from, to, … */
+  /** The dropped slots that were proposed in this ballot, as a flat list of inclusive ranges: [from, to, from, to, …]. */
   readonly droppedRanges: number[];
 }
 

@@ -17,7 +17,10 @@ export function mayHaveStarted(state: WindowState, b: number): boolean {
   return leadersOf(state, b).some(({ unrecorded }) => b <= unrecorded.ballot);
 }
 
-/** A leader that crashed may have sent a proposal that is not on its disk, so `slot` applies only to a ballot that it still led. */
+/**
+ * A crashed leader may have sent a proposal that it had not persisted, so the bound `unrecorded.slot` applies only to a
+ * ballot that the leader was still leading.
+ */
 export function mayHaveProposed(state: WindowState, b: number, s: number): boolean {
   return leadersOf(state, b).some(
     ({ unrecorded }) =>
@@ -48,7 +51,7 @@ export function mayBeChosen({ acceptors, quorums, slots }: WindowState, s: numbe
     let possible = voters;
     for (const { bit, unrecorded } of acceptors.values()) {
       if (s > unrecorded.slot || bal > unrecorded.ballot) continue;
-      // Above `done`, a checkpoint has the acceptor's last vote. Only a vote that it has replaced can be unrecorded.
+      // Above `done`, a checkpoint has the acceptor's last vote. Only a superseded vote can be unrecorded.
       const isReplaced = proposals.some(
         (p) => (p.voters & bit) !== 0 && p.bal > bal && p.bal <= unrecorded.ballot,
       );
@@ -61,8 +64,8 @@ export function mayBeChosen({ acceptors, quorums, slots }: WindowState, s: numbe
 
 /**
  * The quorums that have promised a ballot, or may have. An acceptor whose checkpoint has this ballot or a higher one
- * counts as having promised it. For the slots above its unrecorded ones, that is equivalent to a promise without votes: it had
- * not voted in them, and can no longer do so in a lower ballot.
+ * counts as having promised it. For the slots above `unrecorded.slot`, this is equivalent to a promise that reports no
+ * votes: the acceptor had not voted in those slots, and can no longer do so in a lower ballot.
  */
 export function possibleQuorums(state: WindowState, b: number): readonly PromiseSummary[] {
   const ballot = state.ballots.get(b);

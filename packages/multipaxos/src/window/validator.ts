@@ -159,13 +159,13 @@ function getOrCreateSlot({ slots }: WindowState, s: number): Slot {
  *
  * The other invariants hold by construction. `OneCommandPerBallot`: a slot has one proposal per ballot.
  * `ExecutedChosen`, `ForgottenChosen` and `ForgottenExecuted`: only the length of each executed log is stored, and the
- * guards on it are these invariants. `VotesKept`: votes are looked up in the 2b messages.
+ * guards on that length enforce these invariants. `VotesKept`: votes are looked up in the 2b messages.
  */
 export function checkInvariants(state: WindowState, event: LogEvent): Problem | undefined {
   if (event.action === 'Phase2a') return checkNamedSafe(state, event.params);
   if (event.action === 'Phase2b') {
     const { b, s } = event.params;
-    // Without a recorded proposal, the vote is the first evidence of it.
+    // If the proposal was not recorded, this vote is the first evidence of it, so check its safety now.
     const unsafe = findProposal(state, b, s) === undefined ? checkNamedSafe(state, event.params) : undefined;
     return unsafe ?? checkAgreement(state, event.params);
   }
@@ -185,7 +185,7 @@ export function checkAgreement(state: WindowState, { a, b, s, v }: SlotVote): Pr
   };
 }
 
-/** `V(s)!SafeAt(b, v)`. It is stable, so it only needs to be checked when the command is proposed. */
+/** `V(s)!SafeAt(b, v)`. Once true, it stays true, so it only needs to be checked when the command is proposed. */
 function checkNamedSafe(
   { acceptors, quorums, slots }: WindowState,
   { b, s, v }: Proposal,

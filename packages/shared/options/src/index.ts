@@ -24,7 +24,7 @@ export function unknownName(options: object | undefined, known: object, owner: s
 type Word<Text> = Text extends `${infer First} ${infer Rest}` ? First | Word<Rest> : Text;
 
 /**
- * `Text`, if its words are exactly these names. Otherwise a type that describes the mismatch, and that no string
+ * `Text`, if its words are exactly the members of `Name`. Otherwise a type that describes the mismatch, and that no string
  * satisfies.
  */
 type ExactNames<Name, Text> = [Name] extends [Word<Text>]

@@ -10,7 +10,7 @@ const header = { trace: 1, spec: 'Paxos' };
 const dir = mkdtempSync(join(tmpdir(), 'synod-bench-'));
 const recorderOn = (sink) => recorder({ process: 'a1', header, sink });
 
-/** A step of an acceptor: a message arrives, the step is recorded, and a message is sent. */
+/** Times `count` acceptor steps. In each, a message arrives, the step is recorded, and a message is sent. */
 function measure(name, trace, count) {
   const clock = { p0: 1, a2: 3, a3: 4 };
   const run = (times) => {

@@ -20,12 +20,13 @@ type EventEntry = Entry & { readonly type: 'event' };
 /** The number of entries that a lane may consume in each round. */
 const entriesPerRound = 256;
 
-/** Further gaps are only counted. */
+/** The maximum number of gap messages to keep. Further gaps are only counted. */
 const maxGaps = 20;
 
 /**
- * Validates the segments of one configuration. It merges the members' events in an order that their clocks allow;
- * `EventMerger` explains why one order suffices. Only one entry of each member is in memory.
+ * Validates the trace segments of one cluster configuration. It merges the members' events in an order consistent with
+ * their vector clocks; `EventMerger` explains why one order suffices. Each member has a lane: a cursor into its trace,
+ * which reads one entry ahead.
  */
 export class ConfigurationRun {
   readonly header: SegmentHeader;
@@ -39,8 +40,9 @@ export class ConfigurationRun {
   gapCount = 0;
   events = 0;
   installCount = 0;
-  /** The last executed slot, and the last one with an event that was not checked completely. */
+  /** The last executed slot. */
   lastSlot = 0;
+  /** The last slot with an event that was not fully checked. */
   lastAssumedSlot = 0;
   /** The number of events whose slots had left the window. */
   uncheckedCount = 0;
@@ -74,7 +76,10 @@ export class ConfigurationRun {
     this.#continuity = new ContinuityCheck(this.window, this.#onGap);
   }
 
-  /** @param segments the configuration's files that exist now, in order */
+  /**
+   * @param segments the configuration's current segment files, in order
+   * @param isLast whether to record their current end as the read limit
+   */
   update(segments: readonly SegmentName[], isLast: boolean): void {
     const foreignSegment = segments.find(({ member }) => !this.header.members.includes(member));
     if (foreignSegment !== undefined) this.#rejectOtherCluster(foreignSegment);
@@ -104,7 +109,8 @@ export class ConfigurationRun {
   }
 
   /**
-   * Called when all lanes are blocked. Assumes one gap that could explain the stall. If there is none, the run diverges.
+   * Called when all lanes are blocked. Assumes one gap in the traces that could explain the stall. If there is none,
+   * records a divergence.
    *
    * @param isExpected whether a member without files in this configuration is known to have recorded a trace before
    */
@@ -121,7 +127,8 @@ export class ConfigurationRun {
         incompleteLane,
         incompleteTraceReason(incompleteLane, isExpected) as string,
       );
-    // Prefer an invariant or checkpoint violation: a guard may be false only because that member is blocked.
+    // Prefer an invariant or checkpoint violation: another member's guard may be false merely because the violating
+    // member is blocked.
     const rejected = this.lanes.filter(({ violation }) => violation !== undefined);
     this.divergedLane =
       rejected.find(
@@ -271,7 +278,7 @@ export class ConfigurationRun {
   #recordUntraced(observer: Lane, member: string, clock: readonly number[], entry: Entry): void {
     const lane = this.lanes.find((other) => other.member === member);
     if (lane === undefined) return;
-    // Clock entries start from wall-clock time, so fall back to the observer's entry if it has none for the member.
+    // Clock entries start from wall-clock time, so use the observer's own entry if its clock has none for the member.
     const observedClock = clock[lane.index] as number;
     this.#continuity.recordUntraced(
       lane,
@@ -294,7 +301,7 @@ function isAwaited(lane: Lane, index: number, { clock }: SegmentEvent): boolean 
   );
 }
 
-/** Why a member's trace is incomplete at its end, if it is. */
+/** The reason why the end of a member's trace is missing, or undefined if the trace is complete. */
 export function incompleteTraceReason(
   lane: Lane,
   isExpected: (member: string) => boolean,
@@ -306,7 +313,7 @@ export function incompleteTraceReason(
   return absenceReason;
 }
 
-/** Undefined if the event is not an action of ReplicatedLog.tla. */
+/** Converts an event of member `a`. Returns undefined if it is not an action of ReplicatedLog.tla. */
 function toLogEvent(a: string, event: SegmentEvent): LogEvent | undefined {
   const { action } = event;
   switch (action) {

@@ -13,7 +13,7 @@ export function createClusterCheck(): ClusterCheck {
       const known = first.get(field) ?? { value, file };
       first.set(field, known);
       if (known.value === value) continue;
-      const message = `this file belongs to a different cluster than ${known.file} (its ${field} is "${value}", not "${known.value}"): use a separate trace directory for each cluster. A restored or forced cluster is a new one.`;
+      const message = `this file belongs to a different cluster than ${known.file} (its ${field} is "${value}", not "${known.value}"): use a separate trace directory for each cluster. A cluster gets a new identity after a restore or "synod member force".`;
       throw new InputError('together', message, { file });
     }
   };

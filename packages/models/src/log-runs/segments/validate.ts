@@ -13,10 +13,11 @@ import { ConfigurationRun, incompleteTraceReason } from './run.js';
 import { createClusterCheck } from './same-cluster.js';
 
 export interface SegmentOptions {
-  /** Lists the files that exist now. Those that are not segments are ignored. */
+  /** Lists the current files. Files that are not trace segments are ignored. */
   readonly list: () => readonly string[];
-  /** Keeps reading until this signal is aborted or the run diverges. Without it, the files are read as they are now. */
+  /** Keeps reading until this signal is aborted or a trace diverges. Without it, only the current contents are read. */
   readonly follow?: AbortSignal;
+  /** Whether the timeout has expired. */
   readonly expired?: () => boolean;
   readonly progress?: (message: string) => void;
   /** Called as soon as a gap is found. */
@@ -72,7 +73,7 @@ async function follow(cluster: ClusterValidation, options: SegmentOptions, stop:
   }
 }
 
-/** Whether the entries of a run have been blocked for the grace period, although all other files have been read to the end. */
+/** Whether each member is either at the end of its trace or has been blocked for the grace period, and at least one is blocked. */
 function isStalled(run: ConfigurationRun, graceMs: number): boolean {
   if (run.step()) return false;
   const now = performance.now();
@@ -82,7 +83,7 @@ function isStalled(run: ConfigurationRun, graceMs: number): boolean {
   return blocked.length > 0 && blocked.every(({ blockedSince = now }) => now - blockedSince >= graceMs);
 }
 
-/** Validates the files' current contents, plus any later events that those depend on. */
+/** Validates the files' current contents, plus any later events that these contents depend on. */
 async function drain(cluster: ClusterValidation, { expired, progress }: SegmentOptions): Promise<void> {
   if (cluster.hasDiverged) return;
   cluster.update(true);
@@ -91,7 +92,7 @@ async function drain(cluster: ClusterValidation, { expired, progress }: SegmentO
   for (const run of runs) {
     while (!run.isAtReadLimit && run.divergedLane === undefined) {
       cluster.update();
-      // A member writes its events before others can depend on them, so one more listing finds them.
+      // A member writes its events before others can depend on them, so listing the files again finds them.
       if (!runTimeSlice(run, () => run.isAtReadLimit)) cluster.resolveStall(run);
       progress?.(`${counted(cluster.events, 'event')} checked`);
       if (expired?.() === true)
@@ -105,7 +106,7 @@ async function drain(cluster: ClusterValidation, { expired, progress }: SegmentO
   }
 }
 
-/** Validates entries for one time slice. @returns whether there were any */
+/** Validates entries for one time slice. @returns whether any entry was consumed */
 function runTimeSlice(run: ConfigurationRun, isDone: () => boolean): boolean {
   const deadline = performance.now() + sliceMs;
   if (!run.step()) return false;
@@ -121,8 +122,8 @@ interface RetiredRun {
 }
 
 /**
- * Omits the membership changes that precede the covered range. A removed member's files stay, even when the others
- * have deleted their files from that period.
+ * Omits the membership changes that precede the range covered by all members' traces. A removed member's files remain
+ * even after the other members have deleted their files from that period.
  */
 function coveredBoundaries(runs: readonly RetiredRun[]): readonly ConfigurationBoundaries[] {
   const numbers = runs.map(({ report }) => report.covered?.configuration ?? 0);
@@ -134,7 +135,7 @@ function coveredBoundaries(runs: readonly RetiredRun[]): readonly ConfigurationB
   return first < 0 ? [] : runs.slice(first).map(({ boundaries }) => boundaries);
 }
 
-/** The runs of all configurations. */
+/** Validates a cluster's traces, with one `ConfigurationRun` per configuration. */
 class ClusterValidation {
   readonly runs = new Map<number, ConfigurationRun>();
   readonly #options: SegmentOptions;
@@ -142,7 +143,7 @@ class ClusterValidation {
   readonly #retired = new Map<number, RetiredRun>();
   /** The first configuration in which each member has a file. */
   readonly #firstTraced = new Map<string, number>();
-  /** The configurations that have files but no valid header yet, with one of the files. */
+  /** Maps each configuration that has no valid header yet to one of its files. */
   readonly #unreadable = new Map<number, string>();
   readonly #checkCluster = createClusterCheck();
 
@@ -256,7 +257,7 @@ class ClusterValidation {
     );
   }
 
-  /** A stop command shows that another configuration has followed, even if none of its files exists. */
+  /** A stop command proves that the configuration has a successor, even if the successor has no trace files. */
   #missingSuccessorReasons({ ends: [end] }: ConfigurationRun): readonly string[] {
     if (end === undefined) return [];
     const { number, members } = end;
@@ -279,7 +280,7 @@ function listSegments(files: readonly string[]): readonly SegmentName[] {
     if (seen.has(key))
       throw new InputError(
         'together',
-        `${seen.get(key)} has the same name: pass the traces of one cluster, once.`,
+        `${seen.get(key)} has the same name: pass the traces of only one cluster, and each file only once.`,
         { file },
       );
     seen.set(key, file);
