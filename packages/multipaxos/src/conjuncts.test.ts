@@ -21,7 +21,7 @@ import { ReplicatedLog } from './ReplicatedLog/index.js';
 type Row = readonly [title: string, operator: string, state: Variables];
 
 const commonRows: readonly Row[] = [
-  ['a promise of a ballot outside Ballot', 'TypeOK', { maxBal: [-1, 7] }],
+  ['a promise for a ballot outside Ballot', 'TypeOK', { maxBal: [-1, 7] }],
   [
     'a last vote in a ballot outside Ballot',
     'TypeOK',
@@ -64,13 +64,13 @@ const commonRows: readonly Row[] = [
   ],
   ['one valid and one invalid message', 'TypeOK', { msgs: [m1a(0), m1a(7)] }],
   ['a 1b message from a non-acceptor', 'TypeOK', { msgs: [m1b('a9', 1)] }],
-  ['a 1b message of a ballot outside Ballot', 'TypeOK', { msgs: [m1b('a1', 7)] }],
+  ['a 1b message with a ballot outside Ballot', 'TypeOK', { msgs: [m1b('a1', 7)] }],
   ['a 1b message with an invalid vote', 'TypeOK', { msgs: [m1b('a1', 1, [vote(7, 'v1'), none])] }],
-  ['a 2a message of a ballot outside Ballot', 'TypeOK', { msgs: [m2a(7, 1, 'v1')] }],
+  ['a 2a message with a ballot outside Ballot', 'TypeOK', { msgs: [m2a(7, 1, 'v1')] }],
   ['a 2a message for a slot outside Slot', 'TypeOK', { msgs: [m2a(0, 7, 'v1')] }],
   ['a 2a message for a command outside Command', 'TypeOK', { msgs: [m2a(0, 1, 'v9')] }],
   ['a 2b message from a non-acceptor', 'TypeOK', { msgs: [m2b('a9', 0, 1, 'v1')] }],
-  ['a 2b message of a ballot outside Ballot', 'TypeOK', { msgs: [m2b('a1', 7, 1, 'v1')] }],
+  ['a 2b message with a ballot outside Ballot', 'TypeOK', { msgs: [m2b('a1', 7, 1, 'v1')] }],
   ['a 2b message for a slot outside Slot', 'TypeOK', { msgs: [m2b('a1', 0, 7, 'v1')] }],
   ['a 2b message for a command outside Command', 'TypeOK', { msgs: [m2b('a1', 0, 1, 'v9')] }],
   ['a message of an unknown type', 'TypeOK', { msgs: ['[type |-> "3a", bal |-> 0]'] }],
@@ -94,7 +94,7 @@ const commonRows: readonly Row[] = [
     'OneCommandPerBallot',
     { msgs: [m2b('a1', 0, 2, 'v1'), m2a(0, 1, 'v1'), m2a(0, 1, 'v2')] },
   ],
-  ['Inv: a promise of a ballot outside Ballot', 'Inv', { maxBal: [-1, 7] }],
+  ['Inv: a promise for a ballot outside Ballot', 'Inv', { maxBal: [-1, 7] }],
   [
     'Inv: two commands chosen for a slot',
     'Inv',
@@ -123,9 +123,9 @@ const commonRows: readonly Row[] = [
 const replicatedLogRows: readonly Row[] = [
   ['an executed command outside Command', 'TypeOK', { done: ['<<>>', '<<v1, v9>>'] }],
   ['more commands executed than there are slots', 'TypeOK', { done: ['<<>>', '<<v1, v1, v1>>'] }],
-  ['a base outside Slot', 'TypeOK', { base: [0, 7] }],
+  ['a compaction point (base) outside Slot', 'TypeOK', { base: [0, 7] }],
   ['a 1b message with a base outside Slot', 'TypeOK', { msgs: [m1b('a1', 1, [none, none], 7)] }],
-  ['a snapshot of a command outside Command', 'TypeOK', { msgs: [snapshot('<<v9>>')] }],
+  ['a snapshot with a command outside Command', 'TypeOK', { msgs: [snapshot('<<v9>>')] }],
   ['an executed command that is not chosen', 'ExecutedChosen', { done: ['<<>>', '<<v1>>'] }],
   [
     'two executed commands, the second not chosen',
@@ -216,7 +216,7 @@ const evaluations: readonly (readonly [...Row, expected: boolean])[] = [
     true,
   ],
   [
-    'the command of a lower vote is not',
+    'the command of a lower vote is not allowed',
     'Allows(2, {a1, a2}, 1, v1)',
     { msgs: [m1b('a1', 2, [vote(0, 'v1'), none]), m1b('a2', 2, [vote(1, 'v2'), none])] },
     false,

@@ -11,7 +11,11 @@ const k = constants();
 
 describe('LastVote and InductiveInv are FALSE', () => {
   it.each<[string, typeof LastVote, Variables]>([
-    ['LastVote: a reported vote in the promised ballot', LastVote, { msgs: [m1b('a1', 1, 1, 'v1')] }],
+    [
+      'LastVote: a promise that reports a vote in its own ballot',
+      LastVote,
+      { msgs: [m1b('a1', 1, 1, 'v1')] },
+    ],
     [
       'LastVote: an unreported vote in the lowest ballot',
       LastVote,

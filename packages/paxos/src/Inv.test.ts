@@ -39,7 +39,7 @@ describe('Inv is FALSE', () => {
       'Inv: a last vote above maxBal',
       { ...voted, maxBal: [-1, 0, 0], msgs: [m2a(0, 'v1'), m2b('a1', 0, 'v1')] },
     ],
-    ['Inv: a value without a last vote', { maxVal: ['v1', 'None', 'None'] }],
+    ['Inv: maxVal is set, but maxVBal is -1', { maxVal: ['v1', 'None', 'None'] }],
     ['Inv: a last vote that was not cast', { ...voted, maxBal: [0, 0, 0] }],
     ['Inv: a promise above maxBal', { msgs: [m1a(0), m1b('a1', 1)] }],
     ['Inv: a reported vote that was not cast', { maxBal: [1, 1, 1], msgs: [m1b('a1', 1, 0, 'v1')] }],

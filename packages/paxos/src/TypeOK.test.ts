@@ -23,19 +23,19 @@ describe('TypeOK is TRUE', () => {
 
 describe('TypeOK is FALSE', () => {
   it.each<[string, Variables]>([
-    ['TypeOK: a promise of a ballot outside Ballot', { maxBal: [-1, 7, -1] }],
+    ['TypeOK: a promise for a ballot outside Ballot', { maxBal: [-1, 7, -1] }],
     ['TypeOK: a last vote in a ballot outside Ballot', { maxVBal: [-1, 7, -1] }],
     ['TypeOK: a last vote for a value outside Value', { maxVal: ['None', 'v9', 'None'] }],
     ['TypeOK: one valid and one invalid message', { msgs: [m1a(0), m1a(7)] }],
-    ['TypeOK: a 1a message of a ballot outside Ballot', { msgs: [m1a(7)] }],
+    ['TypeOK: a 1a message with a ballot outside Ballot', { msgs: [m1a(7)] }],
     ['TypeOK: a 1b message from a non-acceptor', { msgs: [m1b('a9', 1, 0, 'v1')] }],
-    ['TypeOK: a 1b message of a ballot outside Ballot', { msgs: [m1b('a1', 7, 0, 'v1')] }],
+    ['TypeOK: a 1b message with a ballot outside Ballot', { msgs: [m1b('a1', 7, 0, 'v1')] }],
     ['TypeOK: a 1b message with a vote in a ballot outside Ballot', { msgs: [m1b('a1', 1, 7, 'v1')] }],
     ['TypeOK: a 1b message with a vote for a value outside Value', { msgs: [m1b('a1', 1, 0, 'v9')] }],
-    ['TypeOK: a 2a message of a ballot outside Ballot', { msgs: [m2a(7, 'v1')] }],
+    ['TypeOK: a 2a message with a ballot outside Ballot', { msgs: [m2a(7, 'v1')] }],
     ['TypeOK: a 2a message for a value outside Value', { msgs: [m2a(0, 'v9')] }],
     ['TypeOK: a 2b message from a non-acceptor', { msgs: [m2b('a9', 0, 'v1')] }],
-    ['TypeOK: a 2b message of a ballot outside Ballot', { msgs: [m2b('a1', 7, 'v1')] }],
+    ['TypeOK: a 2b message with a ballot outside Ballot', { msgs: [m2b('a1', 7, 'v1')] }],
     ['TypeOK: a 2b message for a value outside Value', { msgs: [m2b('a1', 0, 'v9')] }],
     ['TypeOK: a message of an unknown type', { msgs: ['[type |-> "3a", bal |-> 0]'] }],
   ])('%s', (_, variables) => {

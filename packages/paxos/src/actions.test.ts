@@ -118,7 +118,12 @@ describe('Phase2a', () => {
   it.each<[string, number, string, readonly string[]]>([
     ['a single promise', 1, 'v1', [m1b('a1', 1)]],
     ['promises for two different ballots', 1, 'v1', [m1b('a1', 1), m1b('a2', 2)]],
-    ['Phase2a: messages of a quorum that are not 1b', 0, 'v2', [m2b('a1', 0, 'v1'), m2b('a2', 0, 'v1')]],
+    [
+      'Phase2a: a quorum has sent messages, but not 1b messages',
+      0,
+      'v2',
+      [m2b('a1', 0, 'v1'), m2b('a2', 0, 'v1')],
+    ],
     ['two promises from one acceptor', 2, 'v1', [m1b('a1', 2), m1b('a1', 2, 0, 'v1')]],
   ])('is disabled by %s: /\\ \\A a \\in Q : \\E m \\in Q1b : m.acc = a', (_, b, v, msgs) => {
     expect(phase2a(b, v, msgs)).toEqual([]);
@@ -131,13 +136,13 @@ describe('Phase2a', () => {
     ['Phase2a: a quorum member has voted for another value', 'v2', [m1b('a1', 2), m1b('a2', 2, 0, 'v1')], 0],
     ['Phase2a: a quorum member has voted for the value', 'v1', [m1b('a1', 2), m1b('a2', 2, 0, 'v1')], 1],
     [
-      'Phase2a: a quorum has voted in two ballots, and the value is that of the lower one',
+      'Phase2a: a quorum has voted in two ballots, and the value comes from the lower ballot',
       'v1',
       votedTwice,
       0,
     ],
     [
-      'Phase2a: a quorum has voted in two ballots, and the value is that of the higher one',
+      'Phase2a: a quorum has voted in two ballots, and the value comes from the higher ballot',
       'v2',
       votedTwice,
       1,

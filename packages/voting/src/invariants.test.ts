@@ -28,14 +28,14 @@ describe('an invariant is FALSE', () => {
   it.each<[string, PerAcceptor, PerAcceptor]>([
     ['TypeOK: a vote in a ballot outside Ballot', ['{<<0, v1>>, <<7, v1>>}', '{}', '{}'], at0],
     ['TypeOK: a vote for a value outside Value', ['{<<0, v9>>}', '{}', '{}'], at0],
-    ['TypeOK: a promise of a ballot outside Ballot', none, [0, 7, -1]],
+    ['TypeOK: a promise for a ballot outside Ballot', none, [0, 7, -1]],
     [
-      'VotesSafe: a vote while others can still vote in a lower ballot',
+      'VotesSafe: a vote while other acceptors can still vote in a lower ballot',
       ['{<<1, v1>>}', '{}', '{}'],
       [1, -1, -1],
     ],
-    ['OneVote: two votes of one acceptor in one ballot', ['{<<0, v1>>, <<0, v2>>}', '{}', '{}'], at0],
-    ['OneValuePerBallot: votes of two acceptors for two values', ['{<<0, v1>>}', '{<<0, v2>>}', '{}'], at0],
+    ['OneVote: an acceptor votes twice in one ballot', ['{<<0, v1>>, <<0, v2>>}', '{}', '{}'], at0],
+    ['OneValuePerBallot: two acceptors vote for different values', ['{<<0, v1>>}', '{<<0, v2>>}', '{}'], at0],
     ['Inv: TypeOK alone is false', none, [0, 7, -1]],
     ['Inv: VotesSafe alone is false', ['{<<1, v1>>}', '{}', '{}'], [1, -1, -1]],
     ['Inv: OneValuePerBallot alone is false', ['{<<0, v1>>}', '{<<0, v2>>}', '{}'], at0],

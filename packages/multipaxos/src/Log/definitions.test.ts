@@ -21,9 +21,9 @@ it.each<[string, typeof Next, string, readonly string[]]>([
     '<<>>',
     ['v1', 'v2', 'v1, v1', 'v1, v2', 'v2, v1', 'v2, v2'],
   ],
-  ['Next: a log that is full', Next, '<<v1, v1>>', []],
-  ['NextOne: a log grows by any one command', NextOne, '<<v1>>', ['v1, v1', 'v1, v2']],
-  ['NextOne: a log that is full', NextOne, '<<v1, v1>>', []],
+  ['Next: a full log', Next, '<<v1, v1>>', []],
+  ['NextOne: appends exactly one command', NextOne, '<<v1>>', ['v1, v1', 'v1, v2']],
+  ['NextOne: a full log', NextOne, '<<v1, v1>>', []],
 ])('%s', (_, next, before, after) => {
   expect(Array.from(next(k, log(before)), (state) => key(state.log))).toEqual(
     after.map((text) => `<<${text}>>`),

@@ -37,7 +37,7 @@ describe('the inductive invariant and its conjuncts are false', () => {
       { maxBal: [1, 0], msgs: [m1b('a1', 1), m1b('a2', 1)] },
     ],
     [
-      'a reported vote in the promised ballot',
+      'a promise that reports a vote in its own ballot',
       Phase1bInv,
       { maxBal: [1, 1], msgs: [m1b('a1', 1, [none, vote(1, 'v1')]), m2b('a1', 1, 2, 'v1')] },
     ],

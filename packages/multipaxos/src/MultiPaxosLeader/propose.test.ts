@@ -24,13 +24,13 @@ function promise(acceptor: string, slot1 = none, slot2 = none): string {
 it.each<[string, string, readonly string[], boolean]>([
   ['Propose: only one of two quorums has promised', '1, 1, v1', [promise('a1'), promise('a2')], true],
   [
-    'Propose: only an incomplete quorum shows no gap',
+    'Propose: the only quorum that reports no gap has not fully promised',
     '1, 1, v1',
     [promise('a1', none, v1), promise('a2')],
     false,
   ],
   [
-    'Propose: one quorum reports another command, and the other shows no gap',
+    'Propose: one quorum reports another command, and the other reports no gap',
     '1, 1, noop',
     [promise('a1', v1), promise('a2'), promise('a3')],
     false,

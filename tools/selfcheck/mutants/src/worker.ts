@@ -7,7 +7,7 @@ import { createUnitTestRunner } from './witnesses/unit-tests.js';
 
 /** The startup data of a worker thread. */
 export interface WorkerData {
-  /** The URL of the module whose export `host` is the {@link Host}. */
+  /** The URL of the module that exports the {@link Host} as `host`. */
   readonly host: string;
   readonly project: string;
   /** The directory for mutated copies. The parent thread removes it. */
@@ -17,12 +17,12 @@ export interface WorkerData {
 const { host: url, project, scratch } = workerData as WorkerData;
 const { host } = (await import(url)) as { host: Host };
 const tests = createUnitTestRunner(scratch);
-const opened = new Map<string, Promise<HostedModel>>();
+const modelCache = new Map<string, Promise<HostedModel>>();
 
 /** Loads each model once, and only when a mutant needs it. */
 function loadModel(name: string): Promise<HostedModel> {
-  const model = opened.get(name) ?? host.model(project, name);
-  opened.set(name, model);
+  const model = modelCache.get(name) ?? host.model(project, name);
+  modelCache.set(name, model);
   return model;
 }
 

@@ -25,8 +25,8 @@ export async function checkFunction(
 }
 
 /**
- * The definition's parameters must come last, under the same names. The constants `k` and the state `s` may precede
- * them. The state is called `state` if the definition has a parameter `s`.
+ * Checks that the function's last parameters are those of the TLA+ definition, with the same names. The constants `k`
+ * and the state `s` may precede them. The state is called `state` if the definition has a parameter `s`.
  */
 function checkParameters(definition: SpecDefinition, counterpart: Counterpart): readonly Problem[] {
   const { formals } = definition;
@@ -107,7 +107,7 @@ export function checkDeclaration(
 interface NestingMismatch {
   readonly codeLine: number;
   readonly specLine: number;
-  /** The problem, as the end of a sentence about the comments. */
+  /** The last clause of the error message, such as "are nested differently". */
   readonly reason: string;
 }
 

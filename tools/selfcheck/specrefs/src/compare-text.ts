@@ -22,7 +22,7 @@ export interface Reference {
   readonly line: number;
 }
 
-/** A definition with its counterparts, and the reason for its exception if it has one. */
+/** A definition with its counterparts, and the reason if it is exempt from the usual rule (see `Exception`). */
 export interface Entry {
   readonly module: string;
   readonly name: string;
@@ -31,7 +31,7 @@ export interface Entry {
   readonly specLine: number;
   readonly counterparts: readonly Reference[];
   readonly reason?: string;
-  /** The module whose counterpart of the same name also serves for this definition. */
+  /** The module that has an identical definition, whose counterpart this definition shares. */
   readonly takenFrom?: string;
 }
 
@@ -287,7 +287,9 @@ function checkNoCounterpart(check: DefinitionCheck): readonly Problem[] {
   const [counterpart] = counterparts;
   if (counterpart !== undefined) {
     const { name, file, line } = counterpart;
-    return [problem('exception', check, `${name} at ${file}:${line} transcribes it: ${removalAdvice}`)];
+    return [
+      problem('exception', check, `${name} at ${file}:${line} transcribes this definition: ${removalAdvice}`),
+    ];
   }
   if (exception?.type !== 'taken over') return [];
   const other = check.findInModule(exception.from);

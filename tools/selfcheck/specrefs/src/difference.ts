@@ -2,7 +2,7 @@ import { joinTokens, type Token } from './tokens.js';
 
 /** The conjunct or disjunct that contains a difference, and the line of that difference. */
 export interface Excerpt {
-  /** Empty if the text has ended. */
+  /** Empty if the token sequence ends before the difference. */
   readonly text: string;
   readonly line: number;
 }
@@ -20,7 +20,7 @@ export function firstDifference(spec: readonly Token[], code: readonly Token[]):
   const length = Math.max(spec.length, code.length);
   for (let index = 0; index < length; index++) {
     if (spec[index]?.text === code[index]?.text) continue;
-    // If a text has ended or two bullets differ, include the bullet in the excerpt.
+    // If each sequence has either ended or reached a bullet (/\ or \/), include the bullet in the excerpt.
     const atBullet = [spec, code].every((text) => index >= text.length || isBullet(text[index]));
     const from = atBullet ? index : startOfConjunct(spec, index);
     return { spec: excerpt(spec, from, index), code: excerpt(code, from, index) };
@@ -32,12 +32,12 @@ function isBullet(token: Token | undefined): boolean {
   return token?.text === '/\\' || token?.text === '\\/';
 }
 
-/** The index after the last bullet before `index`. Both texts are equal up to `index`. */
+/** The index after the last bullet before `index`. Both token sequences are equal up to `index`. */
 function startOfConjunct(tokens: readonly Token[], index: number): number {
   return tokens.slice(0, index).findLastIndex(isBullet) + 1;
 }
 
-/** The tokens from `from` up to the next bullet, but at least one. */
+/** Joins the tokens from index `from` up to the next bullet. Takes at least one token, if any remain. */
 function excerpt(tokens: readonly Token[], from: number, differenceIndex: number): Excerpt {
   let end = Math.max(differenceIndex, from + 1);
   while (end < tokens.length && !isBullet(tokens[end])) end++;

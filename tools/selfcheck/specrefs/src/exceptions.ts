@@ -1,4 +1,7 @@
-/** Exempts definitions from the rule that each has one function of the same name that quotes it exactly. */
+/**
+ * Exempts TLA+ definitions from the rule that each must have exactly one counterpart: a TypeScript function of the same
+ * name whose comments quote the definition verbatim.
+ */
 export type Exception = {
   /** Each has the form `Module!Name`. */
   readonly definitions: readonly string[];
@@ -14,7 +17,7 @@ export type Exception = {
 /** The path of this file, for messages. */
 export const exceptionsFile = 'tools/selfcheck/specrefs/src/exceptions.ts';
 
-/** The exceptions for this repository. One that is no longer needed is reported as a problem. */
+/** The exceptions for this repository. An unnecessary exception is reported as a problem. */
 export const exceptions: readonly Exception[] = [
   {
     type: 'none',

@@ -21,7 +21,7 @@ export function counts(entries: readonly Entry[]): {
 /**
  * Generates a Markdown page with a table per module that links each definition to its counterparts.
  *
- * @param comparison its paths must be absolute or relative to the working directory
+ * @param comparison a comparison whose paths are absolute or relative to the working directory
  * @param root the repository root, which link texts are relative to
  * @param page the directory of the page, which link targets are relative to
  */
@@ -73,7 +73,7 @@ const productionPackages: { readonly [module: string]: string } = {
   ReplicatedLog: 'replica',
 };
 
-/** The `cluster` group is a sibling of the package that transcribes the module. */
+/** Finds the production functions for a module's actions, in the `cluster` directory next to the transcription package. */
 function implementationsFor(entries: readonly Entry[]): readonly Implementation[] {
   const [first] = entries.flatMap(({ counterparts }) => counterparts);
   const packageName = productionPackages[entries[0]?.module ?? ''];
@@ -142,8 +142,8 @@ interface Implementation {
 }
 
 /**
- * Finds the functions in a directory that implement actions. Each names its action in the effect that becomes a trace
- * event: `{ type: 'action', action: 'Phase1b', … }`.
+ * Finds the functions in a directory that implement actions. Each such function emits a trace effect that names its
+ * action: `{ type: 'action', action: 'Phase1b', … }`.
  *
  * @returns an empty list if the directory does not exist, as in an installation without sources
  */

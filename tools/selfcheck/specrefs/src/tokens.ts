@@ -3,7 +3,7 @@ export interface Token {
   readonly text: string;
   readonly line: number;
   readonly column: number;
-  /** Whether whitespace or a line break precedes it. */
+  /** Whether whitespace or a line break precedes the token. */
   readonly spaced: boolean;
 }
 

@@ -114,12 +114,12 @@ function locate(
 ): readonly LocatedDeclaration[] {
   const name = nameOf(nodeIn(node, 'id') ?? nodeIn(node, 'key'));
   if (name === undefined) return [];
-  const trailing = trailingIn(start, node.end, parsed);
+  const trailing = trailingCommentsIn(start, node.end, parsed);
   return [{ start, declaration: { kind, name, parameters, line: parsed.lineOf(start), trailing } }];
 }
 
 /** The trailing comments on the lines between two offsets. */
-function trailingIn(start: number, end: number, parsed: ParsedFile): readonly TrailingComment[] {
+function trailingCommentsIn(start: number, end: number, parsed: ParsedFile): readonly TrailingComment[] {
   const { text, comments } = parsed;
   const endOfLine = text.indexOf('\n', end);
   return comments
@@ -134,8 +134,8 @@ function tagsIn(
   located: readonly LocatedDeclaration[],
   parsed: ParsedFile,
 ): readonly Tag[] {
-  const isDocumentation = comment.type === 'Block' && comment.value.startsWith('*');
-  const next = isDocumentation ? comment.end + parsed.text.slice(comment.end).search(/\S|$/) : undefined;
+  const isDocComment = comment.type === 'Block' && comment.value.startsWith('*');
+  const next = isDocComment ? comment.end + parsed.text.slice(comment.end).search(/\S|$/) : undefined;
   const declaration = located.find(({ start }) => start === next)?.declaration;
   return Array.from(comment.value.matchAll(/@spec\b[ \t]*([^\s*]*)/g), (match) => ({
     reference: match[1] ?? '',

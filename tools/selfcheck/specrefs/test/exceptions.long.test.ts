@@ -35,7 +35,7 @@ describe('the list of exceptions', () => {
 describe('an exception', () => {
   it('is reported if the definition has a counterpart', async () => {
     expect(await problemsWith([], withException(none('Paxos!Send')))).toEqual([
-      `specs/Paxos.tla:67: Send at packages/paxos/src/Send.ts:6 transcribes it: ${unneeded}`,
+      `specs/Paxos.tla:67: Send at packages/paxos/src/Send.ts:6 transcribes this definition: ${unneeded}`,
     ]);
   });
 
@@ -43,7 +43,7 @@ describe('an exception', () => {
     const to = '/** @spec Paxos!vars */\nexport function vars() {}\n';
     const problems = await problemsWith([{ file: 'packages/paxos/src/index.ts', from: /^/, to }]);
     expect(problems).toEqual([
-      `specs/Paxos.tla:55: vars at packages/paxos/src/index.ts:2 transcribes it: ${unneeded}`,
+      `specs/Paxos.tla:55: vars at packages/paxos/src/index.ts:2 transcribes this definition: ${unneeded}`,
     ]);
   });
 

@@ -8,10 +8,10 @@ import { type InjectedFaults, noFaults } from './faults/in-process.js';
 import type { Child, FaultTestHost } from './host.js';
 import { eventually, type Processes, superviseProcesses } from './processes.js';
 
-/** The argument of a member process. Members of earlier versions read it too, so its property names must not change. */
+/** The argument of a member process. Members that run an earlier release read it too, so its property names must not change. */
 export interface MemberTask {
   readonly id: string;
-  /** A replicated log of lines, or the store. A faulty store supports fault injection but not membership changes. */
+  /** A replicated log of text lines, or the key-value store. A faulty store supports fault injection but not membership changes. */
   readonly program: 'log' | 'store' | 'faulty store';
   /** The file to which the member writes all its commands or keys when it stops, one per line. */
   readonly commands: string;
@@ -21,13 +21,14 @@ export interface MemberTask {
     readonly data: string;
     readonly trace?: string;
     readonly snapshotEvery: number;
+    /** The disk space that the member must keep free, in bytes. */
     readonly reserve?: number;
     /** The number of slots retained before the latest snapshot. A member that lags further receives the snapshot. */
     readonly limits?: { readonly kept: number };
   };
 }
 
-/** A JSON line to a member: its new fault settings, or a request to read a key. */
+/** A JSON line to a member: its new fault settings (`trouble`), or a request to read a key. */
 export type MemberMessage =
   | { readonly trouble: InjectedFaults }
   /** `question` is the request id. */
@@ -39,11 +40,11 @@ export interface ReadResponse {
   readonly value?: string | null;
 }
 
-/** Options for one start of one member. */
+/** Options for starting or restarting a member. */
 interface StartOptions {
   /** The disk space that the member must keep free, in bytes. */
   readonly reserve?: number;
-  /** Whether to run the earlier version. */
+  /** Whether to run the earlier release given by `TestClusterOptions.earlier`. */
   readonly isEarlier?: boolean;
 }
 
@@ -218,7 +219,7 @@ function createControlChannel(
 
 /** Finds the member script of an earlier version. */
 function findEarlierEntry(folder: string): URL {
-  // Its path depends on the version.
+  // The script's path depends on the version.
   const files = [
     'tools/trials/dist/member-process.js',
     'tools/selfcheck/trials/dist/member-process.js',

@@ -17,13 +17,16 @@ export interface Child {
   /** Returns the process's last output on standard error. */
   readonly lastWords: () => string;
   readonly signal: (signal: NodeJS.Signals) => void;
-  /** Writes a line of JSON to its standard input. */
+  /** Writes a line of JSON to the process's standard input. */
   readonly tell: (message: unknown) => void;
-  /** Called with each line of its standard output. */
+  /** Called with each line of the process's standard output. */
   onSaid: (line: string) => void;
 }
 
-/** A crash point: the node kills itself when it reaches `moment` for the `times`-th time. */
+/**
+ * A crash point: the node kills itself when it reaches `moment` for the `times`-th time. `ledger` is after a write-ahead
+ * log sync, `trace` after writing trace events, and `send` after sending a message.
+ */
 export interface CrashPoint {
   readonly moment: 'ledger' | 'trace' | 'send';
   readonly times: number;
@@ -73,5 +76,6 @@ export interface FaultTestHost {
   readonly valuesJudge: () => Promise<(file: string) => Promise<CheckedTrace>>;
   /** Validates the traces of all members against ReplicatedLog.tla, as `synod validate --together` does. */
   readonly judgeLog: (files: readonly string[]) => Promise<CheckedTrace>;
+  /** Formats a plain-text table. */
   readonly table: (headings: readonly string[], rows: readonly (readonly string[])[]) => string;
 }

@@ -16,7 +16,7 @@ import { faultyDisk, faultyTransport, installClockSkew, noFaults } from './fault
 
 type Store = ServiceMember<StoreCommand, StoreResult, StoreQuery, StoreReply>;
 
-/** The maximum size of a message between members and of the send queue for one peer, in bytes. */
+/** The maximum peer message size and per-peer send queue size, in bytes. */
 const transportLimits = { frame: 67_108_864, queue: 134_217_728 };
 
 // Ctrl-C in a terminal signals the whole process group. The parent decides when this process stops.
@@ -49,7 +49,7 @@ async function untilStopped(
   await member.stopped;
 }
 
-/** Runs a replicated log whose application keeps all commands, one per line. */
+/** Runs a replicated log whose state machine is the list of all applied commands, one per line. */
 async function runLog(task: MemberTask): Promise<void> {
   const [{ openLog }, { pinoLog }] = await Promise.all([import('@synod/log'), import('@synod/runtime')]);
   const { id, options } = task;
@@ -75,7 +75,7 @@ async function runLog(task: MemberTask): Promise<void> {
       lines = Buffer.concat(chunks).toString().split('\n').slice(0, -1);
     }
   };
-  // If the member fails, both reject with the reason.
+  // If the member fails, both promises reject with its error.
   await Promise.all([untilStopped(task, log), apply()]);
   writeFileSync(task.commands, lines.map((line) => `${line}\n`).join(''));
 }

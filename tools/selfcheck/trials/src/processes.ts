@@ -11,9 +11,9 @@ export interface Processes<Options> {
   /** Sends SIGKILL, or the given signal, and resolves when the process has exited. */
   readonly end: (id: string, signal?: 'SIGTERM') => Promise<void>;
   readonly signal: (id: string, signal: NodeJS.Signals) => void;
-  /** Writes a line of JSON to its standard input. */
+  /** Writes a line of JSON to a process's standard input. */
   readonly tell: (id: string, message: unknown) => void;
-  /** Resolves when a process exits for any reason. That exit does not count as a failure. */
+  /** Resolves when a process exits for any reason, without counting a failure. `lastWords` is its last stderr output. */
   readonly untilEnded: (id: string) => Promise<Exit & { readonly lastWords: string }>;
   readonly pid: (id: string) => number | undefined;
   readonly stop: () => Promise<void>;

@@ -17,7 +17,7 @@ import type { Difference } from './witness.js';
  * Runs a file of unit tests with and without a mutant, and returns the first difference, if any.
  *
  * @param file relative to the `src` of the mutated package, such as `Inv.test.ts`
- * @param tree contains only this mutant
+ * @param tree a copy of the code with only `mutant` applied
  * @param baseMutant a second mutant that is applied in both runs
  * @throws InputError if the tests cannot be loaded, as in an installed package
  */
@@ -37,7 +37,7 @@ interface Result {
 /**
  * Creates a runner for the unit tests of the transcriptions in this checkout. The tests are compiled on first use.
  *
- * @param scratch the directory for copies
+ * @param scratch the directory for the compiled tests and the mutated copies of the code
  */
 export function createUnitTestRunner(scratch: string): UnitTests {
   let compiledDir: string | undefined;
@@ -70,7 +70,7 @@ async function allResults(tests: Tests, tree: MutatedTree): Promise<readonly Res
   return results;
 }
 
-/** Finds the first test whose result in a tree differs from the baseline. */
+/** Finds the first test whose result on the mutated code differs from the baseline. */
 async function firstDifference(
   tests: Tests,
   tree: MutatedTree,
@@ -84,7 +84,7 @@ async function firstDifference(
     // For a passing test, the actual value equals the expected one.
     const original = baselineFailure === undefined ? failure?.expected : baselineFailure.actual;
     const mutated = failure === undefined ? baselineFailure?.expected : failure.actual;
-    return { test: title, ...differingText(original, mutated) };
+    return { test: title, ...formatDifference(original, mutated) };
   }
   return undefined;
 }
@@ -96,7 +96,7 @@ interface Tests {
   readonly file: string;
 }
 
-/** Runs the tests against the code of a tree, lazily and one at a time. */
+/** Runs the tests against a mutated copy of the code, lazily and one at a time. */
 async function* runTests({ compiledDir, name, file }: Tests, tree: MutatedTree): AsyncIterable<Result> {
   const copy = join(tree.folder, 'node_modules/@synod', name);
   const helpers = join(compiledDir, name, 'test');
@@ -160,11 +160,11 @@ async function runTest(title: string, run: () => unknown): Promise<Result> {
 }
 
 /** Formats two values. For two arrays, formats the first elements that differ. */
-function differingText(original: unknown, mutated: unknown): Omit<Difference, 'test'> {
+function formatDifference(original: unknown, mutated: unknown): Omit<Difference, 'test'> {
   if (Array.isArray(original) && Array.isArray(mutated)) {
     const longer = original.length < mutated.length ? mutated : original;
     const index = longer.findIndex((_, i) => !isDeepStrictEqual(original[i], mutated[i]));
-    if (index >= 0) return differingText(original[index], mutated[index]);
+    if (index >= 0) return formatDifference(original[index], mutated[index]);
   }
   return { specified: formatValue(original), damaged: formatValue(mutated) };
 }

@@ -78,7 +78,7 @@ function matchers(actual: unknown): Matchers {
 
 function check(isTrue: boolean, expected: unknown, actual: unknown): void {
   // An explicit message stops AssertionError from computing a diff, which is slow for long arrays.
-  if (!isTrue) throw new AssertionError({ message: 'the test fails', expected, actual });
+  if (!isTrue) throw new AssertionError({ message: 'assertion failed', expected, actual });
 }
 
 function thrownBy(call: () => unknown): { readonly code?: unknown; readonly message: string } | undefined {

@@ -3,32 +3,35 @@ interface WitnessBase {
   /** Why no model detects the mutants. */
   readonly why: string;
   /**
-   * The id of a base mutant, which is applied on both sides of the comparison. A mutated theorem, for example, differs from the
-   * original only if a definition that it depends on is broken too.
+   * The id of a base mutant, which is applied to both the original and the mutated code. A mutated theorem, for
+   * example, differs from the original only if a definition that it depends on is broken too.
    */
   readonly beneath?: string;
   /** The ids of the mutants. */
   readonly mutants: readonly string[];
 }
 
-/** A call whose result the mutants change, in an unreachable state or with constants that no model has. Values are TLA+ text. */
+/**
+ * A call whose result the mutants change. It is evaluated in an unreachable state, or with constants that no model
+ * uses. Values are written in TLA+ syntax.
+ */
 export interface StateWitness extends WitnessBase {
-  /** A module in `transcriptions`. */
+  /** The name of a transcribed TLA+ module. */
   readonly module: string;
-  /** The name under which the package exports the specification, if it is not the module's name: `LogByOne`. */
+  /** The name under which the package exports the specification, if it differs from the module's (e.g. `LogByOne`). */
   readonly exported?: string;
   /** The unit test that fails under each of the mutants; absent if `beneath` is set. */
   readonly test?: { readonly file: string; readonly title: string };
   /** The test file, relative to the package's `src`. Defaults to the file of `test`. */
   readonly file?: string;
-  /** These need not satisfy the module's assumptions. */
+  /** The values of the constants. They need not satisfy the module's assumptions. */
   readonly constants: { readonly [name: string]: string };
   readonly state?: { readonly [variable: string]: string };
   /** An operator (`OneVote`), an action (`VoteFor(a1, 0, v1)`), or `constants` to check the assumptions. */
   readonly call: string;
 }
 
-/** A file of unit tests that the mutants fail. It can be run only in a clone, because the package contains no tests. */
+/** A test file that kills the mutants. It runs only in a checkout, because the published package has no tests. */
 export interface TestWitness extends WitnessBase {
   /** The test file, relative to the `src` of the mutated package. */
   readonly file: string;

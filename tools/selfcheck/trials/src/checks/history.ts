@@ -8,12 +8,12 @@ import {
 } from '@synod/linearizable';
 import { type Findings, hasPassed } from '../report.js';
 
-/** A client, as a history identifies it. */
+/** A client's identity in a history. */
 export interface Caller {
   readonly name: string;
   /**
-   * Incremented after a call with an unknown outcome, because that call stays pending and a process has one call at a
-   * time.
+   * Incremented after a call with an unknown outcome, which gives the client a new process id. That call stays pending
+   * forever, and a process in a history may have only one pending call.
    */
   incarnation: number;
   /** The last value that the client read, for use in conditional writes. */
@@ -44,7 +44,7 @@ export interface History {
   call<T>(caller: Caller, call: Call<T>): Promise<T | undefined>;
 }
 
-/** Without a response, these calls count as failed: a read has no effect, and only its holder can use a lock. */
+/** Without a response, these calls count as failed: a read has no effect, and a client never uses a lock that it does not know it holds. */
 const effectFreeCalls = new Set(['read', 'get', 'acquire']);
 
 export function createHistory(name: string, model: Model<never>): History {
@@ -89,7 +89,7 @@ const checkTimeoutSeconds = 20;
 /**
  * Checks each history for linearizability, and adds the results to `findings`.
  *
- * @param folder where the histories are saved unless all checks have passed
+ * @param folder where the histories are saved if a check fails or is inconclusive
  */
 export function checkHistories(histories: readonly History[], folder: string, findings: Findings): void {
   for (const { name, model, events } of histories) {

@@ -7,7 +7,7 @@ import type { Findings } from '../report.js';
 
 /** The outcomes that clients received for their commands. All commands are distinct. */
 export interface Outcomes {
-  /** The acknowledged commands, each with its index. */
+  /** The acknowledged commands, each with its log index. */
   readonly executed: ReadonlyMap<string, number>;
   /** The commands that were rejected, and so must never execute. */
   readonly rejected: ReadonlySet<string>;
@@ -16,8 +16,8 @@ export interface Outcomes {
 const noOutcomes: Outcomes = { executed: new Map(), rejected: new Set() };
 
 /**
- * Starts a cluster and runs `runWorkload` on it. Afterwards all members must have the same commands or keys, consistent with
- * what clients received, and their traces must conform.
+ * Starts a cluster and runs `runWorkload` on it. Afterwards all members must have the same commands or keys,
+ * these must match the responses that clients received, and the members' traces must conform to the specification.
  *
  * @param runWorkload may resolve with the outcomes of individual commands
  * @returns the number of commands or keys, and the result of trace validation

@@ -3,17 +3,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { encodeEntry, encodeLedgerHeader, type LedgerRecord } from '@synod/roles';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { createLedgerChecker } from './crashing-nodes.js';
+import { createWalChecker } from './crashing-nodes.js';
 
 let folder: string;
 let failures: string[];
-let checkLedger: (id: string) => void;
+let checkWal: (id: string) => void;
 
 beforeEach(() => {
   folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
   mkdirSync(join(folder, 'a1'));
   failures = [];
-  checkLedger = createLedgerChecker(folder, failures);
+  checkWal = createWalChecker(folder, failures);
 });
 
 afterEach(() => {
@@ -23,7 +23,7 @@ afterEach(() => {
 function write(...records: readonly LedgerRecord[]): void {
   const entries = records.map((record) => encodeEntry({ instance: 'law', record }));
   writeFileSync(join(folder, 'a1', 'ledger'), Buffer.concat([encodeLedgerHeader('local', 'a1'), ...entries]));
-  checkLedger('a1');
+  checkWal('a1');
 }
 
 describe('the ledger check after a kill', () => {
@@ -44,7 +44,7 @@ describe('the ledger check after a kill', () => {
 
   it('reports a corrupt ledger', () => {
     writeFileSync(join(folder, 'a1', 'ledger'), 'this is not a valid write-ahead log!!\n'.repeat(9));
-    checkLedger('a1');
+    checkWal('a1');
     expect(failures).toHaveLength(1);
   });
 });

@@ -12,11 +12,11 @@ import type { Findings } from '../report.js';
 export interface CrashingNodes {
   readonly kills: Readonly<Record<CrashPoint['moment'] | 'any', number>>;
   readonly restarts: number;
-  /** Starts a round, which resets the budget of kills. */
+  /** Starts a round, which resets the kill budget. */
   readonly startRound: () => void;
   /**
-   * Makes sure that a node is killed in this round. It usually waits for the responses, so that a node can reach its
-   * crash point. If no node has been killed by then, it sends SIGKILL to a random one.
+   * Makes sure that a node is killed in this round. Usually waits for `responses` (the round's client requests), so
+   * that a node can reach its crash point. If no node has been killed by then, sends SIGKILL to a random one.
    */
   readonly killOne: (responses: Promise<unknown>) => Promise<void>;
   /** Resolves when all nodes are up. */
@@ -40,7 +40,7 @@ export interface CrashingNodesOptions {
   /** The parent of the nodes' data directories. */
   readonly folder: string;
   readonly random: Random;
-  /** Receives a failure for each record that disappears from a ledger. */
+  /** Receives a failure for each record that disappears from a write-ahead log (WAL). */
   readonly findings: Pick<Findings, 'failures'>;
 }
 
@@ -49,10 +49,10 @@ export async function startCrashingNodes(options: CrashingNodesOptions): Promise
   const { host, cluster, folder, random, findings } = options;
   const kills = { ledger: 0, trace: 0, send: 0, any: 0 };
   const failures: string[] = [];
-  const checkLedger = createLedgerChecker(folder, findings.failures);
+  const checkWal = createWalChecker(folder, findings.failures);
   /** The running nodes, with their crash points. */
   const up = new Map<string, CrashPoint | undefined>();
-  const killedFromOutside = new Set<string>();
+  const killedExternally = new Set<string>();
   const { notifyChange, nextChange, stableForMs } = createChangeNotifier();
   const stopping = new AbortController();
   const isStopping = (): boolean => stopping.signal.aborted;
@@ -75,9 +75,9 @@ export async function startCrashingNodes(options: CrashingNodesOptions): Promise
       failures.push(`${id} exited with ${signal ?? `exit code ${code}`}: ${stderr}`);
       return notifyChange();
     }
-    kills[killedFromOutside.delete(id) ? 'any' : location] += 1;
+    kills[killedExternally.delete(id) ? 'any' : location] += 1;
     killsInRound += 1;
-    checkLedger(id);
+    checkWal(id);
     notifyChange();
     await delay(random() * 150);
     if (isStopping()) return;
@@ -101,7 +101,7 @@ export async function startCrashingNodes(options: CrashingNodesOptions): Promise
       const target = pickRandom(random, cluster.ids as [string, ...string[]]);
       await (random() < 0.75 && [...up.values()].some(Boolean) ? responses : randomDelay);
       if (killsInRound > 0 || !up.has(target)) return;
-      killedFromOutside.add(target);
+      killedExternally.add(target);
       processes.signal(target, 'SIGKILL');
       await nextChange();
     },
@@ -138,8 +138,8 @@ function createChangeNotifier(): Pick<CrashingNodes, 'stableForMs'> & {
   };
 }
 
-/** Returns a function that checks a node's ledger after a kill: its promises, votes and ballots must never regress. */
-export function createLedgerChecker(folder: string, failures: string[]): (id: string) => void {
+/** Returns a function that checks a node's WAL after a kill: its promises, votes and ballots must never regress. */
+export function createWalChecker(folder: string, failures: string[]): (id: string) => void {
   const previousBallots = new Map<string, ReadonlyMap<string, number>>();
   return (id) => {
     const file = join(folder, id, ledgerFile);

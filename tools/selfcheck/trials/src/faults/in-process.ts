@@ -14,7 +14,7 @@ export interface InjectedFaults {
   readonly diskFails: boolean;
   /** The offset of the member's clocks, in milliseconds. */
   readonly jump: number;
-  /** The speed of its interval timers. 1 is real time. */
+  /** The speed factor of the member's interval timers; 1 is normal speed. */
   readonly speed: number;
 }
 
@@ -72,7 +72,7 @@ export function faultyTransport(transport: TcpTransport, currentFaults: CurrentF
   channel.send = (to, bytes) => {
     if (!currentFaults().losesTo.includes(to)) send(to, bytes);
   };
-  // The log installs its handlers before it starts the transport.
+  // The replicated log installs its handlers before it starts the transport.
   transport.start = () => {
     const { onReceive } = channel;
     channel.onReceive = (from, bytes) => {
@@ -91,7 +91,7 @@ export function faultyTransport(transport: TcpTransport, currentFaults: CurrentF
   return transport;
 }
 
-/** Each interval is simulated by this many shorter ones. */
+/** Each timer interval is divided into this many ticks, so that the timer can be sped up. */
 const subIntervals = 4;
 
 /**

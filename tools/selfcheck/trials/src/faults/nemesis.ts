@@ -3,10 +3,10 @@ import type { TestCluster } from '../cluster.js';
 import { pickRandom, type Random } from '../random.js';
 import { countFault, type Findings } from '../report.js';
 
-/** A temporary fault of one member. */
+/** A temporary fault that affects one member. */
 type Fault = 'kill' | 'pause' | 'partition' | 'slow disk' | 'failing disk' | 'clock skew';
 
-/** The maximum duration of a fault. It is longer than an election. */
+/** The maximum duration of a fault. It is long enough for an election to complete. */
 const maxFaultMs = 1500;
 
 interface FaultTarget {
@@ -50,7 +50,7 @@ const faults: Readonly<Record<Fault, (target: Required<FaultTarget>) => Promise<
     await delay(durationMs);
     members.trouble(id, { diskDelay: 0 });
   },
-  /** The member must exit by itself, and then recover from what is on its disk. */
+  /** The member must exit by itself, and then recover from its on-disk state. */
   async 'failing disk'({ members, id, durationMs }) {
     const ended = members.untilEnded(id);
     members.trouble(id, { diskFails: true });

@@ -6,7 +6,7 @@ import { injectFault } from './nemesis.js';
 /** A scripted sequence of faults, as opposed to a random one. */
 export type Scenario = 'paused leader' | 'partitioned leader' | 'new leader' | 'lost responses';
 
-/** The operations of the workload that scenarios use. */
+/** The workload operations that scenarios use. */
 export interface Workload {
   /**
    * Resolves when a write that started after this call is acknowledged.
@@ -72,7 +72,7 @@ export const scenarios: Readonly<Record<Scenario, (options: ScenarioOptions) => 
       ...peers.map((other) => readFrom(other, 1000)),
     ]);
   },
-  /** Kills two leaders while commands are in flight. Clients retry them, and each must execute exactly once. */
+  /** Kills two leaders while commands are in flight. Clients retry, and each command must execute exactly once. */
   async 'lost responses'({ members, findings }) {
     for (let kills = 0; kills < 2; kills += 1)
       await injectFault('kill', { members, id: await members.leader(), durationMs: 300 }, findings);

@@ -1,8 +1,11 @@
 import type { StateWitness } from '../witness.js';
 
-/** A witness for a module of the replicated log. It lists only the differences from the initial state and the default constants. */
+/**
+ * A witness for Log, MultiPaxos, MultiPaxosLeader or ReplicatedLog. It lists only the differences from the initial
+ * state and the default constants.
+ */
 interface LogWitness extends Omit<StateWitness, 'why' | 'test' | 'constants'> {
-  /** The title of the unit test that fails under the mutants; absent if `beneath` is set. */
+  /** The title of the unit test that fails under the mutants; absent if there is a base mutant (`beneath`). */
   readonly title?: string;
   /** The test file, without `.test.ts` (default: `conjuncts`). */
   readonly file?: string;
@@ -31,7 +34,7 @@ const initial = {
   msgs: '{}',
 };
 
-/** The variables and the constants that each module has. */
+/** The variables and constants that each module declares. A module that is not listed declares all of them. */
 const declared: { readonly [module: string]: readonly string[] } = {
   Log: ['log', 'Command', 'MaxLen'],
   MultiPaxos: [
@@ -42,7 +45,7 @@ const declared: { readonly [module: string]: readonly string[] } = {
   ],
 };
 
-/** Expands witnesses that share a reason. */
+/** Fills in the defaults of each witness. `why` is the reason that no model kills their mutants. */
 export function logWitnesses(why: string, list: readonly LogWitness[]): readonly StateWitness[] {
   return list.map(({ title, file: testFile, constants, state, ...witness }): StateWitness => {
     const { module } = witness;

@@ -5,13 +5,13 @@ import { assumptionReason, twoBallotsReason } from './reasons.js';
 const specOneReason =
   'No model uses SpecOne as its specification. It is only checked as a refinement in the models of ReplicatedLog.';
 
-const oneQuorumReason = 'The models of this module have only one quorum, or only two slots.';
+const smallModelReason = 'The models of this module have only one quorum, or only two slots.';
 
 /** Witnesses for mutants of the actions and assumptions of Log, MultiPaxos and MultiPaxosLeader. */
 export const multiPaxosActions: readonly StateWitness[] = [
   ...logWitnesses(specOneReason, [
     {
-      title: 'NextOne: a log grows by any one command',
+      title: 'NextOne: appends exactly one command',
       module: 'Log',
       exported: 'LogByOne',
       call: 'NextOne',
@@ -24,7 +24,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'NextOne: a log that is full',
+      title: 'NextOne: a full log',
       module: 'Log',
       exported: 'LogByOne',
       call: 'NextOne',
@@ -47,7 +47,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'the command of a lower vote is not',
+      title: 'the command of a lower vote is not allowed',
       module: 'MultiPaxos',
       call: 'Allows(2, {a1, a2}, 1, v1)',
       state: {
@@ -151,7 +151,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       mutants: ['MultiPaxos!SlotAssumption:range(1,s)→without its last'],
     },
   ]),
-  ...logWitnesses(oneQuorumReason, [
+  ...logWitnesses(smallModelReason, [
     {
       title: 'Propose: the second of two earlier slots has no proposal',
       module: 'MultiPaxosLeader',
@@ -173,7 +173,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       mutants: ['MultiPaxosLeader!InOrder:forAll(range(1,s-1))→the first only'],
     },
     {
-      title: 'Propose: one quorum reports another command, and the other shows no gap',
+      title: 'Propose: one quorum reports another command, and the other reports no gap',
       module: 'MultiPaxosLeader',
       call: 'Phase2a(1, 1, noop)',
       file: 'MultiPaxosLeader/propose',
@@ -193,7 +193,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       mutants: ['MultiPaxosLeader!Propose:Allows(k,state,b,Q,s,v)→dropped'],
     },
     {
-      title: 'Propose: only an incomplete quorum shows no gap',
+      title: 'Propose: the only quorum that reports no gap has not fully promised',
       module: 'MultiPaxosLeader',
       call: 'Phase2a(1, 1, v1)',
       file: 'MultiPaxosLeader/propose',

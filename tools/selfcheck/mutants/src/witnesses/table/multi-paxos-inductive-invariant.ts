@@ -55,7 +55,7 @@ export const multiPaxosInductiveInvariant: readonly StateWitness[] = [
     },
     {
       ...common,
-      title: 'a reported vote in the promised ballot',
+      title: 'a promise that reports a vote in its own ballot',
       call: 'Phase1bInv',
       state: {
         maxBal: '(a1 :> 1 @@ a2 :> 1)',

@@ -54,7 +54,7 @@ export const multiPaxosInvariants: readonly StateWitness[] = [
       mutants: ['MultiPaxos!Inv:OneCommandPerBallot(k,state)→dropped'],
     },
     {
-      title: 'Inv: a promise of a ballot outside Ballot',
+      title: 'Inv: a promise for a ballot outside Ballot',
       module: 'MultiPaxos',
       call: 'Inv',
       state: { maxBal: '(a1 :> -1 @@ a2 :> 7)' },

@@ -45,7 +45,7 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a promise of a ballot outside Ballot',
+      title: 'a promise for a ballot outside Ballot',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: { maxBal: '(a1 :> -1 @@ a2 :> 7)' },
@@ -81,7 +81,7 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a 2a message of a ballot outside Ballot',
+      title: 'a 2a message with a ballot outside Ballot',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "2a", bal |-> 7, slot |-> 1, val |-> v1]}' },
@@ -101,7 +101,7 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a 1b message of a ballot outside Ballot',
+      title: 'a 1b message with a ballot outside Ballot',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: {
@@ -110,7 +110,7 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       mutants: ['MultiPaxos!isMessage:k.Ballot.has(m.bal)→dropped'],
     },
     {
-      title: 'a 2b message of a ballot outside Ballot',
+      title: 'a 2b message with a ballot outside Ballot',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "2b", acc |-> a1, bal |-> 7, slot |-> 1, val |-> v1]}' },

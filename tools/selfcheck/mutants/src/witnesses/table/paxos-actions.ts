@@ -15,7 +15,7 @@ const initial = {
 export const paxosActions: readonly StateWitness[] = [
   {
     ...common,
-    why: 'Every message of a ballot is sent after its 1a message, which enables the same promise.',
+    why: 'Any other message in a ballot is sent after the 1a message, which already enables the same Phase1b step.',
     test: { file, title: 'Phase1b: a message that is not a 1a' },
     state: { ...initial, msgs: '{[type |-> "2a", bal |-> 1, val |-> v1]}' },
     call: 'Phase1b(a1)',
@@ -24,7 +24,7 @@ export const paxosActions: readonly StateWitness[] = [
   {
     ...common,
     why: 'A vote in ballot b implies a 2a message for b, so the preceding guard already disables the action.',
-    test: { file, title: 'Phase2a: messages of a quorum that are not 1b' },
+    test: { file, title: 'Phase2a: a quorum has sent messages, but not 1b messages' },
     state: {
       ...initial,
       msgs: '{[type |-> "2b", acc |-> a1, bal |-> 0, val |-> v1], [type |-> "2b", acc |-> a2, bal |-> 0, val |-> v1]}',
@@ -37,7 +37,7 @@ export const paxosActions: readonly StateWitness[] = [
     why: twoBallotsReason,
     test: {
       file,
-      title: 'Phase2a: a quorum has voted in two ballots, and the value is that of the lower one',
+      title: 'Phase2a: a quorum has voted in two ballots, and the value comes from the lower ballot',
     },
     state: {
       ...initial,
@@ -59,7 +59,7 @@ export const paxosActions: readonly StateWitness[] = [
     why: twoBallotsReason,
     test: {
       file,
-      title: 'Phase2a: a quorum has voted in two ballots, and the value is that of the higher one',
+      title: 'Phase2a: a quorum has voted in two ballots, and the value comes from the higher ballot',
     },
     state: {
       ...initial,

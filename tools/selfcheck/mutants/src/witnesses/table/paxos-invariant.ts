@@ -47,7 +47,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   {
     ...common,
     why: invariantReason,
-    test: { file, title: 'Inv: a value without a last vote' },
+    test: { file, title: 'Inv: maxVal is set, but maxVBal is -1' },
     state: { ...initial, maxVal: perAcceptor('v1', 'None', 'None') },
     call: 'Inv',
     mutants: [
@@ -194,7 +194,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   {
     ...common,
     why: invariantReason,
-    test: { file: inductiveFile, title: 'LastVote: a reported vote in the promised ballot' },
+    test: { file: inductiveFile, title: 'LastVote: a promise that reports a vote in its own ballot' },
     state: { ...initial, msgs: '{[type |-> "1b", acc |-> a1, bal |-> 1, mbal |-> 1, mval |-> v1]}' },
     call: 'LastVote',
     mutants: [

@@ -16,7 +16,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typeInvariantReason,
-    test: { file, title: 'TypeOK: a promise of a ballot outside Ballot' },
+    test: { file, title: 'TypeOK: a promise for a ballot outside Ballot' },
     state: { ...initial, maxBal: perAcceptor(-1, 7, -1) },
     call: 'TypeOK',
     mutants: [
@@ -76,7 +76,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typeInvariantReason,
-    test: { file, title: 'TypeOK: a 1b message of a ballot outside Ballot' },
+    test: { file, title: 'TypeOK: a 1b message with a ballot outside Ballot' },
     state: { ...initial, msgs: '{[type |-> "1b", acc |-> a1, bal |-> 7, mbal |-> 0, mval |-> v1]}' },
     call: 'TypeOK',
     mutants: ['Paxos!isMessage:k.Ballot.has(m.bal)→dropped'],
@@ -103,7 +103,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typeInvariantReason,
-    test: { file, title: 'TypeOK: a 2a message of a ballot outside Ballot' },
+    test: { file, title: 'TypeOK: a 2a message with a ballot outside Ballot' },
     state: { ...initial, msgs: '{[type |-> "2a", bal |-> 7, val |-> v1]}' },
     call: 'TypeOK',
     mutants: [
@@ -133,7 +133,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typeInvariantReason,
-    test: { file, title: 'TypeOK: a 2b message of a ballot outside Ballot' },
+    test: { file, title: 'TypeOK: a 2b message with a ballot outside Ballot' },
     state: { ...initial, msgs: '{[type |-> "2b", acc |-> a1, bal |-> 7, val |-> v1]}' },
     call: 'TypeOK',
     mutants: ['Paxos!isMessage:k.Ballot.has(m.bal)→dropped#3'],

@@ -2,7 +2,7 @@ import type { StateWitness } from '../witness.js';
 import { logWitnesses } from './log-defaults.js';
 import { assumptionReason, twoBallotsReason } from './reasons.js';
 
-const oneQuorumReason = 'The models of this module have only one quorum, or only two slots.';
+const smallModelReason = 'The models of this module have only one quorum, or only two slots.';
 
 /** Witnesses for mutants of the actions and assumptions of ReplicatedLog. */
 export const replicatedLogActions: readonly StateWitness[] = [
@@ -21,7 +21,7 @@ export const replicatedLogActions: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'the command of a lower vote is not',
+      title: 'the command of a lower vote is not allowed',
       module: 'ReplicatedLog',
       call: 'Allows(2, {a1, a2}, 1, v1)',
       state: {
@@ -34,7 +34,7 @@ export const replicatedLogActions: readonly StateWitness[] = [
       ],
     },
   ]),
-  ...logWitnesses(oneQuorumReason, [
+  ...logWitnesses(smallModelReason, [
     {
       title: 'Phase2a: the second of two earlier slots has no proposal',
       module: 'ReplicatedLog',
@@ -59,7 +59,7 @@ export const replicatedLogActions: readonly StateWitness[] = [
     },
   ]),
   ...logWitnesses(
-    'Whenever a small model has two promises, the first has compacted at least as many slots as the second.',
+    'In the small models, the first of two promises always reports at least as many compacted slots as the second.',
     [
       {
         title: 'Forgotten is true if only the second member of a quorum has compacted the slot',

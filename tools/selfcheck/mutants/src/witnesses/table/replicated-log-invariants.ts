@@ -116,7 +116,7 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       mutants: ['ReplicatedLog!Inv:OneCommandPerBallot(k,state)→dropped'],
     },
     {
-      title: 'Inv: a promise of a ballot outside Ballot',
+      title: 'Inv: a promise for a ballot outside Ballot',
       module: 'ReplicatedLog',
       call: 'Inv',
       state: { maxBal: '(a1 :> -1 @@ a2 :> 7)' },

@@ -48,7 +48,7 @@ export const replicatedLogTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a base outside Slot',
+      title: 'a compaction point (base) outside Slot',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: { base: '(a1 :> 0 @@ a2 :> 7)' },
@@ -58,7 +58,7 @@ export const replicatedLogTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a promise of a ballot outside Ballot',
+      title: 'a promise for a ballot outside Ballot',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: { maxBal: '(a1 :> -1 @@ a2 :> 7)' },
@@ -81,7 +81,7 @@ export const replicatedLogTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a 2a message of a ballot outside Ballot',
+      title: 'a 2a message with a ballot outside Ballot',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "2a", bal |-> 7, slot |-> 1, val |-> v1]}' },
@@ -95,7 +95,7 @@ export const replicatedLogTypes: readonly StateWitness[] = [
       mutants: ["ReplicatedLog!isMessage:case '2b' return isPaxosMessage(k,m)→TRUE"],
     },
     {
-      title: 'a snapshot of a command outside Command',
+      title: 'a snapshot with a command outside Command',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "snapshot", log |-> <<v9>>]}' },

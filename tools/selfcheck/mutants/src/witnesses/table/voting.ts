@@ -44,7 +44,7 @@ export const voting: readonly StateWitness[] = [
   {
     ...common,
     why: typeInvariantReason,
-    test: { file, title: 'TypeOK: a promise of a ballot outside Ballot' },
+    test: { file, title: 'TypeOK: a promise for a ballot outside Ballot' },
     state: { votes: none, maxBal: perAcceptor(0, 7, -1) },
     call: 'TypeOK',
     mutants: [
@@ -55,7 +55,7 @@ export const voting: readonly StateWitness[] = [
   {
     ...common,
     why: invariantReason,
-    test: { file, title: 'VotesSafe: a vote while others can still vote in a lower ballot' },
+    test: { file, title: 'VotesSafe: a vote while other acceptors can still vote in a lower ballot' },
     state: { votes: perAcceptor('{<<1, v1>>}', '{}', '{}'), maxBal: perAcceptor(1, -1, -1) },
     call: 'VotesSafe',
     mutants: [
@@ -69,7 +69,7 @@ export const voting: readonly StateWitness[] = [
   {
     ...common,
     why: invariantReason,
-    test: { file, title: 'OneVote: two votes of one acceptor in one ballot' },
+    test: { file, title: 'OneVote: an acceptor votes twice in one ballot' },
     state: { votes: perAcceptor('{<<0, v1>>, <<0, v2>>}', '{}', '{}'), maxBal: perAcceptor(0, 0, 0) },
     call: 'OneVote',
     mutants: [
@@ -85,7 +85,7 @@ export const voting: readonly StateWitness[] = [
   {
     ...common,
     why: invariantReason,
-    test: { file, title: 'OneValuePerBallot: votes of two acceptors for two values' },
+    test: { file, title: 'OneValuePerBallot: two acceptors vote for different values' },
     state: { votes: perAcceptor('{<<0, v1>>}', '{<<0, v2>>}', '{}'), maxBal: perAcceptor(0, 0, 0) },
     call: 'OneValuePerBallot',
     mutants: [
