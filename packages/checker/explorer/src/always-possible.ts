@@ -15,7 +15,7 @@ const incomplete = 'not all states were explored';
 /**
  * Prepares the search for dead ends: states from which the goal is unreachable.
  *
- * @returns a function that takes the outcome of the main search and runs this one, even if the main search found a violation
+ * @returns a function that takes the outcome of the main search and runs the dead-end search, even after a violation
  * @throws InputError if the definition or an action does not exist, or the cfg file has a VIEW or SYMMETRY
  */
 export function prepareAlwaysPossible(

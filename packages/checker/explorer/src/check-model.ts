@@ -16,9 +16,9 @@ import { compileTimeoutResult, toResult } from './verdict.js';
  * The function prints nothing and installs no signal handlers, and its worker threads have exited when the promise settles.
  *
  * @remarks
- * Use this function to check a `.tla` file. `exploreEngine` in `synod/compiler` is only its state search, and checks neither liveness nor
+ * Use this function to check a `.tla` file. `exploreEngine` in `synod/compiler` performs only the state search, and checks neither liveness nor
  * postconditions. `explore` in `synod/spec` enumerates the states of a specification written in TypeScript, and `checkLiveness` in
- * `synod/liveness` checks a claim about a state graph that you already have.
+ * `synod/liveness` checks a property of a state graph that you already have.
  *
  * @example
  * ```ts

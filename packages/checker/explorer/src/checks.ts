@@ -6,7 +6,7 @@ import type { Check, IncompleteCheck, ResultDetails, Violation } from './result.
 
 type CheckStatuses = Pick<ResultDetails, 'passed' | 'unchecked'>;
 
-/** The checks that a cfg file requests, in the order of the file within each kind. */
+/** The checks that a cfg file requests, grouped by kind and in file order within each kind. */
 export function listChecks({
   invariants,
   properties,

@@ -29,10 +29,12 @@ import { findUnmatchedLine } from './unmatched-line.js';
 /** The minimum time allowed for explaining a trace, even if the deadline has passed. */
 const graceMs = 1000;
 
-/** More conditions than this would hide the one that matters. */
+/** A longer list of false conditions would obscure the relevant one. */
 const maxFalseConditions = 4;
 
-/** The trace for a violation, a witness or an evaluation error. If time runs out, it has only the states. */
+/**
+ * The trace for a violation, a witness or an evaluation error. On a timeout, the trace has states but no action names or false conditions.
+ */
 export function explainOutcome(job: Job, results: PhaseResults): Trace {
   const { outcome } = results;
   const path = 'path' in outcome ? outcome.path : [];
@@ -54,7 +56,8 @@ function explain(job: Job, results: PhaseResults, path: readonly PathState[]): T
     return { ...trace, steps: withAliases(job, trace.steps) };
   }
   const postcondition = violatedPostcondition(results);
-  // After `TLCSet("exit", TRUE)`, the next line may be unmatched only because the search stopped.
+  // For a specification that reads a log: after `TLCSet("exit", TRUE)`, the next log line may be unmatched merely because the
+  // search stopped early.
   const mayHaveUnmatchedLine =
     postcondition === undefined
       ? 'name' in outcome && search.judged?.includes(outcome.name) === true

@@ -13,7 +13,7 @@ export interface Request {
   readonly source: ModelSource;
   readonly options: CheckModelOptions;
   readonly host: Host;
-  /** On the clock of `performance.now()`, like `deadline`. */
+  /** A `performance.now()` timestamp, as is `deadline`. */
   readonly startTime: number;
   readonly deadline: number | undefined;
 }

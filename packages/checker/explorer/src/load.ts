@@ -23,7 +23,7 @@ export async function loadModel(spec: string | URL, options: CheckModelOptions):
   if (!file.endsWith('.tla')) throw new InputError('no-file', 'expected the path of a .tla file', { file });
   const cfg = options.cfg === undefined ? file.replace(/\.tla$/, '.cfg') : toPath(options.cfg);
   const root = basename(file, '.tla');
-  // A misspelled name makes both reads fail. Report the module's error, whichever comes first.
+  // A misspelled name makes both reads fail. Always report the module's error, regardless of which read fails first.
   const [moduleRead, cfgRead] = await Promise.allSettled([
     read(file, 'the module'),
     read(cfg, 'the cfg file (which specifies Init, Next and the constants)'),

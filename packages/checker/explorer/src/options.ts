@@ -57,7 +57,7 @@ export interface CheckModelOptions {
     | { readonly name: string; readonly without?: readonly string[] | undefined }
     | undefined;
   /**
-   * Searches for a state where this definition is TRUE or a non-empty set, *instead of* making the cfg file's checks. The verdict is
+   * Searches for a state where this definition is TRUE or a non-empty set, *instead of* running the cfg file's checks. The verdict is
    * `holds`, with a `witness`, if there is such a state, and `violated` if there is none within the cfg file's constraints, view
    * and symmetry. It is `inconclusive` if the model has no states.
    */

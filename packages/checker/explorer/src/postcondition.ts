@@ -30,7 +30,7 @@ export function checkPostconditions(
     distinct,
     generated: uncounted === undefined ? generated : undefined,
     depth,
-    // After `TLCSet("exit", TRUE)`, the diameter is the depth that the search reached, in any order.
+    // After `TLCSet("exit", TRUE)`, the diameter is the depth that the search reached, regardless of the search order.
     isDiameterUnknown: search.hasNonMinimalLevels === true && (search.left ?? 0) === 0,
     registers,
     seconds: durationMs / 1000,

@@ -30,7 +30,7 @@ export interface InconclusiveResult extends ResultDetails {
   readonly reason: InconclusiveReason;
   /** With the reason `error`: the error and its location in the specification. */
   readonly error?: EvaluationError;
-  /** With the reason `error`: the path to the state in which, or in a step from which, the error occurred. */
+  /** With the reason `error`: the path to the state that was being checked or expanded when the error occurred. */
   readonly errorTrace?: Trace;
   readonly violation?: undefined;
   readonly counterexample?: undefined;
@@ -100,7 +100,7 @@ export interface ResultDetails {
   readonly stats: Stats;
   /** The checks that passed on the whole model. */
   readonly passed: readonly Check[];
-  /** The checks that were not made, or not completed. */
+  /** The checks that were not run, or not completed. */
   readonly unchecked: readonly IncompleteCheck[];
   /** Likely mistakes in the specification or the cfg file, and caveats about the result. They do not affect the verdict. */
   readonly warnings: readonly string[];
@@ -120,7 +120,7 @@ export interface Stats {
   readonly states: number;
   /** Generated states, including duplicates. Undefined for the few models in which TLC's count cannot be reproduced. */
   readonly generated: number | undefined;
-  /** The number of breadth-first levels. In a simulation, the length of the longest walk, and with `depthFirst`, of the longest path taken. */
+  /** The number of breadth-first levels. In a simulation or with `depthFirst`, the length of the longest walk or path taken. */
   readonly depth: number;
   /** The number of random walks. Undefined unless this was a simulation. */
   readonly walks: number | undefined;

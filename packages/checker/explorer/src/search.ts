@@ -102,7 +102,7 @@ async function runSimulation(job: Job, stop: StopConditions): Promise<Search> {
   return { ...simulation, distinct: states, threads: 1, bytes: 0, liveness: checker?.result() };
 }
 
-/** @throws InputError `options` if the cfg file lists a check that this simulation cannot make */
+/** @throws InputError `options` if the cfg file lists a check that this simulation cannot perform */
 function requireSimulatable({
   model,
   config: { postconditions = [] },
@@ -126,7 +126,10 @@ function engineChecks({ config, options }: Job): CheckOptions {
   return { invariants: true, properties: true, deadlock: config.checkDeadlock, until: options.until };
 }
 
-/** Explicitly requested workers start with the first state, and the search does not wait for them. By default they start only if the search turns out to be long. */
+/**
+ * Explicitly requested workers are spawned immediately, without blocking the search. By default, workers are spawned only if the search
+ * turns out to be long.
+ */
 function threadOptions({ model, options: { workers } }: Job): ThreadOptions {
   const threads = model.threads(Math.min(workers ?? availableParallelism(), maxWorkers));
   // `worth` is the number of states at which the workers start.

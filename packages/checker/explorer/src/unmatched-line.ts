@@ -26,10 +26,13 @@ interface LogAccess {
   readonly position: string | undefined;
 }
 
-/** A partially observed log can end in many states. Only this many are searched for the best-fitting step. */
+/**
+ * If a log records only part of the state, many states can match it. At most this many are searched for the step that best fits the
+ * unmatched event.
+ */
 const maxCandidates = 100;
 
-/** Undefined if the specification reads no log, or if all of it is matched. */
+/** Finds the first log line that no step matches. Undefined if the specification reads no log, or if the whole log is matched. */
 export function findUnmatchedLine(
   { source: { modules, root, config }, model }: Job,
   search: EngineExploration,
@@ -67,7 +70,7 @@ export function findUnmatchedLine(
   };
 }
 
-/** Finds the sequence of records that is indexed by an integer variable, or else by the level. */
+/** Identifies the log: a sequence of records that the specification indexes by an integer variable, or else by `TLCGet("level")`. */
 function logAccess(spec: Evaluator, text: string, state: State, level: number): LogAccess | undefined {
   const uses = [...text.matchAll(/\b([A-Za-z_]\w*)\[([A-Za-z_]\w*|TLCGet\("level"\))\]/g)].toReversed();
   const byVariable = uses.flatMap(([, name = '', position = '']) => {

@@ -117,7 +117,7 @@ function violationOf(job: Job, results: PhaseResults): Violation | undefined {
 
 type StopReason = Exclude<InconclusiveReason, 'error'>;
 
-/** For a check without a violation or an error. Undefined only if the check was complete. */
+/** Why a check that found no violation or error is inconclusive. Undefined only if the check was complete. */
 function inconclusiveReason(
   job: Job,
   results: PhaseResults,

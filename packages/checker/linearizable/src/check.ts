@@ -31,7 +31,7 @@ export interface Linearizable {
   readonly type: 'linearizable';
   /** The number of operations checked, excluding failed ones. */
   readonly operations: number;
-  /** How many of them have an unknown outcome. If all do, the verdict is vacuous. */
+  /** The number of checked operations with an unknown outcome. If every outcome is unknown, the verdict is vacuous. */
   readonly unknown: number;
   /** The number of objects, such as keys, that were checked independently. */
   readonly objects: number;
@@ -39,13 +39,13 @@ export interface Linearizable {
 
 export interface NotLinearizable {
   readonly type: 'not-linearizable';
-  /** The key of the object with the violation, if the history has many. */
+  /** The key of the object with the violation, if the history has several objects. */
   readonly key?: unknown;
   /** The first operation whose result is impossible in every linearization. */
   readonly operation: Operation;
-  /** The results that it could have had. Omitted if the model cannot list them. */
+  /** The results that `operation` could have returned. Omitted if the model cannot list them. */
   readonly possible?: readonly unknown[];
-  /** The counterexample: operations that cannot be linearized, either alone or with any outcome of the others. */
+  /** The counterexample: operations that cannot be linearized, whatever the outcome of all other operations. */
   readonly part: readonly Operation[];
   /**
    * Whether the counterexample is minimal, so that no operation can be removed. False if minimization ran out of steps
@@ -60,13 +60,14 @@ export interface Unknown {
   readonly type: 'unknown';
   /** The limit that was reached. */
   readonly reason: 'time' | 'memory';
-  /** The key of the object that exceeded the limit, if the history has many. */
+  /** The key of the object that exceeded the limit, if the history has several objects. */
   readonly key?: unknown;
 }
 
-/** One object, or a set of keys that share operations, with the interval in which each operation took effect. */
+/** The history of one object, or of a set of keys that multi-key operations connect. */
 interface Subhistory {
   readonly key?: unknown;
+  /** The operations, each with the interval in which it took effect. */
   readonly spans: readonly Span[];
   /** The partition that this subhistory was split into, or belongs to. */
   readonly partition: Partition | undefined;
@@ -99,7 +100,7 @@ export function checkLinearizability(
   );
   const budget = createBudget(limits);
   const context: CheckContext = { model: timing.model, budget, placedBySpans: new Map() };
-  // Check each part first: a violation within one part is found faster without the others.
+  // First check each part of the state (such as a key) separately, which finds a violation within one part faster.
   const partHistories = subhistories.flatMap(
     (object) =>
       object.partition?.subhistories.map((part) => ({ ...part, partition: object.partition })) ?? [object],
@@ -134,13 +135,13 @@ interface CheckContext {
   readonly placedBySpans: Map<readonly Span[], readonly PlacedOperation[]>;
 }
 
-/** The revisions in use, and a model in which no two changes share a revision. */
+/** The revisions in use, and a model in which no two writes share a revision. */
 interface Revisions {
   readonly usedRevisions: ReadonlySet<number>;
   readonly model: Model;
 }
 
-/** Objects that are linearizable together, and the free revisions that this requires. */
+/** Objects that are linearizable together, and the range of possible revisions for each write of unknown outcome. */
 interface Group {
   readonly subhistories: readonly Subhistory[];
   readonly windows: readonly RevisionWindow[];
@@ -168,7 +169,10 @@ function checkWholeObjects(
   return checkAll(undecided, context) ?? (revisions && checkRevisions(subhistories, context, revisions));
 }
 
-/** Merges and rechecks objects that compete for the same revision, until every change has a distinct revision. */
+/**
+ * Merges and rechecks objects whose writes of unknown outcome need the same revision, until every write has a distinct
+ * revision.
+ */
 function checkRevisions(
   all: readonly Subhistory[],
   { model, budget, placedBySpans }: CheckContext,

@@ -14,7 +14,10 @@ export interface HistoryEvent {
   readonly f: string;
   /** The arguments of an invocation, or the result of a completion. */
   readonly value?: unknown;
-  /** The object that the operation applies to, if the history has many of one kind. It is set on the invocation. */
+  /**
+   * The object that the operation applies to, if the history has several objects of one type. It is set on the
+   * invocation.
+   */
   readonly key?: unknown;
   /** The time in nanoseconds, for diagrams. */
   readonly time?: number;

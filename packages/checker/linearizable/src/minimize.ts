@@ -19,10 +19,10 @@ export interface Counterexample {
  * Finds a small set of operations that cannot be linearized, whatever the outcome of all others. There are two
  * strategies:
  *
- * - Recent operations that are impossible from every state that the object has reached, such as a write followed by a
- *   read of another value. Operations that completed before them can be ignored.
- * - Operations from any time. Every other operation may take effect at any time after its invocation, or never. So the
- *   values that they wrote can be read, but only the real-time order within the counterexample counts.
+ * - Look for recent operations that cannot be linearized from any state that the object has reached, such as a write
+ *   followed by a read of another value. Operations that completed before them can be ignored.
+ * - Look in the whole history. Operations outside the counterexample may take effect at any time after their
+ *   invocation, or never. So their writes can be read, but only the real-time order within the counterexample counts.
  *
  * @param stuck the first operation that cannot be linearized
  * @param startDeadline starts the time limit of one strategy. When it passes, the smallest counterexample so far is
@@ -65,7 +65,7 @@ interface SpanWithValues extends Span {
   readonly values: readonly string[];
 }
 
-/** Adds the scalar values in the arguments and the result. */
+/** Annotates an operation with the scalar values in its arguments and result. */
 function withValues(span: Span): SpanWithValues {
   const values = new Set<string>();
   const add = (value: unknown): void => {
@@ -82,13 +82,13 @@ class Shrinker {
   readonly #model: Model;
   readonly #initialStates: readonly unknown[] | undefined;
   readonly #isExpired: Deadline;
-  /** Whether strings are appended. A read then returns different values than the writes contain. */
+  /** Whether the history appends strings. A read then returns a concatenation, which matches no written value. */
   readonly #appendsStrings: boolean;
   #stepsLeft = maxSteps;
   /** The number of inconclusive searches. */
   #inconclusive = 0;
 
-  /** @param initialStates the possible initial states; undefined to start from the model's, with all operations */
+  /** @param initialStates the possible initial states; undefined to check the whole history from `model.init` */
   constructor(
     spans: readonly SpanWithValues[],
     model: Model,

@@ -14,15 +14,15 @@ export interface Model<State = unknown> {
    * Applies one operation.
    *
    * @param args the value of the invocation; null if it has none
-   * @param result the result. If it is undefined, the result is unknown, and the operation takes effect whatever it
-   * returned
+   * @param result the recorded result. Undefined if it is unknown: the operation then takes effect, and any result is
+   * accepted
    * @returns the next state, or undefined if this result is impossible in this state
    * @throws HistoryError `operation` if the object has no such operation
    */
   step(state: State, f: string, args: unknown, result: unknown): State | undefined;
   /**
    * All states that an operation with an unknown result can lead to, if there are several, as when a value is removed
-   * from a bag. By default, `step` gives the only one.
+   * from a bag. By default, the only outcome is the state that `step` returns.
    */
   outcomes?(state: State, f: string, args: unknown): readonly State[];
   /**
@@ -45,8 +45,9 @@ export interface Model<State = unknown> {
    */
   on?(part: string, f: string, args: unknown, result: unknown): Projection;
   /**
-   * A search heuristic for concurrent operations whose order later results reveal. Lower ranks are tried first, and
-   * `-Infinity` as soon as the operation is possible. It does not affect the verdict.
+   * A search heuristic for concurrent operations whose order later results reveal. It assigns each operation a rank.
+   * Lower ranks are tried first, and an operation with the rank `-Infinity` is tried as soon as it is possible. Ranks
+   * do not affect the verdict.
    */
   order?(operations: readonly Operation[]): ReadonlyMap<Operation, number>;
   /** The revision that the result reports, if any. Operations must take effect in revision order. */
@@ -69,19 +70,19 @@ export interface Revision {
   readonly isNew: boolean | undefined;
 }
 
-/** A model whose results can report when a part of the state changed, and what it was at a revision. */
+/** A model whose results can report the revisions at which a part of the state changed, and its value at a revision. */
 export interface RevisionedModel<State = unknown> extends Model<State> {
   reportedChanges(f: string, args: unknown, result: unknown): readonly Change[];
   observations(f: string, args: unknown, result: unknown): readonly Observation[];
 }
 
-/** A revision that changed this part. */
+/** A revision at which a part of the state, such as a key, changed. */
 export interface Change {
   readonly part: string;
   readonly revision: number;
 }
 
-/** The state of a part that has a value. Fields that the result does not report are undefined. */
+/** The observed state of a part, such as a key, that exists. Fields that the result does not report are undefined. */
 export interface ObservedState {
   readonly value?: unknown;
   /** Its create revision, mod revision and version. */
@@ -90,7 +91,7 @@ export interface ObservedState {
   readonly version?: number | undefined;
 }
 
-/** A result's report of the state of a part at a revision. */
+/** The state of a part at a revision, as reported by an operation's result. */
 export interface Observation {
   readonly part: string;
   readonly revision: number;

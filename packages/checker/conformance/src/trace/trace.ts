@@ -15,23 +15,23 @@ export type Observation = ReadonlyMap<string, Pattern>;
 
 /** The first line of a trace. */
 export interface TraceHeader {
-  /** The source format. A TLC trace names actions less precisely and has less exact values. */
+  /** The source format. In a trace from TLC, action names and values are less precise. */
   readonly format: 'synod' | 'itf' | 'tlc';
   /** The module that the trace should conform to; undefined if the format does not record it. */
   readonly spec: string | undefined;
   /** The trace's constants, by name. Those that are absent have the model's values. */
   readonly constants: ReadonlyMap<string, Json>;
-  /** The bounded model that it was recorded for. */
+  /** The bounded model that the trace was recorded for. */
   readonly model: string | undefined;
   readonly init: Observation;
   /** The actions that may occur without being recorded. */
   readonly hidden: readonly string[];
-  /** The actions whose events may repeat an earlier step without taking another, as a retransmission does. */
+  /** The actions whose events may duplicate an earlier event without a state change, as a retransmission does. */
   readonly repeatable?: readonly string[] | undefined;
   readonly order: TraceOrder;
   /** Arbitrary metadata, unchanged. */
   readonly meta?: Json;
-  /** The location of the header that is marked with `midRun`, in this file or one joined with it. */
+  /** The location of a header that marks untraced steps (`midRun`), in this file or in one joined with it. */
   readonly gap?: Place | undefined;
   readonly place: Place;
 }
@@ -50,7 +50,7 @@ export interface TraceEvent {
   /** The values of parameterless operators after the step. */
   readonly derived: Observation;
   readonly process: string | undefined;
-  /** Its sequence number within its process, from 0. */
+  /** The event's zero-based sequence number within its process. */
   readonly seq: number | undefined;
   readonly clock: ReadonlyMap<string, number> | undefined;
   readonly start: number | undefined;
@@ -68,11 +68,11 @@ export interface SkippedLines {
   readonly file: string;
   /** The number of skipped lines. */
   readonly count: number;
-  /** The numbers of the first few. */
+  /** The line numbers of the first few skipped lines. */
   readonly lines: readonly number[];
   /** Why they were skipped, such as `not JSON`. */
   readonly reason: string;
-  /** The number of the first one that looks like corrupt JSON, and so was probably meant as an event. */
+  /** The line number of the first skipped line that looks like corrupt JSON, and so was probably an event. */
   readonly damaged?: number;
 }
 
@@ -104,7 +104,7 @@ export interface EventLog {
   event(index: number): TraceEvent;
 }
 
-/** The `start` and `end` of an event with all of their digits. */
+/** The `start` and `end` of an event at full precision. */
 export interface ExactTimes {
   readonly start: string;
   readonly end: string;

@@ -29,7 +29,7 @@ export interface Validation {
   readonly space: StateSpace;
   readonly order: EventOrder;
   readonly outcome: Outcome;
-  /** A message for each part that could not be compared. */
+  /** A message for each part of the trace that could not be compared. */
   readonly warnings: readonly string[];
   readonly search: SearchContext;
 }
@@ -38,15 +38,15 @@ export interface Validation {
 export interface SearchContext {
   readonly binder: Binder;
   readonly matcher: Matcher;
-  /** The kind of each event, by process. */
+  /** For each process, its events as indexes into `binder.kinds`. Events with equal conditions share a kind. */
   readonly kinds: readonly ArrayLike<number>[];
   /** The initial states that match `init`. */
   readonly starts: readonly number[];
   /**
-   * Returns the states of a behaviour that reaches a cut of the outcome, one after each event. Undefined if none was
-   * stored.
+   * Returns a behaviour that matches a cut (a prefix of the trace) in the outcome, as the state after each event.
+   * Undefined if no behaviour was stored.
    *
-   * @param maxSteps if given, only the last events
+   * @param maxSteps if given, limits the result to the last `maxSteps` events
    */
   walk(cut: Cut, maxSteps?: number): Walk | undefined;
 }
@@ -55,8 +55,8 @@ export interface SearchContext {
  * Checks whether a trace is a behaviour of a specification. It considers every state and cut that the trace allows, so
  * the result does not depend on the search order.
  *
- * @throws InputError if the trace uses a name that the specification lacks; `no-actions` if the labels are too coarse
- * to decide; `limit` if a limit is reached
+ * @throws InputError if the trace uses a name that the specification lacks; `no-actions` if the result depends on
+ * transition labels that do not identify an action; `limit` if a limit is reached
  */
 export function validateTrace(trace: Trace, space: StateSpace, options: SearchOptions = {}): Validation {
   assertSameSpec(trace, space);
@@ -69,9 +69,10 @@ export function validateTrace(trace: Trace, space: StateSpace, options: SearchOp
   if (exact.outcome.conforms)
     return { ...exact, warnings: [...exact.warnings, ...wildcardWarnings(exact, options)] };
   if (coarse === undefined || !namesActions) return exact;
-  // A transition whose label does not identify its action may be the missing one.
-  const loose = runValidation(trace, order, space, options, coarse.labels);
-  if (!loose.outcome.conforms) return loose;
+  // A transition whose label does not identify its action may match the rejected event, so retry with such labels
+  // as wildcards.
+  const relaxed = runValidation(trace, order, space, options, coarse.labels);
+  if (!relaxed.outcome.conforms) return relaxed;
   const { action = 'this event', place = {} } = exact.outcome.first ?? {};
   const message = `action: cannot determine whether ${action} is enabled here: ${describeUnlabelled(spaceName(space), coarse)}. ${labelledExportAdvice}.`;
   throw new InputError('no-actions', message, place);
@@ -102,8 +103,8 @@ export interface MatchFailure {
 }
 
 /**
- * Matches a validated trace again under a restriction. The trace must conform or be totally ordered; of a diverging
- * trace, only the matched prefix is used.
+ * Matches a validated trace again, with a stricter matcher or fewer initial states. The trace must conform or be
+ * totally ordered. If it diverges, only its matched prefix is used.
  *
  * @returns undefined if some behaviour still matches
  * @throws InputError with the code `limit` if a search limit is reached
@@ -225,7 +226,7 @@ interface SearchResult extends Pick<Outcome, 'matched' | 'visited'>, Pick<Search
   readonly maximal: readonly MaximalCut[] | undefined;
 }
 
-/** Matches a total order from an event onwards, as far as some behaviour does. */
+/** Finds the longest prefix of totally ordered events, starting at index `from`, that some behaviour matches. */
 export function searchTotal(
   trace: Trace,
   kinds: ArrayLike<number>,
@@ -283,7 +284,7 @@ export function nextEvents(order: EventOrder, cut: Cut): readonly { process: num
   });
 }
 
-/** The first next event of the largest cuts, ordered by process and then by index. */
+/** Among the events that may directly follow one of the largest cuts, the first by process and then by index. */
 export function firstUnmatched(order: EventOrder, maximal: readonly MaximalCut[]): TraceEvent | undefined {
   const maxSize = maximal.reduce((size, { cut }) => Math.max(size, cutSize(cut)), 0);
   const [first] = maximal
@@ -295,16 +296,16 @@ export function firstUnmatched(order: EventOrder, maximal: readonly MaximalCut[]
 
 /** An incremental validator for a trace that is still being written. */
 export interface IncrementalValidator {
-  /** Matches one more event. Returns false if no behaviour does, and for every later event. */
+  /** Matches one more event. Returns false if no behaviour matches it or an earlier event was rejected. */
   push(event: TraceEvent): boolean;
-  /** A message for each part that could not be compared so far. */
+  /** A message for each part of the trace that could not be compared so far. */
   readonly warnings: readonly string[];
 }
 
 /**
  * Validates a totally ordered trace incrementally, event by event.
  *
- * @throws InputError as {@link validateTrace} does, from `push` too
+ * @throws InputError in the same cases as {@link validateTrace}; `push` can also throw it
  */
 export function followTrace(
   header: TraceHeader,

@@ -26,8 +26,8 @@ export interface ConformanceMatchers {
   /** Asserts that a trace (see `TraceInput`) is a behaviour of the model. Synchronous. */
   toConformTo(model: Model<Vocabulary>, options?: ConformOptions): void;
   /**
-   * Asserts that all traces in an array conform, and that they certainly cover the given percentages of the model.
-   * Synchronous.
+   * Asserts that all traces in an array conform, and that they cover the given percentages of the model. Ambiguous
+   * coverage does not count. Synchronous.
    */
   toCover(model: Model<Vocabulary>, thresholds: Thresholds): void;
   /**

@@ -12,7 +12,7 @@ interface Task {
   promises?: Promise<unknown>[];
 }
 
-/** The context that vitest gives a matcher. `isNot` is undefined without `not`. */
+/** The context that vitest gives a matcher. `isNot` is undefined unless the assertion is negated with `.not`. */
 export interface MatcherContext {
   readonly isNot?: boolean | undefined;
   readonly testPath?: string | undefined;
@@ -22,7 +22,7 @@ export interface MatcherContext {
 /**
  * Asserts that a TypeScript specification is equivalent to a TLA+ module.
  *
- * @throws InputError if the result is inconclusive or not everything could be compared, even under `not`
+ * @throws InputError if the result is inconclusive or not everything could be compared, even with `.not`
  */
 export function toTranscribe(
   context: MatcherContext,
@@ -73,13 +73,13 @@ function resolveFromTest(module: FileReference, testPath: string | undefined): F
   return existsSync(resolved) ? resolved : module;
 }
 
-/** Makes the test wait for the assertion, so that it cannot pass by forgetting to await it. */
+/** Makes the test wait for the assertion, so that a missing `await` cannot hide a failure. */
 function waitFor(task: Task | undefined, assertion: Promise<void>): void {
   if (task === undefined) return;
   const settled = assertion.finally(() => {
     task.promises = (task.promises ?? []).filter((promise) => promise !== settled);
   });
-  // A caller that awaits the assertion gets the error from there.
+  // A caller that awaits the assertion gets the error from the matcher's own promise.
   settled.catch(() => {});
   (task.promises ??= []).push(settled);
 }

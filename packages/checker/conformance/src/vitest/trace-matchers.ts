@@ -56,7 +56,7 @@ export function toConformTo(
 }
 
 /**
- * Asserts that conforming traces certainly cover enough of a specification.
+ * Asserts that conforming traces meet the coverage thresholds. Ambiguous coverage does not count.
  *
  * @param thresholds the minimum coverage, in percent
  * @throws InputError if there are no traces or no thresholds, or a trace is unreadable or diverges
@@ -78,7 +78,7 @@ function measureCoverage(traces: readonly TraceInput[], model: Model<Vocabulary>
   for (const [index, input] of traces.entries()) {
     const { report, validation } = validateInput(input, model, `traces[${index}]`);
     const divergence = divergenceText(report);
-    // A diverging trace is an error even with `not`, which asserts low coverage and not a divergence.
+    // A diverging trace is an error even with `.not`, which asserts only that coverage is below the thresholds.
     if (divergence !== undefined) throw new InputError('diverges', divergence);
     suite.add(report.files, { type: 'judged', validation });
   }
@@ -143,7 +143,7 @@ function behaviourText({ behaviour, perhaps: isPossiblyCovered }: MissingStep): 
  * Reads a trace and validates it against a model.
  *
  * @param fallbackName the trace's name if it has no file
- * @throws InputError with the location in its message if the result is inconclusive, even under `not`
+ * @throws InputError with the location in its message if the result is inconclusive, even with `.not`
  */
 function validateInput(
   input: TraceInput,
@@ -165,7 +165,7 @@ function withLocation<T>(work: () => T): T {
     return work();
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    // As the cause, the original error would make the test runner print the message twice.
+    // Do not pass the original error as `cause`: the test runner would print the message twice.
     throw new InputError(error.code, formatError(error), error.place);
   }
 }

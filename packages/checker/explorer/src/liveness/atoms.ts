@@ -14,8 +14,8 @@ export function bindAtoms(atoms: Behaviour['atoms'], graph: ExploredGraph): Grap
 }
 
 /**
- * Carries the values of state predicates and ENABLED from one graph of a search to the next, in which the states keep their numbers.
- * Otherwise the check of a partial graph could double the work.
+ * Caches the values of state predicates and ENABLED across the successive partial graphs of a search, in which state numbers are stable.
+ * Without the cache, checking partial graphs could double the work.
  */
 export class AtomCache {
   #engine: ExploredGraph['engine'] | undefined;

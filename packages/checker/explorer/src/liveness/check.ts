@@ -93,7 +93,7 @@ export interface WalkChecker {
 export function walkChecker({ unchecked }: CompiledModel, depthOption: string): WalkChecker {
   let violation: LivenessViolation | undefined;
   let reason: string | undefined =
-    `no walk contains a fair loop or may stutter forever; try a larger ${depthOption}`;
+    `no walk contains a fair loop or a state in which stuttering forever is fair; try a larger ${depthOption}`;
   return {
     onWalks(graph) {
       try {
@@ -115,7 +115,7 @@ export function walkChecker({ unchecked }: CompiledModel, depthOption: string): 
   };
 }
 
-/** Looks for violations while the search is still running, because it may never end. */
+/** Looks for violations while the search is still running, because the search may never terminate. */
 export interface PartialGraphChecker {
   /** Returns whether the search should continue. */
   readonly onPartialGraph: (graph: ExploredGraph) => boolean;
@@ -240,7 +240,10 @@ function probeFairness(temporal: TemporalGraph, condition: Temporal): void {
   }
 }
 
-/** Prefers a lasso that violates a single fairness condition, which is more informative than one that ignores them all. */
+/**
+ * Finds a counterexample that fairness excludes. Dropping a single fairness condition is tried first, because that is more informative than
+ * dropping all of them.
+ */
 function findUnfairLasso(temporal: TemporalGraph, property: Property): UnfairLasso | undefined {
   const { graph, atoms, fairness, check } = temporal;
   const { formula } = property;

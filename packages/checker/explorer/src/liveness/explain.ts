@@ -32,7 +32,7 @@ export function explainViolation(
       case 'always':
       case 'eventually': {
         if ((part.type === 'always') === value) return [describeSuffix(part.of, value, position)];
-        // A single position decides. For a false `[]<>P`, it is one after which P is never true again.
+        // A single position is a witness. For a false `[]<>P`, it is a position from which P is never true again.
         const values = valuesOnLasso(part.of);
         const decisive = positionsFrom(position, loopStart, values.length).find(
           (index) => values[index] === value,

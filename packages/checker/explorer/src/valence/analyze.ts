@@ -68,7 +68,10 @@ function findConflict({ graph, valence, decidedIn, isCrash }: ValenceGraph): Pat
   );
 }
 
-/** Every step is weakly fair. An unfair cycle would prove little: it could be a clock that ticks while a vote is in flight. */
+/**
+ * Finds a crash-free cycle of bivalent states, assuming weak fairness for every other action. An unfair cycle would prove little: it could
+ * be a clock that ticks while a vote is in flight.
+ */
 function findLivelock({ graph, valence, isCrash }: ValenceGraph): Lasso | undefined {
   if (valence.loop === undefined) return undefined;
   const bivalent = new Set(valence.open);

@@ -6,12 +6,12 @@ import { decidingSteps } from './critical-state.js';
 import { encodeDecisions } from './decisions.js';
 import type { ValenceGraph } from './graph.js';
 
-/** The last ballot of a bounded model, if every critical state waits for it. */
+/** The highest ballot of a bounded model, if the deciding steps of every critical state belong to that ballot. */
 export interface BallotBound {
   /** The constant that holds the ballots. */
   readonly constant: string;
   readonly last: number;
-  /** How many of those states remain critical with one more ballot. Undefined if that model could not be explored. */
+  /** How many critical states remain critical with one more ballot. Undefined if that model could not be explored. */
   readonly stillCritical: number | undefined;
 }
 

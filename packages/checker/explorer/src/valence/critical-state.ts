@@ -6,7 +6,7 @@ import { endOf, type Path, shortestPath, type Transition, transitionAt, transiti
 /** A critical state, and the steps that determine the decision. */
 export interface CriticalState {
   readonly state: number;
-  /** A shortest path to it. */
+  /** A shortest path to `state`. */
   readonly path: Path;
   /** The processes whose next step determines the decision. Empty if those steps belong to no process. */
   readonly processes: readonly string[];
@@ -40,7 +40,10 @@ export function nearestCriticalState(valenceGraph: ValenceGraph): CriticalState 
   };
 }
 
-/** One step per decision, from a single process if its own steps lead to different decisions. Otherwise one per process and decision. */
+/**
+ * The steps that determine the decision in a critical state. If the steps of a single process lead to different decisions, returns one of
+ * its steps per decision. Otherwise returns one step per process and decision.
+ */
 export function decidingSteps(valenceGraph: ValenceGraph, state: number): readonly DecidingStep[] {
   const { graph, valence, decisions, isCrash, processOf } = valenceGraph;
   const steps = transitionsFrom(graph, state)
@@ -63,7 +66,10 @@ export function decidingSteps(valenceGraph: ValenceGraph, state: number): readon
   );
 }
 
-/** The process crashes, or takes no further step if the specification has no crash action for it. */
+/**
+ * Finds a shortest run in which the other processes decide after `process` crashes. If it has no crash action, it just takes no further
+ * step.
+ */
 function runWithoutProcess(
   valenceGraph: ValenceGraph,
   state: number,

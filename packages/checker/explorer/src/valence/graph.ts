@@ -54,7 +54,7 @@ const defaults = {
 /**
  * Explores a specification and computes the valence of each state.
  *
- * @throws InputError if a name in the options does not fit the specification, or there are too many states
+ * @throws InputError if a name in the options does not match the specification, or there are too many states
  */
 export async function findValence(file: string, options: ValenceOptions = {}): Promise<ValenceGraph> {
   const { maxStates = defaults.maxStates, onProgress } = options;

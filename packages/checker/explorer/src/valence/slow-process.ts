@@ -8,7 +8,7 @@ import { endOf, type Path, shortestPath, type Transition, transitionsFrom } from
 
 /** A run in which an algorithm mistakes a slow process for a crashed one, and decides twice. */
 export interface SlowProcessRun {
-  /** The steps to the critical state, followed by those with which the other processes decide. */
+  /** The path to the critical state, extended until the other processes decide. */
   readonly firstDecision: Path;
   /** The slow process then resumes, and a second value is decided. */
   readonly secondDecision: Path;

@@ -47,7 +47,7 @@ export function valueText(value: TlaValue, names: ModelValueNames, call: Call): 
   return pairs?.reduce((merged, pair) => call('@@', merged, pair));
 }
 
-/** Whether a name is certainly valid before `|->`. Reserved words are in capitals. */
+/** Whether a name is safe as a record field. It needs a lowercase letter, because reserved words are uppercase. */
 function isField(name: string): boolean {
   return /^\w*[a-z]\w*$/.test(name) && !/^(\d|[WS]F_)/.test(name);
 }
@@ -70,7 +70,7 @@ export function namesModelValue(value: TlaValue, names: ModelValueNames): boolea
 function integerText(value: number, call: Call): string | undefined {
   if (!Number.isInteger(value) || value < -(2 ** 31) || value >= 2 ** 31) return undefined;
   if (value >= 0) return String(value);
-  // The minimum integer is not the negation of another.
+  // -2^31 cannot be written as a negation, because 2^31 overflows.
   return value === -(2 ** 31) ? call('-', call('-', 0, 2147483647), 1) : call('-', 0, -value);
 }
 
@@ -87,8 +87,8 @@ type Shape =
     };
 
 /**
- * Whether TLC can certainly construct a value. It sorts set elements and function arguments, and throws if two of them
- * are not comparable.
+ * Whether TLC is guaranteed to be able to construct a value. TLC sorts set elements and function arguments, and throws
+ * if two of them are not comparable.
  */
 export function isBuildable(value: TlaValue, names: ModelValueNames): boolean {
   if (typeof value !== 'object') return true;
@@ -132,7 +132,7 @@ function textOf(shape: Shape): string {
   return `[${Array.from(shape.values, ([argument, value]) => `${argument}: ${textOf(value)}`).join()}]`;
 }
 
-/** Model values are comparable with anything, and so are functions of different sizes. */
+/** A model value is comparable with anything. Two functions of different sizes are always comparable. */
 function canCompare(a: Shape, b: Shape): boolean {
   if (a.type === 'model' || b.type === 'model') return true;
   if (a.type === 'set' && b.type === 'set') return canCompareAll(a.elements, b.elements);
