@@ -25,7 +25,7 @@ export interface FindTlcOptions {
   readonly environment?: Environment;
   /** Uses only `TLA2TOOLS_JAR` and the cache, and downloads nothing. */
   readonly offline?: boolean;
-  /** Receives a status message before each slow operation, and when one fails. */
+  /** Receives a status message before each download, and when a download fails. */
   readonly log?: (text: string) => void;
   /** Default: `globalThis.fetch`. */
   readonly fetch?: typeof globalThis.fetch;

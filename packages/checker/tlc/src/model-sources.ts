@@ -16,7 +16,7 @@ export interface SourceFile {
   readonly sha256: string;
 }
 
-/** The distinct modules that a module names in EXTENDS, followed by those that it names in INSTANCE. */
+/** The module names in a module's EXTENDS clause and then in its INSTANCE statements, without duplicates. */
 export function referencedModules(text: string): readonly string[] {
   const code = withoutComments(text, { strings: 'blank' });
   const extended = Array.from(
@@ -28,9 +28,8 @@ export function referencedModules(text: string): readonly string[] {
 }
 
 /**
- * Reads a model's files: its cfg, its module, and all modules that it reaches through EXTENDS and INSTANCE and that
- * `specFile` of `@synod/tla` finds. Other modules are assumed to be TLC's standard modules; TLC reports any that is
- * not.
+ * Reads a model's files: its cfg file, its module, and its transitive dependencies through EXTENDS and INSTANCE. A
+ * module that `specFile` cannot find is assumed to be a standard module; if it is not, TLC reports the error.
  *
  * @param cfgFile the path of the cfg file; by default, the model's name with `.cfg` in `dir`
  * @returns the files, sorted by name

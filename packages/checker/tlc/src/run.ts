@@ -5,7 +5,7 @@ import { untilInterrupted } from '@synod/signals/internal';
 import { type ProcessRequest, runProcess } from './child-process.js';
 import type { Tlc } from './find.js';
 
-/** One run of TLC. */
+/** The options for one run of TLC. */
 export interface RunTlcRequest {
   readonly tlc: Pick<Tlc, 'jar' | 'java'>;
   /** Additional JVM options. */

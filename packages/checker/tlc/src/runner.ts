@@ -2,7 +2,7 @@ import type { Tlc } from './find.js';
 import { exitMeaning, type RunTlcRequest, runTlc } from './run.js';
 import { withScratch } from './scratch.js';
 
-/** The operations that trace validation needs. The conformance package declares the same shape and receives it as an argument. */
+/** The TLC operations for trace validation. Injected into the conformance package, which declares the same interface. */
 export interface TlcRunner {
   readonly withScratch: typeof withScratch;
   readonly run: (request: Omit<RunTlcRequest, 'tlc' | 'stdio'>) => Promise<number>;

@@ -5,24 +5,24 @@ import { endOfComment } from '@synod/tla';
  * are preserved.
  */
 export function withoutComments(text: string, options: { readonly strings?: 'keep' | 'blank' } = {}): string {
-  const marks = /\\\*[^\r\n]*|"(?:[^"\\\n]|\\.)*"?|\(\*/g;
+  const tokenPattern = /\\\*[^\r\n]*|"(?:[^"\\\n]|\\.)*"?|\(\*/g;
   let result = '';
   let from = 0;
-  for (let match = marks.exec(text); match !== null; match = marks.exec(text)) {
-    const { 0: mark, index } = match;
-    const end = mark === '(*' ? (endOfComment(text, index) ?? text.length) : marks.lastIndex;
+  for (let match = tokenPattern.exec(text); match !== null; match = tokenPattern.exec(text)) {
+    const { 0: token, index } = match;
+    const end = token === '(*' ? (endOfComment(text, index) ?? text.length) : tokenPattern.lastIndex;
     const part = text.slice(index, end);
-    const isKept = mark.startsWith('"') && options.strings !== 'blank';
+    const isKept = token.startsWith('"') && options.strings !== 'blank';
     result += text.slice(from, index) + (isKept ? part : part.replace(/[^\r\n]/g, ' '));
     from = end;
-    marks.lastIndex = end;
+    tokenPattern.lastIndex = end;
   }
   return result + text.slice(from);
 }
 
 const unusualWhitespace = /[^\S \t\r\n]/g;
 
-/** Replaces unusual whitespace in a cfg file with spaces, because TLC silently stops reading at it. */
+/** Replaces characters such as no-break spaces in a cfg file with plain spaces, because TLC silently stops reading at them. */
 export function normalizeWhitespace(text: string): string {
   if (text.search(unusualWhitespace) < 0) return text;
   return withoutComments(text).replace(/"(?:[^"\\\r\n]|\\.)*"|[^"]+/g, (part) =>
@@ -30,7 +30,7 @@ export function normalizeWhitespace(text: string): string {
   );
 }
 
-/** The possible identifiers in a `.tla` or `.cfg` text, outside comments and strings. */
+/** The identifier-like tokens in a `.tla` or `.cfg` text, outside comments and strings. */
 export function identifiers(text: string): ReadonlySet<string> {
   return new Set(withoutComments(text, { strings: 'blank' }).match(/\w*[A-Za-z]\w*/g) ?? []);
 }

@@ -1,11 +1,11 @@
-/** Why a request has no index. */
+/** The reason why a proposal or a read barrier failed. */
 export type LogErrorCode =
   /** The command was not executed and never will be. It is safe to retry. */
   | 'not-executed'
-  /** The command may or may not have been executed, and may still be. */
+  /** The command may have been executed, or may be executed later. */
   | 'outcome-unknown';
 
-/** Thrown when `propose` or `barrier` cannot return an index. */
+/** Thrown when `propose` or `barrier` fails, or its outcome is unknown. */
 export class LogError extends Error {
   override readonly name = 'LogError';
   readonly code: LogErrorCode;

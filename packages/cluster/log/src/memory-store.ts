@@ -7,14 +7,14 @@ import type { LogStore, SnapshotMeta, SnapshotWriter, StoredSnapshot } from './s
 
 /** An in-memory disk for one member. It outlives the member, which can therefore be restarted within one process. */
 export interface MemoryLogDisk {
-  /** Opens the disk as after a crash: with everything that was synced, and nothing else. */
+  /** Opens the disk as if after a crash: only synced data is recovered. */
   open(): LogStore;
   /**
-   * Returns the disk of the next configuration, and creates it if `first` is given. Without this method, the membership
+   * Returns the disk of the next configuration, and creates it if `initial` is given. Without this method, the membership
    * cannot change.
    */
   later?(initial?: InitialRecords): MemoryLogDisk | undefined;
-  /** Where this disk's log continues an earlier configuration, if it does. */
+  /** The starting point of this disk's log after a membership change. Undefined in the first configuration. */
   readonly beginning?: ConfigurationStart | undefined;
 }
 
@@ -72,8 +72,8 @@ function createDisk({
         if (writing.isNewSegment) records = writing.added;
         else for (const record of writing.added) records.push(record);
       },
-      checkpoint(superseding) {
-        addedRecords = [...superseding];
+      checkpoint(checkpointRecords) {
+        addedRecords = [...checkpointRecords];
         isNewSegment = true;
       },
       writeSnapshot: async (meta) =>
@@ -87,8 +87,8 @@ function createDisk({
   return {
     open,
     beginning: logStart,
-    later(firstRecords) {
-      if (firstRecords !== undefined) next = createDisk(firstRecords);
+    later(initialRecords) {
+      if (initialRecords !== undefined) next = createDisk(initialRecords);
       return next;
     },
   };

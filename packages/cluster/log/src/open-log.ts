@@ -22,7 +22,7 @@ export interface ReplicatedLog {
    */
   propose(command: Uint8Array | string): Promise<number>;
   /**
-   * Returns the index from which a read is linearizable (Raft's ReadIndex). Once the application has applied it, its
+   * Returns the read index for a linearizable read (Raft's ReadIndex). Once the application has applied that index, its
    * state reflects every write acknowledged before the call.
    *
    * @throws LogError if no quorum confirmed the leader; it is safe to retry
@@ -73,7 +73,7 @@ const defaultUnreadBytes = 67_108_864;
 
 /**
  * Opens a log and connects to its other members. The options list the initial members; after a membership change, the
- * configuration on disk takes precedence. A node with an empty data directory that the cluster does not know waits
+ * configuration on disk takes precedence. If the cluster already exists, a new node with an empty data directory waits
  * until it is added.
  *
  * @throws RuntimeError if the options, the data directory or the address cannot be used
@@ -139,7 +139,7 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
 }
 
 /**
- * The members stored on disk, in the form of options. The listen address always comes from the options, because the
+ * The membership stored on disk, converted to `LogOptions` fields. The listen address always comes from the options, because the
  * node may have moved.
  */
 function storedMembers(

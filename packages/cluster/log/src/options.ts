@@ -24,7 +24,7 @@ export interface RotatingTraceOptions {
   /**
    * Returns the application's digests, which must be equal on all members. It is called after each slot. `results`
    * covers all commands so far. `state` is the latest digest of the whole state, taken after command `index`.
-   * Digests are non-negative integers. `replicate` provides them itself.
+   * Digests are non-negative integers. `replicate` in `synod/services` supplies them automatically.
    */
   readonly digests?: () => {
     readonly results: number;
@@ -63,13 +63,13 @@ export interface LogOptions {
    */
   readonly onRequest?: ByteRequestHandler;
   /**
-   * The bytes of commands after which a snapshot is taken (default 16 MiB), or a third of the last snapshot's size if
-   * that is more. Members stagger their snapshots: the last of three waits for five thirds of this amount.
+   * The snapshot threshold, in bytes of commands (default 16 MiB). It is raised to a third of the last snapshot's size
+   * if that is larger. Members stagger their snapshots: three members use 1, 4/3 and 5/3 times this value.
    */
   readonly snapshotEvery?: number;
   /**
-   * The maximum bytes of commands waiting to be applied (default 64 MiB). Beyond it, the member pauses until half of
-   * them have been read. The other members continue without it.
+   * The limit on the backlog of unapplied commands, in bytes (default 64 MiB). Above it, the member pauses until the
+   * backlog is down to half the limit. The other members continue without it.
    */
   readonly unread?: number;
   /**
@@ -83,7 +83,7 @@ export interface LogOptions {
   readonly listen?: string;
   /**
    * This member's certificates (default: none, and no encryption). With them, members and clients use mutual TLS, so
-   * all need a certificate.
+   * each of them needs a certificate.
    */
   readonly tls?: TlsFiles;
   /**
@@ -176,7 +176,7 @@ export function parseMembers({
       `The option "members" is required. List all members, as in { a1: 'HOST:PORT', … }.`,
     );
   const isList = Array.isArray(members);
-  // The order assigns the ballots, so it must not depend on how the members were listed.
+  // Ballot numbers are assigned by position, so the order must not depend on how the members were listed.
   const ids = (isList ? (members as readonly string[]) : Object.keys(members)).toSorted();
   const cluster = clusterOf(ids, { name });
   const [problem] = validateCluster(cluster);

@@ -31,13 +31,13 @@ export interface MemberStatus {
   /** Set while too few members have free disk space. Only writes that free space should be accepted. */
   readonly short?: true;
   /**
-   * The highest storage version that all members are known to support: 2 enables membership changes, 3 service
-   * upgrades, and 4 the store's settings.
+   * The highest WAL record version that all members are known to support: 2 enables membership changes, 3 service
+   * upgrades, and 4 the key-value store's settings.
    */
   readonly ledger?: number;
   /**
-   * Set while the member has no state and does not participate. `size` is the size of the incoming snapshot, and `here`
-   * the bytes received. A node that is waiting to be added reports configuration 0.
+   * Set while the member waits for its initial snapshot and does not participate. `size` is the snapshot's size, and
+   * `here` is the number of bytes received so far. A node that is waiting to be added reports configuration 0.
    */
   readonly joining?: { readonly size?: number; readonly here?: number };
 }
@@ -48,8 +48,8 @@ export interface BallotPosition {
   readonly ballot: number;
   /**
    * Whether this member is the leader and has applied every acknowledged write, provided that one other member confirms
-   * no higher ballot in the same configuration. Always false with more than three members, where two are not a
-   * majority.
+   * that it has promised no higher ballot in the same configuration. Always false in a cluster of more than three
+   * members, where two members are not a majority.
    */
   readonly isCurrent: boolean;
 }

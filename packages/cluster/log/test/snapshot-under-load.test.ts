@@ -3,7 +3,7 @@ import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
 const commandBytes = 1000;
-const maxLeadBytes = 10_000;
+const logAllowanceBytes = 10_000;
 
 test('writes wait for a slow snapshot, advance with it, and all succeed', async () => {
   // The snapshot produces a chunk only when the test grants one.
@@ -16,7 +16,7 @@ test('writes wait for a slow snapshot, advance with it, and all succeed', async 
     data: memoryLogDisk(),
     tick: 10,
     timing: { requestTimeout: 30_000 },
-    limits: { behindBytes: 4 * maxLeadBytes },
+    limits: { behindBytes: 4 * logAllowanceBytes },
     snapshotEvery: commandBytes,
     snapshotAside: true,
     async *snapshot() {

@@ -25,9 +25,10 @@ export interface Wrapper {
 }
 
 /**
- * Generates the wrapper module, which extends the model's module. It names each action instance, so that TLC labels
- * transitions with it. Its invariant prints each state with the operators' values, and its action constraint asserts
- * that each transition is a Next step. A missing transition shows up in the counts.
+ * Generates the wrapper module, which extends the model's module. It defines a name for each action instance, which
+ * TLC uses as the transition label. Its invariant prints each state with the exported operators' values, and its action
+ * constraint asserts that each transition is a Next step. Missing transitions are detected separately, by comparing
+ * counts with the original model.
  *
  * @param sources the model's files; see {@link sourcesOf}
  * @throws InputError `cfg`, `syntax`, `inexact`, `unsupported-cfg`, `unknown-constant`
@@ -45,7 +46,7 @@ export function exportWrapper(plan: ExportPlan, sources: readonly SourceFile[]):
   const labels = plan.instances.map((instance) => ({ label: fresh(labelOf(instance)), instance }));
   const names = { next: fresh('ExportNext'), emit: fresh('EmitS'), stepCheck: fresh('StepOfNext') };
   const definitions: string[] = [];
-  // A cfg file accepts only names, so define one for a formula.
+  // A cfg file accepts only names, so any other formula needs a named definition.
   const nameFormula = (formula: string, preferred: string): string => {
     if (/^\w+$/.test(formula)) return formula;
     const definedName = fresh(preferred);
@@ -137,7 +138,7 @@ function operatorExpression(
   const names = formals.map((formal) => boundName(formal.name));
   const domain = formals.map((formal) => formal.constant).join(' \\X ');
   const call = `${name}(${names.join(', ')})`;
-  // With one formal, `<<x>> \in S` would need a set of 1-tuples, which `\X` cannot build.
+  // With one parameter, `<<x>> \in S` would need a set of 1-tuples, which `\X` cannot build.
   const [only] = names;
   if (only !== undefined && names.length === 1) {
     const outer = boundName(`${only}_`);

@@ -2,11 +2,12 @@ import type { LogEffect } from '@synod/replica';
 import { RuntimeError } from '@synod/runtime';
 import type { SnapshotMeta, StoredSnapshot } from '../store.js';
 
-/** The log that an item comes from. Each configuration has its own, with slots starting at 1. */
+/** The log that an item comes from. Each configuration has its own log, with slots starting at 1. */
 export interface LogSource {
+  /** Opens the log's latest snapshot. */
   readonly open: () => Promise<StoredSnapshot | undefined>;
   /**
-   * Called when the application has applied a whole slot, before it receives more. Takes a snapshot if one is due.
+   * Called when the application has applied a whole slot, before the next entry. Takes a snapshot if one is due.
    *
    * @param bytes the size of the commands since the last snapshot
    * @returns whether there is a new snapshot
@@ -22,15 +23,15 @@ export type ApplyItem = { readonly source: LogSource; readonly size: number } & 
 );
 
 /**
- * The items that are waiting to be applied, in order. A superseded log may still learn commands. They are dropped,
- * because its successor includes them.
+ * The items that are waiting to be applied, in order. Commands that still arrive from an earlier configuration's log
+ * are dropped, because the state of the newer configuration already includes them.
  */
 export interface ApplyQueue {
   add(effect: LogEffect & { readonly type: 'execute' }, source: LogSource): void;
   /**
-   * Continues with another log after all queued items.
+   * Enqueues a switch to the next configuration's log.
    *
-   * @param index the number of commands before it, including skipped indexes
+   * @param index the number of commands before that log, including skipped indexes
    * @throws RuntimeError `damaged-ledger` if earlier commands are missing
    */
   begin(source: LogSource, index: number, skipped?: number): void;
@@ -42,7 +43,7 @@ export interface ApplyQueue {
   /** Resolves when an item is added, or after `wake`. */
   changed(): Promise<void>;
   wake(): void;
-  /** True from when the queue exceeds its limit until it has shrunk to half of it. */
+  /** True from when the queue exceeds its limit until it has shrunk to half the limit. */
   readonly isFull: boolean;
 }
 
@@ -52,7 +53,7 @@ const overheadBytes = 64;
 /** The array is compacted after this many items have been consumed. */
 const maxConsumedItems = 1000;
 
-/** @param maxBytes the maximum bytes in the queue */
+/** @param maxBytes the queue's size limit, in bytes */
 export function createApplyQueue(maxBytes: number): ApplyQueue {
   let items: ApplyItem[] = [];
   let head = 0;

@@ -18,13 +18,13 @@ export interface EntriesOptions {
   readonly after?: number;
   /**
    * Called after a forced recovery, which may have lost commands: `count` indexes are skipped before the next entry. An
-   * application that issues its own numbers, such as revisions, must advance them by as much, so that none is issued
-   * twice.
+   * application that issues its own numbers, such as revisions, must advance them by `count`, so that no number is
+   * issued twice.
    */
   readonly skipped?: (count: number) => void;
 }
 
-interface Failure {
+interface Termination {
   readonly error?: unknown;
 }
 
@@ -33,7 +33,7 @@ interface Waiter {
   readonly reject: (error: unknown) => void;
 }
 
-/** Delivers the executed log to the application. */
+/** Delivers committed commands and snapshots to the application, in log order. */
 export class ApplyStream {
   readonly #queue: ApplyQueue;
   #hasReader = false;
@@ -47,7 +47,7 @@ export class ApplyStream {
   /** The callers of `applied`, keyed by index because there may be thousands. */
   readonly #waiters = new Map<number, Waiter[]>();
   /** Set when there will be no more entries. */
-  #termination: Failure | undefined;
+  #termination: Termination | undefined;
 
   /** @param maxUnreadBytes the maximum bytes of commands waiting to be applied */
   constructor(maxUnreadBytes: number) {
@@ -75,7 +75,7 @@ export class ApplyStream {
     try {
       for (let item = await this.#next(); item !== undefined; item = await this.#next()) {
         if (item.source !== this.#source) this.#switchSource(item);
-        // Each nested async generator costs as much as a short command, so there is only one.
+        // `#commandsOf` is synchronous, because a nested async generator costs as much as applying a small command.
         if (item.type === 'execute') for (const entry of this.#commandsOf(item)) yield entry;
         else if (item.type === 'begin') this.#skip(item, skipped);
         else if (item.slot > this.#appliedSlot.slot) yield* this.#deliverSnapshot(item);
@@ -102,7 +102,7 @@ export class ApplyStream {
     this.#queue.wake();
   }
 
-  /** Whether the backlog exceeds its limit. It becomes false again when half of the limit has been read. */
+  /** Whether the backlog exceeds its limit. It becomes false again when the backlog is down to half the limit. */
   get isBehind(): boolean {
     return this.#queue.isFull;
   }
@@ -113,7 +113,7 @@ export class ApplyStream {
   }
 
   /** Ends the stream, either normally or with the error that made the member fail. */
-  end(failure: Failure = {}): void {
+  end(failure: Termination = {}): void {
     if (this.#termination !== undefined) return;
     this.#termination = failure;
     for (const { reject } of [...this.#waiters.values()].flat()) reject(failure.error ?? stoppedError());
@@ -132,8 +132,8 @@ export class ApplyStream {
   }
 
   /**
-   * Switches to the log of another configuration and requests a snapshot, because the previous log is needed until
-   * there is one.
+   * Switches to the log of another configuration and requests a snapshot, because the previous log must be kept
+   * until the new log has a snapshot.
    */
   #switchSource({ type, index, source }: ApplyItem): void {
     this.#bytesSinceSnapshot = this.#source === undefined ? this.#bytesSinceSnapshot : Infinity;

@@ -40,11 +40,11 @@ export interface LogClient {
    * Proposes a command. Many proposals may be in flight concurrently.
    *
    * @returns the index of the command
-   * @throws LogError `not-executed`, or `outcome-unknown`, which includes a lost connection
+   * @throws LogError `not-executed`, or `outcome-unknown` (for example, if the connection is lost)
    */
   propose(command: Uint8Array | string): Promise<number>;
   /**
-   * Returns the index from which a read is linearizable (Raft's ReadIndex).
+   * Returns the index that must be applied before a read is linearizable (Raft's ReadIndex).
    *
    * @throws LogError if leadership could not be confirmed; it is safe to retry
    */
@@ -86,7 +86,7 @@ export async function connectLog(
   const channel = await connectChannel(parsed, connectOptions);
   const client = createClient(channel, requestTimeout);
   const { connectTimeout = 5000 } = connectOptions;
-  // A single-decree node does not understand the status request.
+  // A single-decree Paxos node does not understand the status request.
   const isLog = await Promise.race([
     client.status().then(
       () => true,
@@ -103,7 +103,7 @@ export async function connectLog(
 }
 
 function createClient(channel: ClientChannel, timeoutMs: number): LogClient {
-  // In order of sending, so the oldest comes first.
+  // In insertion order, so the oldest request comes first.
   const pending = new Map<number, PendingRequest>();
   let lastId = 0;
   let closeReason: string | undefined;

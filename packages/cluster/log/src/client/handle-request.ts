@@ -4,7 +4,7 @@ import type { ReconfigurableLog } from '../configuration/reconfigurable-log.js';
 import { LogError, lengthError } from '../errors.js';
 import { type ChangeResult, type ClientResponse, decodeRequest, encodeResponse } from './wire.js';
 
-/** A membership change is a few names and addresses. Parsing megabytes of JSON could take gigabytes. */
+/** A membership change is a few names and addresses. Parsing megabytes of JSON could use gigabytes of memory. */
 const maxChangeLength = 65_536;
 
 /** Handles a client's request over TCP. A member that is stopping accepts no new work. */

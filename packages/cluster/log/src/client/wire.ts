@@ -9,7 +9,7 @@ export type ClientRequest =
   /** A `MemberChange` as JSON. */
   | { readonly type: 'members'; readonly id: number; readonly change: string };
 
-/** A member's response. A status is JSON. */
+/** A member's response. `status` is a `LogStatus` as JSON. */
 export type ClientResponse = { readonly id: number } & (
   | Outcome
   | { readonly type: 'status'; readonly status: string }

@@ -2,17 +2,17 @@ import { expect, test } from 'vitest';
 import type { LogStatus } from '../status.js';
 import { changeMembers } from './change-members.js';
 import type { Configuration } from './configuration.js';
-import type { ConfigurationRun, ReconfigurationState } from './state.js';
+import type { MemberInstance, ReconfigurationState } from './state.js';
 
 /** A single-member configuration that executes every command. */
-function fakeRun(number: number, proposed: number[]): ConfigurationRun {
+function fakeInstance(number: number, proposed: number[]): MemberInstance {
   const configuration = { number, identity: 'one', members: { a1: { address: 'h1:1', disk: 'd1' } } };
   const submit = (command: Uint8Array, settle: (outcome: object) => void): void => {
     proposed.push(number, (JSON.parse(Buffer.from(command).toString()) as Configuration).number);
     settle({ type: 'executed', index: 1 });
   };
   const member = { replica: { role: 'leading', hasEnded: false, members: [] }, versions: {}, submit };
-  return { member, store: { beginning: { configuration } } } as unknown as ConfigurationRun;
+  return { member, store: { beginning: { configuration } } } as unknown as MemberInstance;
 }
 
 test('of two concurrent changes, the later one is not applied to the configuration that the earlier one created', async () => {
@@ -21,13 +21,13 @@ test('of two concurrent changes, the later one is not applied to the configurati
   const state = {
     options,
     transport: { next: () => {} },
-    current: fakeRun(2, proposed),
+    current: fakeInstance(2, proposed),
   } as unknown as ReconfigurationState;
   const change = { type: 'add', id: 'a2', address: 'h2:1' } as const;
   const node = { member: 'a2', disk: 'd2', joining: {} } as LogStatus;
   await expect(changeMembers(state, change, async () => node)).resolves.toMatchObject({ number: 3 });
   const statusAfterOtherChange = async (): Promise<LogStatus> => {
-    state.current = fakeRun(3, proposed);
+    state.current = fakeInstance(3, proposed);
     return node;
   };
   await expect(changeMembers(state, change, statusAfterOtherChange)).rejects.toMatchObject({

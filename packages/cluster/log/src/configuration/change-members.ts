@@ -12,7 +12,7 @@ import { nextConfiguration } from './validate-change.js';
 
 /**
  * Proposes a stop command, which seals this configuration's log and specifies the next configuration. Only the leader
- * does this, because only it knows the health of all members.
+ * does this, because no other member knows the health of all members.
  *
  * @param getStatus fetches the status of the joining node
  * @throws RuntimeError `members` if the change is rejected, LogError if it may not have been applied
@@ -60,7 +60,7 @@ const healthCheckTimeoutMs = 1500;
 
 /**
  * The other members that acknowledge a heartbeat sent after this call. Earlier replies do not count, because their
- * sender may have crashed since. A slow member has time to reply and to report its versions.
+ * sender may have crashed since. Waits for slow members to reply and report their versions, up to a timeout.
  */
 async function reachablePeers({
   options,
@@ -81,7 +81,7 @@ async function reachablePeers({
   return [...acknowledged];
 }
 
-/** The first leader of the next configuration: this member if it stays, or else another that has the state. */
+/** The first leader of the next configuration: this member if it stays, otherwise another reachable member that stays. */
 function chooseFirstLeader(
   next: Configuration,
   current: Configuration,

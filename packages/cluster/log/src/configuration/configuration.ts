@@ -1,10 +1,10 @@
 import { type Cluster, clusterOf, type NodeId } from '@synod/roles';
 
-/** A member's entry in a configuration. */
+/** A member's entry in a configuration. Exported as `MemberPlace`. */
 export interface MemberInfo {
   /** The `HOST:PORT` at which peers and clients reach it. Empty if the transport needs no address. */
   readonly address: string;
-  /** The identity of its disk. A node that has lost that disk has lost its promises, and is no longer a member. */
+  /** The unique ID of its data directory. A node that loses the directory loses its promises, and is no longer a member. */
   readonly disk: string;
 }
 
@@ -21,14 +21,14 @@ export interface Configuration {
   readonly skipped?: number;
 }
 
-/** The start of a configuration that continues an earlier one. */
+/** The starting point of a configuration's log after a membership change. */
 export interface ConfigurationStart {
   readonly configuration: Configuration;
-  /** The number of commands before it, including skipped indexes. */
+  /** The number of commands in earlier configurations, including skipped indexes. */
   readonly index: number;
   /**
-   * The number of the previous configuration, if this member has the state in its copy of that log. It needs that log
-   * until it has a snapshot. If this is undefined, the member must get the state from a peer.
+   * The number of the previous configuration, if this member can rebuild the application state from its copy of that
+   * log. That log is kept until the new one has a snapshot. If undefined, the member must fetch a snapshot from a peer.
    */
   readonly earlier?: number;
 }
@@ -38,7 +38,7 @@ export function skippedBefore(logStart: ConfigurationStart | undefined): number 
   return logStart?.configuration.skipped ?? 0;
 }
 
-/** The `Cluster` for a configuration. Members are sorted, because their order assigns the ballots. */
+/** The `Cluster` for a configuration. Members are sorted, because ballot numbers are assigned by position. */
 export function toCluster({ members }: Pick<Configuration, 'members'>, name: string): Cluster {
   return clusterOf(Object.keys(members).toSorted(), { name });
 }
@@ -77,6 +77,6 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
 export type MemberChange =
   /** Adds a node that was started with an empty data directory and is waiting to join. */
   | { readonly type: 'add'; readonly id: NodeId; readonly address: string }
-  /** Replaces a member whose disk is lost with such a node, or updates the address of a member. */
+  /** Replaces a member that has lost its disk with a node that is waiting to join, or updates a member's address. */
   | { readonly type: 'replace'; readonly id: NodeId; readonly address?: string }
   | { readonly type: 'remove'; readonly id: NodeId };

@@ -8,7 +8,7 @@ import type { ConfigurationStart } from './configuration.js';
 import { isUnrecordedFounder, probeLatestConfiguration } from './probe-peers.js';
 import { logWaitingToJoin, waitingStatus } from './state.js';
 
-/** A node that has been added, and the transport on which it waited. */
+/** The configuration that added this node, and the transport that it listened on while waiting. */
 export interface JoinResult {
   readonly logStart: ConfigurationStart;
   readonly transport: Transport;
@@ -18,12 +18,12 @@ export interface JoinResult {
 
 /**
  * How often a waiting node checks whether it has been added. The leader fetches a node's status just before it adds it,
- * and the quorum may then need that node, so it polls faster for a while after each status request.
+ * and the new quorum may depend on the node, so the node polls faster for a while after each status request.
  */
 const pollMs = { normal: 250, fast: 20, fastFor: 3000 };
 
 /**
- * Waits until a node with an empty data directory is added, if there is already a cluster that does not know its disk.
+ * For a node with an empty data directory: if the cluster already exists, waits until the node is added as a member.
  *
  * @returns undefined if the node is a founding member of a new cluster
  */

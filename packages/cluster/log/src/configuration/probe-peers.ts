@@ -9,7 +9,7 @@ const probeTimeoutMs = 1000;
 /**
  * Fetches a node's status as a client.
  *
- * @returns undefined if it does not respond, or belongs to another log
+ * @returns undefined if the node does not respond, or belongs to another cluster
  */
 export async function fetchStatus(
   address: string,
@@ -33,7 +33,7 @@ export async function fetchStatus(
   }
 }
 
-/** The latest configuration of a cluster, and the status of the most advanced node that reported it. */
+/** The latest configuration of a cluster, and the status of the most up-to-date node that reported it. */
 export type LatestConfiguration = Configuration & { readonly reportedBy: LogStatus };
 
 /**
@@ -52,15 +52,18 @@ export async function probeLatestConfiguration(
   );
 }
 
-/** Filters by identity, because a forced new cluster may have a higher configuration number than the original one. */
+/**
+ * Picks the latest configuration among the statuses. Filters by cluster identity, because a cluster created by a forced
+ * recovery may have a higher configuration number than the original cluster.
+ */
 export function pickLatest(
   statuses: readonly (LogStatus | undefined)[],
-  cluster: string,
+  expectedIdentity: string,
 ): LatestConfiguration | undefined {
   const [latest] = statuses
     .flatMap((status) => (status === undefined ? [] : [status]))
     .filter(({ members, configuration }) => members !== undefined && configuration > 0)
-    .filter(({ identity }) => cluster === '' || identity === cluster)
+    .filter(({ identity }) => expectedIdentity === '' || identity === expectedIdentity)
     .toSorted((a, b) => b.configuration - a.configuration || b.slot - a.slot);
   if (latest?.members === undefined) return undefined;
   const { configuration: number, identity = '', members } = latest;
@@ -77,7 +80,7 @@ export function clusterIdentity(disks: readonly string[]): string {
   return createHash('sha256').update(disks.toSorted().join(' ')).digest('hex').slice(0, 32);
 }
 
-/** Whether a node is a founding member whose disk no peer has recorded yet. */
+/** Whether a node is a founding member whose disk identity has not been recorded by its peers yet. */
 export function isUnrecordedFounder({ number, members }: Configuration, id: string): boolean {
   return number === 1 && members[id]?.disk === '';
 }

@@ -5,7 +5,7 @@ import { timingOf } from '../timing.js';
 import { changeMembers } from './change-members.js';
 import type { Configuration, MemberChange } from './configuration.js';
 import {
-  type ConfigurationRun,
+  type MemberInstance,
   type ReconfigurableLogOptions,
   type ReconfigurationState,
   statusOf,
@@ -29,8 +29,8 @@ export interface ReconfigurableLog {
 }
 
 /**
- * On shutdown: how long the transferee has to start its ballot and to become leader, and how long pending requests may
- * take.
+ * On shutdown: the timeouts for the transferee to start its election, for it to become leader, and for pending
+ * requests to finish.
  */
 const shutdownTimeoutMs = { ballot: 200, leader: 1000, requests: 200 };
 
@@ -94,14 +94,14 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
     async stop(failure) {
       clearInterval(timer);
       state.isStopped = true;
-      // Wait for a switch in progress, because its new run must be stopped too.
+      // Wait for a switch in progress, because the member instance that it starts must be stopped too.
       await state.pendingSwitch;
       // Another process may use the data directory after this returns.
       await state.pendingPurge.catch(() => {});
-      const runs = [...state.retiring, state.current];
-      for (const run of runs) run.resolveNext(undefined);
-      // One failed disk operation must not keep the other runs open.
-      const stopped = await Promise.allSettled(runs.map((run) => run.stop(failure)));
+      const instances = [...state.retiring, state.current];
+      for (const instance of instances) instance.resolveNext(undefined);
+      // One failed disk operation must not keep the other instances open.
+      const stopped = await Promise.allSettled(instances.map((instance) => instance.stop(failure)));
       for (const sealedLog of state.replayed) await sealedLog.close();
       for (const result of stopped) if (result.status === 'rejected') throw result.reason;
     },
@@ -113,27 +113,28 @@ async function waitUntil(condition: () => boolean, timeoutMs: number): Promise<v
   while (!condition() && performance.now() < deadline) await sleep(5);
 }
 
-function hasOtherLeader({ role, leader }: ConfigurationRun['member']['replica']): boolean {
+function hasOtherLeader({ role, leader }: MemberInstance['member']['replica']): boolean {
   return role !== 'leading' && leader !== undefined;
 }
 
 /**
- * Retries in the next configuration if a stop command was executed first. That is safe: the previous configuration
- * will never execute the command.
+ * Submits a request, and retries it in the next configuration if the log was sealed first. The retry is safe, because
+ * a sealed log will never execute the command.
  */
 function submit(
   state: ReconfigurationState,
-  run: ConfigurationRun,
+  instance: MemberInstance,
   command: Uint8Array | undefined,
   settle: (outcome: Outcome) => void,
 ): void {
   const retryInNext = async (outcome: Outcome): Promise<void> => {
-    const next = await run.next;
+    const next = await instance.next;
     if (next === undefined) settle(outcome);
     else submit(state, next, command, settle);
   };
-  run.member.submit(command, (outcome) => {
-    if (outcome.type !== 'not-executed' || !run.member.replica.hasEnded || state.isStopped) settle(outcome);
+  instance.member.submit(command, (outcome) => {
+    if (outcome.type !== 'not-executed' || !instance.member.replica.hasEnded || state.isStopped)
+      settle(outcome);
     else void retryInNext(outcome);
   });
 }

@@ -34,7 +34,7 @@ export async function replaySealedLog(
   const earlierLogs =
     previous === undefined ? [] : await replaySealedLog(disk, previous, { id, cluster, applyStream });
   const source: LogSource = { open: () => store.readSnapshot(), onSlotApplied: async () => false };
-  // Otherwise the application's first entry is the snapshot.
+  // If there is a snapshot, the stream starts with it and needs no `begin`.
   if (recovered.snapshot === undefined)
     applyStream.begin(source, logStart?.index ?? 0, skippedBefore(logStart));
   const { start } = openReplica(

@@ -22,32 +22,33 @@ export interface ReconfigurableLogOptions {
   readonly fail: (error: unknown) => void;
 }
 
-/** This node's run in one configuration, linked to the next. */
-export interface ConfigurationRun extends RunningMember {
-  /** Resolves with this node's next run, or with undefined if there is none. */
-  readonly next: Promise<ConfigurationRun | undefined>;
-  readonly resolveNext: (next: ConfigurationRun | undefined) => void;
+/** This node's member instance for one configuration, linked to its successor. A membership change starts a new one. */
+export interface MemberInstance extends RunningMember {
+  /** Resolves with the next configuration's instance, or with undefined if there is none. */
+  readonly next: Promise<MemberInstance | undefined>;
+  readonly resolveNext: (next: MemberInstance | undefined) => void;
 }
 
 export interface ReconfigurationState extends ReconfigurableLogOptions {
-  current: ConfigurationRun;
-  /** Earlier runs, kept while other members may still need them. */
-  retiring: ConfigurationRun[];
+  current: MemberInstance;
+  /** The instances of earlier configurations, kept while other members may still need them. */
+  retiring: MemberInstance[];
   /** Sealed logs that were replayed from disk. They are needed until the current configuration has a snapshot. */
   replayed: SealedLog[];
   /** Settles when the last configuration switch has finished. Switches run one at a time. */
   pendingSwitch: Promise<void>;
-  /** The number of periodic checks since the current run started, and of consecutive checks without a leader. */
+  /** The number of periodic checks since the current instance started. */
   checks: number;
+  /** The number of consecutive checks that found no leader. */
   leaderlessChecks: number;
   /** Whether the logs of earlier configurations have been removed. */
   hasPurged: boolean;
-  /** Settles when their removal has finished. */
+  /** Settles when the removal of the earlier logs has finished. */
   pendingPurge: Promise<void>;
   isStopped: boolean;
   /** Whether the next configuration excludes this node. */
   isRemoved: boolean;
-  /** Whether this node has an empty disk that the cluster does not know, and is waiting to be added. */
+  /** Whether this node has an empty data directory and is waiting to be added to the cluster. */
   isWaiting: boolean;
 }
 

@@ -13,12 +13,12 @@ import {
 import { probeLatestConfiguration } from './probe-peers.js';
 import { replaySealedLog } from './replay.js';
 import { runConfiguration } from './run.js';
-import { type ConfigurationRun, type ReconfigurationState, removedError, statusOf } from './state.js';
+import { type MemberInstance, type ReconfigurationState, removedError, statusOf } from './state.js';
 
 /** How long a starting node waits for its peers to report the membership. */
 const discoveryTimeoutMs = 10_000;
 
-interface RunSetup {
+interface InstanceSetup {
   readonly cluster: Cluster;
   readonly number: number;
   readonly transport: Transport;
@@ -27,9 +27,9 @@ interface RunSetup {
 }
 
 /** Starts the first configuration, or the latest one if the options already list different members. */
-export async function startFirstConfiguration(state: ReconfigurationState): Promise<ConfigurationRun> {
+export async function startFirstConfiguration(state: ReconfigurationState): Promise<MemberInstance> {
   const { disk, members, transport } = state;
-  let store: RunSetup['store'];
+  let store: InstanceSetup['store'];
   try {
     store = await disk.open(1, members.cluster);
   } catch (error) {
@@ -37,7 +37,7 @@ export async function startFirstConfiguration(state: ReconfigurationState): Prom
     if (missed === undefined) throw error;
     return startLaterConfiguration(state, { configuration: missed, index: 0 }, false);
   }
-  return startRun(state, { cluster: members.cluster, number: 1, transport, store, isNew: false });
+  return startInstance(state, { cluster: members.cluster, number: 1, transport, store, isNew: false });
 }
 
 /**
@@ -65,11 +65,11 @@ async function findMissedConfiguration(
   return latest.members[options.id]?.disk === store.origin.identity ? configuration : undefined;
 }
 
-async function startRun(
+async function startInstance(
   state: ReconfigurationState,
-  { number, ...next }: RunSetup,
-): Promise<ConfigurationRun> {
-  const nextRun = createDeferred<ConfigurationRun | undefined>();
+  { number, ...next }: InstanceSetup,
+): Promise<MemberInstance> {
+  const nextInstance = createDeferred<MemberInstance | undefined>();
   const running = await runConfiguration({
     ...state,
     ...next,
@@ -78,24 +78,28 @@ async function startRun(
     fail: (error) => {
       if (!isRejectedEmptyNode(state, next.store, error)) state.fail(error);
     },
-    // The stop command may execute during recovery, before `run` is assigned.
+    // The stop command may execute during recovery, before `instance` is assigned.
     onStopExecuted: (index, bytes) =>
-      void setImmediate(() => void handleStopCommand(state, run, index, bytes).catch(state.fail)),
+      void setImmediate(() => void handleStopCommand(state, instance, index, bytes).catch(state.fail)),
     onSuccessorActive: () => {
       if (state.isRemoved) state.fail(removedError(state, statusOf(state).configuration + 1));
     },
   });
-  const run: ConfigurationRun = { ...running, next: nextRun.promise, resolveNext: nextRun.resolve };
-  return run;
+  const instance: MemberInstance = {
+    ...running,
+    next: nextInstance.promise,
+    resolveNext: nextInstance.resolve,
+  };
+  return instance;
 }
 
 /**
  * Whether peers rejected this node because they recorded a different disk identity for it, and its current disk is
- * empty. Such a node does not participate, but can be added: `reconfigurationTick` reports how.
+ * empty. Such a node does not participate, but can be added: `reconfigurationTick` logs the command to run.
  */
 function isRejectedEmptyNode(
   { options }: ReconfigurationState,
-  { beginning: logStart, recovered }: RunSetup['store'],
+  { beginning: logStart, recovered }: InstanceSetup['store'],
   error: unknown,
 ): boolean {
   const isRejected = error instanceof RuntimeError && error.code === 'lost-ledger';
@@ -114,7 +118,7 @@ export async function startLaterConfiguration(
   logStart: ConfigurationStart,
   isNew: boolean,
   identity?: string,
-): Promise<ConfigurationRun> {
+): Promise<MemberInstance> {
   const { options, transport, disk, applyStream } = state;
   const { configuration, earlier: previousNumber } = logStart;
   const { number, members } = configuration;
@@ -142,7 +146,7 @@ export async function startLaterConfiguration(
     state.replayed = [
       ...(await replaySealedLog(disk, previousNumber, { id: options.id, cluster, applyStream })),
     ];
-  return startRun(state, { cluster, number, transport: next, store, isNew });
+  return startInstance(state, { cluster, number, transport: next, store, isNew });
 }
 
 function addressesOf(members: Configuration['members']): Readonly<Record<NodeId, Address>> {
@@ -153,7 +157,7 @@ function addressesOf(members: Configuration['members']): Readonly<Record<NodeId,
 /** Handles the execution of a configuration's stop command. */
 async function handleStopCommand(
   state: ReconfigurationState,
-  sealedRun: ConfigurationRun,
+  sealedInstance: MemberInstance,
   index: number,
   bytes: Uint8Array,
 ): Promise<void> {
@@ -164,19 +168,19 @@ async function handleStopCommand(
       'The log ends with a membership configuration that this version cannot read.',
     );
   // The stop command must be durable before the switch.
-  await sealedRun.member.idle();
-  if (state.isStopped || state.current !== sealedRun) return;
+  await sealedInstance.member.idle();
+  if (state.isStopped || state.current !== sealedInstance) return;
   const ownEntry = configuration.members[state.options.id];
-  if (ownEntry?.disk !== sealedRun.store.origin.identity) {
+  if (ownEntry?.disk !== sealedInstance.store.origin.identity) {
     state.isRemoved = true;
-    sealedRun.resolveNext(undefined);
+    sealedInstance.resolveNext(undefined);
     return;
   }
   const { first = Object.keys(configuration.members).toSorted()[0], skipped = 0 } = configuration;
   await switchConfiguration(state, {
     configuration,
     index: index + skipped,
-    earlier: sealedRun.configuration,
+    earlier: sealedInstance.configuration,
   });
   if (first === state.options.id && state.current.configuration === configuration.number)
     state.current.member.campaign();
@@ -219,10 +223,10 @@ async function switchAfter(
 }
 
 /**
- * Notifies the removed members as soon as the new configuration has chosen something, because their clients are
- * waiting.
+ * Notifies the removed members as soon as the new configuration has committed its first slot, because their clients
+ * are waiting.
  */
-async function announceWhenActive(state: ReconfigurationState, next: ConfigurationRun): Promise<void> {
+async function announceWhenActive(state: ReconfigurationState, next: MemberInstance): Promise<void> {
   while (!state.isStopped && state.current === next) {
     if (next.member.replica.slot > 0) {
       for (const { member } of state.retiring) member.announceSuccessorActive();

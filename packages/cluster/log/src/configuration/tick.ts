@@ -5,7 +5,7 @@ import { switchConfiguration } from './switch.js';
 /** The interval of `reconfigurationTick`. */
 export const checkIntervalMs = 250;
 
-/** For this many checks, earlier runs keep serving members that have missed the change. */
+/** For this many checks, the instances of earlier configurations keep serving peers that missed the membership change. */
 const retireGraceChecks = 20;
 
 /** After this many checks without a leader, a member probes its peers for a newer configuration. */
@@ -35,7 +35,10 @@ export async function reconfigurationTick(
     await checkForNewerConfiguration(state, probe);
 }
 
-/** Stops the earlier runs and removes their logs. Stopping the node waits for this, and makes the removal urgent. */
+/**
+ * Stops the member instances of earlier configurations and deletes their logs. Deletion is gradual, except during a
+ * shutdown, which has to wait for it.
+ */
 async function removeOldLogs(state: ReconfigurationState): Promise<void> {
   const { current, retiring, replayed, disk } = state;
   for (const old of retiring.splice(0)) await old.stop();
@@ -45,7 +48,7 @@ async function removeOldLogs(state: ReconfigurationState): Promise<void> {
 
 /**
  * Probes the peers for a newer configuration. They may have stopped responding because the membership changed while
- * this node was down, or because they do not know its disk yet.
+ * this node was down, or because they have not recorded the identity of its data directory yet.
  */
 async function checkForNewerConfiguration(
   state: ReconfigurationState,
@@ -54,7 +57,7 @@ async function checkForNewerConfiguration(
   const { options, current, log } = state;
   if (options.transport !== undefined) return;
   const { number, members, identity: localIdentity } = currentConfiguration(state);
-  // A node with a new disk derives a different cluster identity, so it must accept any.
+  // A node with a new disk derives a different cluster identity, so it must accept any identity.
   const identity = isEmpty(state) ? '' : localIdentity;
   const peerAddresses = Object.entries(members).flatMap(([id, { address }]) =>
     id === options.id ? [] : [address],
@@ -70,14 +73,14 @@ async function checkForNewerConfiguration(
   }
   if (latest.number <= number || (identity !== '' && latest.identity !== identity)) return;
   if (!isMember) {
-    // Until the new configuration has chosen something, this node may hold the only copy of the state.
+    // Until the new configuration has committed a slot, this node may hold the only copy of the state.
     if (reportedBy.slot > 0) throw removedError(state, latest.number);
     return;
   }
   await switchConfiguration(state, { configuration, index: 0 });
 }
 
-/** Whether this node has never promised anything, so that its disk may join a cluster. */
+/** Whether this node has no Paxos state (no promise and no executed slot), and so may join a cluster. */
 function isEmpty({ current: { configuration, member } }: ReconfigurationState): boolean {
   return configuration === 1 && member.replica.ballot < 0 && member.replica.slot === 0;
 }

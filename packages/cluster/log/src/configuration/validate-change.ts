@@ -2,7 +2,7 @@ import type { NodeId } from '@synod/roles';
 import { RuntimeError } from '@synod/runtime';
 import type { Configuration, MemberChange, MemberInfo } from './configuration.js';
 
-/** What the leader must know to validate a membership change. */
+/** The information that the leader needs to validate a membership change. */
 export interface ChangeContext {
   readonly configuration: Configuration;
   /** The reachable members, including the leader. */
@@ -83,8 +83,8 @@ function joiningMember(
 }
 
 /**
- * Rejects a change that would leave no available quorum. A joining node does not count, because it has no state yet. It
- * may be needed for the quorum only if all other members are reachable.
+ * Rejects a change that would leave no available quorum. A joining node does not count, because it has no state yet. The
+ * new quorum may depend on that node only if all other members are reachable.
  */
 function checkQuorumRemains({ live, configuration }: ChangeContext, { members }: Configuration): void {
   const ids = Object.keys(members);

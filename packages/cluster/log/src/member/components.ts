@@ -32,12 +32,12 @@ export interface Components {
   readonly filter: InputFilter;
 }
 
-/** Whether the member has the state that its log starts from. */
+/** Whether the member has the application state at the start of its log. A new member must first receive a snapshot. */
 export function hasState({ replica }: Pick<Components, 'replica'>): boolean {
   return replica.status.slot >= 0;
 }
 
-/** The number of commands before this log, if it continues an earlier one whose state this member has. */
+/** The number of commands in earlier configurations, if this member has executed the previous configuration's log. */
 function commandsBefore({ beginning: logStart }: LogStore): number | undefined {
   // Without the previous log, the member has no state until it gets a snapshot.
   return logStart?.earlier === undefined ? undefined : logStart.index;
@@ -49,7 +49,7 @@ export function resume(
   { replica, source, host }: Components,
   start: LogStep,
 ): void {
-  // Otherwise the application's first entry is the snapshot.
+  // If there is a snapshot, or one must be fetched, the stream starts with it and needs no `begin`.
   if (hasState({ replica }) && store.recovered.snapshot === undefined)
     applyStream.begin(source, commandsBefore(store) ?? 0, skippedBefore(store.beginning));
   host.start(start);
@@ -123,7 +123,10 @@ function monitorDiskSpace(
   });
 }
 
-/** Part of the reserve may be used: the quorum may need this member, and the snapshot replaces its log. */
+/**
+ * Whether an incoming snapshot fits on disk. It may use part of the reserved space, because the quorum may need this
+ * member, and the snapshot replaces the member's log.
+ */
 async function hasSpaceFor({ freeBytes, options }: MemberOptions, bytes: number): Promise<boolean> {
   const available = (await freeBytes().catch(() => undefined)) ?? Infinity;
   return available >= bytes + (options.reserve ?? defaults.reserveBytes) / 4;
@@ -156,7 +159,7 @@ export function createComponents(
     serialize: snapshot,
     isConcurrent: options.snapshotAside === true,
     thresholdBytes: snapshotEvery,
-    maxLeadBytes: (options.limits?.behindBytes ?? defaultReplicaLimits.behindBytes) / 4,
+    logAllowanceBytes: (options.limits?.behindBytes ?? defaultReplicaLimits.behindBytes) / 4,
     staggerFactor: 1 + cluster.acceptors.indexOf(id) / cluster.acceptors.length,
     send: (member, message) => peers.send(member, message),
     flushTrace: () => recorder.flush(),
@@ -177,7 +180,7 @@ export function createComponents(
   );
   const diskSpace = monitorDiskSpace(context, { versions, snapshots });
   const filter = createInputFilter(context, host, clients, {
-    // A leader transfers leadership first.
+    // A leader pauses only after it has transferred leadership.
     isPausedForSpace: () => diskSpace.isPausedForSpace && replica.status.role !== 'leading',
     hasState: () => hasState({ replica }),
   });

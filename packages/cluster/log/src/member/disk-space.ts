@@ -20,7 +20,7 @@ export interface DiskSpaceMonitor {
   /** Whether this member should stop participating: its disk is full, and the members with free space form a quorum. */
   readonly isPausedForSpace: boolean;
   /**
-   * Whether the members with free space are not a quorum. All members then keep participating, and use their reserved
+   * Whether too few members have free space to form a quorum. All members then keep participating, and use their reserved
    * disk space for writes that free space.
    */
   readonly isQuorumLowOnSpace: boolean;

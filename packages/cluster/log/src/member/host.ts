@@ -2,7 +2,7 @@ import type { LogEffect, LogInput, LogStep, Replica } from '@synod/replica';
 import type { LogStore } from '../store.js';
 import type { MemberTrace } from '../trace/rotating-trace.js';
 
-/** An effect that leaves the member. The host handles the others itself. */
+/** An effect that the host passes to `perform`. The host handles `action` and `remind` (a timer request) itself. */
 export type ExternalEffect = Exclude<LogEffect, { readonly type: 'action' | 'remind' }>;
 
 /** The delay of the replica's `remind` timer, which detects slow followers. */
@@ -42,7 +42,7 @@ export class Host {
   readonly #waiting: WaitingGroup[] = [];
   /** If set, a waiting group that no later effect may overtake. Immediate effects are appended to it. */
   #fence: WaitingGroup | undefined;
-  /** The number of records appended to the store, and of durable ones. */
+  /** The number of records appended to the store, and how many of them are durable. */
   #appended = 0;
   #durable = 0;
   #isScheduled = false;
@@ -67,8 +67,8 @@ export class Host {
   }
 
   /**
-   * Processes an input whose effects run after all earlier ones, so that votes are traced before the action that
-   * compacts them.
+   * Processes an input whose effects run after all earlier ones, so that the trace records votes before the
+   * compaction that discards them.
    *
    * @param onDone called when its effects have run
    */
@@ -134,7 +134,7 @@ export class Host {
     this.#schedule();
   }
 
-  /** Commands from many clients arrive in one turn, and so share a batch, a sync and a write to the trace. */
+  /** Defers processing, so that commands from the same event loop turn share one batch, one sync and one trace write. */
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
@@ -186,7 +186,7 @@ export class Host {
     this.#schedule();
   }
 
-  /** Syncs for as long as effects are waiting for records. */
+  /** Syncs for as long as effects are waiting for records to become durable. */
   async #sync(): Promise<void> {
     this.#isSyncing = true;
     try {

@@ -13,16 +13,16 @@ export interface InputFilter {
 type ClientInput = LogInput & { readonly type: 'propose' | 'barrier' };
 
 /**
- * Withholds inputs from a replica that must not participate yet: either the identity handshake is incomplete, or it has
- * no state. If all members with the state failed, the votes of stateless members would continue a log whose beginning
- * is lost.
+ * Withholds inputs from a replica that must not participate yet: either the identity handshake is incomplete, or it is
+ * still waiting for its initial snapshot. If such replicas could vote and all other members failed, they would keep
+ * extending a log whose prefix is lost.
  *
  * It also pauses a replica whose application is too far behind or whose disk is nearly full. A paused replica behaves
  * like a suspended process: the others continue, and it catches up later. Unread commands therefore cannot exhaust its
  * memory.
  *
  * @param isPausedForSpace whether the member has stopped participating because its disk is nearly full
- * @param hasState whether the member has the state that its log starts from
+ * @param hasState whether the member has the application state at the start of its log
  */
 export function createInputFilter(
   { handshake, applyStream, options }: MemberOptions,
@@ -34,7 +34,7 @@ export function createInputFilter(
   let held: { readonly input: ClientInput; readonly since: number }[] = [];
   let now = 0;
   let isPaused = false;
-  /** Once a member has the state, it never loses it. */
+  /** Caches `hasState()`, which never goes back to false. */
   let isReady = false;
 
   const updatePaused = (): void => {

@@ -11,22 +11,22 @@ import type { PeerMessage } from './wire.js';
 
 export interface Member {
   /**
-   * Proposes a command, or requests a read barrier if there is none.
+   * Proposes a command, or requests a read barrier if `command` is undefined.
    *
-   * @param isStop whether the command is a stop command
+   * @param isStop whether this is a stop command, which seals the log for a membership change
    */
   submit(command: Uint8Array | undefined, settle: OutcomeCallback, isStop?: true): void;
   /** Starts an election immediately, in a log that has never had a leader. */
   campaign(): void;
   /**
-   * Transfers leadership, if this member has it, to `to` or to the best candidate.
+   * If this member is the leader, transfers leadership to the given member, or by default to the best candidate.
    *
    * @returns whether there was a candidate
    */
   transferLeadership(to?: NodeId): boolean;
-  /** Notifies the peers that the next configuration has chosen something. */
+  /** Notifies the peers that the next configuration has committed its first slot. */
   announceSuccessorActive(): void;
-  /** Whether it has a snapshot, and so no longer needs the previous log. */
+  /** Whether this member has a snapshot, and so no longer needs the previous configuration's log. */
   readonly hasSnapshot: boolean;
   /** Whether any client request is pending. */
   readonly isBusy: boolean;
@@ -49,7 +49,7 @@ export interface Member {
 /** How often a member measures its free disk space. */
 const diskCheckTicks = 20;
 
-/** How often a member without state requests a snapshot. */
+/** How often a newly added member requests its initial snapshot. */
 const snapshotRequestTicks = 10;
 
 /** Creates a member from its recovered state and starts it. */
@@ -200,7 +200,7 @@ function ballotPositionOf(
   const { ballot, index, isCurrent } = components.replica.status;
   // Until the identity handshake completes, this member may have lost a promise.
   if (!handshake.isParticipating || !hasState(components) || ballot < 0) return undefined;
-  // With more than three members, two are not a majority.
+  // The leader and one other member form a majority only in a cluster of up to three members.
   const isPairQuorum = cluster.acceptors.length <= 3;
   return { configuration, ballot, isCurrent: isCurrent && isPairQuorum && applyStream.index >= index };
 }

@@ -16,8 +16,8 @@ export interface MemberOptions extends Pick<Members, 'cluster'> {
   readonly handshake: Handshake;
   readonly log: NodeLog;
   readonly fail: (error: unknown) => void;
-  /** Called when the stop command is executed, after `index` commands. `next` describes the next configuration. */
+  /** Called when the stop command seals the log after `index` commands. `next` is the encoded next configuration. */
   readonly onStopExecuted: (index: number, next: Uint8Array) => void;
-  /** Called when a peer reports that the next configuration has chosen something. */
+  /** Called when a peer reports that the next configuration has committed its first slot. */
   readonly onSuccessorActive: () => void;
 }

@@ -6,9 +6,9 @@ import type { MemberTrace } from '../trace/rotating-trace.js';
 import type { MemberOptions } from './options.js';
 import { decodePeerMessage, encodePeerMessage, type PeerMessage } from './wire.js';
 
-/** Sends and receives messages of the other members. */
+/** Exchanges messages with the other members. */
 export interface Peers {
-  /** Sends a message. The trace is flushed first, so no peer observes an action that it lacks. */
+  /** Sends a message. The trace is flushed first, so no peer observes an action that has not been recorded. */
   send(to: NodeId, message: PeerMessage): void;
   /** Decodes a message. Returns undefined if it is malformed or its sender is not accepted; it then counts as lost. */
   read(from: NodeId, bytes: Uint8Array): PeerMessage | undefined;
@@ -45,7 +45,7 @@ export function createPeers(
   };
 }
 
-/** Encodes messages. A 2a goes to several members, so its encoding is cached. */
+/** Encodes messages. A phase 2a message goes to several members, so its encoding is cached. */
 function createEncoder(
   members: readonly NodeId[],
   position: () => number,

@@ -17,7 +17,7 @@ interface TraceOptions {
   readonly id: string;
   readonly cluster: Cluster;
   readonly configuration: number;
-  /** The number of commands before this log, if it continues one that this member has executed. */
+  /** The number of commands in earlier configurations, if this member has executed the previous configuration's log. */
   readonly priorCommands?: number | undefined;
   readonly recovered: LogStore['recovered'];
 }
@@ -36,7 +36,7 @@ function logTraceHeader(cluster: Cluster, { configuration, priorCommands }: Trac
   };
 }
 
-/** A member's open trace, and what it records of earlier incarnations. */
+/** A member's open trace, and the progress that it recorded before the last restart. */
 export interface OpenedTrace {
   readonly recorder: MemberTrace;
   /** The last executed slot and the last compacted slot in the trace. */
@@ -46,7 +46,7 @@ export interface OpenedTrace {
 
 /**
  * Opens a member's trace, `DIR/ID.ndjson`, for appending. Actions that are in the WAL but not in the trace, because of
- * a crash in between, are written first, before the member sends anything.
+ * a crash between the two writes, are appended first, before the member sends anything.
  *
  * @throws RuntimeError `lost-data` if the trace has a ballot that the WAL lacks
  */
@@ -60,7 +60,7 @@ export function openTrace(folder: string, options: TraceOptions): OpenedTrace {
     onEvent: ({ action, params }) => updateTraceSummary(summary, { action, params } as LogAction),
   });
   checkNoDataLoss(id, summary.maxBal, recovered.records);
-  if (ranUntraced(summary, recovered)) recorder.markGap?.();
+  if (ranWithoutTracing(summary, recovered)) recorder.markGap?.();
   for (const { action, params } of untracedActions(summary, recovered.records, id, cluster))
     recorder.record({ action, params });
   recorder.flush();
@@ -68,10 +68,11 @@ export function openTrace(folder: string, options: TraceOptions): OpenedTrace {
 }
 
 /**
- * Whether the member voted or executed in a ballot that its trace never entered. Its promise would have been traced
- * before it was sent, so a crash rarely leaves this state. The proposals of that ballot cannot be restored from the disk.
+ * Whether the member ran with tracing off: it voted or executed slots in a higher ballot than any in its trace. A crash
+ * rarely causes this, because a promise is traced before it is sent. That ballot's proposals cannot be reconstructed from
+ * the WAL.
  */
-function ranUntraced(
+function ranWithoutTracing(
   { maxBal, executed }: ReturnType<typeof createTraceSummary>,
   { records, snapshot }: LogStore['recovered'],
 ): boolean {

@@ -2,8 +2,9 @@ import type { NodeId } from '@synod/roles';
 import type { PeerMessage, Versions } from './wire.js';
 
 /**
- * Version 2 adds membership changes and leadership transfer. Record version 3 adds service commands that earlier
- * releases reject. Record version 4 adds history management and configurable limits to the key-value store.
+ * The versions that this release supports: `wire` for peer messages, `ledger` for WAL records. Version 2 of both adds
+ * membership changes and leadership transfer. Record version 3 adds service commands that earlier releases reject.
+ * Record version 4 adds history management and configurable limits to the key-value store.
  */
 const ownVersions: Versions = { wire: 2, ledger: 4 };
 
@@ -16,9 +17,9 @@ export interface VersionTracker {
   versionsOf(member: NodeId): Versions;
   /**
    * The highest record version that all members support. An unreachable member may restart on its old release, which
-   * would ignore the records that it cannot read. No member of a later configuration is limited to version 1. Version 3
-   * and above require every member to be reachable now, because nothing on an absent member's disk prevents a
-   * downgrade.
+   * would ignore the records that it cannot read. After a membership change, every member supports at least version 2.
+   * Versions 3 and above require every member to be reachable now, because nothing on an unreachable member's disk
+   * prevents a downgrade.
    */
   commonRecordVersion(
     members: readonly { readonly id: NodeId; readonly isReachable: boolean }[],

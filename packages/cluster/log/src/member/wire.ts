@@ -18,14 +18,14 @@ export type PeerMessage =
    * read it.
    */
   | ({ readonly type: 'versions'; readonly isFull: boolean } & Versions)
-  /** The stop command is chosen and the next configuration has chosen a batch, so the removed members may exit. */
+  /** The next configuration is active: it has committed its first slot, so the removed members may exit. */
   | { readonly type: 'gone-on' };
 
 /** The highest version of each format that a release supports. */
 export interface Versions {
   /** The version of the messages between members. */
   readonly wire: number;
-  /** The version of the records on disk. */
+  /** The version of the WAL record format. */
   readonly ledger: number;
 }
 
@@ -43,7 +43,7 @@ const kinds = {
 /**
  * Encodes a message: its tag, the clock's length, the clock, the WAL position, its numeric fields, and its payload.
  *
- * @param position the number of records ever written to the sender's WAL, on which the message depends
+ * @param position the sender's WAL position (the total number of records written) that the message depends on
  * @param clock the sender's vector clock, if it records a trace
  */
 export function encodePeerMessage(
@@ -52,13 +52,13 @@ export function encodePeerMessage(
   position: number,
   clock: VectorClock | undefined,
 ): Uint8Array {
-  const counts = clock === undefined ? [] : members.map((member) => clock[member] ?? 0);
+  const clockEntries = clock === undefined ? [] : members.map((member) => clock[member] ?? 0);
   const [kind, ...names] = kinds[message.type];
   const fields = names.map((name) => Number(message[name as keyof PeerMessage]));
   const rest = message.type === 'log' ? encodeMessage(message.message) : undefined;
   return packNumbers(
-    [kind, counts.length],
-    [...counts, position, ...fields],
+    [kind, clockEntries.length],
+    [...clockEntries, position, ...fields],
     message.type === 'piece' ? message.bytes : rest,
   );
 }
@@ -78,13 +78,17 @@ export interface PeerEnvelope {
  * @throws RangeError if the input is truncated
  */
 export function decodePeerMessage(bytes: Uint8Array, members: readonly NodeId[]): PeerEnvelope | undefined {
-  const counts = bytes[1] ?? 0;
-  const numbers = readNumbers(bytes, 2, counts + 1);
+  const clockLength = bytes[1] ?? 0;
+  const numbers = readNumbers(bytes, 2, clockLength + 1);
   const message = decodeBody(bytes[0], numbers[0]);
   const readClock = (): VectorClock =>
     Object.fromEntries(members.map((member, i) => [member, Number(numbers[i + 1] ?? 0)]));
   return (
-    message && { message, position: Number(numbers[counts + 1]), clock: counts > 0 ? readClock() : undefined }
+    message && {
+      message,
+      position: Number(numbers[clockLength + 1]),
+      clock: clockLength > 0 ? readClock() : undefined,
+    }
   );
 }
 

@@ -1,34 +1,34 @@
 import type { SnapshotWriter } from '../store.js';
 
 /**
- * The bytes by which the log may grow for each byte of the snapshot: above `urgent` the snapshot runs without
- * pauses, and above `max` the log has to wait for it.
+ * Thresholds for log growth, in log bytes per snapshot byte written. Above `urgent`, the snapshot is written at full
+ * speed. Above `max`, appends to the log are throttled.
  */
 const logPerSnapshotByte = { urgent: 1 / 16, max: 1 / 4 };
 
 /**
- * Makes a snapshot keep pace with the log that grows while it is written. That log stays in memory, and so do the parts
- * of the state that it overwrites.
+ * Limits how much the log grows while a snapshot is being written. Until the snapshot completes, the new entries stay
+ * in memory, and so do the old values that they overwrite.
  */
 export class SnapshotBackpressure {
-  readonly #maxLeadBytes: number;
+  readonly #logAllowanceBytes: number;
   readonly #throttle: (isOn: boolean) => void;
   #logBytes = 0;
   #snapshotBytes = 0;
   #isThrottling = false;
 
   /**
-   * @param maxLeadBytes the bytes by which the log may grow beyond that ratio
-   * @param throttle called when the log must start or stop waiting, and again for each chunk that is written while it waits
+   * @param logAllowanceBytes the log growth allowed in addition to `logPerSnapshotByte.max`, in bytes
+   * @param throttle called when throttling starts or stops, and again after each chunk written while it is on
    */
-  constructor(maxLeadBytes: number, throttle: (isOn: boolean) => void) {
-    this.#maxLeadBytes = maxLeadBytes;
+  constructor(logAllowanceBytes: number, throttle: (isOn: boolean) => void) {
+    this.#logAllowanceBytes = logAllowanceBytes;
     this.#throttle = throttle;
   }
 
   /** Whether the snapshot should take all the processor time and disk bandwidth that it can get. */
   get isUrgent(): boolean {
-    return this.#logBytes > this.#maxLeadBytes / 2 + logPerSnapshotByte.urgent * this.#snapshotBytes;
+    return this.#logBytes > this.#logAllowanceBytes / 2 + logPerSnapshotByte.urgent * this.#snapshotBytes;
   }
 
   addLog(bytes: number): void {
@@ -36,7 +36,7 @@ export class SnapshotBackpressure {
     this.#update();
   }
 
-  /** Wraps the writer of the snapshot to follow its progress. */
+  /** Wraps the snapshot writer to track its progress. */
   track(writer: SnapshotWriter): SnapshotWriter {
     return {
       write: async (chunk) => {
@@ -55,7 +55,7 @@ export class SnapshotBackpressure {
   }
 
   #update(): void {
-    const isAhead = this.#logBytes > this.#maxLeadBytes + logPerSnapshotByte.max * this.#snapshotBytes;
+    const isAhead = this.#logBytes > this.#logAllowanceBytes + logPerSnapshotByte.max * this.#snapshotBytes;
     if (isAhead === this.#isThrottling) return;
     this.#isThrottling = isAhead;
     this.#throttle(isAhead);

@@ -9,6 +9,7 @@ export type Chunks = Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | 
 const timeSliceMs = 4;
 const maxPauseMs = 20;
 
+/** The options of `throttleChunks`. Exported as `PacedOptions`. */
 export interface ThrottleOptions {
   /**
    * Whether the consumer has copied a chunk by the time it requests the next. If so, the chunk is passed back to the
@@ -20,8 +21,8 @@ export interface ThrottleOptions {
 }
 
 /**
- * Throttles the iteration of a state's chunks, leaving half of the time to other work. The busier the machine, the
- * longer it takes.
+ * Throttles iteration over a snapshot's chunks, so that half of the event loop's time is left for other work. The
+ * iteration takes longer on a busy machine.
  */
 export async function* throttleChunks(
   chunks: Chunks,

@@ -30,7 +30,7 @@ function setup(state: () => Chunks, overrides: Partial<SnapshotOptions> = {}): F
     serialize: state,
     isConcurrent: true,
     thresholdBytes: 10,
-    maxLeadBytes: 100,
+    logAllowanceBytes: 100,
     staggerFactor: 1,
     send: () => {},
     flushTrace: () => {},

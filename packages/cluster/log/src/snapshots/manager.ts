@@ -16,13 +16,14 @@ export interface SnapshotOptions {
   readonly isConcurrent: boolean;
   /** The bytes of commands after which a snapshot is taken. The threshold is higher if the last snapshot was large. */
   readonly thresholdBytes: number;
-  /** The bytes of commands that may be executed during a snapshot before the log has to wait for it. */
-  readonly maxLeadBytes: number;
+  /** The bytes of commands that may be executed during a snapshot before appends to the log are throttled. */
+  readonly logAllowanceBytes: number;
   /** Multiplies the threshold. It differs between members, so that they do not all write at the same time. */
   readonly staggerFactor: number;
   readonly send: (to: NodeId, message: PeerMessage) => void;
   /** Flushes the trace to the operating system. */
   readonly flushTrace: () => void;
+  /** Returns the last executed slot. */
   readonly executed: () => number;
   /** Whether the disk has space for a snapshot of this size. */
   readonly hasSpaceFor: (bytes: number) => Promise<boolean>;
@@ -31,9 +32,9 @@ export interface SnapshotOptions {
 
 /**
  * The log is kept in memory until a snapshot covers it, so a snapshot starts when the log has reached this fraction of the
- * last one. A smaller fraction would save memory and write more to disk.
+ * last snapshot's size. A smaller fraction would save memory, but increase disk writes.
  */
-const logShare = 1 / 3;
+const logToSnapshotRatio = 1 / 3;
 
 /** Takes a member's snapshots, and transfers snapshots between members. */
 export class SnapshotManager {
@@ -64,7 +65,7 @@ export class SnapshotManager {
       ...options,
       offeredSlot: () => this.#offeredSlot,
       canAccept: (size) => {
-        // If it does not fit, the member reports a full disk until it does.
+        // If the snapshot does not fit, the member reports a full disk until there is enough space.
         this.#lastSize = Math.max(this.#lastSize, size);
         return options.hasSpaceFor(size);
       },
@@ -83,7 +84,7 @@ export class SnapshotManager {
     return this.#latestSlot >= 0;
   }
 
-  /** An estimate of the size of the next snapshot. The state may have grown by every command since the last. */
+  /** An estimate of the size of the next snapshot. The state may have grown by every command since the last snapshot. */
   get nextSize(): number {
     return this.#lastSize + (this.#options.serialize === undefined ? 0 : this.#logBytes);
   }
@@ -95,10 +96,10 @@ export class SnapshotManager {
   }
 
   /**
-   * Takes a snapshot if `bytes`, the size of the commands since the last one, has reached the threshold. Only one
+   * Takes a snapshot if `bytes`, the size of the commands since the last snapshot, has reached the threshold. Only one
    * snapshot is taken at a time.
    *
-   * @returns whether there is or will be a new snapshot. If it then fails, the member stops
+   * @returns whether there is or will be a new snapshot. If a concurrent snapshot later fails, the member stops
    * @throws any error of the application's snapshot function
    */
   async maybeSnapshot(meta: SnapshotMeta, bytes: number): Promise<boolean> {
@@ -106,7 +107,8 @@ export class SnapshotManager {
     if (serialize === undefined || this.#inProgress !== undefined || this.#isStopped) return false;
     // Large states are staggered less, because a delayed snapshot keeps more of the log in memory.
     if (
-      bytes < Math.max(staggerFactor * thresholdBytes, Math.sqrt(staggerFactor) * logShare * this.#lastSize)
+      bytes <
+      Math.max(staggerFactor * thresholdBytes, Math.sqrt(staggerFactor) * logToSnapshotRatio * this.#lastSize)
     )
       return false;
     // A snapshot was requested, but the latest one is up to date.
@@ -138,8 +140,8 @@ export class SnapshotManager {
   }
 
   async #takeConcurrently(meta: SnapshotMeta, chunks: Chunks): Promise<boolean> {
-    const { host, maxLeadBytes } = this.#options;
-    const backpressure = new SnapshotBackpressure(maxLeadBytes, (isOn) =>
+    const { host, logAllowanceBytes } = this.#options;
+    const backpressure = new SnapshotBackpressure(logAllowanceBytes, (isOn) =>
       host.step({ type: 'throttle', isOn }),
     );
     this.#backpressure = backpressure;

@@ -5,10 +5,11 @@ import type { LogStore, SnapshotMeta, SnapshotWriter, StoredSnapshot } from '../
 export interface TransferOptions {
   readonly store: Pick<LogStore, 'readSnapshot' | 'writeSnapshot'>;
   readonly send: (to: NodeId, message: PeerMessage) => void;
-  /** The last slot of the latest snapshot that may be offered: its action is in the trace. */
+  /** The last slot of the latest snapshot that may be offered to peers, because the trace has already recorded it. */
   readonly offeredSlot: () => number;
+  /** Returns the last executed slot. */
   readonly executed: () => number;
-  /** Whether to receive a snapshot of this size now. The sender offers it again later. */
+  /** Whether to receive a snapshot of this size now. If not, the sender offers it again later. */
   readonly canAccept: (size: number) => Promise<boolean>;
   /** Commits a received snapshot and installs it in the replica. */
   readonly install: (meta: SnapshotMeta, writer: SnapshotWriter) => Promise<void>;
@@ -23,7 +24,7 @@ export interface Transfers {
   /** Offers the latest snapshot to another member. */
   offer(to: NodeId): void;
   receive(from: NodeId, message: PeerMessage & { readonly type: 'offer' | 'pull' | 'piece' }): void;
-  /** The size of the incoming snapshot, and the bytes received so far. */
+  /** The size of the incoming snapshot, and the bytes received so far (`here`). */
   readonly incoming: { readonly size: number; readonly here: number } | undefined;
   /** Retransmits lost requests and expires idle transfers. Call it at each tick. */
   tick(): void;
@@ -32,8 +33,8 @@ export interface Transfers {
 }
 
 /**
- * Chunks are requested one at a time, and a busy member is slow to respond. So they grow while the round trip is
- * shorter than `targetTicks`, and shrink on a slow link, where they would delay heartbeats.
+ * Chunks are requested one at a time, and a busy member is slow to respond. The chunk size therefore grows while the
+ * round trip is shorter than `targetTicks`. It shrinks on a slow link, where large chunks would delay heartbeats.
  */
 const chunkBytes = { min: 262_144, max: 4_194_304 };
 const targetTicks = 4;
@@ -93,7 +94,7 @@ export function createTransfers(options: TransferOptions): Transfers {
     },
     async stop() {
       isStopped = true;
-      // Files that are still being opened could not be closed yet.
+      // Wait first, because a file that is still being opened cannot be closed.
       await Promise.all(inFlight);
       await Promise.all([sender.stop(), receiver.stop()]);
     },
