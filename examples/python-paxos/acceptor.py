@@ -58,7 +58,7 @@ class Acceptor:
         return self.max_vbal, self.max_val
 
     def step(self, action: str, sent: dict) -> dict:
-        """Persists the new state, then traces the step. The reply may be sent only after both."""
+        """Persists the new state, then traces the step. Both must complete before the reply is sent."""
         state = {
             "maxBal": {self.name: self.max_bal},
             "maxVBal": {self.name: self.max_vbal},

@@ -1,4 +1,4 @@
-"""Acceptors and proposers with one seeded bug each. A bug shows only under certain message orders or crashes."""
+"""Acceptors and proposers with one seeded bug each. Each bug needs a specific message order or crash to trigger."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from proposer import Proposer
 
 
 class VotesBelowPromise(Acceptor):
-    """Votes in any ballot, even below its promise."""
+    """Votes in any ballot, even one lower than the ballot it has promised."""
 
     def may_vote(self, bal: int) -> bool:
         return True

@@ -50,7 +50,7 @@ class World:
         return self.deliver(params["a"], {"Phase1b": "1a", "Phase2b": "2a"}[action], expected)
 
     def deliver(self, name: str, kind: str, expected: Optional[dict]) -> bool:
-        """Delivers sent messages of one type until the acceptor accepts one. `expected` selects their ballot."""
+        """Delivers sent messages of one type until one is accepted. The expected state, if any, selects the ballot."""
         if self.restart:
             self.acceptors[name] = self.start_acceptor(name)
         for message in self.sent(kind):
@@ -61,7 +61,7 @@ class World:
         return False
 
     def phase2a(self, bal: int, val: str) -> bool:
-        """A client requests a value. Any subset of the promises may have arrived, so each subset is tried."""
+        """Asks the proposer to propose a value. Any subset of the promises may have arrived, so each is tried."""
         proposer = self.proposers[bal]
         proposer.value = val
         for promises in subsets([promise for promise in self.sent("1b") if promise["bal"] == bal]):

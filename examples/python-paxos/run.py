@@ -34,7 +34,7 @@ SCENARIOS: dict[str, list[Step]] = {
         ("prepare", 1, "a1 a2"),
         ("propose", 1, "a1 a2 a3"),
     ],
-    # An acceptor is killed between its promise for ballot 1 and the delayed 1a message of ballot 0.
+    # An acceptor restarts after it promises ballot 1, and before it receives the delayed 1a message for ballot 0.
     "restart": [
         ("prepare", 1, "a1 a2"),
         ("restart", "a1"),

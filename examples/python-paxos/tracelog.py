@@ -63,7 +63,7 @@ class Trace:
 
 
 class NoTrace:
-    """A trace that records nothing, for roles whose state is observed from within the same process."""
+    """A trace that records nothing, for acceptors and proposers whose state is inspected in-process."""
 
     def event(self, action: str, params: dict, state: dict, sent: dict) -> dict:
         return {}

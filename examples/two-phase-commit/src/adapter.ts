@@ -56,7 +56,7 @@ interface World {
   readonly participantActors: Readonly<Record<Name, Participant>>;
   /** Every message that has been sent. */
   readonly mail: { readonly broadcasts: readonly Broadcast[]; readonly votes: readonly Vote[] };
-  /** Whether the next participant to vote can commit its part. */
+  /** Whether the next participant to vote can commit its part of the transaction. */
   canCommit: boolean;
   /** The steps recorded since this list was last cleared. */
   readonly recordedSteps: Step[];

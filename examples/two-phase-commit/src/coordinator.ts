@@ -7,7 +7,7 @@ export interface Coordinator {
   readonly receive: (vote: Vote) => void;
   /** Makes the given decision, if the rules allow it. */
   readonly decide: (decision: Decision) => void;
-  /** Decides if enough votes have arrived. Call it after each received message. */
+  /** Makes a decision once enough votes have arrived. Call it after each received message. */
   readonly maybeDecide: () => void;
 }
 

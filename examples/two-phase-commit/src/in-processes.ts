@@ -8,7 +8,7 @@ import type { Broadcast, Options, Vote } from './protocol.ts';
 import { processTracer } from './trace.ts';
 import { listen, send } from './wire.ts';
 
-/** A process that is still running after this time exits with an error. */
+/** A child process that runs for longer than this exits with an error. */
 const maxLifetimeMs = 20_000;
 
 /** Runs each actor in its own process, connected over TCP. Each process writes its own trace file. */

@@ -4,12 +4,12 @@ import type { Tracer } from './trace.ts';
 /** Votes, then follows the coordinator's decision. */
 export interface Participant {
   readonly receive: (message: Broadcast) => void;
-  /** Lets time pass while the participant holds its locks. */
+  /** Simulates a timeout while the participant holds its locks and waits for the coordinator's decision. */
   readonly wait: () => void;
 }
 
 /**
- * @param canCommit returns whether the participant can commit its part
+ * @param canCommit returns whether the participant can commit its part of the transaction
  * @param reply sends a message to the coordinator
  */
 export function participant(

@@ -3,7 +3,9 @@ import { appendFileSync, writeFileSync } from 'node:fs';
 /** A vector clock: the number of known steps of each process. */
 export type Clock = Readonly<Record<string, number>>;
 
-/** A step, in the specification's terms, with the part of the next state that its process can observe. */
+/**
+ * A step of the specification: its action and parameters, and the part of the next state that the process can observe.
+ */
 export interface Step {
   readonly action: string;
   readonly params?: Readonly<Record<string, string>>;

@@ -4,8 +4,9 @@ interface Cache<K, V> {
 }
 
 /**
- * Returns the cached value for a key, computing it on first use. @param provisional returned to recursive calls during
- * the computation
+ * Returns the cached value for a key, computing it on first use.
+ *
+ * @param provisional the value that recursive calls for the same key get while the computation is in progress
  */
 export function getOrCompute<K, V>(cache: Cache<K, V>, key: K, compute: () => V, provisional?: V): V {
   const cached = cache.get(key);

@@ -31,8 +31,8 @@ export interface CompileOptions {
   /** @deprecated Has no effect: `Engine.operator` finds every operator. */
   readonly operators?: readonly OperatorRequest[] | undefined;
   /**
-   * The only operators that `Engine.operator` can find. By default it finds all of them, and the first lookup compiles
-   * all of them.
+   * Restricts `Engine.operator` to these operators. By default every operator is available, and the first lookup
+   * compiles them all.
    */
   readonly operatorNames?: ReadonlySet<string> | undefined;
   /**
@@ -46,8 +46,9 @@ export interface CompileOptions {
    */
   readonly constantsSymmetry?: boolean | undefined;
   /**
-   * False selects the plain evaluator, which evaluates every action and check in every state, in one thread. It is slower and must give
-   * the same results, so it can cross-check them. The default is true.
+   * Whether to memoize actions and checks; the default is true. False selects the plain evaluator, which evaluates
+   * every action and check in every state, in one thread. It is slower but must give the same results, so it can be
+   * used to cross-check the memoizing engine.
    */
   readonly memo?: boolean | undefined;
 }
@@ -58,8 +59,8 @@ export interface CompiledModel extends Pick<Lowered, 'ignored' | 'warnings' | 'u
   readonly lowered: Lowered;
   readonly programs: ModelPrograms;
   /**
-   * Returns the `threads` option of {@link exploreEngine} for this many threads. It uses a single thread without
-   * memoization, and with side effects such as `TLCSet`.
+   * Returns the `threads` option of {@link exploreEngine} for `count` threads. The search falls back to a single thread
+   * if memoization is off, or if the specification has side effects such as `TLCSet`.
    */
   readonly threads: (count: number) => ThreadOptions;
   /** @deprecated Always undefined. */
@@ -69,7 +70,7 @@ export interface CompiledModel extends Pick<Lowered, 'ignored' | 'warnings' | 'u
 /**
  * Compiles a specification and its cfg file to a transition system.
  *
- * @throws InputError `tla-unsupported`, with the construct and its location, and the errors of `lower`
+ * @throws InputError `tla-unsupported`, with the construct and its location, or any error that `lower` throws
  */
 export function compileModel({
   modules,
@@ -119,7 +120,11 @@ function queueProperties({ properties }: Lowered): readonly string[] {
 /** The module that loads a program in a worker thread. Computed on demand, because a browser bundle may have no URL. */
 const loaderUrl = (): string => new URL('./load-program.js', import.meta.url).href;
 
-/** Adds the symmetry of the constants. @throws InputError `symmetry` if they have none */
+/**
+ * Adds a SYMMETRY that is inferred from the constants.
+ *
+ * @throws InputError `symmetry` if the constants have no symmetry
+ */
 function inferSymmetry(lowered: Lowered): Lowered {
   const value = symmetryOfConstants(lowered.constants);
   if (value === undefined) {

@@ -32,7 +32,7 @@ function combinations(elements: readonly ConcreteValue[], k: number): readonly I
   return subsets;
 }
 
-/** `kSubset(k, S)`. Membership and cardinality do not enumerate it. */
+/** `kSubset(k, S)`, as a lazy set: membership tests and `Cardinality` do not enumerate it. */
 function kSubset(count: Value, base: Value, span: Span): Value {
   const k = requireInteger('kSubset', count, span);
   const set = requireSet('kSubset', base, span);
@@ -73,7 +73,10 @@ function injections(domain: Value, range: Value, span: Span): Value {
   });
 }
 
-/** Operators of the community modules whose TLA+ definitions take exponential time or overflow early. */
+/**
+ * Native implementations of CommunityModules operators whose TLA+ definitions take exponential time or overflow in
+ * intermediate results.
+ */
 export const combinatorialOperations: Operations = {
   choose: pure.binary((total, chosen, span) => {
     const n = requireInteger('choose', total, span);

@@ -74,7 +74,7 @@ function missingField(f: Value, name: InternedValue, span: Span): Value {
   return fail(span, `${show(f)} has no field ${textOf(name)}`);
 }
 
-/** The function that EXCEPT updates. It stays lazy if its domain cannot be enumerated. */
+/** Returns the operand of EXCEPT as a function. It stays lazy if its domain cannot be enumerated. */
 export function updatable(value: Value, span: Span): InternedValue | LazyFunction {
   if (isFunction(value)) return value;
   if (value instanceof LazyFunction && !Number.isFinite(sizeOf(value.domain))) return value;
@@ -82,8 +82,8 @@ export function updatable(value: Value, span: Span): InternedValue | LazyFunctio
 }
 
 /**
- * The index of the entry that EXCEPT updates (0 for a lazy function), or -1 outside the domain, where EXCEPT changes
- * nothing. It is an error if the argument is of a different kind than the elements of a non-empty domain.
+ * The index of the entry that EXCEPT updates (0 for a lazy function). Returns -1 if the argument is outside the domain,
+ * in which case EXCEPT has no effect. Fails if the argument is not comparable with the elements of a non-empty domain.
  */
 export function indexForUpdate(f: InternedValue | LazyFunction, argument: Value, span: Span): number {
   if (f instanceof LazyFunction) return isIn(argument, f.domain, span) ? 0 : -1;
@@ -109,7 +109,7 @@ export function itemAt(f: InternedValue | LazyFunction, index: number, argument:
     : (f.items[index] as ConcreteValue);
 }
 
-/** A copy of the function with a new value at that index. */
+/** A copy of `f` with a new value at `index`, which comes from {@link indexForUpdate}. */
 export function withItem(
   f: InternedValue | LazyFunction,
   index: number,
@@ -123,13 +123,16 @@ export function withItem(
   }
   const item = concrete(value, span);
   if (f.items[index] === item) return f;
-  // `with` is several times slower.
+  // `Array.prototype.with` is several times slower than copying and assigning.
   const items = f.items.slice();
   items[index] = item;
   return internFunction(f.shape, items);
 }
 
-/** A record whose fields may be functions over infinite sets. If one cannot be evaluated, the record is lazy too. */
+/**
+ * Builds a record whose fields may be functions over infinite sets. If a field cannot be fully evaluated, the record is
+ * lazy.
+ */
 export function recordWithLazyFields(shape: Shape, fields: readonly Value[], span: Span): Value {
   try {
     const items = fields.map((value) => concrete(value, span));
@@ -175,7 +178,7 @@ export const functionOperations: Operations = {
         values.set(argument, items[index] as ConcreteValue);
     return functionOf(values, span);
   }),
-  // If several arguments have the same value, the first is taken, as CHOOSE would.
+  // The inverse function. If several arguments map to the same value, it picks the first, as CHOOSE does.
   AntiFunction: pure.unary((f, span) => {
     const { shape, items } = requireFunction('AntiFunction', f, span);
     const pairs = items.map((value, index) => [value, shape.domain[index] as ConcreteValue] as const);

@@ -12,7 +12,10 @@ import { concrete } from '../values/primitives.js';
 import { type ConcreteValue, isEnumerated, isModel, isString, isTuple, type Value } from '../values/types.js';
 import { apply, requireSequence } from './functions.js';
 
-/** The text of `ToJson(value)`: tuples and sets are arrays, other functions objects, and model values strings. */
+/**
+ * The text of `ToJson(value)`. Tuples and sets become arrays, all other functions become objects, and model values
+ * become strings.
+ */
 function jsonOf(value: Value, span: Span): string {
   const item = concrete(value, span);
   if (typeof item !== 'object') return String(item);
@@ -109,7 +112,7 @@ export const fileOperations: Operations = {
   ndJsonSerialize: effectfulPredicate.binary((file, values, span) => {
     return write('ndJsonSerialize', file, jsonLines('ndJsonSerialize', values, span), span);
   }),
-  // Writes a string, or one line of JSON for each value of a sequence.
+  // Writes a string (TXT), or one line of JSON for each element of a sequence (NDJSON).
   Serialize: effectful.ternary((value, file, options, span) => {
     const option = (name: string): Value => apply(options, internString(name), span);
     const format = requireString('Serialize', option('format'), span);
@@ -125,7 +128,7 @@ export const fileOperations: Operations = {
     });
   }),
   Deserialize: effectful.binary((file, _options, span) => ioResult(() => read('Deserialize', file, span))),
-  // Appends a line, in which `%1$s`, or the first `%s`, stands for the first value.
+  // Appends a line formatted from the template: `%1$s` is the first value, and each `%s` is the next value.
   CSVWrite: effectfulPredicate.ternary((template, values, file, span) => {
     const texts = requireSequence('CSVWrite', values, span).map((value) => formatValue(value));
     let next = 0;

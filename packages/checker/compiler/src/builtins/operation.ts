@@ -14,7 +14,7 @@ export interface Operation {
   readonly takesPredicates?: true;
 }
 
-/** Operators by the names that the parser gives them. */
+/** Built-in operators, keyed by their names in the syntax tree. */
 export type Operations = Readonly<Record<string, Operation>>;
 
 type Run<Operands extends readonly Value[]> = (...operands: [...Operands, span: Span]) => Value;

@@ -153,7 +153,11 @@ function isSubsetOf(left: Value, right: Value, span: Span): boolean {
   return true;
 }
 
-/** `left..right`. @param maxEagerSize larger intervals are lazy */
+/**
+ * `left..right`
+ *
+ * @param maxEagerSize the size above which the interval is a lazy set
+ */
 export function interval(left: Value, right: Value, span: Span, maxEagerSize = 64): Value {
   const low = requireInteger('..', left, span);
   const high = requireInteger('..', right, span);
@@ -172,12 +176,12 @@ export function interval(left: Value, right: Value, span: Span, maxEagerSize = 6
 }
 
 /**
- * The set of functions with one domain, in which each argument has its own range.
+ * The set of all functions over a given domain, with a separate range for each argument (a dependent product).
  *
- * @param kind the kind of functions that are comparable with its elements, or 'general' if all are
+ * @param kind the kind of function that is comparable with the set's elements, or 'general' if every function is
  * @param partsOf returns the domain, and the range for each of its elements
  */
-function functionsInto(
+function dependentFunctionSet(
   name: () => string,
   kind: Shape['kind'],
   partsOf: () => { readonly domain: InternedValue; readonly sets: readonly Value[] },
@@ -212,7 +216,7 @@ function functionsInto(
   });
 }
 
-/** Every function that takes its value for each argument from the corresponding list, in TLC's order. */
+/** All functions whose value at the i-th argument is an element of `choices[i]`, in TLC's order. */
 function allFunctions(
   shape: Shape,
   choices: readonly (readonly ConcreteValue[])[],
@@ -239,7 +243,7 @@ function allFunctions(
 export function productOf(factors: readonly Value[], span: Span): Value {
   const sets = factors.map((factor) => requireSet('\\X', factor, span));
   const name = (): string => factors.map(show).join(' \\X ');
-  return functionsInto(
+  return dependentFunctionSet(
     name,
     'tuple',
     () => ({ domain: sortedSet(integersFrom(1, sets.length)), sets }),
@@ -256,7 +260,7 @@ export function functionSet(domain: Value, range: Value, span: Span): Value {
     const enumerated = concrete(from, span) as InternedValue;
     return { domain: enumerated, sets: enumerated.items.map(() => to) };
   };
-  return functionsInto(name, 'general', parts, span);
+  return dependentFunctionSet(name, 'general', parts, span);
 }
 
 /** `[a : S, b : T]`, given the sorted field names and their sets. */
@@ -264,7 +268,7 @@ export function recordSet(names: readonly InternedValue[], values: readonly Valu
   const sets = values.map((value) => requireSet('[a : S]', value, span));
   const name = (): string =>
     `[${names.map((field, index) => `${textOf(field)} : ${show(sets[index])}`).join(', ')}]`;
-  return functionsInto(name, 'record', () => ({ domain: sortedSet(names), sets }), span);
+  return dependentFunctionSet(name, 'record', () => ({ domain: sortedSet(names), sets }), span);
 }
 
 /** The sampler of a set that is too large to enumerate, if it has one. */
@@ -285,7 +289,7 @@ function randomElement(set: Value, span: Span): ConcreteValue {
 export const setOperations: Operations = {
   '\\subseteq': predicate.binary(isSubsetOf),
   '\\cup': pure.binary(union),
-  // Filters the operand that can be enumerated by membership in the other.
+  // Iterates over an enumerable operand, and keeps the elements that are also in the other operand.
   '\\cap': pure.binary((left, right, span) => {
     const a = requireSet('\\cap', left, span);
     const b = requireSet('\\cap', right, span);
@@ -306,7 +310,7 @@ export const setOperations: Operations = {
       has: (value, at) => isSubsetOf(requireSet('\\in SUBSET', value, at), set, at),
       enumerate: () => {
         const elements = (concrete(set, span) as InternedValue).items;
-        // In TLC's order: by size, then by element.
+        // In TLC's order: by size, then lexicographically.
         const subsets: (readonly ConcreteValue[])[] = [[]];
         for (const subset of subsets)
           for (let i = elements.indexOf(subset.at(-1) as ConcreteValue) + 1; i < elements.length; i++)

@@ -27,7 +27,9 @@ function arithmetic(symbol: string, compute: (a: number, b: number, span: Span) 
   });
 }
 
-/** The result of `+` or `-`. @param symbol for the error message */
+/**
+ * Checks the result of `+` or `-` for 32-bit overflow. The operands and `symbol` are used only in the error message.
+ */
 function checkedSum(result: number, left: Value, symbol: string, right: Value, span: Span): number {
   return result === (result | 0) ? result | 0 : overflow(`${show(left)} ${symbol} ${show(right)}`, span);
 }
@@ -39,7 +41,7 @@ function foldSet(step: FoldStep, base: Value, set: Value, span: Span): Value {
   return elementsOf(set, span).reduce<Value>((accumulator, element) => step(element, accumulator), base);
 }
 
-/** The operators of the language and of the standard modules, by the names that the parser gives them. */
+/** The operators of the language and of the standard modules, keyed by their names in the syntax tree. */
 export const operations: ReadonlyMap<string, Operation> = new Map(
   Object.entries({
     ...setOperations,
@@ -94,7 +96,7 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
     '&': arithmetic('&', (a, b) => a & b),
     shiftR: arithmetic('shiftR', (a, b) => (a >>> b) | 0),
     FoldSet: { run: foldSet, arities: [2, 0, 0] },
-    // Folds over the values of a function at these arguments.
+    // Folds over `f[x]` for each x in `set`.
     FoldFunctionOnSet: {
       run: (step: FoldStep, base: Value, f: Value, set: Value, span: Span) =>
         foldSet((argument, accumulator) => step(apply(f, argument, span), accumulator), base, set, span),

@@ -42,15 +42,17 @@ function readRegister(name: Value, span: Span): Value | undefined {
   return register === undefined ? undefined : fromTla(register, span);
 }
 
-/** `TLCGet("all")`: maps each numbered register to the sequence of its values in all workers, of which there is one. */
+/**
+ * `TLCGet("all")`: maps each numbered register to a sequence with one value per worker. There is only one worker here.
+ */
 function allRegisters(span: Span): Value {
   const numbered = [...evaluationContext.registers].filter(([name]) => /^\d+$/.test(name));
   return functionOf(new Map(numbered.map(([name, value]) => [Number(name), fromTla([value], span)])), span);
 }
 
 /**
- * The full text of a value. A lazy interval is printed as `a..b`, but an enumerated set does not record that it was an
- * interval.
+ * The untruncated text of a value. A lazy interval is printed as `a..b`. An enumerated interval is printed as a plain
+ * set, because it does not record that it was built as an interval.
  */
 function printedText(value: Value, span: Span): string {
   const isInterval = value instanceof LazySet && /^-?\d+\.\.-?\d+$/.test(value.description.name());
@@ -110,11 +112,13 @@ export const tlcOperations: Operations = {
   Permutations: pure.unary((set, span) => {
     const elements = elementsOf(set, span);
     if (elements.length > 9) fail(span, `${show(set)} has too many permutations`);
-    let orders: ConcreteValue[][] = [[]];
+    let permutations: ConcreteValue[][] = [[]];
     for (const last of elements)
-      orders = orders.flatMap((order) => [last, ...order].map((_, index) => order.toSpliced(index, 0, last)));
+      permutations = permutations.flatMap((order) =>
+        [last, ...order].map((_, index) => order.toSpliced(index, 0, last)),
+      );
     const shape = shapeOn(sortedSet(elements));
-    const functions = orders.map((order) => internFunction(shape, order));
+    const functions = permutations.map((order) => internFunction(shape, order));
     return setOf(functions, span);
   }),
   // Insertion sort, as in TLC.

@@ -8,9 +8,10 @@ import { readSetCode } from './memo.js';
 import { type Constants, type PlanContext, writeLeaves } from './plan.js';
 import type { CodeWriter } from './writer.js';
 
-// Generates the `disjuncts` of the atoms of temporal formulas, which `memo/atoms.ts` memoizes.
+// An atom is a state or action predicate inside a temporal formula. This file generates the code that splits an atom into
+// disjuncts, which `memo/atoms.ts` memoizes separately.
 
-/** A state predicate as a single disjunct. Undefined if it cannot be memoized. */
+/** The code of a state predicate, as a single disjunct. Undefined if the predicate cannot be memoized. */
 export function predicateDisjunctsCode(
   w: CodeWriter,
   predicate: Formula,
@@ -23,7 +24,10 @@ export function predicateDisjunctsCode(
   });
 }
 
-/** The variables of a subscript. Undefined if it has any other component, or a variable of an instance. */
+/**
+ * The variables in the subscript v of `<<A>>_v`. Undefined if v contains anything but variables, or a variable of an
+ * instantiated module.
+ */
 export function subscriptVariables(
   w: CodeWriter,
   subscript: Formula,
@@ -36,8 +40,9 @@ export function subscriptVariables(
 }
 
 /**
- * `ENABLED <<A>>_v` with one disjunct for each leaf of A. The whole formula reads every variable of v, but a leaf reads only the
- * values that determine its successors and whether they differ from the current state. Undefined if it cannot be memoized.
+ * The code of `ENABLED <<A>>_v`, with one disjunct for each leaf (sub-action) of A. The whole formula reads every
+ * variable in v, but a leaf reads only the values needed to compute its successors and compare them with the current
+ * state. Undefined if the formula cannot be memoized.
  */
 export function enabledDisjunctsCode(
   w: CodeWriter,
@@ -65,7 +70,10 @@ export function enabledDisjunctsCode(
   });
 }
 
-/** The action has already been counted toward the size limit of the specification. */
+/**
+ * A lowering context that does not count toward the specification's size limit, because the action has already been
+ * counted.
+ */
 function withoutSizeLimit({ lowering }: CodeWriter): CodeWriter['lowering'] {
   return { ...lowering, count: () => undefined };
 }
@@ -74,7 +82,10 @@ function mayLeaveUnassigned(plan: Plan): boolean {
   return (plan.step === 'incomplete' && plan.variables.length > 0) || subplans(plan).some(mayLeaveUnassigned);
 }
 
-/** For the read-set analysis only: follows each assignment to a variable of the subscript with a read of the old value. */
+/**
+ * After each assignment to a subscript variable, inserts a read of its old value. The result is used only for read-set
+ * analysis.
+ */
 function withSubscriptReads(original: Plan, subscript: readonly Formula<'variable'>[]): Plan {
   const plan = withSubplans(original, (inner) => withSubscriptReads(inner, subscript));
   if (plan.step !== 'assign') return plan;

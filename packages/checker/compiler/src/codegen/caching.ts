@@ -6,7 +6,11 @@ import type { Body, CodeWriter, Lines } from './writer.js';
 // Values are interned, so the result of a pure expression can be looked up by the identities of its operands. The states of a
 // model are combinations of comparatively few values, so most lookups hit.
 
-/** Wraps the body of a function without parameters, so that it is evaluated once. @param declarations receives its variable */
+/**
+ * Wraps the body of a parameterless function so that it is evaluated only once.
+ *
+ * @param declarations receives the declaration of the variable that caches the result
+ */
 export function evaluatedOnce(
   w: CodeWriter,
   declarations: Lines,
@@ -20,7 +24,10 @@ export function evaluatedOnce(
   };
 }
 
-/** Like {@link evaluatedOnce}, for a constant. The engines of a program share its value, through `C`. */
+/**
+ * Like {@link evaluatedOnce}, for a constant. All engines loaded from a program share the value through the object `C`
+ * in the generated code.
+ */
 export function constantBody(w: CodeWriter, formula: Formula, write: (inner: CodeWriter) => string): Body {
   // A constant with side effects is not shared, so that each search prints its output.
   if (contains(formula, (part) => w.analysis.hasEffects(part))) return evaluatedOnce(w, w.topLevel, write);
@@ -32,7 +39,11 @@ export function constantBody(w: CodeWriter, formula: Formula, write: (inner: Cod
   };
 }
 
-/** Declares a cache. Returns the code of a lookup, and of storing a result. @param operands JavaScript variables */
+/**
+ * Declares a cache, and returns the code that looks up a result and the code that stores one.
+ *
+ * @param operands the JavaScript variables that form the cache key
+ */
 function declareCache(
   w: CodeWriter,
   operands: readonly string[],
@@ -61,7 +72,11 @@ function isCacheable({ memo, analysis }: CodeWriter, formula: Formula): boolean 
   return memo && !analysis.hasEffects(formula) && !analysis.isConstant(formula);
 }
 
-/** Computes a formula from the values of its operands, and caches it by them. @param build must use no other names */
+/**
+ * Generates code that computes a formula from its operands' values, and caches the result with those values as the key.
+ *
+ * @param build returns the code of the computation, which must use no variables other than `values`
+ */
 export function cachedByOperands(
   w: CodeWriter,
   formula: Formula,
@@ -89,8 +104,8 @@ export function cachedCall(
 type Loop = Formula<'choose' | 'filter' | 'map' | 'function'>;
 
 /**
- * Writes a comprehension or a CHOOSE, cached by the value of its first set and by the other names that it uses. The set
- * often has the same value in states whose variables differ.
+ * Writes a cached comprehension or CHOOSE. The cache key is the value of the first set that it ranges over, plus its
+ * other free variables. That set often has the same value in different states.
  */
 export function cachedLoop<Kind extends Loop>(
   w: CodeWriter,
@@ -127,7 +142,7 @@ export function cachedLoop<Kind extends Loop>(
 /** The JavaScript variables that determine a formula's value. Undefined if it depends on anything else. */
 function operandsOf(w: CodeWriter, formula: Formula): readonly string[] | undefined {
   const { now, next } = w.analysis.reads(formula);
-  // Within ENABLED, the variable of an instance stands for an expression.
+  // Within ENABLED, a variable of an instantiated module stands for the expression substituted for it.
   if ([...now, ...next].some((index) => w.emitted.has(`substituted in ${index}`))) return undefined;
   if (next.size > 0 && w.states.next === undefined) return undefined;
   const operands = [

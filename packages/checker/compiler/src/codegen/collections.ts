@@ -30,7 +30,7 @@ function bindElement(w: CodeWriter, { locals, tuple, span }: FormulaBound, eleme
 /**
  * Writes nested loops over the bounds in TLC's order: the sets are evaluated first, and the first name varies fastest.
  *
- * @param write receives the innermost element, and a label with which `break` leaves all the loops
+ * @param write receives the innermost loop's current element, and a label for breaking out of all the loops
  */
 export function writeLoops(
   w: CodeWriter,
@@ -52,8 +52,8 @@ export function writeLoops(
 }
 
 /**
- * A function that takes one element for each bound name or tuple pattern. With `isTuple`, it takes them as a single
- * tuple.
+ * The code of a function with one parameter for each bound name or tuple pattern. With `isTuple`, the function takes
+ * its arguments as a single tuple.
  */
 export function elementFunction(
   w: CodeWriter,
@@ -250,7 +250,10 @@ function mayBeInfiniteFunction(w: CodeWriter, formula: Formula): boolean {
   return !w.analysis.isRecursive(formula.definition) && mayBeInfiniteFunction(w, formula.definition.body);
 }
 
-/** The shape of records with these fields, created once per program. */
+/**
+ * The code of the shape (the indexed domain) of records with the field names `keys`. Each shape is created once per
+ * program.
+ */
 function shapeCode(w: CodeWriter, keys: string): string {
   const shape = w.emitted.get(keys) ?? w.fresh('shape');
   if (!w.emitted.has(keys))

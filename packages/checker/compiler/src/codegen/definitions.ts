@@ -92,7 +92,7 @@ function readsLevel({ analysis }: CodeWriter, formula: Formula): boolean {
 }
 
 /**
- * An argument passed by name. It is evaluated eagerly if that is free and cannot fail, and passed as a thunk otherwise.
+ * An argument passed by name. It is evaluated eagerly if that is cheap and cannot fail, and passed as a thunk otherwise.
  */
 export function lazyArgumentCode(w: CodeWriter, formula: Formula): string {
   if (formula.op === 'local') return localCode(w, formula.local).name;
@@ -152,8 +152,8 @@ function definitionFunction(outer: CodeWriter, definition: Definition): string {
 }
 
 /**
- * A check compiles its specification several times: for the search, the counterexample, ALIAS and POSTCONDITION. A random constant is
- * seeded by its name, so that it has the same value in all of them.
+ * A model-checking run compiles the specification several times: for the search, the counterexample, ALIAS and
+ * POSTCONDITION. A random constant is seeded by its name, so that it has the same value in every compilation.
  */
 function writeDefinitionBody(w: CodeWriter, definition: Definition): string {
   const { name, body } = definition;
@@ -166,7 +166,9 @@ export function writeLet(w: CodeWriter, { definitions, body }: Formula<'let'>, r
 }
 
 /**
- * Writes code with LET definitions in scope. @param assigned the prefix of the state whose variables that code assigns
+ * Writes code with LET definitions in scope.
+ *
+ * @param assigned the variable-name prefix of the state that the written code assigns
  */
 export function withDefinitions<Result>(
   w: CodeWriter,
@@ -183,7 +185,10 @@ export function withDefinitions<Result>(
   return result;
 }
 
-/** The code that refers to a LET definition in the writer's states: a value, or a function if it has parameters. */
+/**
+ * The code that refers to a LET definition, evaluated in the writer's current and next states. It is a value, or a
+ * function if the definition has parameters.
+ */
 function letDefinitionCode(w: CodeWriter, definition: Definition): string {
   const entry = w.letDefinitions.get(definition) as LetDefinition;
   const { variants, declarations } = entry;
@@ -225,7 +230,7 @@ function shouldCache({ analysis, memo }: CodeWriter, definition: Definition, key
   return keyCount === 0 || costOf(body) >= minCachedCost;
 }
 
-/** A cache lookup and a miss cost about as much as this many simple operations. */
+/** A cache lookup that misses costs about as much as this many simple operations. */
 const minCachedCost = 12;
 const loops: ReadonlySet<string> = new Set('forall exists filter map choose function enabled'.split(' '));
 const constructors: ReadonlySet<string> = new Set(
@@ -233,7 +238,10 @@ const constructors: ReadonlySet<string> = new Set(
 );
 const costs = new WeakMap<Formula, number>();
 
-/** A rough count of the operations that a formula takes, up to `minCachedCost`, which loops and recursion reach. */
+/**
+ * A rough count of the operations needed to evaluate a formula, capped at `minCachedCost`. Loops and recursive calls
+ * always count as that maximum.
+ */
 function costOf(formula: Formula): number {
   const estimate = (): number => {
     if (loops.has(formula.op)) return minCachedCost;

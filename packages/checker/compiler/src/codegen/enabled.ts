@@ -7,8 +7,8 @@ import { unsupportedAt } from '../parse/errors.js';
 import { writeEnabled } from './plan.js';
 import type { CodeWriter } from './writer.js';
 
-/** `ENABLED A`, with the variables of the enclosing instances added to those of the model. */
-export function writeModuleEnabled(w: CodeWriter, formula: Formula<'enabled'>): string {
+/** `ENABLED A`. The variables of enclosing module instances are treated as additional state variables. */
+export function writeEnabledWithInstances(w: CodeWriter, formula: Formula<'enabled'>): string {
   const first = w.variables.length;
   const { action, variables } = bindInstanceVariables(formula.action, first, w.lowering);
   for (const index of variables.keys()) w.emitted.set(`substituted in ${first + index}`, w.states.now);
@@ -16,7 +16,10 @@ export function writeModuleEnabled(w: CodeWriter, formula: Formula<'enabled'>): 
   return writeEnabled(w.with({ variables: names, out: w.out }), { ...formula, action });
 }
 
-/** The variable has the substituted value in the state where ENABLED is evaluated, and its own value in the candidate next states. */
+/**
+ * A variable of an instantiated module. In the state where ENABLED is evaluated, it equals the expression substituted
+ * for it. In the candidate next states, it is an independent variable.
+ */
 export function writeInstanceVariable(w: CodeWriter, { index, value }: Formula<'instanceVariable'>): string {
   return w.emitted.get(`substituted in ${index}`) === w.states.now
     ? w.value(value)
@@ -28,8 +31,8 @@ const hasEnabled = (formula: Formula): boolean => contains(formula, ({ op }) => 
 const containsEnabled = new WeakMap<Definition, boolean>();
 
 /**
- * Inlines a call whose arguments reach an ENABLED. ENABLED evaluates its operand in states that it generates, so it
- * cannot take an argument by value.
+ * Inlines a call whose arguments may be used inside ENABLED. ENABLED evaluates its operand in states that it generates,
+ * so the arguments cannot be passed by value.
  *
  * @returns the body with the arguments substituted, or undefined if the call need not be inlined
  * @throws InputError `tla-unsupported` for a recursive operator that would need inlining

@@ -25,7 +25,7 @@ import {
   writeOperatorUse,
   writePrimed,
 } from './definitions.js';
-import { inlinedForEnabled, writeInstanceVariable, writeModuleEnabled } from './enabled.js';
+import { inlinedForEnabled, writeEnabledWithInstances, writeInstanceVariable } from './enabled.js';
 import { writeCompose } from './plan.js';
 import {
   asBoolean,
@@ -88,7 +88,7 @@ const writers: { readonly [Op in Formula['op']]: Write<Formula<Op>> } = {
   let: writeLet,
   prime: (w, { of }, render) => writePrimed(w, of, render),
   unchanged: (w, formula) => writeJunction(w, expandUnchanged(formula, w.lowering)),
-  enabled: writeModuleEnabled,
+  enabled: writeEnabledWithInstances,
   compose: (w, formula) => {
     checkComposition(formula, w.lowering);
     return writeCompose(w, formula);

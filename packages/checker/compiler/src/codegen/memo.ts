@@ -19,8 +19,9 @@ import { arrayCode, type Body, type CodeWriter, objectCode } from './writer.js';
 const noConstants: Constants = new Set();
 
 /**
- * The code of a read set. Running that code evaluates no part of the specification: filters and sets of arguments are functions, which the
- * engine calls speculatively. Filters with the same key are equivalent.
+ * The code of a read set: the part of the state that a formula or plan reads. Running this code evaluates no part of
+ * the specification, because element filters and argument sets are wrapped in functions, which the engine calls
+ * speculatively. Filters with the same key are equivalent.
  *
  * @param constants the names that are bound to constants
  */
@@ -45,7 +46,9 @@ export function readSetCode(w: CodeWriter, node: Formula | Plan, constants: Cons
   });
 }
 
-/** The code of the read set of a leaf of Next, and of its guard if it has one. */
+/**
+ * The code of the read set of a leaf (a sub-action of Next), followed by the code of the leaf's guard if it has one.
+ */
 export function leafMemoCode(w: CodeWriter, plan: Plan, constants: Constants): string {
   const reads = readSetCode(w, plan, constants);
   const guard = guardPrefix(w, plan);
@@ -57,7 +60,7 @@ export function leafMemoCode(w: CodeWriter, plan: Plan, constants: Constants): s
   return `${reads}, ${objectCode({ holds, reads: readSetCode(w, guard, constants) })}`;
 }
 
-/** The leading conditions of a plan, as long as they read no other variables than the first one does. */
+/** The longest prefix of a plan's conditions that reads only the variables that the first condition reads. */
 function guardPrefix(w: CodeWriter, plan: Plan, variables?: ReadonlySet<number>): Plan | undefined {
   if (plan.step === 'bind') {
     const next = guardPrefix(w, plan.next, variables);
@@ -75,9 +78,9 @@ function guardPrefix(w: CodeWriter, plan: Plan, variables?: ReadonlySet<number>)
 }
 
 /**
- * Splits a formula into checks that are memoized separately. The generated code passes each check to `add`, with its
- * read set, an identifier of its site in the source, and a finer split if it has one. It passes checks that apply to every element of a growing set
- * to `each`.
+ * Splits a formula into conjuncts (checks) that are memoized separately. The generated code passes each check to `add`,
+ * with its read set, an identifier of its source location, and its per-argument sub-checks if it has any. Checks that
+ * apply to every element of a growing set are passed to `each` instead.
  */
 export function writeChecks(w: CodeWriter, formula: Formula, constants: Constants = noConstants): void {
   const inner = (next: Formula): void => writeChecks(w, next, constants);
@@ -165,12 +168,15 @@ function expandFunctionType(w: CodeWriter, formula: Formula): readonly [Formula,
   ];
 }
 
-/** Whether a formula is a variable that holds a growing set. */
+/** Whether a formula is a variable that holds a growing set: one that actions extend with `\cup`, such as `msgs`. */
 function isGrowing({ sets }: CodeWriter, formula: Formula): formula is Formula & { readonly op: 'variable' } {
   return formula.op === 'variable' && sets.has(formula.index);
 }
 
-/** The code of the terms that the action of a property depends on; undefined if they are not known. */
+/**
+ * The code of the terms (variables and refinement-mapping expressions) that a property's action depends on. Undefined
+ * if they cannot be determined.
+ */
 export function termsCode(w: CodeWriter, action: Formula): string | undefined {
   const terms = actionTerms(action, w.lowering);
   if (terms === undefined) return undefined;
@@ -182,7 +188,7 @@ export function termsCode(w: CodeWriter, action: Formula): string | undefined {
     });
     return objectCode({
       terms: arrayCode(codes),
-      holds: overTermsCode(
+      holds: abstractActionCode(
         inner,
         action,
         terms.map(({ formula }) => formula),
@@ -192,10 +198,11 @@ export function termsCode(w: CodeWriter, action: Formula): string | undefined {
 }
 
 /**
- * The code of an action in which the expressions of a refinement mapping are variables, whose values are passed in `now` and `next`.
- * They are then not recomputed, and results are cached by the abstract state. Undefined if there are no such expressions.
+ * The code of an action over the abstract state: each refinement-mapping expression is replaced by a variable whose
+ * values are passed in `now` and `next`. This avoids recomputing those expressions, and lets results be cached by
+ * abstract state. Undefined if the action contains no such expression.
  */
-function overTermsCode(w: CodeWriter, action: Formula, terms: readonly Formula[]): string | undefined {
+function abstractActionCode(w: CodeWriter, action: Formula, terms: readonly Formula[]): string | undefined {
   const positions = new Map(
     terms.flatMap((term, position) => (term.op === 'call' ? [[term.definition, position]] : [])),
   );

@@ -15,11 +15,13 @@ export interface PlanContext {
   readonly onState: (w: CodeWriter, label: PlanLabel | undefined) => void;
   /** Inside `A \cdot B`: the enclosing context. */
   readonly outer?: PlanContext;
-  /** Allows an action to leave variables unassigned. Those in this set then keep their values. */
+  /**
+   * If present, an action may leave variables unassigned. Unassigned variables in this set keep their current values.
+   */
   readonly keptVariables?: ReadonlySet<number>;
 }
 
-/** The prefix of the state that a plan assigns. */
+/** The variable-name prefix of the state that a plan assigns, such as `y` for `y0`, `y1` and so on. */
 export function assignedPrefix({ states }: CodeWriter): string {
   return states.next ?? states.now;
 }
@@ -163,7 +165,7 @@ export function writeEnabled(w: CodeWriter, { action }: Formula<'enabled'>): str
   );
 }
 
-/** `A \cdot B` over a given step: whether A leads to a state from which B leads to the next state. */
+/** `A \cdot B` as a predicate on a given step: whether A leads to a state from which B leads to the next state. */
 export function writeCompose(w: CodeWriter, { left, right }: Formula<'compose'>): string {
   const plan = buildPlan(left, w, '\\cdot');
   const intermediate = declareIntermediateState(w);
@@ -180,7 +182,7 @@ export function writeCompose(w: CodeWriter, { left, right }: Formula<'compose'>)
 export type Constants = ReadonlySet<Local>;
 
 /**
- * Splits a next-state relation into leaves: one for each disjunct and each value of its parameters that range over
+ * Splits a next-state relation into leaves (sub-actions) by expanding disjunctions, and existential quantifiers over
  * constant sets. `\E a \in Acceptor : Phase1b(a) \/ Phase2b(a)` has two leaves per acceptor. The generated code passes
  * each leaf's successor function to `add`, followed by the arguments that `memoCode` generates.
  *

@@ -25,7 +25,7 @@ import {
 
 /** A specification compiled to JavaScript, with the data that the code refers to. It can be sent to a worker thread. */
 export interface Program {
-  /** Always `values`. */
+  /** The code generation backend. Always `values`; `packed` remains in the type for compatibility. */
   readonly tier: 'values' | 'packed';
   /** The generated JavaScript, indented for reading. */
   readonly code: string;
@@ -39,9 +39,9 @@ export interface ProgramData extends CodeData, Pick<Lowered, 'texts'> {
   readonly isMemoized: boolean;
   /** Whether lazy sets may cache their membership tests. */
   readonly cachesMembership: boolean;
-  /** The variables that are growing sets. */
+  /** The indices of the variables that hold growing sets: sets that actions extend with `\cup`. */
   readonly sets: readonly number[];
-  /** The variables that invariants apply as functions. */
+  /** The indices of the variables that invariants use as functions, as in `f[x]`. */
   readonly functions: readonly number[];
   /**
    * The operators that can be looked up by name. Their code is generated on the first lookup, or when the program is
@@ -133,10 +133,10 @@ function engineCode(
   hasEffects: boolean,
 ): string {
   const { init, next, invariants, properties, view, symmetry } = lowered;
-  const numbers = new Map(lowered.actions.map(({ name }, index) => [name, index]));
+  const actionIndices = new Map(lowered.actions.map(({ name }, index) => [name, index]));
   const onState: PlanContext['onState'] = (out, label) => {
     const labelCode = ({ action, parameters }: PlanLabel): string => {
-      const tuple = [String(numbers.get(action)), ...parameters.map((item) => out.concrete(item))];
+      const tuple = [String(actionIndices.get(action)), ...parameters.map((item) => out.concrete(item))];
       return out.call('wordOf', out.call('tupleOf', arrayCode(tuple)));
     };
     const text = labels && label !== undefined ? labelCode(label) : '-1';
@@ -145,7 +145,7 @@ function engineCode(
       `emit(${text});`,
     );
   };
-  const start = w.function(['emit'], (inner) => {
+  const initCode = w.function(['emit'], (inner) => {
     inner.push(...declarationCode(w.state('x')));
     const out = inner.with({ states: { now: 'x', next: undefined }, out: inner.out });
     writePlan({ w: out, onState }, init);
@@ -157,7 +157,7 @@ function engineCode(
     objectCode({ name: JSON.stringify(name), holds: w.predicate(body), ...extraFields });
   const all = (list: readonly Named[]): string => arrayCode(list.map((item) => named(item)));
   return objectCode({
-    init: w.call('withTable', start),
+    init: w.call('withTable', initCode),
     leaves:
       next &&
       w.function(['add'], (inner) => {
@@ -194,7 +194,7 @@ function propertyCode(w: CodeWriter, property: Property, isMemoized: boolean): s
   });
 }
 
-/** For a definition such as `Inv == TypeOK /\ Agreement`, the names of its conjuncts, if all are among these operators. */
+/** For a definition such as `Inv == TypeOK /\ Agreement`, the names of its conjuncts, if all of them are in `operators`. */
 function namedConjuncts(
   { analysis }: CodeWriter,
   { parameters, body }: Definition,

@@ -5,13 +5,17 @@ import type { WithTable } from '../values/intern-table.js';
 import { enterTable, InternTable, internTable } from '../values/intern-table.js';
 import type { CodeData } from './writer.js';
 
-/** For each intern table, the recursive operators of the code that uses it. */
+/** For each intern table, the recursive operators in the programs that use the table. */
 const recursions = new WeakMap<InternTable, CodeData['recursions'][number][]>();
 
 /** For each intern table and program, the values of the constant expressions that have been evaluated. */
 const evaluatedConstants = new WeakMap<InternTable, WeakMap<CodeData, object>>();
 
-/** Runs generated code. @param globals other names that the code refers to, besides its spans and constants */
+/**
+ * Runs generated code.
+ *
+ * @param globals the names that the code refers to in addition to its source spans and constants
+ */
 export function runCode(
   code: string,
   data: CodeData,

@@ -10,7 +10,8 @@ import { arrayCode, type CodeWriter, objectCode } from './writer.js';
 
 /**
  * The code of a function that builds the temporal formulas on demand: the fairness conditions, and the liveness part of
- * each property. Its parameter `atom` numbers the state and action predicates in them.
+ * each property. The function's `atom` callback assigns an index to each atom (state or action predicate) in those
+ * formulas.
  */
 export function behaviourCode(w: CodeWriter, { fairness, properties }: Lowered): string {
   // Fairness is evaluated only for a liveness property.
@@ -52,12 +53,13 @@ function temporalCode(w: CodeWriter, formula: Formula, scope: Scope): string {
     return junction('or', [junction('and', [name, consequent]), junction('and', [not(name), alternative])]);
   };
   if (!w.analysis.isTemporal(formula)) {
-    const isStep = w.analysis.reads(wrap(formula)).next.size > 0;
+    const isActionLevel = w.analysis.reads(wrap(formula)).next.size > 0;
     const isAngle = formula.op === 'and' && isAngleAction(formula);
     const predicate = wrap(isAngle ? subscriptFirst(formula) : formula);
     const holds = w.predicate(predicate);
-    const disjuncts = isStep || !isMemoized ? undefined : predicateDisjunctsCode(w, predicate, constants);
-    return node(isStep ? 'step' : 'state', { atom: `atom(${objectCode({ holds, disjuncts })})` });
+    const disjuncts =
+      isActionLevel || !isMemoized ? undefined : predicateDisjunctsCode(w, predicate, constants);
+    return node(isActionLevel ? 'step' : 'state', { atom: `atom(${objectCode({ holds, disjuncts })})` });
   }
   switch (formula.op) {
     case 'always':

@@ -10,8 +10,8 @@ import { stringOrder } from '../values/intern-table.js';
 export type Lines = string[];
 
 /**
- * The states in which a formula is evaluated. Each is a prefix: with `x`, the variables are held in `x0`, `x1` and so
- * on.
+ * The states in which a formula is evaluated. Each state is identified by a variable-name prefix: with the prefix `x`,
+ * its variables are held in `x0`, `x1` and so on.
  */
 export interface StatePrefixes {
   readonly now: string;
@@ -60,7 +60,7 @@ const concreteKinds: ReadonlySet<string> = new Set('constant variable set tuple 
 
 /** The parts of a specification that the code generator uses. */
 export interface CodegenInput extends Pick<Lowered, 'lowering' | 'variables' | 'texts'> {
-  /** The variables that hold growing sets. */
+  /** The indices of the variables that hold growing sets: sets that actions extend with `\cup`. */
   readonly sets: ReadonlySet<number>;
   /** False disables all caches except those of constants. */
   readonly memo?: boolean;
@@ -91,7 +91,7 @@ export class CodeWriter {
    * The names of things that are generated only once: hoisted constants, definitions, record shapes and jump targets.
    */
   readonly emitted: Map<Formula | Definition | string, string> = new Map();
-  /** The formulas that the code refers to by index, for explanations. */
+  /** The formulas that the generated code refers to by index. Used by `explain/query.ts`. */
   readonly formulas: Formula[] = [];
   /** All generated names. */
   readonly names: string[] = [];
@@ -212,12 +212,12 @@ export class CodeWriter {
   }
 
   span(span: Span): string {
-    return `S${numberIn(this.spans, span)}`;
+    return `S${getOrAssignIndex(this.spans, span)}`;
   }
 
   constant(value: TlaValue): string {
     if (typeof value === 'boolean' || typeof value === 'number') return String(value);
-    return `K${numberIn(this.constants, key(value))}`;
+    return `K${getOrAssignIndex(this.constants, key(value))}`;
   }
 }
 
@@ -237,8 +237,8 @@ export function objectCode(fields: Readonly<Record<string, string | number | boo
     .join(', ')} }`;
 }
 
-/** Numbers items in order of first use. */
-function numberIn<Item>(numbers: Map<Item, number>, item: Item): number {
+/** Returns the index of an item. Indices are assigned in order of first use. */
+function getOrAssignIndex<Item>(numbers: Map<Item, number>, item: Item): number {
   const number = numbers.get(item) ?? numbers.size;
   numbers.set(item, number);
   return number;
@@ -247,7 +247,7 @@ function numberIn<Item>(numbers: Map<Item, number>, item: Item): number {
 /** The data that generated code refers to. Like the code, it can be sent to a worker thread. */
 export interface CodeData {
   readonly spans: readonly Span[];
-  /** In canonical text form. */
+  /** The constant values, in canonical text form. */
   readonly constants: readonly string[];
   /** The functions of recursive operators, with the locations of their definitions. */
   readonly recursions: readonly (readonly [name: string, place: Place])[];
@@ -260,8 +260,9 @@ export interface Code {
 }
 
 /**
- * Assembles a program: its preamble, then `main`. @param arrays the lengths of other arrays whose elements it uses, as
- * in `read0`
+ * Assembles a program: its preamble, then `main`.
+ *
+ * @param arrays the length of each additional array whose elements are bound to constants, as in `read0 = read[0]`
  */
 export function assemble(w: CodeWriter, main: Lines, arrays: Readonly<Record<string, number>> = {}): Code {
   const all = { ...arrays, S: w.spans.size, K: w.constants.size };
