@@ -1,5 +1,7 @@
 // Exports of earlier releases, kept for compatibility. They are re-exported from the files that define them,
 // because internal.ts requires Node's type declarations.
+// In these names, `Text` is the compiled TLA+ specification, `Code` is the TypeScript specification, `look` means
+// explore, and `Found` is an exploration result.
 
 export {
   /** @deprecated Use `traceTexts`: its events have the labels and the states of a behaviour. */
@@ -58,6 +60,7 @@ export {
   type CheckOptions,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   check,
+  // Compares exploration results with TLC's and with each other.
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   compareResults as compareFound,
   /** @deprecated Use `TranscriptionReport`. */
@@ -98,6 +101,7 @@ export {
   type Signature,
 } from './check/operators/table.js';
 export {
+  // Filters states by a predicate that is memoized by read set.
   /** @deprecated Use `withInitialPredicate` from `@synod/spec` without this argument. */
   filterMemoized as pickByReads,
 } from './check/read-tracking/memoize-by-reads.js';
@@ -106,16 +110,20 @@ export {
   checkRefinement,
   /** @deprecated Use `TranscriptionReport`. */
   type RefinementCheck,
+  // The states of a system under a refinement mapping.
   /** @deprecated Use `TranscriptionReport`. */
   type RefinementView as View,
+  // Applies each refinement mapping to a list of states.
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   refinementViews as viewsOf,
 } from './check/refinement.js';
 export {
   /** @deprecated Use `TranscriptionOptions`. */
   type ExploreCompiledOptions as LookAtTextOptions,
+  // Explores the compiled TLA+ specification.
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   exploreCompiled as lookAtText,
+  // Pairs each operator with its argument tuples.
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   withArgumentTuples as askedOperators,
 } from './check/sides/compiled.js';
@@ -158,6 +166,7 @@ export {
 export {
   /** @deprecated Use `TranscriptionOptions`. */
   type ExploreTypeScriptOptions as LookOptions,
+  // Explores the TypeScript specification.
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   exploreTypeScript as lookAtCode,
 } from './check/sides/typescript.js';
@@ -178,6 +187,7 @@ export {
   rateText,
 } from './coverage/thresholds.js';
 export {
+  // The closest match for a misspelled word.
   /** @deprecated Use `distance` from the fastest-levenshtein package. */
   closestMatch as nearest,
   /** @deprecated Use `distance` from the fastest-levenshtein package. */
@@ -186,6 +196,7 @@ export {
 export {
   /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
   openEngine,
+  // Loads a TLA+ module.
   /** @deprecated Use `openSpecification`: the model's `graph()` and `space` have the states and transitions. */
   openModule as openForeignSpec,
 } from './engine/open.js';
@@ -202,6 +213,7 @@ export {
 export {
   /** @deprecated Renamed to `CoverageCriterion`. */
   type CoverageCriterion as Cover,
+  // The list of coverage criteria.
   /** @deprecated Pass the string literal to `generateBehaviours`. */
   coverageCriteria as covers,
   /** @deprecated Renamed to `UncoveredGoal`. */
@@ -210,6 +222,7 @@ export {
 export {
   /** @deprecated Renamed to `ObservationMode`. */
   type ObservationMode as Observe,
+  // The list of observation modes.
   /** @deprecated Pass the string literal to `traceTexts`. */
   observationModes as observations,
 } from './generate/write-traces.js';
@@ -220,6 +233,7 @@ export {
   numberStates,
 } from './graph/numbering.js';
 export {
+  // A graph file and its detected format.
   /** @deprecated Use `ExportedGraph`. */
   type RecognisedGraph as Recognised,
   /** @deprecated Use `readGraph`: it detects the format. */
@@ -274,10 +288,12 @@ export {
   type ResultCache as Keep,
 } from './model/model.js';
 export {
+  // Checks a trace header against the model.
   /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
   checkHeader as admitted,
   /** @deprecated Use `Model`. */
   type OpenedEngine,
+  // A loaded TLA+ module.
   /** @deprecated Use `Model`. */
   type OpenedModule as ForeignSpec,
 } from './model/module.js';
@@ -286,6 +302,7 @@ export {
   specModel,
 } from './model/open-specification.js';
 export {
+  // Pairs values with their variable names.
   /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
   namedValues as named,
   /** @deprecated Use `checkTranscription`: each of its `differences` has the path and the failing conjuncts. */
@@ -294,6 +311,7 @@ export {
 export {
   /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
   eventCount,
+  // Whether any event observes a derived operator.
   /** @deprecated Use `readExecution`: it reads every trace format and reports invalid input. */
   observesOperators as asksForOperators,
 } from './trace/events.js';
@@ -302,10 +320,13 @@ export {
   eventReport,
 } from './trace/explain/explain.js';
 export {
+  // Suggests a model bound as the cause of a divergence.
   /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
   boundHint as nearBound,
+  // The message for a divergence that follows a corrupt line.
   /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
   corruptLineReason as damagedBefore,
+  // The message for a value outside the bounds of the model.
   /** @deprecated Use `checkTrace`: it checks the constants and detects out-of-bounds values. */
   outOfBoundsReason as beyondModel,
 } from './trace/explain/inconclusive.js';
@@ -372,6 +393,7 @@ export {
   cutOf,
   /** @deprecated Use `validateTrace`: it orders the events itself, and needs no TLC. */
   parseReachedCut as readReached,
+  // A trace prefix (cut) that TLC reached.
   /** @deprecated Use `Validation`. */
   type ReachedCut as Reached,
   /** @deprecated Use `Validation`. */
@@ -384,6 +406,7 @@ export {
 export {
   /** @deprecated Use `Trace`. */
   type EventLog,
+  // The payload of an event: its action, parameters and observed values.
   /** @deprecated Use `Trace`. */
   type EventPayload as Said,
   /** @deprecated Renamed to `SkippedLines`. */
@@ -392,6 +415,7 @@ export {
 export {
   /** @deprecated Use `validateTrace` on the events recorded so far. */
   followTrace,
+  // An incremental validator for a trace that is still being written.
   /** @deprecated Use `Validation`. */
   type IncrementalValidator as Following,
   /** @deprecated Use `explainTrace`: its report lists the enabled steps and the failing conjunct. */

@@ -31,7 +31,7 @@ export interface RefinementCheck {
 }
 
 export interface RefinementOptions {
-  /** The instance path from the concrete specification, such as `V!` for the specification that Voting refines. */
+  /** The instance path that prefixes the reported name, such as `V!` in `V!C`. */
   readonly prefix?: string;
   /** Do not require initial states to map to abstract initial states. */
   readonly startsAnywhere?: boolean;
@@ -138,18 +138,18 @@ export interface RefinementView<S = unknown> {
   readonly numbers: Int32Array;
   /** The distinct abstract states, by ID. */
   readonly distinct: readonly unknown[];
-  /** Returns the ID of an abstract state. One that no concrete state maps to gets a fresh ID. */
+  /** Returns the ID of an abstract state. A state that no concrete state maps to gets a fresh ID. */
   readonly number: (state: unknown) => number;
-  /** Evaluates functions in all abstract states. */
+  /** Evaluates a state function in every abstract state. */
   readonly forAllStates: ForAllStates<unknown>;
-  /** The same for each refinement mapping of the abstract specification. */
+  /** The nested views: one for each refinement mapping of the abstract specification. */
   readonly further: readonly RefinementView[];
 }
 
 /**
  * Applies each of a system's refinement mappings to the given states.
  *
- * @param forAllStates evaluates functions in all of these states
+ * @param forAllStates evaluates a state function in each of `states`
  */
 export function refinementViews<S>(
   system: TransitionSystem<S>,

@@ -5,14 +5,14 @@ export function emptyBits(size: number): Bits {
   return new Uint8Array(Math.ceil(size / 8));
 }
 
-export function hasBit(bits: Bits, number: number): boolean {
-  return (((bits[number >> 3] as number) >> (number & 7)) & 1) === 1;
+export function hasBit(bits: Bits, index: number): boolean {
+  return (((bits[index >> 3] as number) >> (index & 7)) & 1) === 1;
 }
 
 /** @returns whether the bit was previously clear */
-export function addBit(bits: Bits, number: number): boolean {
-  if (hasBit(bits, number)) return false;
-  bits[number >> 3] = (bits[number >> 3] as number) | (1 << (number & 7));
+export function addBit(bits: Bits, index: number): boolean {
+  if (hasBit(bits, index)) return false;
+  bits[index >> 3] = (bits[index >> 3] as number) | (1 << (index & 7));
   return true;
 }
 

@@ -8,20 +8,20 @@ import { nextEvents, type Validation } from '../trace/validate.js';
 import { type Lattice, prune, type UnprunedLattice } from './lattice.js';
 
 /** The edge limit, as a multiple of the node limit, so that memory is bounded too. */
-const maxEdgesPerPair = 8;
+const maxEdgesPerNode = 8;
 
-/** A cut that some behaviour reaches. */
-interface OpenCut {
+/** A cut (a prefix of the trace's partial order) that some behaviour reaches. */
+interface ReachableCut {
   readonly id: number;
   readonly cut: Cut;
-  /** The node of each state. */
+  /** Maps each state that is possible at this cut to its lattice node. */
   readonly nodes: Map<number, number>;
 }
 
 /**
  * Builds the lattice of all behaviours that a trace allows.
  *
- * @param maxPairs the maximum number of (cut, state) pairs
+ * @param maxPairs the maximum number of nodes, which are (cut, state) pairs
  * @returns undefined if the limit is exceeded or time runs out
  */
 export function buildLattice(
@@ -38,24 +38,24 @@ export function buildLattice(
   );
   for (const start of search.starts) builder.node(first, start);
   const lastLevel = search.kinds.reduce((sum, processKinds) => sum + processKinds.length, 0);
-  let level: readonly OpenCut[] = [first];
+  let level: readonly ReachableCut[] = [first];
   for (let size = 0; level.length > 0; size++) {
-    const next = new Map<string, OpenCut>();
-    for (const open of level) {
+    const next = new Map<string, ReachableCut>();
+    for (const current of level) {
       if (expired()) return undefined;
-      const successors = nextEvents(order, open.cut).map(({ process, index }) => {
-        const cut = open.cut.with(process, index + 1);
+      const successors = nextEvents(order, current.cut).map(({ process, index }) => {
+        const cut = current.cut.with(process, index + 1);
         const cutKey = cut.join(' ');
         const target = getOrCreate(next, cutKey, () => builder.cut(cut, size + 1));
         return { kind: search.kinds[process]?.[index] as number, target };
       });
       // Hidden steps add entries to this map during the iteration.
-      for (const [state, node] of open.nodes) {
-        steps.hidden(state, (step, to) => builder.edge(node, step, builder.node(open, to)));
+      for (const [state, node] of current.nodes) {
+        steps.hidden(state, (step, to) => builder.edge(node, step, builder.node(current, to)));
         for (const { kind, target } of successors) {
           steps.event(kind, state, (step, to) => builder.edge(node, step, builder.node(target, to)));
         }
-        if (builder.pairs > maxPairs || builder.edges > maxPairs * maxEdgesPerPair) return undefined;
+        if (builder.pairs > maxPairs || builder.edges > maxPairs * maxEdgesPerNode) return undefined;
       }
     }
     level = [...next.values()].filter(({ nodes }) => nodes.size > 0);
@@ -79,12 +79,12 @@ class LatticeBuilder {
     return this.#step.length;
   }
 
-  cut(cut: Cut, level: number): OpenCut {
+  cut(cut: Cut, level: number): ReachableCut {
     this.#levels.push(level);
     return { id: this.#levels.length - 1, cut, nodes: new Map() };
   }
 
-  node({ id, nodes }: OpenCut, state: number): number {
+  node({ id, nodes }: ReachableCut, state: number): number {
     const existing = nodes.get(state);
     if (existing !== undefined) return existing;
     const node = this.pairs;
@@ -123,7 +123,7 @@ export type VisitStep = (step: number, to: number) => void;
 
 /** The transitions of a graph that a trace allows. */
 export interface EventSteps {
-  /** Visits the hidden steps from a state. */
+  /** Visits the hidden steps (those that the trace does not record) from a state. */
   hidden(state: number, visit: VisitStep): void;
   /** Visits the transitions from a state that match an event of the given kind. */
   event(kind: number, state: number, visit: VisitStep): void;

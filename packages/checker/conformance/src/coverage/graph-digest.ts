@@ -9,7 +9,8 @@ const digestCache = new WeakMap<StateGraph, string>();
 const chunkLength = 1 << 16;
 
 /**
- * The SHA-256 of a graph's states, labels and transitions in ID order. IDs mean the same in graphs with equal digests.
+ * The SHA-256 of a graph's states, labels and transitions in ID order. Graphs with equal digests assign the same
+ * IDs.
  */
 export function graphDigest(graph: StateGraph): string {
   return getOrCreate(digestCache, graph, () => digestOf(graph));

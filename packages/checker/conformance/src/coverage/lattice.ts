@@ -3,7 +3,8 @@ import type { Label, StateGraph } from '@synod/spec';
 /**
  * All behaviours that a trace allows, as one graph. A node is a (cut, state) pair, and an edge is a transition of the
  * state graph: a hidden step within a cut, or an event leading to a cut of the next level. Every node and edge lies on
- * a path from an initial state to the last level, where a behaviour may end at any node.
+ * a path from an initial state to the last level, where a behaviour may end at any node. A cut is a prefix of the
+ * trace's partial order, and a hidden step is one that the trace does not record.
  */
 export interface Lattice {
   /** The state of each node. Nodes are sorted by cut. */
@@ -42,7 +43,7 @@ export interface UnprunedLattice {
   readonly states: Int32Array;
   readonly cuts: Int32Array;
   readonly levels: Int32Array;
-  /** The number of leading nodes that are initial states before the first event. */
+  /** The first `entryCount` nodes are the initial states, before any event. */
   readonly entryCount: number;
   readonly edges: LatticeEdges;
   /** The level at which all events have been consumed. */
@@ -54,9 +55,9 @@ export function prune(unpruned: UnprunedLattice): Lattice {
   const reachesEnd = canReachEnd(unpruned);
   const byCut = group(unpruned.cuts, unpruned.levels.length);
   const liveNodes = byCut.order.filter((node) => reachesEnd[node] === 1);
-  const numbers = new Int32Array(reachesEnd.length).fill(-1);
-  liveNodes.forEach((node, number) => {
-    numbers[node] = number;
+  const newIds = new Int32Array(reachesEnd.length).fill(-1);
+  liveNodes.forEach((node, id) => {
+    newIds[node] = id;
   });
   const cuts = liveNodes.map((node) => unpruned.cuts[node] as number);
   const levelSizes = new Int32Array(unpruned.lastLevel + 1);
@@ -64,7 +65,7 @@ export function prune(unpruned: UnprunedLattice): Lattice {
     const level = unpruned.levels[cut] as number;
     levelSizes[level] = (levelSizes[level] as number) + 1;
   }
-  const edges = survivingEdges(unpruned.edges, numbers);
+  const edges = survivingEdges(unpruned.edges, newIds);
   return {
     states: liveNodes.map((node) => unpruned.states[node] as number),
     cuts,
@@ -79,13 +80,13 @@ export function prune(unpruned: UnprunedLattice): Lattice {
 }
 
 /** Keeps the edges between surviving nodes, and renumbers their endpoints. */
-function survivingEdges({ from, to, step }: LatticeEdges, numbers: Int32Array): LatticeEdges {
+function survivingEdges({ from, to, step }: LatticeEdges, newIds: Int32Array): LatticeEdges {
   const survives = (edge: number): boolean =>
-    (numbers[from[edge] as number] as number) >= 0 && (numbers[to[edge] as number] as number) >= 0;
+    (newIds[from[edge] as number] as number) >= 0 && (newIds[to[edge] as number] as number) >= 0;
   const liveEdges = Int32Array.from(from, (_, edge) => edge).filter(survives);
   return {
-    from: liveEdges.map((edge) => numbers[from[edge] as number] as number),
-    to: liveEdges.map((edge) => numbers[to[edge] as number] as number),
+    from: liveEdges.map((edge) => newIds[from[edge] as number] as number),
+    to: liveEdges.map((edge) => newIds[to[edge] as number] as number),
     step: liveEdges.map((edge) => step[edge] as number),
   };
 }
@@ -112,16 +113,16 @@ function canReachEnd({ states, cuts, levels, edges, lastLevel }: UnprunedLattice
 }
 
 /** Groups indices by key with a stable counting sort. */
-function group(numbers: Int32Array, count: number): Grouping {
+function group(keys: Int32Array, count: number): Grouping {
   const starts = new Int32Array(count + 1);
-  for (const number of numbers) starts[number + 1] = (starts[number + 1] as number) + 1;
+  for (const key of keys) starts[key + 1] = (starts[key + 1] as number) + 1;
   for (let n = 0; n < count; n++) starts[n + 1] = (starts[n + 1] as number) + (starts[n] as number);
   const next = starts.slice();
-  const order = new Int32Array(numbers.length);
-  numbers.forEach((number, item) => {
-    const position = next[number] as number;
+  const order = new Int32Array(keys.length);
+  keys.forEach((key, item) => {
+    const position = next[key] as number;
     order[position] = item;
-    next[number] = position + 1;
+    next[key] = position + 1;
   });
   return { starts, order };
 }
@@ -151,7 +152,7 @@ export function actionOf({ labels, stepLabels }: StateGraph, step: number): stri
   return (labels[stepLabels[step] as number] as Label).action;
 }
 
-/** Follows the first choice at every node of a lattice. The result includes everything that all behaviours cover. */
+/** The coverage of one arbitrary behaviour of a lattice. It is a superset of the parts that every behaviour covers. */
 export function coverageOfOneBehaviour(lattice: Lattice, graph: StateGraph): GraphSubset {
   const { states, cuts, levels, levelSizes, entries, edges } = lattice;
   const steps = new Set<number>();

@@ -1,4 +1,4 @@
-// A report identifies states and steps by number. Earlier versions numbered the graph of a compiled specification differently:
+// A coverage report identifies states and steps by number. Earlier versions numbered the graph of a compiled specification differently:
 // they sorted each state's steps by label and target, and their compiler could emit the successors of some actions before all
 // others. Those actions are not recorded in the report, so each subset of actions is tried until the digest matches.
 import type { Label, StateGraph } from '@synod/spec';
@@ -50,9 +50,9 @@ function renumber(
   graph: StateGraph,
   firstActions: ReadonlySet<string>,
 ): Numbering & { readonly graph: StateGraph } {
-  const [states, labels] = [discoveryOrder(), discoveryOrder()];
+  const [states, labels] = [createInterner(), createInterner()];
   const rank = (step: number): number => (firstActions.has(actionOf(graph, step)) ? 0 : 1);
-  const initial = graph.initial.map(states.numberOf);
+  const initial = graph.initial.map(states.intern);
   const offsets = [0];
   const edges: { readonly step: number; readonly label: number; readonly target: number }[] = [];
   // The array grows during the iteration.
@@ -62,8 +62,8 @@ function renumber(
       .sort((a, b) => rank(a) - rank(b))
       .map((step) => ({
         step,
-        label: labels.numberOf(graph.stepLabels[step] as number),
-        target: states.numberOf(graph.targets[step] as number),
+        label: labels.intern(graph.stepLabels[step] as number),
+        target: states.intern(graph.targets[step] as number),
       }));
     for (const edge of outgoing.sort((a, b) => a.label - b.label || a.target - b.target)) edges.push(edge);
     offsets.push(edges.length);
@@ -85,14 +85,14 @@ function renumber(
   };
 }
 
-/** Numbers items in the order in which they are first seen. */
-function discoveryOrder(): {
+/** Assigns IDs to items in order of first occurrence. */
+function createInterner(): {
   readonly items: readonly number[];
-  readonly numberOf: (item: number) => number;
+  readonly intern: (item: number) => number;
 } {
   const items: number[] = [];
   const numbers: number[] = [];
-  return { items, numberOf: (item) => (numbers[item] ??= items.push(item) - 1) };
+  return { items, intern: (item) => (numbers[item] ??= items.push(item) - 1) };
 }
 
 function* subsetsBySize(items: readonly string[]): Iterable<readonly string[]> {

@@ -8,8 +8,8 @@ import { actionOf, coverageOfOneBehaviour, coveredSubset, type GraphSubset } fro
 /** Limits on the work spent on one trace. */
 export interface CoverageLimits {
   /**
-   * The maximum number of (cut, state) pairs per trace. Default: 200,000 for a partial order, 1,000,000 for a total
-   * one.
+   * The maximum number of (cut, state) pairs per trace, where a cut is a prefix of the trace. Default: 200,000 for a
+   * partially ordered trace, 1,000,000 for a totally ordered one.
    */
   readonly pairs?: number;
   /** Polled frequently. Once it returns true, no more behaviours are examined. */
@@ -22,8 +22,8 @@ export interface TraceCoverage {
   /** The number of events in the trace. */
   readonly events: number;
   /**
-   * Whether every behaviour that the trace allows was examined. If not, only the actions that events name count as
-   * covered, and a single behaviour counts as possibly covered.
+   * Whether every behaviour that the trace allows was examined. If not, only the actions named in the trace count
+   * as covered, and only the parts of one matching behaviour count as possibly covered.
    */
   readonly exact: boolean;
   /** Transitions by their index in the graph, in ascending order. */
@@ -44,8 +44,8 @@ const noCoverage: GraphSubset = { steps: new Set(), states: new Set(), actions: 
 
 /**
  * Computes which parts of a graph a trace covers, and which it possibly covers. A trace does not record its hidden
- * steps, the exact transition of a partial event, or the order of concurrent events, so only the parts common to all
- * matching behaviours are certainly covered. Hidden steps after the last event never count.
+ * steps, the exact transition of a partially observed event, or the order of concurrent events, so only the parts
+ * common to all matching behaviours are certainly covered. Hidden steps after the last event never count.
  *
  * @param validation the result of validating the trace against a state space with the same state IDs as the graph
  */
@@ -75,7 +75,7 @@ export function traceCoverage(
     return toCoverage(
       { conforms: true, events, exact: false },
       covered,
-      coverageOfWalk(validation, graph, allowed),
+      coverageOfWitness(validation, graph, allowed),
     );
   }
   const possible = coveredSubset(graph, new Set(lattice.edges.step), new Set(lattice.states));
@@ -107,7 +107,7 @@ function split<T>(
 }
 
 /** The transitions and states of the one behaviour that validation found, with as few hidden steps as possible. */
-function coverageOfWalk({ search }: Validation, graph: StateGraph, allowed: EventSteps): GraphSubset {
+function coverageOfWitness({ search }: Validation, graph: StateGraph, allowed: EventSteps): GraphSubset {
   const walk = search.walk(search.kinds.map((processEvents) => processEvents.length));
   if (walk === undefined) return coveredSubset(graph, [], new Set());
   const taken: number[] = [];
@@ -145,7 +145,7 @@ function stepsTo(allowed: EventSteps, kind: number, from: number, after: number)
 /**
  * Finds the transitions, states and actions that occur in every behaviour of a lattice.
  *
- * @param namedActions the actions that events name, which need no search
+ * @param namedActions the actions named in the trace, which need no search
  * @returns undefined on timeout
  */
 function certainlyCovered(
@@ -180,13 +180,13 @@ function certainlyCovered(
 
 /** For each selected ID, the distinct cuts in which it occurs, in ascending order. */
 function cutsOf(
-  numbers: Int32Array,
+  ids: Int32Array,
   cutOf: (item: number) => number,
   selected: ReadonlySet<number>,
 ): ReadonlyMap<number, readonly number[]> {
-  const cutsById = new Map(Array.from(selected, (number) => [number, new Set<number>()]));
-  numbers.forEach((number, item) => cutsById.get(number)?.add(cutOf(item)));
-  return new Map(Array.from(cutsById, ([number, cuts]) => [number, [...cuts].toSorted((a, b) => a - b)]));
+  const cutsById = new Map(Array.from(selected, (id) => [id, new Set<number>()]));
+  ids.forEach((id, item) => cutsById.get(id)?.add(cutOf(item)));
+  return new Map(Array.from(cutsById, ([id, cuts]) => [id, [...cuts].toSorted((a, b) => a - b)]));
 }
 
 function never(): boolean {
@@ -203,19 +203,20 @@ interface Exclusion {
 
 /**
  * Returns a function that tests whether some behaviour of the lattice avoids a transition or state. It visits only the
- * nodes that become unreachable: propagation stops at a cut that loses no node, and fails at a level that loses all.
+ * nodes that become unreachable: propagation stops at a cut whose nodes all remain reachable, and the test fails if an
+ * entire level becomes unreachable.
  */
 function createAvoidanceTest(lattice: Lattice): (exclusion: Exclusion) => boolean {
   const { cuts, cutStarts, levels, levelSizes, outgoing, edges } = lattice;
-  const unreachableIn = new Int32Array(lattice.states.length);
+  const unreachableInRound = new Int32Array(lattice.states.length);
   let round = 0;
   return (exclusion) => {
     round++;
     let cursor = 0;
-    let open = new Set<number>();
+    let pendingCuts = new Set<number>();
     let level = 0;
     for (;;) {
-      if (open.size === 0) {
+      if (pendingCuts.size === 0) {
         const next = exclusion.cuts[cursor];
         if (next === undefined) return true;
         level = levels[next] as number;
@@ -225,14 +226,14 @@ function createAvoidanceTest(lattice: Lattice): (exclusion: Exclusion) => boolea
         cut !== undefined && levels[cut] === level;
         cut = exclusion.cuts[++cursor]
       ) {
-        open.add(cut);
+        pendingCuts.add(cut);
       }
       const successorCuts = new Set<number>();
       let unreachableCount = 0;
-      for (const cut of open) {
-        unreachableCount += markUnreachable(lattice, cut, exclusion, unreachableIn, round);
+      for (const cut of pendingCuts) {
+        unreachableCount += markUnreachable(lattice, cut, exclusion, unreachableInRound, round);
         for (let node = cutStarts[cut] as number; node < (cutStarts[cut + 1] as number); node++) {
-          if (unreachableIn[node] !== round) continue;
+          if (unreachableInRound[node] !== round) continue;
           for (let i = outgoing.starts[node] as number; i < (outgoing.starts[node + 1] as number); i++) {
             const target = cuts[edges.to[outgoing.order[i] as number] as number] as number;
             if (target !== cut) successorCuts.add(target);
@@ -240,7 +241,7 @@ function createAvoidanceTest(lattice: Lattice): (exclusion: Exclusion) => boolea
         }
       }
       if (unreachableCount === levelSizes[level]) return false;
-      open = successorCuts;
+      pendingCuts = successorCuts;
       level++;
     }
   };
@@ -255,14 +256,14 @@ function markUnreachable(
   { states, cuts, cutStarts, entries, edges, outgoing, incoming }: Lattice,
   cut: number,
   exclusion: Exclusion,
-  unreachableIn: Int32Array,
+  unreachableInRound: Int32Array,
   round: number,
 ): number {
   const [start, end] = [cutStarts[cut] as number, cutStarts[cut + 1] as number];
-  unreachableIn.fill(round, start, end);
+  unreachableInRound.fill(round, start, end);
   const reachable: number[] = [];
   const markReachable = (node: number): void => {
-    unreachableIn[node] = 0;
+    unreachableInRound[node] = 0;
     reachable.push(node);
   };
   for (let node = start; node < end; node++) {
@@ -275,7 +276,7 @@ function markUnreachable(
     ) {
       const edge = incoming.order[i] as number;
       const from = edges.from[edge] as number;
-      isReached = unreachableIn[from] !== round && !exclusion.step(edges.step[edge] as number);
+      isReached = unreachableInRound[from] !== round && !exclusion.step(edges.step[edge] as number);
     }
     if (isReached) markReachable(node);
   }
@@ -284,7 +285,7 @@ function markUnreachable(
     for (let j = outgoing.starts[node] as number; j < (outgoing.starts[node + 1] as number); j++) {
       const edge = outgoing.order[j] as number;
       const to = edges.to[edge] as number;
-      if (cuts[to] !== cut || unreachableIn[to] !== round) continue;
+      if (cuts[to] !== cut || unreachableInRound[to] !== round) continue;
       if (!exclusion.step(edges.step[edge] as number) && !exclusion.state(states[to] as number))
         markReachable(to);
     }

@@ -26,8 +26,8 @@ export interface CoverageReport {
     readonly steps: CoverageCount;
   }[];
   /**
-   * For each action with a transition that is not certainly covered, a shortest behaviour that ends in one. Shortest
-   * first.
+   * For each action, a shortest behaviour that ends in one of its transitions that is not certainly covered, if there
+   * is any. Sorted by length.
    */
   readonly missing: readonly MissingStep[];
   readonly traces: readonly CoveredTrace[];
@@ -39,7 +39,7 @@ export interface CoverageReport {
 export interface ActionCoverage {
   readonly action: string;
   readonly steps: CoverageCount;
-  /** Whether some transition of the action was certainly taken, even if it is unknown which. */
+  /** Whether the action was certainly taken. This can be true even if none of its transitions is certainly covered. */
   readonly taken: boolean;
 }
 
@@ -61,7 +61,7 @@ export interface CoveredTrace {
   /** `could not tell` means inconclusive. */
   readonly verdict: 'conforms' | 'diverges' | 'could not tell';
   readonly reason?: string;
-  /** The number of transitions that it certainly covered. `fresh` counts those that no earlier trace covered. */
+  /** The number of transitions that the trace certainly covered. `fresh` counts those that no earlier trace covered. */
   readonly steps: number;
   readonly fresh: number;
   /** Whether every behaviour that the trace allows was examined. If not, its coverage is underestimated. */

@@ -139,8 +139,8 @@ interface UncoveredStep {
 }
 
 /**
- * For each action with a transition that is not certainly covered, finds a shortest behaviour that ends in one. Ties go
- * to a transition that is not even possibly covered. Shortest first.
+ * For each action, finds a shortest behaviour that ends in one of its transitions that is not certainly covered. Ties
+ * go to a transition that is not even possibly covered. The result is sorted by length.
  */
 function missingSteps(tally: Tally, graph: StateGraph, paths: Paths): readonly MissingStep[] {
   const nearestByAction = new Map<string, UncoveredStep>();

@@ -3,7 +3,7 @@ import { addBit, addBits, type Bits, bitsWithout, countBits, emptyBits } from '.
 import type { TraceCoverage } from './per-trace.js';
 import type { CoverageCount } from './report.js';
 
-/** The parts of a graph that a suite has covered. The possibly covered sets may overlap the covered ones. */
+/** The parts of a state graph that a suite of traces has covered. The possibly covered sets may overlap the covered ones. */
 export interface Tally {
   readonly coveredSteps: Bits;
   readonly possiblyCoveredSteps: Bits;

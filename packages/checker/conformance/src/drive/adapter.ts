@@ -15,7 +15,8 @@ export type StepCall<V extends Vocabulary> = {
 }[ActionName<V>];
 
 /**
- * The signature of `Adapter.step`. An implementation takes its parameter types from it, so `action` narrows `params`.
+ * The signature of `Adapter.step`. It provides the contextual parameter types of an implementation, so that testing
+ * `action` narrows `params`.
  */
 interface NarrowingStep<V extends Vocabulary> {
   step(...call: StepCall<V>): Awaitable<boolean | void>;
@@ -42,7 +43,7 @@ interface ShorterStep<V extends Vocabulary> {
 
 /**
  * Connects an implementation to a specification for model-based testing: it performs steps and reports the resulting
- * state. It reports JavaScript values as they are, including Sets, Maps and bigints.
+ * state. The state may contain native JavaScript values, including Sets, Maps and bigints.
  *
  * @typeParam V the actions and variables of the specification
  */

@@ -9,8 +9,8 @@ import { type DriveOptions, driveBehaviours } from './drive.js';
 import type { DriveFailure } from './report.js';
 
 /**
- * Drives an implementation through every transition of a specification, and requests the disabled steps in each state.
- * It works with any test runner. Anything that was not compared is printed as a warning.
+ * Drives an implementation through every transition of a specification, and checks that it rejects the disabled steps
+ * in each state. It works with any test runner. Anything that was not compared is printed as a warning.
  *
  * @param model a model, or the path of a TLA+ module that has a cfg file with the same name in its directory
  * @throws Error for the first failure, with its cause and the shortest behaviour found that reproduces it

@@ -20,7 +20,7 @@ import { type FailedRun, reproduceAndShrink, type ShrunkFailure } from './shrink
 
 /** Options for `driveBehaviours`. */
 export interface DriveOptions {
-  /** Whether to attempt the disabled steps too, once in each state. Default: true. */
+  /** Whether to check, once in each state, that the implementation rejects the disabled steps. Default: true. */
   readonly refusals?: boolean;
   /** Whether to shrink a failing behaviour. Default: true. */
   readonly shrink?: boolean;
@@ -57,6 +57,7 @@ export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
     ...(onStep === undefined ? {} : { onStep }),
   };
   const probed = probesDisabledSteps ? new Set<number>() : undefined;
+  // `refusals` counts rejected disabled steps, and `left` counts abandoned behaviours.
   const total = { behaviours: 0, steps: 0, refusals: 0, left: 0 };
   let failure: DriveFailure | undefined;
   for (const behaviour of behaviours) {
@@ -170,9 +171,9 @@ function allLabels(space: StateSpace): readonly Label[] {
 
 /** An implementation can perform a step only if its action and parameters are known. */
 function assertFullyLabelled(space: StateSpace): void {
-  const { coarse, actions } = space;
-  if (coarse !== undefined) {
-    const message = `cannot drive an implementation without action labels: ${describeUnlabelled(spaceName(space), coarse)}. ${labelledExportAdvice}.`;
+  const { coarse: coarseLabels, actions } = space;
+  if (coarseLabels !== undefined) {
+    const message = `cannot drive an implementation without action labels: ${describeUnlabelled(spaceName(space), coarseLabels)}. ${labelledExportAdvice}.`;
     throw new InputError('no-actions', message);
   }
   const withoutParameters = [...actions].find(
@@ -189,7 +190,7 @@ function assertFullyLabelled(space: StateSpace): void {
  * the labels have none and the actions' arities are unknown.
  *
  * @param message the failure that would otherwise be reported
- * @throws InputError in that case
+ * @throws InputError if the arity of an action is unknown
  */
 function assertAritiesKnown(space: StateSpace, message: string): void {
   if (![...space.actions.values()].some(({ arity, formals }) => arity === undefined && formals === undefined))

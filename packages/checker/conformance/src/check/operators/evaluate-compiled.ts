@@ -59,14 +59,14 @@ function evaluateInState(
 }
 
 /**
- * Builds the column of an operator with parameters. States share few distinct rows of value IDs, so each row is decoded
- * once.
+ * Builds the column of an operator with parameters. Each state has a row of value IDs, one per argument tuple. Few
+ * rows are distinct, so each distinct row is decoded only once.
  */
 function truthSetColumn(
   valueIds: Int32Array,
   tuples: readonly (readonly TlaValue[])[],
   size: number,
-  decode: (number: number) => TlaValue,
+  decode: (valueId: number) => TlaValue,
 ): OperatorColumn {
   const rows = new TupleTable(tuples.length);
   const rowIds = internRows(valueIds, size, rows);
@@ -81,7 +81,7 @@ function truthSetColumn(
   return { texts, numbers: lookUpAll(numbers, rowIds) };
 }
 
-function valueColumn(valueIds: Int32Array, decode: (number: number) => TlaValue): OperatorColumn {
+function valueColumn(valueIds: Int32Array, decode: (valueId: number) => TlaValue): OperatorColumn {
   const rows = new TupleTable(1);
   const rowIds = internRows(valueIds, valueIds.length, rows);
   const keys = new Map<string, number>();
@@ -112,25 +112,25 @@ function internRows(cells: Int32Array, count: number, table: TupleTable): Int32A
 /** The fallback for engines that evaluate one argument tuple at a time. */
 function bindPerTuple(operator: EngineOperator, tuples: OperatorRequest['tuples']): BoundOperator {
   const values: TlaValue[] = [];
-  const numbers = new Map<string, number>();
+  const idsByText = new Map<string, number>();
   return {
     evaluate(states, offset, target, targetOffset) {
       for (const [i, parameters] of tuples.entries()) {
         const value = operator.value(states, offset, parameters);
         const text = key(value);
-        const number = numbers.get(text) ?? values.push(value) - 1;
-        numbers.set(text, number);
-        target[targetOffset + i] = number;
+        const id = idsByText.get(text) ?? values.push(value) - 1;
+        idsByText.set(text, id);
+        target[targetOffset + i] = id;
       }
     },
-    value: (number) => values[number] as TlaValue,
+    value: (id) => values[id] as TlaValue,
   };
 }
 
 /**
  * Returns the value of a variable or parameterless operator in every explored state.
  *
- * @throws InputError `operator` if the specification has none with that name
+ * @throws InputError `operator` if the specification has no such variable or operator
  */
 export function operatorColumn(
   { engine }: Pick<OpenedEngine, 'engine'>,
@@ -152,9 +152,9 @@ function variableColumn(states: EngineStates, variable: number): OperatorColumn 
   const idsByText = new Map<string, number>();
   for (let state = 0; state < states.size; state++) {
     const text = key(states.values(state)[variable] as TlaValue);
-    const number = idsByText.get(text) ?? idsByText.size;
-    idsByText.set(text, number);
-    numbers[state] = number;
+    const id = idsByText.get(text) ?? idsByText.size;
+    idsByText.set(text, id);
+    numbers[state] = id;
   }
   return { texts: [...idsByText.keys()], numbers };
 }

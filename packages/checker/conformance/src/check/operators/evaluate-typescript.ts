@@ -29,7 +29,7 @@ export function signatures(system: TransitionSystem, prefix = ''): readonly Sign
  * state.
  *
  * @param views the states under each refinement mapping, if already computed
- * @param forAllStates evaluates functions in all of these states
+ * @param forAllStates evaluates a state function in each of `states`
  */
 export function evaluateOperators<S>(
   system: TransitionSystem<S>,
@@ -61,18 +61,18 @@ export function evaluateOperators<S>(
 /** Evaluates one operator in every state. */
 function evaluateColumn<S>(
   operator: Operator<S>,
-  states: number,
+  stateCount: number,
   forAllStates: ForAllStates<S>,
 ): OperatorColumn {
   const distinct = new Map<string, number>();
-  const numberOf = (text: string): number => distinct.get(text) ?? distinct.set(text, distinct.size).size - 1;
+  const intern = (text: string): number => distinct.get(text) ?? distinct.set(text, distinct.size).size - 1;
   if (operator.formals.length === 0) {
     const { numbers, outcomes } = forAllStates((state) => key(operator.value(state, [])));
-    const valueIds = outcomes.map(numberOf);
+    const valueIds = outcomes.map(intern);
     return { numbers: lookUpAll(Int32Array.from(valueIds), numbers), texts: [...distinct.keys()] };
   }
   const tuples = [...product(operator.formals.map(({ domain }) => domain))];
-  const sets = createTruthSetBuilder(states);
+  const sets = createTruthSetBuilder(stateCount);
   for (const parameters of tuples) {
     const { numbers, outcomes } = forAllStates((state) => operator.value(state, parameters) === true);
     sets.add(numbers, Uint8Array.from(outcomes, Number));

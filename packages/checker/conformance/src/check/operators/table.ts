@@ -1,8 +1,8 @@
 import { key, set, type TlaValue } from '@synod/tla';
 
 /**
- * An operator that both sides define: its name relative to the model, such as `V!SafeAt`, and the constant set that
- * each parameter ranges over.
+ * An operator that both the TLA+ and the TypeScript specification define: its name relative to the model, such as
+ * `V!SafeAt`, and the constant set that each parameter ranges over.
  */
 export interface Signature {
   readonly name: string;
@@ -76,12 +76,12 @@ export function createTruthSetBuilder(stateCount: number): TruthSetBuilder {
     for (let state = 0; state < stateCount; state++) {
       const before = sets[state] as number;
       const truthValue = truthValues[numbers[state] as number] as number;
-      let number = splitIds[before * 2 + truthValue] as number;
-      if (number < 0) {
-        number = refined.push([...(memberships[before] ?? []), truthValue === 1]) - 1;
-        splitIds[before * 2 + truthValue] = number;
+      let classId = splitIds[before * 2 + truthValue] as number;
+      if (classId < 0) {
+        classId = refined.push([...(memberships[before] ?? []), truthValue === 1]) - 1;
+        splitIds[before * 2 + truthValue] = classId;
       }
-      sets[state] = number;
+      sets[state] = classId;
     }
     memberships = refined;
   };

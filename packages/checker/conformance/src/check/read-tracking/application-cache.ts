@@ -44,7 +44,7 @@ function childOf<T>(node: TrieNode<T>, key: unknown): TrieNode<T> {
   return child;
 }
 
-/** Whether an argument is the same in all states. Anything that is or may contain part of a state is not. */
+/** Whether an argument is the same in all states. False for anything that may be or contain part of a state. */
 function isStateIndependent(argument: unknown): boolean {
   if (typeof argument !== 'object' || argument === null) return typeof argument !== 'function';
   return (argument instanceof TlaSet || argument instanceof TlaFunction) && !isTracked(argument);

@@ -24,13 +24,13 @@ export class DecisionTree {
     this.#stateCount = stateCount;
   }
 
-  /** Returns the outcome for states whose reads give the same results as this one's, or -1. */
+  /** Returns the outcome recorded for a state with the same read results as `state`, or -1. */
   find(state: number): number {
     let node = this.#children[0] as number;
     const shortcut = this.#shortcut;
     if (shortcut !== undefined) {
-      const number = (this.#reads[node] as StateRead).values[state] as number;
-      node = (shortcut[number] as number) || (shortcut[number] = this.#skipVariable(node, state));
+      const valueId = (this.#reads[node] as StateRead).values[state] as number;
+      node = (shortcut[valueId] as number) || (shortcut[valueId] = this.#skipVariable(node, state));
     }
     while (node > 0) node = this.#next(node, resultOf(this.#reads[node] as StateRead, state));
     return -node - 1;
@@ -77,7 +77,7 @@ export class DecisionTree {
     return this.#reads.push(read) - 1;
   }
 
-  /** Follows this read and all consecutive reads of the same variable. */
+  /** Descends from node `first` past all consecutive reads of the same variable. */
   #skipVariable(first: number, state: number): number {
     const reads = this.#reads;
     let node = first;

@@ -51,11 +51,11 @@ function createComponent(
     const truthValues = new Int32Array(distinct.length).fill(-1);
     const operatorResults = new Int32Array(valueCount).fill(-1);
     const compute = (state: number): number => {
-      const number = values[state] as number;
-      const value = results[number] as number;
+      const valueId = values[state] as number;
+      const value = results[valueId] as number;
       if (truthValues[value] === -1)
         truthValues[value] = operator(constants, distinct[value], ...args) ? 1 : 0;
-      return (operatorResults[number] = truthValues[value] as number);
+      return (operatorResults[valueId] = truthValues[value] as number);
     };
     return {
       values,
@@ -93,24 +93,24 @@ function intern(values: readonly TlaValue[]): {
   const objects = new Map<TlaValue, number>();
   const keys = new Map<string, number>();
   const distinct: TlaValue[] = [];
-  let [last, lastNumber]: [TlaValue | undefined, number] = [undefined, 0];
+  let [last, lastId]: [TlaValue | undefined, number] = [undefined, 0];
   const numbers = new Int32Array(values.length);
   for (let i = 0; i < values.length; i++) {
     const value = values[i] as TlaValue;
     // Consecutive states share most of their values.
-    if (value !== last) [last, lastNumber] = [value, numberOf(value)];
-    numbers[i] = lastNumber;
+    if (value !== last) [last, lastId] = [value, internValue(value)];
+    numbers[i] = lastId;
   }
   return { numbers, distinct };
 
-  function numberOf(value: TlaValue): number {
+  function internValue(value: TlaValue): number {
     const cached = objects.get(value);
     if (cached !== undefined) return cached;
     const text = key(value);
-    const number = keys.get(text) ?? distinct.push(value) - 1;
-    keys.set(text, number);
-    objects.set(value, number);
-    return number;
+    const id = keys.get(text) ?? distinct.push(value) - 1;
+    keys.set(text, id);
+    objects.set(value, id);
+    return id;
   }
 }
 
@@ -136,12 +136,12 @@ function setReads(
   let elementIndex: ElementIndex | undefined;
   const getElementIndex = (): ElementIndex => (elementIndex ??= indexElements(sets));
 
-  /** Returns the read that tests which of these elements the set contains or, with `isAny`, whether it contains any. */
-  const subsetRead = (selected: readonly number[], isAny: boolean, beforeFirst?: () => void): StateRead => {
+  /** Returns the read that tests which `selected` elements the set contains or, with `isAny`, whether it has any. */
+  const subsetRead = (selected: readonly number[], isAny: boolean, onCacheMiss?: () => void): StateRead => {
     const text = `${isAny} ${selected.join()}`;
     let read = cache.get(text);
     if (read === undefined) {
-      beforeFirst?.();
+      onCacheMiss?.();
       const { numbers, count } = isAny
         ? getElementIndex().classifyByOverlap(selected)
         : getElementIndex().classifyBySubset(selected);
@@ -166,12 +166,12 @@ function setReads(
       const simple = isSimple ? simpleReads.find((entry) => isSame(entry.element, element)) : undefined;
       if (simple !== undefined) return simple.read;
       if (sets.length > maxSets) return fullRead;
-      // An element must keep its read once the limit is reached, or the operator would appear to be nondeterministic.
+      // Reuse an element's existing read even at the limit, or the operator would appear to be nondeterministic.
       const text = key(element);
       const existing = membershipReads.get(text);
       if (existing !== undefined || membershipReads.size >= maxMembershipReads) return existing ?? fullRead;
-      const number = getElementIndex().numberOf(text);
-      const read = subsetRead(number === undefined ? [] : [number], true);
+      const index = getElementIndex().indexOf(text);
+      const read = subsetRead(index === undefined ? [] : [index], true);
       membershipReads.set(text, read);
       if (isSimple) simpleReads.push({ element, read });
       return read;
@@ -221,7 +221,7 @@ interface ElementIndex {
   /** The union of the sets, in order of first occurrence. */
   readonly elements: readonly TlaValue[];
   /** Returns the index of an element by its canonical text, or undefined if no set contains it. */
-  numberOf(text: string): number | undefined;
+  indexOf(text: string): number | undefined;
   /** Classifies the sets: two get the same ID exactly if they contain the same subset of these elements. */
   classifyBySubset(elements: readonly number[]): Classification;
   /** Returns 1 for each set that contains one of these elements, and 0 for the others. */
@@ -253,7 +253,7 @@ function indexElements(sets: readonly TlaSet[]): ElementIndex {
   }
   return {
     elements,
-    numberOf: (text) => numbers.get(text),
+    indexOf: (text) => numbers.get(text),
     classifyBySubset(selected) {
       const classes = new Int32Array(sets.length);
       let count = 1;

@@ -13,7 +13,7 @@ export interface Outcomes<T> {
   readonly outcomes: readonly T[];
 }
 
-/** Evaluates a function in every state. Its result must not contain parts of a state. */
+/** Evaluates a function in every state. The function's result must not contain parts of a state. */
 export type ForAllStates<S> = <T extends string | number | boolean>(evaluate: (state: S) => T) => Outcomes<T>;
 
 /**
@@ -137,7 +137,7 @@ class MemoizedFunction<S, T> {
     this.#tree = new DecisionTree(states.length);
   }
 
-  /** Returns the {@link outcome} of every state. */
+  /** Returns the index in `outcomes` of the result for every state. */
   all(): Int32Array {
     const numbers = new Int32Array(this.#states.length);
     for (let state = 0; state < numbers.length; state++) numbers[state] = this.outcome(state);

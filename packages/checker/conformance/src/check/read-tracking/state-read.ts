@@ -12,7 +12,7 @@ export interface StateRead {
   readonly valueCount: number;
   /** For each value ID, the ID of the read's result, or -1 if it has not been computed yet. */
   readonly results: Int32Array;
-  /** Computes and stores a missing result. Not optional, because reads are faster if all have the same fields. */
+  /** Computes and stores a missing result. Not optional, because reads are faster if all have the same object shape. */
   readonly compute: ((state: number) => number) | undefined;
   /** The number of distinct results. */
   readonly resultCount: number;
@@ -25,7 +25,7 @@ export interface StateRead {
 /** A part of a state: a variable, or one entry of a function-valued variable. */
 export interface Component {
   readonly fullRead: StateRead;
-  /** Whether it is a set in every state. */
+  /** Whether the component is a set in every state. */
   readonly isSet: boolean;
   /** The read for a membership test. It may fall back to reading the entire set. */
   membershipRead(element: TlaValue): StateRead;
@@ -42,13 +42,13 @@ export interface Component {
 
 /** A variable and the reads that are possible on it. */
 export interface Variable extends Component {
-  /** Whether it is a function with the same domain in every state. */
+  /** Whether the variable is a function with the same domain in every state. */
   readonly isFunction: boolean;
   /** The entry for the domain element at this index. */
   entryAt(index: number): Component;
-  /** Its value in a state. */
+  /** The variable's value in a state. */
   value(state: number): TlaValue;
 }
 
-/** Thrown if a function performs different reads after equal results, so it depends on more than the state. */
+/** Thrown if the same read results lead a function to different next reads: it depends on more than the state. */
 export class NondeterministicOperatorError extends Error {}

@@ -41,6 +41,7 @@ export function createReadTracker<S>(
       this.#stateId = stateId;
     }
 
+    /** Evaluates a predicate on this state with memoization. `answer` is the method key of `PredicateMemoizer`. */
     [answer](operator: PurePredicate, constants: unknown, args: readonly unknown[]): boolean {
       const truthValues = lookUp(operator, constants, args);
       if (truthValues === undefined) return operator(constants, this, ...args);
@@ -121,7 +122,7 @@ function createReadRecorder(): ReadRecorder {
         return evaluate(reads);
       } finally {
         ({ reads, evaluationId, mayRead } = outer);
-        // Restore the marks on the reads of the enclosing evaluation.
+        // Restore `lastEvaluation` on the reads of the enclosing evaluation.
         for (const read of reads) read.lastEvaluation = evaluationId;
       }
     },
@@ -132,7 +133,7 @@ function createReadRecorder(): ReadRecorder {
 /** Thrown when a predicate attempts a new read while reads are forbidden. */
 const forbiddenRead = new Error('forbidden read');
 
-/** Shared by all trackers, so that one tracker's mark on a read is never mistaken for another's. */
+/** Shared by all trackers, so that one tracker's `lastEvaluation` on a read is never mistaken for another's. */
 let lastEvaluationId = 0;
 
 /** Receives the reads of tracked values. */
@@ -281,6 +282,7 @@ export function isTracked(value: object): boolean {
 export function untrack(value: TlaValue): TlaValue {
   if (typeof value !== 'object') return value;
   if (value instanceof TrackedSet || value instanceof TrackedFunction) return value.readAll();
+  // Computing the key reads every nested proxy in full.
   key(value);
   return value;
 }

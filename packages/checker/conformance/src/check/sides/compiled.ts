@@ -27,7 +27,7 @@ export interface ExploreCompiledOptions {
   readonly mentions?: (operator: string) => readonly number[];
   /** The maximum number of states to explore. Default: about three times `expected`. */
   readonly limit?: number;
-  /** The operators with explicit argument tuples, for parameters that do not range over constants. */
+  /** The operators to evaluate, with explicit argument tuples. Needed for parameters that do not range over constants. */
   readonly asked?: readonly AskedOperator[];
   /** Looks up an operator. Default: the engine's own lookup. */
   readonly find?: (operator: string) => EngineOperator | undefined;

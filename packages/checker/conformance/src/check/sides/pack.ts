@@ -3,7 +3,7 @@ import { type PackedGraph, packGraph, unpackGraph } from '../../graph/pack.js';
 import { type OperatorTable, operatorTable } from '../operators/table.js';
 import type { CompiledResult, SideResult, TypeScriptResult } from './result.js';
 
-/** One side's exploration result as plain data. */
+/** The result of exploring one specification (TLA+ or TypeScript), as plain data that can be sent to another thread. */
 export interface PackedSideResult {
   readonly graph: PackedGraph;
   readonly operators: Omit<OperatorTable, 'value'>;
@@ -11,6 +11,7 @@ export interface PackedSideResult {
 
 export interface PackedCompiledResult extends PackedSideResult {
   readonly expanded: number;
+  /** The invariant and property violations. */
   readonly broken: readonly unknown[];
 }
 

@@ -4,8 +4,8 @@ import type { OperatorColumn, OperatorTable } from '../operators/table.js';
 import type { RefinementCheck } from '../refinement.js';
 
 /**
- * The state limit for exploring a side, given the number that TLC found. A side that exceeds it certainly diverges, and
- * may have infinitely many states.
+ * The state limit for exploring one side of a comparison, given the expected state count, such as TLC's. A side that
+ * exceeds the limit certainly diverges, and may have infinitely many states.
  */
 export function maxStates(expected: number): number {
   return expected * 3 + 1000;
@@ -35,7 +35,7 @@ export interface SideResult {
 
 /** The result of exploring the TypeScript specification. */
 export interface TypeScriptResult extends SideResult {
-  /** The number of leading states whose transitions were fully explored. */
+  /** The number of states whose transitions were fully explored. They have the lowest IDs. */
   readonly expanded: number;
   readonly invariants: readonly InvariantDivergence[];
   readonly refinements: readonly RefinementCheck[];

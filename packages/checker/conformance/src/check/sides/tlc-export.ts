@@ -3,7 +3,7 @@ import { InputError, key, parseValue, readPrintedBytes, type ValueInterner } fro
 import { readDotGraph } from '../../graph/read/dot.js';
 import type { TlcExportSource } from '../../graph/read/export-directory.js';
 import { type OperatorTable, operatorTable, type Signature } from '../operators/table.js';
-import { type KnownStates, StateLines } from './tlc-state-lines.js';
+import { type KnownStates, StateLineParser } from './tlc-state-lines.js';
 
 /** TLC's results: the state graph, and the value of each operator in each state. */
 export interface TlcExport {
@@ -14,7 +14,7 @@ export interface TlcExport {
 /**
  * Reads TLC's export of a model.
  *
- * @throws InputError if a file is truncated or belongs to another model, or the two files disagree
+ * @throws InputError if a file is truncated or belongs to another model, or the graph and the operator values disagree
  */
 export async function readTlcExport(source: TlcExportSource): Promise<TlcExport> {
   const { graph, builder } = await readDotGraph({ ...source, ...source.steps });
@@ -34,14 +34,14 @@ async function readOperators(
   if (operators.length === 0) return operatorTable([], [], []);
   const columns = operators.map(() => createValueInterner());
   const numbers = operators.map(() => new Int32Array(states.size).fill(-1));
-  const lines = new StateLines(
+  const parser = new StateLineParser(
     states,
     states.variables.map((_, i) => (text, place) => {
       // TLC usually prints values in canonical form, so parsing can be skipped.
       const id = states.componentOfKey(i, text);
       return id < 0 ? states.component(i, parseValue(text, place)) : id;
     }),
-    columns.map(({ number }) => number),
+    columns.map(({ intern }) => intern),
     file,
   );
   const hasValues = new Uint8Array(states.size);
@@ -49,9 +49,9 @@ async function readOperators(
   await readPrintedBytes(
     chunks,
     (block, start, end, line) => {
-      const state = lines.read(block, start, end, line);
+      const state = parser.read(block, start, end, line);
       for (let i = 0; i < numbers.length; i++) {
-        (numbers[i] as Int32Array)[state] = lines.operators[i] as number;
+        (numbers[i] as Int32Array)[state] = parser.operators[i] as number;
       }
       statesWithValues += hasValues[state] === 1 ? 0 : 1;
       hasValues[state] = 1;
@@ -70,16 +70,16 @@ async function readOperators(
 }
 
 /** Interns values by canonical text, in order of first occurrence. */
-function createValueInterner(): { readonly texts: string[]; readonly number: ValueInterner } {
+function createValueInterner(): { readonly texts: string[]; readonly intern: ValueInterner } {
   const texts: string[] = [];
   const idsByText = new Map<string, number>();
   return {
     texts,
-    number(text, place) {
+    intern(text, place) {
       const value = key(parseValue(text, place));
-      const number = idsByText.get(value) ?? texts.push(value) - 1;
-      idsByText.set(value, number);
-      return number;
+      const id = idsByText.get(value) ?? texts.push(value) - 1;
+      idsByText.set(value, id);
+      return id;
     },
   };
 }

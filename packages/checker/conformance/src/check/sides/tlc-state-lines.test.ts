@@ -1,7 +1,7 @@
 import { InputError, parseValue, type ValueInterner } from '@synod/tla';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { StateLines } from './tlc-state-lines.js';
+import { StateLineParser } from './tlc-state-lines.js';
 
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 
@@ -25,7 +25,12 @@ function readLines(blocks: readonly (readonly string[])[], variables = 2, operat
     },
   };
   const repeat = <T>(length: number, item: T): T[] => Array.from({ length }, () => item);
-  const lines = new StateLines(states, repeat(variables, number), repeat(operators, number), 'states.txt');
+  const lines = new StateLineParser(
+    states,
+    repeat(variables, number),
+    repeat(operators, number),
+    'states.txt',
+  );
   const read: unknown[] = [];
   let count = 0;
   for (const block of blocks) {
@@ -44,7 +49,7 @@ function readLines(blocks: readonly (readonly string[])[], variables = 2, operat
 const line = (values: readonly string[]): string =>
   `<<"S", <<${values[0]}, ${values[1]}>>, ${values[2]}, ${values[3]}>>`;
 
-describe('StateLines', () => {
+describe('StateLineParser', () => {
   const value = fc.constantFrom(
     '1',
     '12',

@@ -1,12 +1,12 @@
 import { InputError, PrintedColumn, type TlaValue, type ValueInterner } from '@synod/tla';
 
-/** The states of the graph. Each variable's values have IDs. */
+/** The states of TLC's state graph. A state is a tuple of components: one value ID per variable. */
 export interface KnownStates {
   readonly variables: readonly string[];
   readonly size: number;
   /** Returns the ID of a variable's value, or -1. */
   component(variable: number, value: TlaValue): number;
-  /** Like `component`, given canonical text. Also returns -1 if the text alone is not enough. */
+  /** Like `component`, given canonical text. Also returns -1 if the text must be parsed to find the value. */
   componentOfKey(variable: number, key: string): number;
   /** Returns the state whose variables have these value IDs, or -1. */
   find(components: ArrayLike<number>): number;
@@ -15,14 +15,14 @@ export interface KnownStates {
 const linePrefix = bytesOf('<<"S", <<');
 
 /**
- * Parses lines `<<"S", <<variables>>, operators…>>` from bytes. Most of a line equals the previous one, so unchanged
- * values are only compared and not parsed again.
+ * Parses the lines `<<"S", <<variables>>, operators…>>` that TLC prints. Consecutive lines are mostly identical, so
+ * unchanged values are detected by comparing bytes and are not parsed again.
  */
-export class StateLines {
+export class StateLineParser {
   /** The value IDs of the last line: the variables, then the operators. */
   readonly #valueIds: Int32Array;
   readonly #components: Int32Array;
-  /** The operators' part of the value IDs. */
+  /** The value IDs of the operators in the last line. */
   readonly operators: Int32Array;
   readonly #columns: readonly PrintedColumn[];
   /** The separator that follows each value. */

@@ -28,8 +28,8 @@ import {
  * actions and parameters, derived operators in every state for all arguments, invariants and refinement mappings.
  *
  * @param module the path or URL of the TLA+ module
- * @returns a report. Its verdict is `could not tell` (inconclusive) if anything that `except` does not list was not
- * compared
+ * @returns a report. Its verdict is `could not tell` (inconclusive) if something could not be compared and is not
+ * listed in `except`
  */
 export async function checkTranscription(
   specification: Specification<unknown, unknown, Vocabulary>,
@@ -149,9 +149,9 @@ function withInvariants<S>(
 }
 
 /**
- * Describes each part that only one side has and that was therefore not compared.
+ * Describes each definition that was not compared, for example because only the TLA+ or only the TypeScript has it.
  *
- * @throws InputError if `except` lists an unknown name, which would only appear to exclude something
+ * @throws InputError if `except` lists an unknown name, which would silently exclude nothing
  */
 function listNotCompared(
   { parsed, system }: OpenedSides,

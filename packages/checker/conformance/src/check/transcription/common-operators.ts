@@ -107,7 +107,8 @@ function booleanValued<T>(name: string, operator: Operator<T>): Operator<T>['val
 }
 
 /**
- * Wraps an operator with parameters to reject non-Boolean values, because only its set of TRUE arguments is compared.
+ * Wraps an operator with parameters to reject non-Boolean values, because the comparison only covers the set of
+ * argument tuples for which it is TRUE.
  */
 function booleanOperator(name: string, operator: EngineOperator): EngineOperator {
   const { formals, value, bind } = operator;
@@ -134,7 +135,7 @@ function assertBoolean(name: string, value: TlaValue): TlaValue {
 
 /**
  * Lists the parts of a module that the TypeScript lacks: derived operators, and instances that the module implements.
- * An operator that is used by Init, Next or a compared operator is covered by their comparison.
+ * An operator that is used by Init, Next or a compared operator is not listed, because it is compared indirectly.
  *
  * @returns a message for each name
  */

@@ -38,7 +38,7 @@ export interface ParsedModule {
   readonly lowered: Lowered;
 }
 
-/** A TLA+ module and its TypeScript specification, with the same constants and bounds. */
+/** The two sides of a comparison: a TLA+ module and its TypeScript specification, with the same constants and bounds. */
 export interface OpenedSides {
   readonly parsed: ParsedModule;
   /** Compiled lazily, as is `parsed.lowered`, so that a cached result avoids compilation. */
@@ -185,8 +185,8 @@ function declaredVariables(root: string, modules: Modules): readonly string[] {
 }
 
 /**
- * Adds an operator for each variable of each instance, because TLA+ has no syntax to refer to one. `V!votes` is the
- * expression substituted by WITH or, by default, the definition with the same name.
+ * Adds an operator for each variable of each instance, because TLA+ has no syntax to refer to such a variable.
+ * `V!votes` is the expression substituted by WITH or, by default, the definition with the same name.
  */
 function withMappings(modules: Modules): Modules {
   const changed = Array.from(modules, ([name, module]): readonly [string, Module] => {
@@ -219,7 +219,7 @@ function mappedVariable({ name, span, parameters, substitutions }: Instance, var
   };
 }
 
-/** Adds the matching operators to a system: the abstract variables under each refinement mapping. */
+/** The TypeScript counterpart of `withMappings`: adds an operator for each abstract variable of each refinement. */
 function withMappedVariables<S>(system: TransitionSystem<S>): TransitionSystem<S> {
   const mapped = system.refinements.flatMap((refinement) =>
     refinement.above.variables.map(

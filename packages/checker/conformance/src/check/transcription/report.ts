@@ -166,7 +166,7 @@ export interface TranscriptionReport {
   /** `could not tell` means inconclusive: an input could not be read, or something was not compared. */
   readonly verdict: 'conforms' | 'diverges' | 'could not tell';
   /**
-   * A human-readable report: what was compared, the first difference with a shortest path, and what was not compared.
+   * A human-readable report: what was compared, the first difference and a shortest path to it, and what was not compared.
    */
   readonly text: string;
   /** Absent if the comparison could not start. */
