@@ -9,7 +9,7 @@ import { defaultSettings } from './store/settings.js';
 
 /** The first member of the new cluster, and how to connect to etcd. */
 export interface EtcdImportOptions extends RestoreOptions {
-  /** The quota of the new store (default 1 GiB). The import fails if the keys exceed it. */
+  /** The quota of the new store (default 1 GiB). The import fails if the imported data exceeds it. */
   readonly quotaBytes?: number | undefined;
   /** The PEM files for the connection to etcd. Without `ca`, the default certificate authorities are trusted. */
   readonly tls?: Partial<TlsFiles> | undefined;
@@ -42,7 +42,7 @@ export interface EtcdImport extends CopySummary {
  * Nothing is written to etcd.
  *
  * @param endpoint a client URL of etcd, such as `http://127.0.0.1:2379`
- * @throws RuntimeError or ServiceError if etcd cannot be read, its keys exceed the quota, or the directory has data
+ * @throws RuntimeError or ServiceError if etcd cannot be read, its data exceeds the quota, or the directory has member data
  */
 export async function importEtcd(endpoint: string, options: EtcdImportOptions): Promise<EtcdImport> {
   checkOptions(options, optionKinds, 'importEtcd');

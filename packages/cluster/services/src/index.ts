@@ -5,7 +5,8 @@
  * @packageDocumentation
  */
 
-// `X as Y` keeps the name Y under which X was released.
+// In each `X as Y` below, X is the descriptive name used in the source. Y is the public name from an earlier release,
+// which is kept for backward compatibility.
 
 export {
   type BackupOptions as BackUpOptions,

@@ -7,7 +7,7 @@ import { grpcMethods, isClientStreaming, isOpenEnded, type Method } from './wire
 
 /** The metrics that etcd's standard alert rules use, under etcd's names. docs/etcd-compatibility.md lists them. */
 export interface EtcdMetrics extends AdditionalMetrics {
-  /** Counts a call when it ends. */
+  /** Records the metrics of a call when the call ends. */
   observe(method: Method, call: Call): void;
 }
 
@@ -26,7 +26,7 @@ const writeMethods: ReadonlySet<Method['name']> = new Set([
   'LeaseGrant',
   'LeaseRevoke',
 ]);
-/** A write that ends with one of these codes has no result from the log. */
+/** A write that ends with one of these codes counts as a failed proposal, because the log returned no result. */
 const failedProposalCodes: ReadonlySet<string | undefined> = new Set([
   'Canceled',
   'DeadlineExceeded',
@@ -108,7 +108,7 @@ function registerGauges(registry: Registry, currentMember: () => EtcdMember | un
 
 function registerCallMetrics(registry: Registry): EtcdMetrics['observe'] {
   const registers = [registry];
-  // Hashing labels for each call is slow, so calls are counted in arrays, by status code, and labelled when scraped.
+  // Hashing labels on every call is slow, so counts are kept in arrays indexed by status code, and labelled at scrape time.
   const series = new Map(
     Array.from(grpcMethods, ([path, method]) => [
       method,

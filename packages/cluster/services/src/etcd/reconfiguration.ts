@@ -7,6 +7,7 @@ import type { EtcdMember } from './member.js';
 import type { Call } from './wire/call.js';
 import { etcdError } from './wire/errors.js';
 
+/** Stores a member's etcd metadata in a note, which is a named string in the replicated state (see `ClusterMetadata`). */
 export async function writeMemberNote(
   member: EtcdMember,
   { id, ...rest }: MemberNote,
@@ -34,8 +35,9 @@ async function withLogClient<T>(
 }
 
 /**
- * Asks the current leader to change the membership. @throws RuntimeError `members` if it rejects the change, or
- * EtcdError
+ * Asks the current leader to change the membership.
+ *
+ * @throws RuntimeError `members` if the leader rejects the change, or EtcdError
  */
 export async function changeMembers(member: EtcdMember, change: MemberChange, call?: Call): Promise<void> {
   for (
@@ -57,8 +59,9 @@ export async function changeMembers(member: EtcdMember, change: MemberChange, ca
 }
 
 /**
- * Adds an expected node to the cluster, or moves a member, if it responds at its first peer URL. @returns whether it
- * did
+ * Completes a pending MemberAdd or MemberUpdate, if the node responds at its first peer URL.
+ *
+ * @returns whether the change was completed
  */
 export async function admitMember(
   member: EtcdMember,
@@ -94,17 +97,17 @@ export async function admitMember(
   return true;
 }
 
-/** Publishes this member's client URL. The first note upgrades the cluster, which requires all members. */
+/** Publishes this member's client URL. Writing the first note upgrades the log format, which all members must support. */
 export async function publishUrl(member: EtcdMember): Promise<void> {
   const { url, service } = member.context;
   const { member: localName, ledger: formatVersion = 1 } = member.status;
-  // Until all members support notes, this one would wait, and block client commands behind it.
+  // Until all members support notes, this write would wait, and block the client commands queued behind it.
   if (!service.machine.isUpgraded && formatVersion < 3) return;
   if (member.notes().ofKind('url').get(localName) !== url)
     await member.execute({ type: 'note', name: `url ${localName}`, text: url });
 }
 
-/** Publishes this member's URL, admits expected members, and deletes the notes of removed ones. */
+/** Publishes this member's URL, admits pending members, and deletes the notes of removed members. */
 export async function reconcileMetadata(member: EtcdMember): Promise<void> {
   if (member.status.leader === undefined) return;
   await publishUrl(member);
@@ -135,7 +138,7 @@ function staleNotes(member: EtcdMember): readonly string[] {
 }
 
 /**
- * Rejects a new member if the members that respond now would not be a quorum of the larger cluster. The leader checks
+ * Rejects a new member if the reachable members would not form a quorum of the enlarged cluster. The leader checks
  * every change itself, but an addition reaches it only when the new member starts.
  */
 export async function checkHealthy(member: EtcdMember): Promise<void> {
@@ -146,7 +149,7 @@ export async function checkHealthy(member: EtcdMember): Promise<void> {
   if (reachable < addresses.length && 2 * reachable <= addresses.length + 1) throw etcdError('unhealthy');
 }
 
-/** Waits up to a second until all reachable members have applied what this one has. */
+/** Waits up to a second until all reachable members have caught up with this member's applied index. */
 export async function waitForPeersToApply(member: EtcdMember): Promise<void> {
   const { addresses, applied } = member.refreshStatus();
   const deadline = performance.now() + 1000;

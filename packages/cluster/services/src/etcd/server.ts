@@ -42,15 +42,15 @@ export interface EtcdOptions {
 export interface EtcdServer {
   readonly url: string;
   readonly metrics: AdditionalMetrics;
-  /** Call it when the member is waiting to be added. It may be a learner. */
+  /** Call this while the member is waiting to join the cluster, in case it was added as a learner. */
   serveAsLearner(): void;
-  /** Starts serving requests from this member. */
+  /** Starts serving client requests, once the member has started. */
   serve(context: Pick<MemberContext, 'service' | 'transferLeadership' | 'takeSnapshot'>): void;
   /** Sends GOAWAY so that clients fail over, and waits briefly for running requests to finish. */
   close(): Promise<void>;
 }
 
-/** The interval between checks of the member, and the number of checks between reconciliations of the metadata. */
+/** The interval at which the member's status is polled, and the number of ticks between metadata reconciliations. */
 const tickMs = 50;
 const ticksPerReconcile = 4;
 
@@ -126,7 +126,7 @@ function parseListenAddress(text: string): Address {
   throw new RuntimeError('bad-address', message);
 }
 
-/** The port admits whatever the store may accept. The store itself enforces the exact limit. */
+/** An upper bound on the request size that the store may accept. The store itself enforces the exact limit. */
 function requestLimit(member: EtcdMember | undefined, { maxRequestBytes = 0 }: EtcdOptions): number {
   return Math.max(
     maxRequestBytes,
@@ -154,7 +154,7 @@ function createTickHandler(member: EtcdMember, dispatcher: Dispatcher): () => vo
   const catchUp = skipWhileRunning(async () => {
     try {
       await service.readBarrier();
-      // The member's id may depend on the notes.
+      // The member's id may depend on the cluster metadata.
       member.refreshStatus();
       await publishUrl(member);
       member.hasState = true;
@@ -165,7 +165,7 @@ function createTickHandler(member: EtcdMember, dispatcher: Dispatcher): () => vo
   let lastPosition = '';
   return () => {
     ticks += 1;
-    // A full status is most of an idle member's CPU time, so it is read less often while nothing happens.
+    // Computing the full status dominates an idle member's CPU time, so it is polled less often while idle.
     const position = `${service.machine.index} ${service.ballotPosition()?.ballot}`;
     if (
       member.hasState &&

@@ -10,8 +10,8 @@ import type { Incoming, Outgoing } from './wire/schema.js';
 type Response = Outgoing<'WatchResponse'>;
 
 /**
- * As in etcd, old events are sent in batches of a thousand revisions: more if they have less than `minBytes`, and fewer
- * if they exceed `maxBytes`. New events of the same turn are batched until the stream holds `liveBytes`.
+ * As in etcd, historical events are sent in batches of 1,000 revisions. A batch is extended until it reaches `minBytes`,
+ * and cut short at `maxBytes`. Live events are batched per event loop iteration, up to `liveBytes` per stream.
  */
 const batch = { revisions: 1000, minBytes: 1_048_576, maxBytes: 16_777_216, liveBytes: 65_536 };
 
@@ -20,7 +20,7 @@ const maxFragmentBytes = 1.5 * 1024 * 1024;
 
 const maxWatchesPerStream = 100_000;
 
-/** The id of responses that apply to no watch, or to all. */
+/** The `watch_id` of responses that apply to no watch, or to all watches. */
 const noWatch = '-1';
 
 /** One call of the etcd Watch service, with any number of watches. */
@@ -30,7 +30,7 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
   readonly watches: Map<string, Watch> = new Map();
   /** The watches that may not have been sent all events yet. */
   readonly unsynced: Set<Watch> = new Set();
-  /** The size of the events that its watches have buffered. */
+  /** The size of the events buffered by this stream's watches. */
   bufferedBytes = 0;
   #nextId = 0;
   #wantsProgress = false;
@@ -116,7 +116,7 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
     watch.subscribe();
   }
 
-  /** Counts a watch against the member's limit, until it stops. @returns the reason to reject it instead */
+  /** Counts a watch against the member's limit, until the watch stops. @returns the rejection reason, if any */
   #acquire(): string | undefined {
     const reason = this.member.context.service.watches.acquire();
     return reason && `synod: ${reason}`;
@@ -147,11 +147,11 @@ function startKey({ key }: Incoming<'WatchCreate'>): Uint8Array {
  */
 class Watch {
   readonly request: Incoming<'WatchCreate'>;
-  /** Whether no events were sent since the last progress interval. */
+  /** Whether no events have been sent in the current progress interval. */
   isIdle = true;
   readonly #stream: WatchStream;
   readonly #id: string;
-  /** The first revision that it has not received. */
+  /** The first revision that the watch has not received. */
   #nextRevision: number;
   #unsent: Outgoing<'Event'>[] = [];
   #buffered = { revisions: 0, bytes: 0 };
@@ -208,12 +208,12 @@ class Watch {
     this.#stream.flushProgress();
   }
 
-  /** @returns false if it accepts no more events for now */
+  /** @returns false if the watch accepts no more events for now */
   #onReply({ revision, events, isBehind }: WatchReplyV2): boolean {
     const stream = this.#stream;
     const { unsynced, call } = stream;
     if (this.#isStopped) return false;
-    // Drop the whole revision. It is requested again on resuming.
+    // Drop the whole revision. It is requested again when the watch resumes.
     if (call.isCongested && events.length > 0) {
       this.#resumeLater();
       return false;

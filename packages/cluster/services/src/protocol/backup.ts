@@ -2,7 +2,7 @@
 export interface BackupInfo {
   readonly cluster: string;
   readonly member: string;
-  /** The number of the cluster's configuration. */
+  /** The sequence number of the cluster's membership configuration. */
   readonly configuration: number;
   /** The index of the last command that the backup includes. */
   readonly index: number;

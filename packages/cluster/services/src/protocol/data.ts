@@ -15,7 +15,7 @@ const decoder = new Decoder({ extensionCodec });
 
 /** A value is not plain data. */
 export class EncodingError extends ServiceError {
-  /** The wording for a replicated result, which must not change. */
+  /** The message as stored in replicated results. It must not change, because members compare checksums of their results. */
   readonly #storedMessage: string;
 
   constructor(storedMessage: string) {
@@ -56,6 +56,7 @@ function assertPlainData(value: unknown): null {
     if (prototype === null || Object.getPrototypeOf(prototype) === null) return null;
   }
   const name = typeof value === 'object' ? value?.constructor.name : typeof value;
+  // This wording is checksummed. `rejectionText` rewords it for users.
   throw new EncodingError(
     `a ${name} cannot be sent: give plain data, which is null, booleans, numbers, texts, Uint8Array, Date, lists, and objects of these.`,
   );

@@ -21,11 +21,11 @@ export type Entry =
   | { readonly type: 'close'; readonly session: number }
   /** Expires sessions, except those that have had activity since the given index. */
   | { readonly type: 'expire'; readonly sessions: readonly ExpiryCandidate[] }
-  /** Discards the last sequence numbers of these ended sessions. */
+  /** Garbage-collects these ended sessions, whose last sequence numbers were retained for deduplication. */
   | { readonly type: 'forget'; readonly sessions: readonly number[] }
   /** Starts a consistency check: each member reports the digest of all results so far, and optionally of its state. */
   | { readonly type: 'compare'; readonly state: boolean }
-  /** A member's digests after the entry at index `checkpoint`. For `member`, see `memberNumber`. */
+  /** A member's digests after the entry at index `checkpoint`. `member` is a hash of the member's id (see `memberNumber`). */
   | {
       readonly type: 'digest';
       readonly member: number;
@@ -45,7 +45,7 @@ export type Entry =
   /** All members support log format version 3. From here on, commands that earlier versions reject are executed. */
   | { readonly type: 'upgrade' };
 
-/** A session, and the index of its last activity that the leader has seen. */
+/** A session, and the log index of its last activity as observed by the leader. */
 export interface ExpiryCandidate {
   readonly session: number;
   readonly activity: number;
@@ -54,7 +54,7 @@ export interface ExpiryCandidate {
 type EntryOf<Type> = Entry & { readonly type: Type };
 type NumericEntryType = Exclude<Entry['type'], 'run'>;
 
-/** An entry's first byte, the range of how many numbers follow, and the conversions to and from these numbers. */
+/** An entry's tag byte (its kind), the minimum and maximum count of integers after the tag, and the encoder and decoder. */
 type Codec<Type> = readonly [
   kind: number,
   minCount: number,
@@ -121,7 +121,7 @@ export function encodeEntry(entry: Entry): Uint8Array {
   return packNumbers([kind], write(entry));
 }
 
-/** Decodes an entry that may belong to a consistency check. @returns undefined for the lower kinds, which never do */
+/** Decodes an entry that may belong to a consistency check. @returns undefined for the kinds below `compare`, which never do */
 export function decodeCheckEntry(bytes: Uint8Array): Entry | undefined {
   return (bytes[0] ?? 0) < codecs.compare[0] ? undefined : decodeEntry(bytes);
 }

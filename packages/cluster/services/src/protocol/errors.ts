@@ -7,8 +7,9 @@ export type ServiceErrorCode =
   /** The session has ended. `executed` tells whether the command executed before that; if not, it never will. */
   | 'session-ended'
   /**
-   * The cluster was replaced by a new one, restored from a backup or forced from one survivor. State that this client
-   * has read or written may be lost. The command did not execute, and the client continues in the new cluster.
+   * The cluster was replaced by a new one, restored from a backup or force-recovered from one surviving member. State
+   * that this client has read or written may be lost. The command did not execute, and the client continues in the new
+   * cluster.
    */
   | 'new-cluster'
   /** The request or its response exceeds the size limit. */
@@ -80,7 +81,7 @@ export function isNewCluster(error: unknown): boolean {
  * rejection is a result like any other, so it must be identical on all members.
  */
 export class CommandRejectedError extends Error {
-  /** The earlier name of the class, which programs may compare. */
+  /** The class's former name, kept because callers may compare `error.name` with it. */
   override readonly name = 'Refusal';
   readonly code: string;
 
@@ -90,7 +91,7 @@ export class CommandRejectedError extends Error {
   }
 }
 
-/** Whether the error has this code, either as the application throws it or as a client receives it. */
+/** Whether the error has this code, whether it was thrown by the application or received by a client. */
 export function hasCode(error: unknown, code: string): boolean {
   return (error instanceof CommandRejectedError || error instanceof ServiceError) && error.code === code;
 }

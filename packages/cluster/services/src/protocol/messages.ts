@@ -22,13 +22,13 @@ export interface ServiceRequest {
   readonly body: Uint8Array;
 }
 
-/** The highest ballot that a member has joined, and the configuration that the ballot belongs to. */
+/** The highest ballot that a member has promised, and the configuration that the ballot belongs to. */
 export interface BallotPosition {
   readonly configuration: number;
   readonly ballot: number;
 }
 
-/** A member's response. Streaming requests have many. */
+/** A member's response. A streaming request receives several responses. */
 export type ServiceResponse =
   | { readonly type: 'outcome'; readonly id: number; readonly outcome: Outcome }
   /** An encoded `Result`. */
@@ -57,6 +57,7 @@ const requestKinds = [
   'unconfirmed-read',
   'confirm',
 ] as const;
+/** The kind of an `outcome` response that carries the application's result (outcome type `answered`). */
 const answeredKind = 0;
 const responseKinds = {
   outcome: 1,

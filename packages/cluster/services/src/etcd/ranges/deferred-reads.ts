@@ -15,9 +15,9 @@ function rangeFor(operation: Exclude<OperationV2, { readonly type: 'txn' }>): Ra
 }
 
 /**
- * The ranges and previous values that an operation may return, in any branch.
+ * The key ranges that an operation may read in any branch, including reads of previous values (`prevKv`).
  *
- * @param scope `spans` leaves out single keys, so that ordinary writes are not parsed twice
+ * @param scope `spans` returns only multi-key ranges, so that ordinary writes are not parsed twice
  */
 export function readsOf(operation: OperationV2, scope: 'all' | 'spans'): readonly Range[] {
   if (operation.type === 'txn')
@@ -27,7 +27,7 @@ export function readsOf(operation: OperationV2, scope: 'all' | 'spans'): readonl
   return isWrite && operation.prevKv !== true ? [] : [rangeFor(operation)];
 }
 
-/** An operation with the same effects and errors, which returns no keys. */
+/** Returns an operation that has the same effects and errors, but returns no keys. */
 export function withoutReads<Operation extends OperationV2>(operation: Operation): Operation {
   if (operation.type === 'put' || operation.type === 'delete') return { ...operation, prevKv: undefined };
   if (operation.type !== 'txn') return { ...operation, countOnly: true };
@@ -36,9 +36,9 @@ export function withoutReads<Operation extends OperationV2>(operation: Operation
 }
 
 /**
- * Completes the response to `withoutReads(operation)`.
+ * Adds the omitted keys and values to the response to `withoutReads(operation)`.
  *
- * @param written collects the spans that the transaction has changed so far
+ * @param written collects the key ranges that the transaction has changed so far
  */
 export async function addReads(
   reader: RangeReader,
@@ -59,7 +59,7 @@ export async function addReads(
       responses.push(await addReads(reader, branch[responses.length] as OperationV2, child, written));
     return { response_txn: { ...txn, responses } };
   }
-  // Each response has the store's revision after its operation, which is the transaction's from the first change on.
+  // Each response has the store's revision after its operation. From the first write on, this is the transaction's revision.
   const revision = (range ?? put ?? deletion)?.header?.revision ?? 0;
   const keys = rangeFor(operation);
   if (operation.type !== 'put' && operation.type !== 'delete') {

@@ -58,7 +58,7 @@ export class RangeReader {
   readonly #call: Call;
   readonly #pin: Pin;
 
-  /** Pins the current revision and those of the ranges until the call ends. Call `reserveRangeMemory` first. */
+  /** Pins the current revision and each range's revision until the call ends. Call `reserveRangeMemory` first. */
   constructor(member: EtcdMember, call: Call, ranges: readonly Range[]) {
     const state = member.state();
     let oldest = state.revision;
@@ -70,9 +70,10 @@ export class RangeReader {
   }
 
   /**
-   * Continues after the call's own write. The values that it has replaced were in memory before, so they are not charged.
+   * Advances the reader past the call's own write. The overwritten values were already in memory, so they do not count
+   * against the range budget.
    *
-   * @throws EtcdError if this member got the write through a snapshot, which has no previous values
+   * @throws EtcdError if this member received the write as part of a snapshot, which has no previous values
    */
   advanceTo(revision: number): void {
     const { state } = this.#pin;
@@ -81,7 +82,7 @@ export class RangeReader {
   }
 
   /**
-   * @param revision applies unless the range specifies its own
+   * @param revision the revision to read at, unless the range specifies one
    * @param written the keys that the range's transaction has already written, which are read one revision later
    */
   async read(
@@ -115,7 +116,7 @@ function* totalSelectionBytes(state: State, ranges: readonly Range[]): YieldingT
   return bytes;
 }
 
-/** A transaction writes each key at most once, so a key that it has already written is read at the next revision. */
+/** A transaction writes each key at most once, so an already written key is read at the next revision. */
 function segmentsOf(span: Span, revision: number, written: readonly Span[]): readonly Segment[] {
   const { from: start, to: end } = span;
   if (end === undefined)

@@ -8,7 +8,7 @@ import { lazyList, runForCall } from './large-reads.js';
 import { sortIncrementally } from './merge-sort.js';
 import { smallRead } from './small-reads.js';
 
-/** For each entry of a list: a reference to its name, its sort key, and two indices. */
+/** Memory per list entry: a reference to the lease ID or key, a sort key, and two indices. */
 const bytesPerEntry = 24;
 
 const leasesPerStep = 4096;
@@ -17,12 +17,12 @@ function sequentialIndices(length: number): Uint32Array {
   return new Uint32Array(length).map((_, index) => index);
 }
 
-/** A long list needs a part of the range budget. A short one never waits. */
+/** Reserves memory from the range budget for a long list. Short lists are exempt, so they never wait. */
 async function reserveList(member: EtcdMember, call: Call, length: number): Promise<void> {
   if (length > smallRead.keys) await member.context.budget.reserve(call, bytesPerEntry * length);
 }
 
-/** The IDs of all detached leases, the first to expire first. */
+/** The IDs of all detached leases (those not tied to a client session), sorted by remaining TTL. */
 export async function listLeases(member: EtcdMember, call: Call): Promise<LazyList<{ readonly ID: string }>> {
   await reserveList(member, call, member.state().detachedLeases.size);
   function* list(): YieldingTask<LazyList<{ readonly ID: string }>> {
@@ -44,7 +44,7 @@ export async function listLeases(member: EtcdMember, call: Call): Promise<LazyLi
   return runForCall(call, list());
 }
 
-/** The keys of a detached lease, in order. */
+/** The keys attached to a lease, sorted. */
 export async function listLeasedKeys(
   member: EtcdMember,
   call: Call,

@@ -2,7 +2,7 @@ import type { YieldingTask } from '../../util/time-slices.js';
 
 const comparisonsPerStep = 512;
 
-/** Sorts stably and in steps, outside the JavaScript heap. The input is overwritten, and may or may not be the result. */
+/** A stable merge sort that yields periodically and uses off-heap memory. It overwrites `input`, and may return that array. */
 export function* sortIncrementally(
   input: Uint32Array,
   order: (a: number, b: number) => number,
@@ -15,7 +15,7 @@ export function* sortIncrementally(
       const middle = Math.min(start + width, length);
       const end = Math.min(middle + width, length);
       let [left, right, out] = [start, middle, start];
-      // Runs that are already in order are common: keys are often created in the order of their names.
+      // Runs that are already in order are common: keys are often created in lexicographic order.
       const isOrdered = middle === end || order(from[middle - 1] as number, from[middle] as number) <= 0;
       for (let isMerging = !isOrdered; ; isMerging = left < middle && right < end) {
         comparisons += 1;

@@ -7,11 +7,13 @@ import { EtcdError } from '../wire/errors.js';
 
 const mebibyte = 1024 * 1024;
 
-/** The cost of any large response: the page that is being encoded, and the bytes that the client has not read. */
+/** The fixed memory cost of a large response: the page that is being encoded, and the bytes that the client has not read. */
 const bufferBytes = 2 * mebibyte;
 
-/** How long a call waits while no large response makes progress, and how long a connection may read nothing while others wait. */
+/** How long a queued call waits while no large response makes progress. */
 const maxWaitMs = 10_000;
+
+/** How long a client may stop reading from its connection while other calls are queued. */
 const maxStallMs = 5000;
 
 /**
@@ -22,12 +24,12 @@ const maxCallStallMs = 60_000;
 
 const checkIntervalMs = 100;
 
-/** Keeps the items of a revision in memory until its call ends, even if the store is compacted. */
+/** Keeps the key-value pairs of a revision in memory for the duration of a call, even if the store is compacted. */
 export interface Pin {
   readonly state: State;
-  /** The first change in the history that must not be freed. */
+  /** The index of the first history entry that must not be freed. */
   readonly change: number;
-  /** Compacted history counts against the budget from this position on, in bytes. */
+  /** The byte offset in the history from which compacted entries count against the budget. */
   chargedFrom: number;
 }
 
@@ -52,7 +54,7 @@ function exhausted(reason: string): EtcdError {
   );
 }
 
-/** The memory that all large responses of a member share. A call holds its part until it ends. */
+/** The memory budget shared by a member's large responses. A call holds its reservation until it ends. */
 export class RangeBudget {
   readonly maxBytes: number;
   #freeBytes: number;
@@ -78,7 +80,7 @@ export class RangeBudget {
   }
 
   /**
-   * Waits until the budget has space for a response. A call reserves once.
+   * Waits until the budget has space for a response. Each call may reserve only once.
    *
    * @param indexBytes the memory that the call needs besides its buffers
    * @throws EtcdError if the response can never fit, or the call ends while it waits
@@ -112,8 +114,9 @@ export class RangeBudget {
   }
 
   /**
-   * Admits the calls of each connection in order, and serves connections round-robin. A connection that already holds memory must
-   * leave about as much free as it holds. One that holds none stays first in line until its call fits, so that no call starves.
+   * Admits the calls of each connection in order, and serves connections round-robin. A connection that already holds memory
+   * must leave at least that amount free. A connection that holds none stays at the head of the queue until its call fits,
+   * so that no call starves.
    */
   #admit(): void {
     for (const share of this.#roundRobin) {
@@ -161,7 +164,7 @@ export class RangeBudget {
       this.#lastProgressAt = Math.max(this.#lastProgressAt, progressedAt);
       const stalledMs = now - (call.stalledSince ?? now);
       const isStalled = stalledMs >= (now - progressedAt >= maxStallMs ? maxStallMs : maxCallStallMs);
-      // After a snapshot from the leader has replaced the state, a pin keeps the whole old one in memory.
+      // After a snapshot from the leader has replaced the state, a pin keeps the entire old state in memory.
       const isObsolete = pin !== undefined && pin.state !== this.#currentState();
       if (isStalled && (this.#waiting.size > 0 || isObsolete))
         call.fail(exhausted('the client stopped reading a large response, and its memory is needed'));

@@ -14,22 +14,22 @@ export interface Segment {
   readonly revision: number;
 }
 
-/** The result of a range. `refs` locates its items in the store's slabs, in response order. */
+/** The result of a range query. `refs` points to its items (key-value pairs) in the store's slabs, in response order. */
 export interface Selection {
   readonly refs: Uint32Array;
   readonly count: number;
   readonly more: boolean;
 }
 
-/** The live keys that one step visits at most. It may visit as many deleted ones. */
+/** The maximum number of live keys visited between yields. The same limit applies separately to tombstones. */
 const keysPerStep = 1000;
 
-/** An upper bound on the keys in a span at any revision that is still in memory. */
+/** An upper bound on the number of keys in a key range, at any revision that is still in memory. */
 function countCandidates({ live, tombstones }: State, span: Span): number {
   return countItems(live, span) + countItems(tombstones, span);
 }
 
-/** The length of the array in which a range collects its items. A sorted range prunes it to the limit when it is full. */
+/** The capacity of a query's result array. A query that sorts truncates the array to `limit` whenever it fills up. */
 function capacityFor({ limit, sort, countOnly }: Range, count: number): number {
   const retained = sort === 'key' ? limit : 2 * limit;
   return countOnly ? 0 : Math.min(count, limit === 0 ? count : retained + 2 * keysPerStep);
@@ -42,9 +42,9 @@ export function selectionBytes(state: State, range: Range): number {
 }
 
 /**
- * Finds the items of a range, as `queryRange` does, but in steps between which the store may change.
+ * Finds the items of a range, as `queryRange` does, but yields periodically. The store may change at each yield.
  *
- * @param segments cover the range's span in ascending order
+ * @param segments a partition of the key range, in ascending order
  */
 export function* selectKeys(
   state: State,
@@ -77,7 +77,7 @@ export function* selectKeys(
   return { refs: sorted.subarray(0, Math.min(limit, length)), count, more: matches > limit };
 }
 
-/** Undefined for a range in key order. The sort is stable, so ties stay in ascending key order. */
+/** The comparator, or undefined for key order. The sort is stable, so ties stay in ascending key order. */
 function orderOf(
   { slabs: { buffers } }: State,
   { sort, descending }: Range,
@@ -97,8 +97,8 @@ function* pagesIn(state: State, range: Range, segments: readonly Segment[]): Gen
 }
 
 /**
- * Splits a span into parts of one step each. Each part is determined just in time, because keys are created and deleted
- * meanwhile.
+ * Splits a key range into windows that can be scanned without yielding. Each window is computed lazily, because keys are
+ * created and deleted during the scan.
  */
 function* windowsOf(state: State, span: Span, descending = false): Generator<Span> {
   for (let rest = span; ; ) {
@@ -116,7 +116,7 @@ function* windowsOf(state: State, span: Span, descending = false): Generator<Spa
   }
 }
 
-/** The key at which one step ends, if the span has that many. */
+/** The key at which the next window ends, or an empty array if the range has fewer than `keysPerStep` keys. */
 function stepBoundary(items: KeyIndex, span: Span, descending: boolean): readonly string[] {
   let [seen, last] = [0, 0];
   const visit = (ref: number): boolean => {
@@ -128,7 +128,7 @@ function stepBoundary(items: KeyIndex, span: Span, descending: boolean): readonl
   return seen < keysPerStep ? [] : [keyOf(items.slabs.buffers, last)];
 }
 
-/** Counts the keys of a segment by visiting either them or the changes since its revision, whichever are fewer. */
+/** Counts a segment's keys by scanning either the keys or the changes since the segment's revision, whichever is cheaper. */
 function* countKeys(state: State, { span, revision }: Segment): YieldingTask<number> {
   const [start, end] = [changeAfter(state.history, revision), state.history.end];
   let count = 0;

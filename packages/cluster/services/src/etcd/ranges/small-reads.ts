@@ -7,10 +7,10 @@ import { checkReadable, queryRange, type ResultBudget } from '../../store/range.
 import { runOperation } from '../../store/run-operation.js';
 import type { State } from '../../store/state.js';
 
-/** A read within these limits is served in one step, and never waits for the range budget. */
+/** A read within these limits is served synchronously, and never waits for the range budget. */
 export const smallRead = { keys: 1000, visits: 10_000, bytes: 1_048_576 } as const;
 
-/** Whether ranges return and visit few keys. Single keys do not count: the limit on operations bounds them. */
+/** Whether the ranges stay within the key limits of `smallRead`. Single-key reads are exempt, because `maxTxnOps` bounds them. */
 export function hasFewKeys(
   { live, tombstones, history, revision }: State,
   ranges: readonly Range[],
@@ -38,7 +38,7 @@ function readIfSmall<Reply>(
 ): Reply | undefined {
   if (!hasFewKeys(state, ranges)) return undefined;
   try {
-    // A budget that is already partly used does not exempt the first key.
+    // `chargeBudget` exempts the first key only from an unused budget, so a smaller `maxBytes` is a strict limit.
     return read({ remainingBytes: maxBytes, totalBytes: smallRead.bytes });
   } catch (error) {
     if (hasCode(error, 'too-large')) return undefined;

@@ -16,8 +16,8 @@ export interface Responder {
 const maxUnreadBytes = 1_048_576;
 
 /**
- * A streamed response keeps about one page in memory, so that many of them leave their connection space for small
- * reads.
+ * A streamed response buffers only about one page, so that small reads still fit in the connection's budget when many
+ * responses are streamed.
  */
 const maxStreamedUnreadBytes = 65_536;
 
@@ -31,21 +31,22 @@ export interface CallOptions {
   readonly responses?: ResponseShare;
 }
 
-/** One call of a client. Its responses are sent in order, even if one is so large that it is written in steps. */
+/** One RPC. Its responses are sent in order, even if one is so large that it is written in steps. */
 export class Call<Response extends object = object> {
   /** Whether the call should fail if there is no leader, instead of waiting for one (etcd's `hasleader` metadata). */
   readonly needsLeader: boolean;
   /** Nothing more can be sent: the call has ended, or its client has disconnected. */
   hasEnded = false;
-  /** The gRPC status with which it has ended. It stays CANCELLED if the client ends it. */
+  /** The call's final gRPC status. It remains CANCELLED if the client ends the call. */
   statusCode = 1;
   /** While `stream` waits for the client to read: the time at which it began to wait. */
   stalledSince: number | undefined;
   /** Called when requests are no longer paused. */
   onResume: (() => void) | undefined;
   /**
-   * Whether a backlog may exceed the limit of the connection, as a watch needs: it cannot split a revision. The excess is encoded
-   * at the client's pace and does not count as unread, so it neither blocks other connections nor gets this one closed.
+   * Whether the backlog may exceed the per-connection limit. Watches need this, because they cannot split a revision. The
+   * excess is encoded at the client's pace and does not count as unread, so it neither blocks other connections nor
+   * causes this connection to be closed.
    */
   allowsExcess = false;
   /** Shared by all calls of the connection. */
@@ -55,7 +56,7 @@ export class Call<Response extends object = object> {
   #maxUnreadBytes = maxUnreadBytes;
   #isPaused = false;
   #cancelCapacityWait: (() => void) | undefined;
-  /** The backlog: the bytes of messages that are not encoded yet, and of those not sent yet. */
+  /** The backlog consists of queued bytes (passed to `send`, but not encoded yet) and held bytes (see `hold`). */
   #queuedBytes = 0;
   #heldBytes = 0;
   #chargedBytes = 0;
@@ -86,7 +87,7 @@ export class Call<Response extends object = object> {
     );
   }
 
-  /** Unlike `isCongested`, this does not wait for other calls to drain, because leases must still be renewed. */
+  /** Unlike `isCongested`, this does not depend on other calls draining, because lease keep-alives must still be served. */
   get acceptsRequests(): boolean {
     const limitBytes = this.responses?.isFull === true ? 0 : maxUnreadBytes;
     return !this.#isPaused && this.#unwritten.length === 0 && this.#responder.unreadBytes <= limitBytes;
@@ -145,7 +146,7 @@ export class Call<Response extends object = object> {
     if (this.responses?.isFull === true) await this.waitToRespond();
   }
 
-  /** Limits a wait that ends with the call, such as `waitToWrite`. @throws EtcdError if the call has ended by then */
+  /** Aborts the call unless `wait` resolves in time. `wait` must settle when the call ends. @throws EtcdError if it has ended */
   async withTimeout(timeoutMs: number, wait: Promise<void>): Promise<void> {
     const timer = setTimeout(() => this.abort(etcdError('timed-out')), timeoutMs);
     try {
@@ -161,7 +162,7 @@ export class Call<Response extends object = object> {
     return this.responses?.allowsMoreExcess === false && bytes > this.responses.maxUnreadBytes;
   }
 
-  /** Runs `work` when other calls have sent their excess, unless this call ends first. */
+  /** Runs `work` when other calls have drained their excess backlog (see `allowsExcess`), unless this call ends first. */
   whenExcessAllowed(work: () => void): void {
     const cancel = this.responses?.whenExcessAllowed(() => {
       removeListener();
@@ -174,12 +175,12 @@ export class Call<Response extends object = object> {
     if (this.hasEnded) return;
     if (this.#unwritten.push(this.#responder.encode(message)) === 1) this.#write();
     if (this.#unwritten.length === 0) return;
-    // A lazy list is weighed as infinite, but takes no memory.
+    // `weightOf` returns infinity for a lazy list, which takes no memory.
     const weight = weightOf(message, Number.POSITIVE_INFINITY);
     if (Number.isFinite(weight)) this.#setQueued(this.#queuedBytes + weight);
   }
 
-  /** Sets the bytes that the handler has collected for later messages. They count as unread. */
+  /** Sets the number of bytes that the handler has buffered for later messages. They count as unread. */
   hold(bytes: number): void {
     this.#heldBytes = this.hasEnded ? 0 : bytes;
     this.#charge();

@@ -3,9 +3,9 @@ import type { PortLimits } from './limits.js';
 import type { RequestBudget, RequestShare } from './request-budget.js';
 import { ResponseBudget, ResponseShare } from './response-budget.js';
 
-/** A request and its response, as the connection supervises them. */
+/** The part of an `Exchange` (a request and its response) that the connection needs for timeouts and cleanup. */
 interface OpenExchange {
-  /** The time for which the client has read none of the pending response. */
+  /** How long the client has not read any of the pending response. */
   readonly stalledMs: number;
   tick(elapsedMs: number): void;
   onClose(): void;
@@ -14,12 +14,12 @@ interface OpenExchange {
 /** Serves one version of HTTP on the connections that the port passes to it. */
 export interface HttpServer {
   accept(connection: Connection): void;
-  /** Tells clients to start their next calls elsewhere. Running calls continue. */
+  /** Tells clients to send new calls to another member. Running calls continue. */
   drain(): void;
 }
 
-/** The last quarter of the port's calls is reserved for connections that have fewer than this. */
-const lightConnectionCalls = 64;
+/** The last 25% of `maxCalls` is reserved for connections with fewer than this many open calls. */
+const lightConnectionMaxCalls = 64;
 
 /** A client that reads this much within each stall timeout is slow, not stalled. */
 const progressBytes = 262_144;
@@ -56,7 +56,7 @@ export class Connection {
     const callCount = this.exchanges.size;
     if (callCount >= limits.maxCallsPerConnection)
       return `too many concurrent calls on this connection (the limit is ${limits.maxCallsPerConnection})`;
-    if (calls < (callCount < lightConnectionCalls ? limits.maxCalls : 0.75 * limits.maxCalls))
+    if (calls < (callCount < lightConnectionMaxCalls ? limits.maxCalls : 0.75 * limits.maxCalls))
       return undefined;
     return `too many concurrent calls on this member (the limit is ${limits.maxCalls})`;
   }
@@ -139,7 +139,7 @@ export class Connections {
     return connection;
   }
 
-  /** Writes that were already running cannot be slowed down, so their responses can overshoot the budget. */
+  /** In-flight writes cannot be throttled, so their responses can overshoot the budget. */
   checkOvershoot(): void {
     const limit = 2 * this.limits.maxUnreadBytes;
     if (this.responses.unreadBytes <= limit) return;
@@ -151,7 +151,7 @@ export class Connections {
 
   #tick(elapsedMs: number): void {
     for (const connection of this.#connections) connection.guard(() => connection.tick(elapsedMs))();
-    // Stalled clients may stay as long as their memory is not needed.
+    // Stalled clients are disconnected only under memory pressure.
     const { maxUnreadBytes, maxUnreadBytesPerConnection, stallTimeoutMs } = this.limits;
     const isExhausted = this.responses.unreadBytes >= maxUnreadBytes;
     const timeoutMs = isExhausted ? this.limits.exhaustedStallTimeoutMs : stallTimeoutMs;

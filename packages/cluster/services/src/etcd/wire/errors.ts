@@ -32,8 +32,8 @@ export class EtcdError extends Error {
 }
 
 /**
- * etcd's errors, verbatim, because clients compare the messages. Those that the store also has are keyed by the store's
- * code.
+ * etcd's errors, verbatim, because clients compare the messages. An error that the store also reports is keyed by
+ * the store's error code.
  */
 const etcdErrors = {
   'no-key': ['invalid', 'key is not provided'],
@@ -75,7 +75,7 @@ export function etcdError(name: keyof typeof etcdErrors): EtcdError {
   return new EtcdError(kind, `etcdserver: ${message}`);
 }
 
-/** The error for an unknown path. @param kind gRPC and the gateway report it differently */
+/** The error for an unknown path. @param kind the status, which differs between gRPC and the gateway */
 export function unknownMethodError(path: string, kind: 'unimplemented' | 'notFound'): EtcdError {
   if (!/^\/(?:etcdserverpb\.Auth|v3\w*\/auth)\//.test(path))
     return new EtcdError(kind, `synod does not implement ${path.slice(0, 200)}.`);

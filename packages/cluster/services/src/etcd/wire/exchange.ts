@@ -18,13 +18,13 @@ export interface Receiver {
   onClose(): void;
 }
 
-/** Starts the response to a request. @returns undefined if the request body does not matter */
+/** Starts the response to a request. @returns undefined if the request body is to be ignored */
 export type RequestHandler = (exchange: Exchange, headers: Headers) => Receiver | undefined;
 
-/** Responses are written in chunks of this size, which shows whether a slow client is still reading. */
+/** Responses are written in chunks of this size, so that a slow client's progress can be observed. */
 const chunkBytes = 262_144;
 
-/** The heap that a queued buffer takes in addition to its bytes. */
+/** The heap overhead of each queued buffer. */
 const bufferOverheadBytes = 128;
 
 /** A request over either version of HTTP, and its response. Nothing is sent once it is closed. */

@@ -102,7 +102,7 @@ export function frameMessage(name: MessageName, message: object): Buffer {
 }
 
 const okHeaders: ResponseHeaders = { ':status': '200', 'content-type': 'application/grpc' };
-/** The extra header is sent only with errors, and for calls that specify an encoding. */
+/** `grpc-accept-encoding` is sent only with errors, and for calls that specify an encoding. */
 const headersWithEncoding: ResponseHeaders = { ...okHeaders, 'grpc-accept-encoding': 'identity' };
 const okTrailers: ResponseHeaders = { 'grpc-status': '0' };
 

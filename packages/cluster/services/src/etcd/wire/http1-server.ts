@@ -4,7 +4,7 @@ import type { Connection, HttpServer } from './connections.js';
 import { Exchange, type Headers, type RequestHandler, type ResponseHeaders } from './exchange.js';
 import type { PortLimits } from './limits.js';
 
-/** A connection with more pipelined requests than this is not read until some have finished. */
+/** Reading from a connection is paused while it has more than this many pipelined requests. */
 const maxPipelined = 16;
 
 export function http1Server({ receiveTimeoutMs }: PortLimits, handle: RequestHandler): HttpServer {
@@ -44,7 +44,7 @@ function serveRequest(
   request.on('error', () => {});
   if (socket.destroyed) return;
   const rejection = connection.rejectionReason();
-  // The rejection of a pipelined request would have to wait for its turn, in memory.
+  // The 429 response to a pipelined request would be buffered behind the earlier responses, so drop the connection.
   if (rejection !== undefined && response.socket === null) return connection.drop(rejection);
   if (rejection !== undefined) {
     response.writeHead(429, { 'content-type': 'application/json', connection: 'close' });

@@ -17,7 +17,7 @@ function sessionOptions({ maxCallsPerConnection }: PortLimits): object {
     maxHeaderListPairs: 128,
     // In MB: the state of all streams, the unread responses, and `maxAbandonedBytes`.
     maxSessionMemory: 192,
-    // Node 20 ignores these two and uses nghttp2's defaults: a burst of 1,000, then 33 per second.
+    // Node 20 ignores both reset options and uses nghttp2's defaults: a burst of 1,000 resets, then 33 per second.
     streamResetBurst: 10_000,
     streamResetRate: 1000,
   };
@@ -62,7 +62,7 @@ export function http2Server(limits: PortLimits, handle: RequestHandler): HttpSer
       });
       // The client has sent the HTTP/2 preface, but Node starts no session on a TLS socket that negotiated anything else.
       if (connection.socket instanceof TLSSocket) connection.socket.alpnProtocol = 'h2';
-      // Node emits the session synchronously. A listener that stayed would take the session of the next client.
+      // Node emits the session synchronously. The listener is removed so that it does not receive the next client's session.
       server.on('session', start);
       connection.guard(() => server.emit('connection', connection.socket))();
       server.off('session', start);
@@ -75,7 +75,7 @@ export function http2Server(limits: PortLimits, handle: RequestHandler): HttpSer
 
 /**
  * Node closes or destroys a session from within nghttp2's callbacks, on a GOAWAY or a protocol error. If more frames
- * follow in the same read, Node 20 corrupts its heap and Node 22 aborts. So the session ends in a later turn instead.
+ * follow in the same read, Node 20 corrupts its heap and Node 22 aborts. So the shutdown is deferred with `setImmediate`.
  */
 function deferShutdown(state: Session): void {
   const { session } = state;
@@ -143,36 +143,37 @@ function limitPings(state: Session): void {
  * Closes a connection after its last call once either side has sent GOAWAY, or if it does not acknowledge our
  * SETTINGS or our periodic PING.
  *
- * The PING is the timeout for headers: Node does not report an unfinished header block, but no frame can follow one. It
- * also finds sessions that nghttp2 has ended for a protocol error, which Node 20 neither reports nor closes.
+ * The PING doubles as a header timeout: Node does not report an unfinished header block, but such a block keeps the client
+ * from sending the acknowledgement. The PING also detects sessions that nghttp2 has ended for a protocol error, which
+ * Node 20 neither reports nor closes.
  */
 function superviseLiveness(state: Session): void {
   const { session, connection } = state;
   const { socket, exchanges, responses, port } = connection;
   const { receiveTimeoutMs } = port.limits;
-  let awaited: 'SETTINGS' | 'PING' | undefined = 'SETTINGS';
+  let pendingAck: 'SETTINGS' | 'PING' | undefined = 'SETTINGS';
   let [waitedMs, writtenBeforePing] = [0, 0];
   const onAcknowledged = (): void => {
-    awaited = undefined;
+    pendingAck = undefined;
     waitedMs = 0;
   };
   session.once('localSettings', onAcknowledged);
   connection.onTick = (elapsedMs) => {
     const isIdle = exchanges.size === 0;
     if (isIdle && (state.refusesStreams || state.hasReceivedGoaway)) session.destroy();
-    // A paused client keeps its calls, as long as the PING could be sent.
-    const isPaused = awaited === 'PING' && !isIdle && socket.bytesWritten > writtenBeforePing;
+    // A suspended client with open calls does not time out, provided that the PING was written to the socket.
+    const isPaused = pendingAck === 'PING' && !isIdle && socket.bytesWritten > writtenBeforePing;
     waitedMs = isPaused ? 0 : waitedMs + elapsedMs;
     const pingIntervalMs = isIdle ? receiveTimeoutMs / 2 : 3 * receiveTimeoutMs;
-    // Behind unread responses, a PING may take long to leave.
+    // A PING that is queued behind unread responses may take a long time to be sent.
     const timeoutMs =
-      awaited === 'PING' && responses.unreadBytes > 0 ? 15 * receiveTimeoutMs : receiveTimeoutMs;
-    if (waitedMs <= (awaited === undefined ? pingIntervalMs : timeoutMs)) return;
-    if (awaited !== undefined)
-      connection.drop(`it did not acknowledge ${awaited} within ${timeoutMs / 1000} s`);
+      pendingAck === 'PING' && responses.unreadBytes > 0 ? 15 * receiveTimeoutMs : receiveTimeoutMs;
+    if (waitedMs <= (pendingAck === undefined ? pingIntervalMs : timeoutMs)) return;
+    if (pendingAck !== undefined)
+      connection.drop(`it did not acknowledge ${pendingAck} within ${timeoutMs / 1000} s`);
     else if (session.destroyed) socket.destroy();
     else {
-      awaited = 'PING';
+      pendingAck = 'PING';
       [waitedMs, writtenBeforePing] = [0, socket.bytesWritten];
       session.ping(onAcknowledged);
     }
@@ -244,7 +245,7 @@ class Http2Exchange extends Exchange {
 
   /** Tells the client not to send the rest of a request whose response is complete. */
   #stopRequest(): void {
-    // Node submits trailers in an immediate, and the reset must follow them.
+    // Node submits trailers in a `setImmediate` callback, and the reset must follow them.
     if (!this.#stream.readableEnded) setImmediate(this.connection.guard(() => this.#stream.resume().close()));
   }
 }

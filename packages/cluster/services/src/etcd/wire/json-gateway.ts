@@ -34,7 +34,7 @@ export function handleJson(
   const timeoutMs = parseTimeout(headers['grpc-timeout'], 'invalid');
   if (timeoutMs instanceof EtcdError) return rejectJson(exchange, timeoutMs);
   const { connection } = exchange;
-  // The size limit is doubled here, because base64 adds a third and field names take space.
+  // `JsonFraming` doubles the size limit, because base64 adds a third and field names take space.
   const framing = new JsonFraming(method.request, connection.port.limits);
   const needsLeader = headers['grpc-metadata-hasleader'] === 'true';
   return startCall(connection, begin, {
@@ -112,11 +112,11 @@ function createJsonResponder(exchange: Exchange, { response: name, isStream }: M
 
 const [quote, backslash, openBrace, closeBrace] = Buffer.from('"\\{}');
 
-/** No whitespace character in JSON has a higher code. */
+/** The highest character code of any JSON whitespace. */
 const space = 32;
 
 /**
- * Finds the objects in a JSON stream. Each is delivered as soon as it is complete, because a watch request never ends.
+ * Splits a JSON stream into objects. Each is delivered as soon as it is complete, because a watch request never ends.
  */
 class JsonFraming implements Framing {
   readonly #request: MessageName;

@@ -5,12 +5,12 @@ export interface PortLimits {
   /** The size of one gRPC message. A JSON message may be twice as large, because of base64 and field names. */
   readonly maxMessageBytes: number;
   /**
-   * Decoding stops after this many fields, so that a million empty conditions are rejected before they fill the heap.
+   * Decoding stops after this many fields, so that a million empty `Compare` messages are rejected before they fill the heap.
    */
   readonly maxMessageFields: number;
   readonly maxCallsPerConnection: number;
   readonly maxCalls: number;
-  /** The bytes of requests that are being received or wait for their response. */
+  /** The total size of requests that are being received or are awaiting their response. */
   readonly maxUnfinishedBytesPerConnection: number;
   readonly maxUnfinishedBytes: number;
   /** The bytes of responses that clients have not read yet. */
@@ -18,20 +18,21 @@ export interface PortLimits {
   readonly maxUnreadBytes: number;
   /** The time for a client to send its headers, the next 16 KiB of a request, or an acknowledgement. */
   readonly receiveTimeoutMs: number;
-  /** The time for which a response may stay unread while response memory is short, and while it is exhausted. */
+  /** How long a response may stay unread while response memory is low. */
   readonly stallTimeoutMs: number;
+  /** How long a response may stay unread while response memory is exhausted. */
   readonly exhaustedStallTimeoutMs: number;
 }
 
 const mebibyte = 1_048_576;
 
-/** About four times the heap that an open call takes. */
+/** About four times the heap usage of an open call. */
 const heapBytesPerCall = 24_576;
 
 /** etcd's allowance for the parts of a message that its request limit does not count. */
 const messageOverheadBytes = mebibyte / 2;
 
-/** The parameters return the store's limits, which can change while the member runs. */
+/** The parameters are getters, because the store's limits can change while the member runs. */
 export function portLimits(
   maxRequestBytes: () => number = () => 1.5 * mebibyte,
   maxTxnOps: () => number = () => 128,
@@ -40,7 +41,7 @@ export function portLimits(
     get maxMessageBytes() {
       return maxRequestBytes() + messageOverheadBytes;
     },
-    // A transaction has three lists, and an entry has up to 15 fields. Nested ones may have 8,192 entries in all.
+    // A transaction has three lists, and an entry has up to 15 fields. Nested transactions may have 8,192 entries in total.
     get maxMessageFields() {
       return Math.max(262_144, 64 * maxTxnOps());
     },

@@ -1,12 +1,12 @@
 import type { Field, Fields, MessageType } from './message-types.js';
 
-/** An encoded message in chunks, of which the return value is the last. Undefined is a step that produced no bytes. */
+/** Generates an encoded message in chunks, and returns the last chunk. It yields undefined for a step without output. */
 export type Chunks = Generator<Uint8Array | undefined, Uint8Array | undefined, undefined>;
 
-/** The weight that is encoded in one step: a few milliseconds of work at most. */
+/** The maximum weight (see `weightOf`) of a page, the part of a message that is encoded in one step of a few milliseconds. */
 const pageWeight = 262_144;
 
-/** Objects and buffers cost time and heap beyond their bytes. */
+/** The fixed time and heap overhead of an object or buffer. */
 const objectWeight = 64;
 
 /** Estimates the cost of encoding a value, in bytes. It stops counting beyond `max`. */
@@ -32,7 +32,7 @@ export type Page =
   | { readonly field: Field; readonly partial: object }
   | { readonly field: Field; readonly type: MessageType; readonly nested: object };
 
-/** Only lists make a message grow without bound. A message without one holds a few values at most, and is encoded whole. */
+/** Only repeated fields make a message unbounded. A message without any holds a few values at most, and is encoded whole. */
 function hasList({ fields }: MessageType): boolean {
   return fields.some(({ isRepeated, message }) => isRepeated || (message !== undefined && hasList(message)));
 }

@@ -18,7 +18,7 @@ export interface Field extends Conversion {
   readonly number: number;
   readonly isRepeated: boolean;
   readonly isOneof: boolean;
-  /** Its type, if that is a message. */
+  /** The field's type, if it is a message type. */
   readonly message: MessageType | undefined;
 }
 

@@ -1,7 +1,7 @@
 import type { Call, Listener } from './call.js';
 import type { Incoming, MessageName, Outgoing } from './schema.js';
 
-/** The unary methods: the service, the path on the JSON gateway, and the request and response types. */
+/** The unary methods. Each entry lists the service, the path on the JSON gateway, and the request and response types. */
 export const unary = {
   Range: ['etcdserverpb.KV', 'kv/range', 'RangeRequest', 'RangeResponse'],
   Put: ['etcdserverpb.KV', 'kv/put', 'PutRequest', 'PutResponse'],
@@ -40,7 +40,7 @@ export const unary = {
   Check: ['grpc.health.v1.Health', '', 'HealthRequest', 'HealthResponse'],
 } as const;
 
-/** The streaming methods. An optional last element is the gRPC method name, if it differs. */
+/** The streaming methods. An optional fifth element is the gRPC method name, if it differs from the key. */
 const streams = {
   Watch: ['etcdserverpb.Watch', 'watch', 'WatchRequest', 'WatchResponse'],
   LeaseKeepAlive: ['etcdserverpb.Lease', 'lease/keepalive', 'Lease', 'LeaseResponse'],

@@ -26,13 +26,13 @@ export interface PortOptions {
   readonly log: NodeLog;
   readonly begin: StartHandler;
   readonly endpoints: Endpoints;
-  /** Default: `portLimits()`, which also takes the store's request limit. */
+  /** Default: `portLimits()`, which assumes the store's default request limit. */
   readonly limits?: PortLimits;
 }
 
 export interface Port {
   readonly port: number;
-  /** Stops accepting connections, and tells clients to start their next calls elsewhere. */
+  /** Stops accepting connections, and tells clients to send new calls to another member. */
   drain(): void;
   /** Closes all connections. */
   close(): void;
@@ -135,7 +135,7 @@ function httpServers(
 
 /**
  * Fails each call of a rejected client with the reason, because clients do not show the text of a GOAWAY. These servers
- * have small limits of their own, so unauthenticated clients use no budget that others need.
+ * have small limits of their own, so unauthenticated clients cannot use up the budget of other clients.
  */
 function rejectingServers(
   { begin, endpoints }: PortOptions,

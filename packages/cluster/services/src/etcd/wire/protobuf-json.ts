@@ -4,7 +4,7 @@ import { type Chunks, isLarge, splitMessage } from './message-pages.js';
 import { buildTypes, type Field, fromProto, type MessageType, toProto } from './message-types.js';
 import type { Incoming, MessageName } from './schema.js';
 
-// Node converts base64. The decoder of protobufjs is slower, and returns uninitialized memory for text after the padding.
+// Use Node's base64 codec. The protobufjs decoder is slower, and returns uninitialized memory for text after the padding.
 const types = buildTypes({
   protoType: 'string',
   zero: Buffer.alloc(0),
@@ -24,16 +24,16 @@ function isBase64(text: string): boolean {
 /** The nesting limit of etcd's JSON parser. It also applies within unknown fields. */
 const maxJsonDepth = 10_000;
 
-/** The errors of protobufjs quote the offending value, which may have megabytes. */
+/** protobufjs errors quote the offending value, which may be megabytes long. */
 const maxErrorLength = 200;
 
-/** Strings, even unterminated ones, and outside of them brackets, commas and numbers. */
+/** Matches strings (even unterminated ones), and the brackets, commas and numbers outside strings. */
 const tokens = /"[^"\\]*(?:\\.[^"\\]*)*"?|[[\]{},]|-?\d[\d.eE+-]*/gs;
 
 /** A number, or a string with a decimal point, which cannot be base64. */
 const decimal = /^(?:"(?=.*\.))?(-?[1-9]\d*)(?:\.(\d+))?(?:[eE]([+-]?\d+))?"?$/;
 
-/** Rewrites a 64-bit integer that a double would round as a string of digits. @returns undefined for any other token */
+/** Quotes a 64-bit integer that would lose precision as a double. @returns undefined for any other token */
 function exactInteger(token: string): string | undefined {
   const [, whole, fraction = '', exponent = '0'] = (token.length < 64 && decimal.exec(token)) || [];
   const magnitude = Math.abs(Number(`${whole}.${fraction}e${exponent}`));
@@ -46,7 +46,7 @@ function exactInteger(token: string): string | undefined {
 }
 
 /** Enforces the limits before anything is parsed, and keeps `JSON.parse` from rounding long integers. */
-function prepare(name: MessageName, text: string, maxFields: number): string {
+function preprocessJson(name: MessageName, text: string, maxFields: number): string {
   let [prepared, copied, depth, tokensSeen] = ['', 0, 0, 0];
   for (const { 0: token, index } of text.matchAll(tokens)) {
     if (token === '{' || token === '[') depth += 1;
@@ -78,7 +78,7 @@ export function messageFromJson<Name extends MessageName>(
   maxFields: number = Infinity,
 ): Incoming<Name> {
   const type = types[name];
-  const prepared = prepare(name, text, maxFields);
+  const prepared = preprocessJson(name, text, maxFields);
   try {
     const parsed = protojson.fromJsonString(type.proto, prepared, { ignoreUnknownFields: true });
     return fromProto(type, parsed) as Incoming<Name>;
@@ -93,7 +93,7 @@ function stringify(type: MessageType, message: object): string {
   return protojson.toJsonString(type.proto, toProto(type, message));
 }
 
-/** Writes a message as etcd's gateway does, between two strings. */
+/** Serializes a message as etcd's gateway does, with the prefix `before` and the suffix `after`. */
 export function* messageToJson(
   name: MessageName,
   message: object,

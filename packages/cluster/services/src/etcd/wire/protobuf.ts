@@ -7,7 +7,7 @@ import type { Incoming, MessageName } from './schema.js';
 
 const types = buildTypes();
 
-/** A reader that gives up after a number of fields. */
+/** A reader that throws after `fieldsLeft` fields. */
 class BoundedReader extends protobuf.BufferReader {
   fieldsLeft = 0;
   override discardUnknown = false;

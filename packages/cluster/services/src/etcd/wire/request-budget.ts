@@ -2,10 +2,10 @@ import type { Call } from './call.js';
 import { EtcdError } from './errors.js';
 import type { PortLimits } from './limits.js';
 
-/** Requests up to this size are not charged, so a flood of large ones cannot block them. The limit on calls bounds their memory. */
+/** Requests up to this size bypass the budget, so a flood of large requests cannot block them. `maxCalls` bounds their memory. */
 const maxExemptBytes = 1024;
 
-/** The memory that the unfinished requests of a port hold. */
+/** The memory held by a port's unfinished requests. */
 export interface RequestBudget {
   readonly limits: PortLimits;
   bytes: number;
@@ -31,7 +31,7 @@ export class RequestCharge {
   }
 
   /**
-   * Sets the charge. A full port evicts its oldest requests, so stalled clients cannot lock others out.
+   * Updates the call's memory usage. If the port's budget is full, the oldest requests are evicted, so stalled clients cannot lock others out.
    *
    * @throws EtcdError if the charge grows and does not fit
    */

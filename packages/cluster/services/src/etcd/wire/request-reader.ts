@@ -8,7 +8,7 @@ import { RequestCharge } from './request-budget.js';
 /** Splits a request body into messages. Each method may throw an EtcdError. */
 export interface Framing {
   /**
-   * Measures the first message. Until it is decoded, each call passes the same bytes with more appended.
+   * Finds the length of the first message. Until that message is decoded, each invocation gets the same bytes plus new ones.
    *
    * @returns its length, which may exceed the bytes received; infinity if that is not known yet
    */
@@ -19,7 +19,7 @@ export interface Framing {
   finish(rest: Buffer): object | undefined;
 }
 
-/** A call as gRPC or the gateway has parsed it from the request headers. */
+/** The parameters of a call, parsed from the request headers by the gRPC or gateway handler. */
 export interface CallRequest {
   readonly method: Method;
   readonly needsLeader: boolean;
@@ -58,7 +58,7 @@ class RequestReader implements Receiver {
   readonly #framing: Framing;
   readonly #listener: Listener<object>;
   readonly #charge: RequestCharge;
-  /** The bytes that are not passed on yet. Between reads, they are the end of the used part of `#storage`. */
+  /** The bytes that have not been delivered yet. Between reads, this is a view of `#storage` that ends at `#usedBytes`. */
   #pending: Buffer = empty;
   #storage: Buffer = empty;
   #usedBytes = 0;
@@ -90,15 +90,15 @@ class RequestReader implements Receiver {
   }
 
   onDrain(): void {
-    // Requests go first: a busy watch would otherwise fill the stream again before its cancellation is read.
+    // Read requests first: a busy watch would otherwise fill the stream again before its cancellation is read.
     this.#read(empty);
     this.#call.onDrain();
   }
 
   tick(elapsedMs: number): void {
-    const isExpected = this.#pending.length > 0 || !isClientStreaming(this.#method);
-    const isLate = this.#state === 'reading' && isExpected && this.#call.acceptsRequests;
-    if (!isLate || this.#receivedBytes >= progressBytes) return this.#resetStallTimer();
+    const expectsData = this.#pending.length > 0 || !isClientStreaming(this.#method);
+    const isAwaitingData = this.#state === 'reading' && expectsData && this.#call.acceptsRequests;
+    if (!isAwaitingData || this.#receivedBytes >= progressBytes) return this.#resetStallTimer();
     this.#stalledMs += elapsedMs;
     const { receiveTimeoutMs } = this.#connection.port.limits;
     if (this.#stalledMs <= receiveTimeoutMs) return;

@@ -1,16 +1,16 @@
 import type { PortLimits } from './limits.js';
 
 /**
- * The memory that the unread responses of a port hold.
+ * The memory held by a port's unread responses.
  *
- * Busy connections share the first half. The second half is for connections that have read almost everything, so a few
+ * Any connection may use the first half of the budget. The second half is reserved for those with almost no backlog, so a few
  * stalled clients do not delay the others.
  */
 export class ResponseBudget {
   readonly limits: PortLimits;
   unreadBytes = 0;
   reservedBytes = 0;
-  /** The part of watch backlogs that exceeds the limit of a connection. It delays only other revisions of that size. */
+  /** The total watch backlog beyond the per-connection limit. It delays only other revisions that also exceed that limit. */
   excessBytes = 0;
   readonly excessWaiters: Set<() => void> = new Set();
   /** The connections with calls that wait for capacity, in round-robin order. */
@@ -53,8 +53,8 @@ export class ResponseBudget {
   }
 }
 
-/** The limit per connection on concurrent writes that return values. Their size is unknown until it is too late to wait. */
-const maxReturningWrites = 128;
+/** The per-connection limit on concurrent writes that return values, whose response size is unknown until they have executed. */
+const maxWritesReturningValues = 128;
 
 /** The part of the response budget that one connection uses. */
 export class ResponseShare {
@@ -157,7 +157,7 @@ export class ResponseShare {
 
   /** Runs `start` once a write slot is free. @returns a function that frees the slot or cancels the wait */
   whenWriteSlot(start: () => void): () => void {
-    if (this.#writes < maxReturningWrites) {
+    if (this.#writes < maxWritesReturningValues) {
       this.#writes += 1;
       start();
     } else this.#writeWaiters.add(start);

@@ -1,5 +1,5 @@
 /**
- * The proto3 schema of etcd's API, version 3.6. A field is `name: [number, type]`; `[]` marks a repeated field, and `oneof` the
+ * The proto3 schema of etcd's API, version 3.6. A field is `name: [number, type]`; `[]` marks a repeated field, and `oneof` marks the
  * members of the message's oneof. Messages that have the same fields share an entry. Both the protobufjs types and the TypeScript
  * types are derived from this table.
  */
