@@ -31,7 +31,8 @@ export class RequestCharge {
   }
 
   /**
-   * Updates the call's memory usage. If the port's budget is full, the oldest requests are evicted, so stalled clients cannot lock others out.
+   * Updates the call's memory usage. If the port's budget is full, the oldest requests are evicted, so stalled
+   * clients cannot lock others out.
    *
    * @throws EtcdError if the charge grows and does not fit
    */
