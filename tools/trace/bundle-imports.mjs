@@ -6,7 +6,7 @@ import { dirname, resolve } from 'node:path';
 
 const namespace = 'names';
 
-/** Returns a transform that rewrites these imports, both static and dynamic. It expects the output of `tsc`. */
+/** Returns a transform that rewrites static and dynamic imports of the packages above. It expects the output of `tsc`. */
 export function createImportRewriter({ onResolve, onLoad, resolveImport }) {
   const cache = new Map();
 

@@ -1,4 +1,4 @@
-// Files that a module locates relative to its own URL must still be found after bundling.
+// Rewrites uses of `import.meta.url`, so that paths relative to a module still resolve after bundling.
 import { readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 

@@ -23,7 +23,7 @@ const runs: readonly (readonly [string, readonly string[], number, RegExp, RunOp
   ['validate', [`${traces}/consensus.ndjson`], 0, / conforms$/m],
   ['coverage', [`${traces}/consensus.ndjson`, '--model', 'MCConsensus'], 0, /^transitions +3 +1 /m],
   ['generate', ['--model', 'MCPaxosOne', '--cover', 'steps'], 0, /^ {2}covered +81 of 81 transitions$/m],
-  ['drive', ['--model', 'MCPaxosOne', '--roles'], 0, /covering 81 of 81 transitions \(100 %\)$/m],
+  ['drive', ['--model', 'MCPaxosOne', '--roles'], 0, /covering 81 of 81 transitions \(100%\)$/m],
   ['simulate', ['--seeds', '1..20', '--workers', '1'], 0, /^runs +20 with 3 nodes;/m],
   ['page', ['duel', '--out', join(folder, 'duel.html')], 0, /duel\.html$/m],
   ['story', ['duel'], 0, /ballot/],

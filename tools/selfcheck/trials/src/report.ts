@@ -60,7 +60,7 @@ export interface FaultTestResult {
 }
 
 export interface Report extends Pick<Findings, 'failures' | 'inconclusive'> {
-  /** The extent of the test, such as `8 rounds, seed 1`. */
+  /** A summary of how much was tested, such as `8 rounds, seed 1`. */
   readonly title: string;
   readonly lines: readonly (readonly [label: string, text: string])[];
   readonly table?: string;
@@ -68,7 +68,7 @@ export interface Report extends Pick<Findings, 'failures' | 'inconclusive'> {
   readonly interrupted?: string | undefined;
   /** Whether too little was tested for a verdict. */
   readonly isIncomplete?: boolean;
-  /** The directory in which the files remain unless the test passes. */
+  /** The directory of the test's files, which are kept unless the test passes. */
   readonly folder: string;
   /** Next steps, shown unless the test passes. */
   readonly advice?: readonly string[];

@@ -31,7 +31,7 @@ describe('synod drive --roles', () => {
 
   it('covers a model with one acceptor', async () => {
     const { status, stdout } = await drive('--model', 'MCPaxosOne', '--roles', '--restart');
-    expect(stdout).toContain('(100 %)');
+    expect(stdout).toContain('(100%)');
     expect(status).toBe(0);
   });
 

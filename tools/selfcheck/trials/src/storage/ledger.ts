@@ -3,12 +3,12 @@ import type { StorageUnderTest, WriteProgress } from './recovery.js';
 
 const folder = 'data';
 
-/** Opens a node's ledger as on startup. */
+/** Opens a node's write-ahead log (WAL) as on startup. */
 function openLedgerOn(disk: MemoryDisk): Promise<DiskLedger> {
   return openLedger(folder, { cluster: 'synod', node: 'a1', disk });
 }
 
-/** A realistic sequence of entries: increasing ballots, each of which is started, promised and voted in. */
+/** Returns one entry of a realistic sequence: a ballot, a promise and a vote record for each successive ballot. */
 export function entryAt(index: number): LedgerEntry {
   const bal = Math.floor(index / 3);
   const instance = bal % 2 === 0 ? 'law' : 'bill';
@@ -31,10 +31,10 @@ function isSame(left: LedgerEntry, right: LedgerEntry): boolean {
   return a.type !== 'vote' || b.type !== 'vote' || a.val === b.val;
 }
 
-/** The node restarts after this many records, which rewrites its ledger. */
+/** The node restarts after this many records, which rewrites its WAL. */
 const recordsBeforeRestart = 100;
 
-/** The ledger of a single-decree node. The workload appends and syncs one record at a time. */
+/** The WAL of a single-decree node. The workload appends and syncs one record at a time. */
 export const ledger: StorageUnderTest<WriteProgress> = {
   name: '',
   folder,

@@ -38,8 +38,8 @@ function stateAt(slot: number): Uint8Array {
 }
 
 /**
- * The storage of a replicated-log member. The workload appends votes, syncs, periodically takes a snapshot followed by
- * a new segment, and restarts.
+ * The storage of a replicated-log member. The workload appends votes, syncs, periodically takes a snapshot and
+ * compacts the log, and restarts.
  */
 export const logStorage: StorageUnderTest<LogWriteProgress> = {
   name: 'log: ',
@@ -83,8 +83,8 @@ async function acknowledge(storage: LogStorage, written: LogWriteProgress): Prom
 }
 
 /**
- * Takes a snapshot of all but the last `tail` slots. The checkpoint rewrites a tail of one vote, and leaves a longer
- * one in place.
+ * Takes a snapshot of all but the last `tail` slots, and compacts the log. If `tail` is 1, compaction copies the remaining
+ * vote to a new segment. A longer tail stays in its existing segments.
  */
 async function takeSnapshot(storage: LogStorage, written: LogWriteProgress, tail: number): Promise<void> {
   const slot = written.appended - tail;
@@ -108,7 +108,7 @@ async function checkRecovered(storage: LogStorage, written: LogWriteProgress): P
   if (base > written.startedSnapshot) return `an unexpected snapshot of ${base} slots was recovered`;
   let last = base;
   for (const record of records) {
-    // This promise replaces the votes of the segments that were dropped.
+    // Compaction writes this promise record in place of the votes in the dropped segments.
     if (isDeepStrictEqual(record, { type: 'promise', bal: 300 })) continue;
     const slot = record.type === 'vote' ? record.slot : 0;
     if (!isDeepStrictEqual(record, voteFor(slot)))

@@ -31,7 +31,7 @@ export interface StorageOptions {
   readonly progress?: Progress;
 }
 
-/** The number of records (for a log, slots) that were appended and that were acknowledged. */
+/** The numbers of appended and acknowledged records. For a replicated log, these count slots. */
 export interface WriteProgress {
   appended: number;
   acknowledged: number;
@@ -120,7 +120,7 @@ class RecoveryChecker<W extends WriteProgress> {
   /**
    * Returns the totals.
    *
-   * @param disk the disk with the complete workload
+   * @param disk the disk after the whole workload has run
    */
   async result(testName: string, records: number, disk: MemoryDisk): Promise<StorageTestResult> {
     const { counts, examples, storage } = this;
@@ -138,9 +138,9 @@ async function readAllFiles(disk: MemoryDisk, folder: string): Promise<ReadonlyM
 }
 
 /**
- * Simulates a machine crash at every point of the workload, and recovers from each. Before a sync, it crashes after
- * each unsynced byte, in some cases with the rest of the write filled with zeros. Before every disk operation, it
- * crashes both with and without the pending renames. Every tenth recovery is followed by a second crash.
+ * Simulates a machine crash before every disk operation of the workload, both with and without the pending renames, and
+ * recovers from each crash. Before a sync, it also tests a torn write of every length, in some cases padded with zeros.
+ * Every tenth recovery is followed by a second crash.
  */
 export async function testCrashes<W extends WriteProgress>(
   storage: StorageUnderTest<W>,
@@ -226,8 +226,8 @@ export async function testCorruption<W extends WriteProgress>(
   for (const [path, bytes] of files)
     for (const [offset, original] of bytes.entries()) {
       const values = everyValue
-        ? bytesOf(256, (value) => value)
-        : [0, 255, ...bytesOf(8, (bit) => original ^ (1 << bit))];
+        ? generateBytes(256, (value) => value)
+        : [0, 255, ...generateBytes(8, (bit) => original ^ (1 << bit))];
       for (const value of new Set(values)) {
         if (value === original) continue;
         const corrupted = memoryDisk({ files: new Map(files).set(path, bytes.with(offset, value)) });
@@ -239,7 +239,7 @@ export async function testCorruption<W extends WriteProgress>(
   return checker.result('one corrupt byte', records, disk);
 }
 
-const bytesOf = (length: number, value: (i: number) => number): readonly number[] =>
+const generateBytes = (length: number, value: (i: number) => number): readonly number[] =>
   Array.from({ length }, (_, i) => value(i));
 
 /** Formats the results as a table with one row per test, followed by examples of failures. */

@@ -17,11 +17,11 @@ import { openClients, runWorkload } from '../workload/clients.js';
 
 export interface LifecycleTestOptions extends FaultTestOptions {
   readonly minutes: number;
-  /** The directory of a built checkout of an earlier version. Members start on it and are upgraded. */
+  /** The directory of a built checkout of an earlier version. Members start on that version and are upgraded. */
   readonly earlier?: string | undefined;
 }
 
-/** The minimum time that clients run before and after each event. */
+/** The minimum time that clients run before and after each lifecycle event, such as an upgrade. */
 const settleMs = 1000;
 
 /**
@@ -40,7 +40,7 @@ export async function runLifecycleTest(options: LifecycleTestOptions): Promise<F
   const clusterOptions = { host, folder, program: 'store', snapshotEvery: 262_144, earlier } as const;
   await withCheckedCluster(clusterOptions, findings, async (members) => {
     const clients = await openClients(members);
-    const events = lifecycleEvents({ host, members, folder, isUpgraded: earlier !== undefined });
+    const events = lifecycleEvents({ host, members, folder, testsUpgrade: earlier !== undefined });
     eventCount = events.length;
     for (const [i, event] of events.entries()) {
       if (signal.aborted || failures.length > 0 || members.failures.length > 0) break;
@@ -131,11 +131,12 @@ interface LifecycleEventOptions {
   readonly members: TestCluster;
   readonly folder: string;
   /** Whether the members start on an earlier version. */
-  readonly isUpgraded: boolean;
+  readonly testsUpgrade: boolean;
 }
 
-/** The size of the file that fills the disk. It exceeds the headroom that the member is given above its reserve. */
+/** The size of the file that simulates a full disk. It must exceed `headroomBytes`. */
 const fillerBytes = 536_870_912;
+/** How much the free disk space may shrink before the member reports a full disk. */
 const headroomBytes = 268_435_456;
 
 /** The time limit for each change of a member's status. */
@@ -143,7 +144,7 @@ const statusTimeoutMs = 60_000;
 
 /** Lists all events. Most are applied to each member in turn. */
 function lifecycleEvents(options: LifecycleEventOptions): readonly LifecycleEvent[] {
-  const { members, isUpgraded } = options;
+  const { members, testsUpgrade } = options;
   const perMember = (name: string, run: (id: string) => Promise<void>): readonly LifecycleEvent[] =>
     members.ids.map((id) => ({ name: `${id} is ${name}`, run: () => run(id) }));
   const restart = async (id: string, isEarlier: boolean = false): Promise<void> => {
@@ -151,8 +152,8 @@ function lifecycleEvents(options: LifecycleEventOptions): readonly LifecycleEven
     await members.start(id, { isEarlier });
   };
   return [
-    ...perMember(isUpgraded ? 'upgraded' : 'restarted', (id) => restart(id)),
-    ...(isUpgraded
+    ...perMember(testsUpgrade ? 'upgraded' : 'restarted', (id) => restart(id)),
+    ...(testsUpgrade
       ? [
           { name: 'a1 is downgraded', run: () => restart('a1', true) },
           { name: 'a1 is upgraded again', run: () => restart('a1') },
@@ -160,7 +161,7 @@ function lifecycleEvents(options: LifecycleEventOptions): readonly LifecycleEven
       : []),
     ...perMember('killed', (id) => injectFault('kill', { members, id, durationMs: 3000 }, createFindings())),
     ...perMember('paused', (id) => injectFault('pause', { members, id, durationMs: 2000 }, createFindings())),
-    ...perMember('replaced', (id) => replace(options, id)),
+    ...perMember('replaced', (id) => wipeAndReplace(options, id)),
     { name: 'a2 runs out of disk space', run: () => fillDisk(options, 'a2') },
     { name: 'a backup is restored to a new cluster', run: () => restoreToNewCluster(options) },
   ];
@@ -186,7 +187,7 @@ async function awaitStatus(
 }
 
 /** Deletes a member's data, restarts it empty, and adds it back as its own replacement. */
-async function replace({ host, members, folder }: LifecycleEventOptions, id: string): Promise<void> {
+async function wipeAndReplace({ host, members, folder }: LifecycleEventOptions, id: string): Promise<void> {
   await members.end(id);
   rmSync(join(folder, id), { recursive: true, force: true });
   const started = members.start(id);
@@ -198,7 +199,10 @@ async function replace({ host, members, folder }: LifecycleEventOptions, id: str
   await started;
 }
 
-/** Restarts a member with a reserve just below the free disk space, then temporarily uses up the rest. */
+/**
+ * Simulates a full disk: sets a member's minimum free space (`reserve`) just below the current free space, then
+ * temporarily allocates a file that exceeds the difference.
+ */
 async function fillDisk({ members, folder }: LifecycleEventOptions, id: string): Promise<void> {
   const { bavail, bsize } = await statfs(folder);
   await members.end(id, 'SIGTERM');

@@ -1,7 +1,7 @@
 import { type TraceHeader } from '@synod/roles';
 
 /**
- * Merges the nodes' traces of one instance. The constant `Value` becomes the set of values in 2a and 2b messages: no
+ * Merges the nodes' traces of one Paxos instance. The constant `Value` becomes the set of values in 2a and 2b messages: no
  * node knows the proposals of the others, and a value that never reached phase 2 is irrelevant.
  *
  * @param texts one trace per node; a torn last line is dropped
@@ -16,7 +16,7 @@ export function mergeTraces(header: TraceHeader, texts: readonly string[]): stri
   );
   if (events.length === 0) return undefined;
   const lines = events.map((line) => ({ line, event: JSON.parse(line) as EventFields }));
-  // Sort by vector clock sum, which respects causality. Trace validation tries the file order first.
+  // Trace validation tries the events in file order first, so sort them causally, by the sum of their vector clocks.
   lines.sort((a, b) => clockSum(a.event) - clockSum(b.event));
   const values = new Set<string>();
   for (const { event } of lines) {

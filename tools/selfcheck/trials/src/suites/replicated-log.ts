@@ -27,7 +27,7 @@ export async function runLogTest(options: LogTestOptions): Promise<FaultTestResu
   const findings = createFindings();
   const { failures } = findings;
   let [outcomes, seconds] = [noOutcomes, 0];
-  // Snapshot often and retain little, so that restarted members must install snapshots.
+  // Snapshot often and retain few log entries, so that restarted members must install snapshots.
   const frequentSnapshots = { snapshotEvery: 131_072, kept: 5 };
   const { length, traces } = await withCheckedCluster(
     { host, folder, program: 'log', count: nodes, ...frequentSnapshots },
@@ -85,7 +85,7 @@ interface LogOutcomes extends Outcomes {
 
 const noOutcomes: LogOutcomes = { executed: new Map(), rejected: new Set(), unknown: 0 };
 
-/** Proposes commands at all members until enough are acknowledged or a member exits unexpectedly. */
+/** Sends commands to all members until enough are acknowledged or a member exits unexpectedly. */
 async function propose(
   members: TestCluster,
   { commands, signal, progress }: LogTestOptions,

@@ -84,14 +84,14 @@ export async function runServicesTest(options: ServicesTestOptions): Promise<Fau
 }
 
 /**
- * Runs the rounds of one cluster.
+ * Starts a cluster and runs up to `maxRoundsPerCluster` rounds on it.
  *
  * @returns the number of rounds completed
  */
 async function runCluster(options: ServicesTestOptions, findings: Findings): Promise<number> {
   const { host, folder, rounds, seed, signal, progress } = options;
   let completed = 0;
-  // Snapshot often and retain little, so that restarted members must install snapshots.
+  // Snapshot often and retain few log entries, so that restarted members must install snapshots.
   const frequentSnapshots = { snapshotEvery: 65_536, kept: 20 };
   await withCheckedCluster(
     { host, folder, program: 'faulty store', ...frequentSnapshots },

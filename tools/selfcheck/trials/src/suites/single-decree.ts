@@ -23,7 +23,7 @@ import { mergeTraces } from './merge-traces.js';
 export interface SingleDecreeTestOptions extends FaultTestOptions {
   readonly nodes: number;
   readonly rounds: number;
-  /** The maximum duration of a round after the last restart, in milliseconds. */
+  /** The round timeout, in milliseconds: all nodes must learn the chosen value within this time of the last restart. */
   readonly bound: number;
 }
 
@@ -41,8 +41,8 @@ interface TestRun extends SingleDecreeTestOptions {
 }
 
 /**
- * Runs `synod cluster --rounds`: decides values while nodes are killed. Checks the clients' history, the ledgers, and
- * every trace against Paxos.tla.
+ * Runs `synod cluster --rounds`: runs one Paxos instance per round while nodes are killed. Checks that the clients' history
+ * is linearizable, that chosen values survive a restart of all nodes, and that every trace conforms to Paxos.tla.
  */
 export async function runSingleDecreeTest(options: SingleDecreeTestOptions): Promise<FaultTestResult> {
   const { host, folder, nodes, rounds, seed, bound: roundTimeoutMs } = options;
@@ -80,7 +80,7 @@ export async function runSingleDecreeTest(options: SingleDecreeTestOptions): Pro
         `${thousands(responseCount)} to clients, ${findings.failures.length === 0 ? 'all consistent' : 'see below'}`,
       ],
       [
-        'max round',
+        'slowest round',
         `${(maxRoundMs / 1000).toFixed(1)} s from the last restart until all nodes learned the value (limit: ${roundTimeoutMs / 1000} s)`,
       ],
       ['time', `${((performance.now() - startedAt) / 1000).toFixed(0)} s`],
@@ -211,7 +211,7 @@ let callerCount = 0;
  * Sends a proposal or a query to the nodes in turn until one responds.
  *
  * @param value the value to propose, or undefined to query the chosen value
- * @param isExpired whether to give up
+ * @param isExpired returns true when it is time to give up
  * @returns whether a node responded
  */
 async function request(
@@ -263,7 +263,7 @@ async function request(
 }
 
 /**
- * Merges the nodes' traces of one instance into a file.
+ * Merges the nodes' traces of one Paxos instance into a file.
  *
  * @returns the file's path, or undefined if no node recorded an event
  */

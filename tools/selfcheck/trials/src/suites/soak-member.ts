@@ -1,5 +1,5 @@
-// One member of a soak test, served as by `synod serve`. Its only argument is its task as JSON. It prints a line of JSON for
-// each report, and exits when standard input ends.
+// Runs one member of a soak test, in the same way as `synod serve`. The only argument is a `SoakTask` as JSON. The process
+// prints each `SoakReport` as a line of JSON, and exits when standard input ends.
 import { createInterface } from 'node:readline';
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { pinoLog } from '@synod/runtime';
@@ -17,7 +17,7 @@ export interface SoakReport {
   readonly applied: number;
   readonly isLeader: boolean;
   readonly ballot: number;
-  /** The slot of its latest snapshot. */
+  /** The slot of the member's latest snapshot. */
   readonly snapshot: number;
   /** Sent in response to a line on standard input: the number of keys that have lost a write. */
   readonly mismatchedKeys?: number;
@@ -62,7 +62,7 @@ async function countMismatchedKeys(member: ServedStore, data: SoakData): Promise
   let mismatches = 0;
   for (let index = 0; index < data.keys; index += 1) {
     const [kv] = (member.readStale({ type: 'range', key: Buffer.from(soakKey(index)) }) as RangeReply).kvs;
-    // A write whose outcome was unknown is repeated, so there may be more versions than passes.
+    // A write whose outcome was unknown is repeated, so a key's version may exceed the number of write passes.
     if (kv === undefined || kv.version < passes || !soakValue(data, index, passes).equals(kv.value))
       mismatches += 1;
     if (data.valueBytes > 65_536 || index % 256 === 0) await yieldToEventLoop();

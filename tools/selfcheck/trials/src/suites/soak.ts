@@ -26,7 +26,7 @@ const ids = ['a1', 'a2', 'a3'];
 const cluster = 'soak';
 const concurrency = 8;
 
-/** The bytes that the quota counts for each key, besides the key and its value. */
+/** The per-key overhead that counts towards the quota, in addition to the key and its value. */
 const keyOverheadBytes = 200;
 
 /** How long a write may be retried, and how long members have to catch up or verify their keys. */
@@ -86,7 +86,7 @@ async function runSoakWorkload(
   const { quotaBytes, signal, progress } = options;
   const { valueBytes } = workload;
   const keyBytes = soakKey(0).length + valueBytes + keyOverheadBytes;
-  // The quota admits a request only if it fits without counting the values that it overwrites.
+  // Leave room for one request: the quota check does not subtract the values that a request overwrites.
   const data = { valueBytes, keys: Math.floor(quotaBytes / keyBytes) - workload.keysPerRequest };
   const members = await createSoakCluster(options, data);
   let client: StoreClient | undefined;
@@ -173,7 +173,7 @@ interface Load extends SoakTestOptions, Workload {
 }
 
 /**
- * Writes all passes, and restarts the leader halfway through.
+ * Writes every key `passes` times, and restarts the leader halfway through.
  *
  * @returns the latency of the slowest request
  */
@@ -203,7 +203,10 @@ async function writeAll(load: Load): Promise<number> {
   return maxLatencyMs;
 }
 
-/** A permutation of the keys, so that overwrites touch the whole store: the step is a prime that exceeds their number. */
+/**
+ * Maps a position to a key index, so that overwrites are spread over the whole store. The mapping is a permutation,
+ * because the multiplier is a prime greater than `count`.
+ */
 function scatter(position: number, offset: number, count: number): number {
   return (position * (2_147_483_647 % count) + offset) % count;
 }
@@ -249,7 +252,7 @@ async function verify(
 ): Promise<readonly string[]> {
   const waitUntil = (condition: () => boolean): Promise<true | undefined> =>
     eventually(async () => condition() || undefined, timeoutMs, 200);
-  // Reports lag: wait for one from each member that was made after the last write.
+  // Reports are periodic, so wait until each member has sent a new one since the last write.
   const staleReports = new Map(latestReports);
   await waitUntil(() => ids.every((id) => latestReports.get(id) !== staleReports.get(id)));
   const applied = Math.max(...ids.map((id) => latestReports.get(id)?.applied ?? 0));

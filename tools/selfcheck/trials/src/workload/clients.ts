@@ -26,7 +26,7 @@ export interface Clients {
   close(): Promise<void>;
 }
 
-/** The request timeout of each client of a service. One is short, to provoke unknown outcomes. */
+/** Each service has one client per request timeout. One timeout is short, to provoke unknown outcomes. */
 const requestTimeoutsMs = [10_000, 10_000, 400] as const;
 
 /**
@@ -198,7 +198,7 @@ export function watchChanges(client: Pick<StoreClient, 'watch' | 'put'>, keyPref
       return changes;
     },
     async end() {
-      // If the write's outcome is unknown, the wait below decides: the event arrives or times out.
+      // Ignore errors: the write may still have succeeded, and the wait below times out if it did not.
       await client.put(sentinel, '').catch(() => {});
       const timedOut = await Promise.race([watchDone, delay(progressTimeoutMs, true, { ref: false })]);
       stop.abort();

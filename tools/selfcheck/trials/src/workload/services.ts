@@ -16,6 +16,7 @@ export interface Worker {
   /**
    * Makes a call, and records its invocation and its response.
    *
+   * @param f the name of the operation, as in a Jepsen history
    * @returns undefined if the call failed or its outcome is unknown
    */
   readonly call: <T>(
@@ -81,7 +82,7 @@ export function write({ client, call, keyPrefix, key }: Worker): Promise<unknown
   return call('put', () => client.put(keyPrefix + key, value), { value });
 }
 
-/** Converts a stored key to its form in a history, with the value as a string. */
+/** Converts a key-value pair to the format recorded in a history, with the value as a string. */
 function toHistoryValue({ value, createRevision, modRevision, version }: StoredKeyValue): object {
   return { value: value.toString(), createRevision, modRevision, version };
 }
@@ -131,7 +132,7 @@ const keyValues: ServiceWorkload = {
 };
 
 /** Uses the version of a key as a counter, because each write increments it. */
-const counts: ServiceWorkload = {
+const counters: ServiceWorkload = {
   model: counter as Model<never>,
   keys: ['c1', 'c2'],
   randomOperation: ({ client, call, keyPrefix, key }) =>
@@ -163,7 +164,7 @@ const variables: ServiceWorkload = {
   },
 };
 
-/** Write-once names: one proposal wins, and all clients learn the winner. */
+/** Write-once registers: one proposal per key wins, and all clients learn the winner. */
 const names: ServiceWorkload = {
   model: writeOnceRegister as Model<never>,
   keys: Array.from({ length: 40 }, (_, i) => `n${i}`) as [string, ...string[]],
@@ -210,7 +211,7 @@ export type ServiceName = 'store' | 'counter' | 'variables' | 'names' | 'locks';
 
 export const services: Readonly<Record<ServiceName, ServiceWorkload>> = {
   store: keyValues,
-  counter: counts,
+  counter: counters,
   variables,
   names,
   locks,

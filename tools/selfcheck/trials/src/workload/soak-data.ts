@@ -4,7 +4,7 @@ export interface SoakData {
   readonly valueBytes: number;
 }
 
-/** Every key is written once, and then overwritten twice. */
+/** The number of write passes: every key is written once, and then overwritten twice. */
 export const passes = 3;
 
 export function soakKey(index: number): string {

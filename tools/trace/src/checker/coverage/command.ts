@@ -26,7 +26,7 @@ export interface CoverageOptions
   readonly minActions?: number;
   readonly minSteps?: number;
   readonly minStates?: number;
-  /** Print the shortest behaviour for every uncovered transition, instead of about ten lines. */
+  /** Print the shortest behaviour for every uncovered transition, instead of truncating the list at about ten lines. */
   readonly all?: boolean;
   /** Output file for the JSON report. */
   readonly out?: string;

@@ -35,7 +35,7 @@ import { coverageText } from './text.js';
  *
  * @param paths trace files and directories; `-` is standard input
  * @returns the exit code: 1 if a trace diverges or a threshold is missed, else 2 if a trace is inconclusive, else 0
- * @throws InputError if there are no traces to count
+ * @throws InputError if there are no traces to measure
  */
 export async function coverageCommand(
   openProject: () => Promise<Project>,
@@ -57,7 +57,7 @@ export async function coverageCommand(
     progress.done();
   }
   for (const warning of report.warnings) console.error(`synod: warning: ${warning}`);
-  for (const line of uncountedLines(report, options)) console.error(`synod: ${line}`);
+  for (const line of excludedTraceLines(report, options)) console.error(`synod: ${line}`);
   if (report.traces.length === 0) {
     const message = 'the reports contain no traces, so there is no coverage to measure';
     throw new InputError('no-traces', message);
@@ -103,8 +103,8 @@ function rejectOptions(message: string): never {
   throw new InputError('options', message);
 }
 
-/** Returns a line for each trace that was not counted, with the reason and the command that shows the details. */
-function uncountedLines(
+/** Returns a line for each trace that was excluded from coverage, with the reason and the command that shows the details. */
+function excludedTraceLines(
   { traces }: Pick<CoverageReport, 'traces'>,
   options: CoverageOptions,
 ): readonly string[] {
@@ -143,7 +143,7 @@ interface CoverageContext {
 }
 
 /**
- * Measures the coverage of the traces, holding one in memory at a time, and merges earlier reports.
+ * Measures the coverage of the traces, holding one trace in memory at a time, and merges earlier reports.
  *
  * @throws InputError if an earlier report is corrupt or belongs to another graph
  */
@@ -198,7 +198,7 @@ function addExecution(suite: CoverageSuite, execution: Execution, search: Search
   }
 }
 
-/** Returns the `synod validate` headline for a divergence, or undefined if the trace conforms. */
+/** Returns the first line that `synod validate` prints for a divergence, or undefined if the trace conforms. */
 function divergenceText(
   { files, trace }: Execution,
   { validation, guards }: ModelValidation,

@@ -1,7 +1,7 @@
 import type { ActionCoverage, CoverageCount, CoverageReport, CoveredTrace } from '@synod/conformance';
 import { thousands } from '@synod/tla';
 
-/** Returns a note for an action whose count of covered steps needs an explanation, or else ''. */
+/** Returns the note for an action's row in the coverage table, or '' if the transition counts need no explanation. */
 export function actionNote(
   { action, steps, taken: isCovered }: ActionCoverage,
   { sets }: CoverageReport,
@@ -15,7 +15,7 @@ function isRedundant({ verdict, fresh: newTransitions }: CoveredTrace): boolean 
   return verdict === 'conforms' && newTransitions === 0;
 }
 
-/** Formats `12 traces: 9 conform, 2 diverge, 1 inconclusive; 3 conforming traces add no coverage`. */
+/** Formats a summary such as `12 traces: 9 conform, 2 diverge, 1 inconclusive; 3 conforming traces add no coverage`. */
 export function tracesText(traces: readonly CoveredTrace[]): string {
   const count = (verdict: CoveredTrace['verdict']): number =>
     traces.filter((trace) => trace.verdict === verdict).length;

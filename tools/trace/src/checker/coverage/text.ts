@@ -4,14 +4,14 @@ import { thousands } from '@synod/tla';
 import { plainTable } from '../../terminal/table.js';
 import { actionNote, percentText, tracesText } from './summary.js';
 
-/** Formats a coverage report: totals, uncovered actions, behaviours that reach missing steps, and a trace summary. */
+/** Formats a coverage report: totals, uncovered actions, paths to uncovered transitions, and a trace summary. */
 export function coverageText(rawReport: CoverageReport, showAll: boolean, colours: Colours): string {
   const report = escapeInvisible(rawReport);
   const parts = [totalsTable(report, colours)];
   const uncovered = uncoveredActionLines(report, colours);
   if (uncovered.length > 0) parts.push(uncovered.join('\n'));
   if (report.byAction.length > 0) parts.push(actionTable(report, colours));
-  if (report.missing.length > 0) parts.push(missingText(report.missing, showAll, colours));
+  if (report.missing.length > 0) parts.push(uncoveredPathsText(report.missing, showAll, colours));
   parts.push(tracesText(report.traces));
   return parts.join('\n\n');
 }
@@ -54,11 +54,11 @@ function actionTable(report: CoverageReport, colours: Colours): string {
   return plainTable(['action', 'transitions', 'covered', '%', 'possibly', ''], rows, colours);
 }
 
-/** The line limit is approximate, and `--all` lifts it. */
+/** Size limits for the list of paths to uncovered transitions. `maxLines` is approximate, and `--all` disables it. */
 const [maxColumns, maxLines] = [100, 10];
 
 /** Formats the shortest behaviours that reach uncovered steps. */
-function missingText(missing: readonly MissingStep[], showAll: boolean, colours: Colours): string {
+function uncoveredPathsText(missing: readonly MissingStep[], showAll: boolean, colours: Colours): string {
   const lines = [colours.bold('shortest path to an uncovered transition of each action')];
   for (const [index, step] of missing.entries()) {
     const stepLines = behaviourLines(step, showAll, colours);
@@ -71,7 +71,7 @@ function missingText(missing: readonly MissingStep[], showAll: boolean, colours:
   return lines.join('\n');
 }
 
-/** Formats a behaviour as labels joined by arrows and wrapped. The last label is the uncovered step. */
+/** Formats a behaviour as action labels joined by arrows, with line wrapping. The last label is the uncovered step. */
 function behaviourLines(
   { behaviour, perhaps: isPossiblyCovered }: MissingStep,
   showAll: boolean,

@@ -41,9 +41,9 @@ synod drive --model MCPaxosTiny --roles --restart`,
 
 /** Options of `synod drive`. */
 export interface DriveCommandOptions extends SpecificationOptions {
-  /** Test Synod's own Paxos roles instead of an external program. */
+  /** Test Synod's own Paxos implementation instead of an external program. */
   readonly roles?: boolean;
-  /** Crash and restart the roles before each step. */
+  /** With `roles`: crash and restart the nodes before each step. */
   readonly restart?: boolean;
   readonly cover?: CoverageCriterion;
   readonly maxLength?: number;
@@ -52,6 +52,7 @@ export interface DriveCommandOptions extends SpecificationOptions {
   readonly seed?: number;
   /** The number of steps in each random behaviour. */
   readonly length?: number;
+  /** Whether to test that disabled actions are rejected. */
   readonly refusals: boolean;
   readonly shrink: boolean;
   /** Response timeout, in seconds. */

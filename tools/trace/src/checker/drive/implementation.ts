@@ -13,7 +13,7 @@ export interface Implementation {
 }
 
 /**
- * Starts the program under test, or Synod's own roles with `--roles`. The second argument is the command line.
+ * Starts the program under test, or Synod's own Paxos implementation with `--roles`. The second argument is the command line.
  *
  * @throws InputError if `--roles` is used with a model of an unsupported module
  */

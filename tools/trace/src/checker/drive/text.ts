@@ -29,7 +29,7 @@ export function driveText(
   const lines = [
     `${spec === '' ? modelName : spec} (${modelName}): ${verdict}`,
     `  behaviours  ${thousands(behaviours)} ${description}`,
-    `  steps       ${thousands(steps)} executed, covering ${thousands(coverage.reached)} of ${thousands(coverage.total)} transitions (${percent} %)`,
+    `  steps       ${thousands(steps)} executed, covering ${thousands(coverage.reached)} of ${thousands(coverage.total)} transitions (${percent}%)`,
     `  rejected    ${thousands(rejections)} disabled actions, as expected`,
     ...(abandoned === 0
       ? []

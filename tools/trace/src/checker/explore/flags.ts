@@ -29,7 +29,7 @@ export interface ExploreFlags {
   readonly color: boolean;
 }
 
-/** The flag for each option that the explorer names in its messages. */
+/** Maps the option names in the model checker's messages to CLI flags. */
 export const flagNames: Readonly<Record<OptionName, string>> = {
   alwaysPossible: '--always-possible',
   depthFirst: '--depth-first',

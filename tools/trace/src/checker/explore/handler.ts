@@ -26,7 +26,7 @@ export async function exploreCommand(
   return exitCodeOf(report);
 }
 
-/** Runs the check with a progress line. During the search, Ctrl-C aborts it, and a second Ctrl-C terminates the process. */
+/** Runs the check with a progress line. The first Ctrl-C aborts the search, and a second Ctrl-C terminates the process. */
 function checkInTerminal(file: string, options: CheckModelOptions): Promise<CheckRun> {
   const controller = new AbortController();
   const abort = (): void => controller.abort();
@@ -53,7 +53,7 @@ function checkInTerminal(file: string, options: CheckModelOptions): Promise<Chec
   );
 }
 
-/** The formatters are imported on demand, so that a passing check loads only the summary. */
+/** Prints the report. Formatters are imported lazily, so a passing check loads only the summary formatter. */
 async function print(report: Report): Promise<void> {
   const { result, flags } = report;
   const trace = mainTrace(result);

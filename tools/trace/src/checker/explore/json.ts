@@ -57,7 +57,7 @@ export function reportJson(report: Report): string {
 }
 
 function outcomeName({ result: { violation }, search, flags }: Report): string {
-  // For compatibility, this includes a search that `TLCSet("exit", TRUE)` cut short. The exit code is then 2.
+  // For compatibility, `unreachable` is also reported for a search that `TLCSet("exit", TRUE)` cut short. The exit code is then 2.
   if (search.outcome.type === 'complete' && flags.until !== undefined) return 'unreachable';
   if (violation === undefined) return search.outcome.type;
   const { kind } = violation;

@@ -8,7 +8,7 @@ import type { ExploreFlags } from './flags.js';
 export interface Report extends CheckRun {
   readonly search: NonNullable<CheckRun['search']>;
   readonly flags: ExploreFlags;
-  /** TLC's counts, for a bundled model with its own cfg file. */
+  /** The state counts recorded from TLC. Set only for a bundled model that is checked with its default cfg file. */
   readonly expected: ModelEntry | undefined;
   /** The peak memory of the process. */
   readonly peakBytes: number;
@@ -32,7 +32,7 @@ export function toReport(run: CheckRun, flags: ExploreFlags, expected: ModelEntr
   return { ...run, search, flags, expected, peakBytes: process.resourceUsage().maxRSS * 1024 };
 }
 
-/** For these incomplete checks the command exits with 0, and its output lists what was not checked. */
+/** If a result is inconclusive for one of these reasons, the command exits with 0 and lists what was not checked. */
 const acceptedReasons: ReadonlySet<InconclusiveReason> = new Set([
   'skipped',
   'simulated',
@@ -41,8 +41,8 @@ const acceptedReasons: ReadonlySet<InconclusiveReason> = new Set([
 ]);
 
 /**
- * Whether a complete search found no `--until` state. Unlike the library's verdict, this includes a model without states, for which
- * the command adds a warning.
+ * Whether an exhaustive search found no state that satisfies `--until`. Unlike the verdict of @synod/explorer, this is also
+ * true for a model with no states, for which the command adds a warning.
  */
 export function isUnreachable({ search, flags }: Report): boolean {
   return flags.until !== undefined && search.outcome.type === 'complete' && (search.left ?? 0) === 0;
@@ -69,12 +69,15 @@ export function countMismatch({
   if (expected === undefined || symmetry !== undefined || search.outcome.type !== 'complete')
     return undefined;
   const { distinct, generated, depth } = expected;
-  const hasDepth = flags.depthFirst === true || stats.depth === depth;
-  if (stats.states === distinct && search.generated === generated && hasDepth) return undefined;
+  const depthMatches = flags.depthFirst === true || stats.depth === depth;
+  if (stats.states === distinct && search.generated === generated && depthMatches) return undefined;
   return `expected ${distinct} distinct states, ${generated} generated and depth ${depth} (specs/models.json), got ${stats.states}, ${search.generated} and ${stats.depth}`;
 }
 
-/** The trace that is printed before the summary. A dead end is printed after it, with the result of `--always-possible`. */
+/**
+ * The trace that is printed before the summary. An `--always-possible` counterexample is excluded, because it is
+ * printed after the summary.
+ */
 export function mainTrace(result: CheckResult): Trace | undefined {
   if (result.verdict === 'holds') return result.witness;
   if (result.verdict === 'inconclusive') return result.errorTrace;
@@ -87,7 +90,7 @@ export function undecidedChecks({ unchecked }: CheckResult): readonly Incomplete
   return unchecked.filter(({ kind, status }) => status === 'undecided' && kind !== 'always-possible');
 }
 
-/** The checks that were evaluated, on all states or on some. */
+/** The checks that were evaluated, even if only on some of the states. */
 export function evaluatedChecks({ enabled, result }: Report): readonly Check[] {
   const undecided = undecidedChecks(result);
   return enabled.filter(

@@ -24,7 +24,7 @@ export async function resolveModel(
   return { file: join(folderOf(project, entry), `${model}.tla`), bundled: { project, entry } };
 }
 
-/** Throws the error that other commands report for an unknown model, with a hint about files. */
+/** Throws the error that other commands report for an unknown model, with a hint on how to check a .tla file. */
 async function rejectUnknownModel(project: Project, name: string): Promise<never> {
   const { chooseModels } = await import('../open/specification.js');
   try {

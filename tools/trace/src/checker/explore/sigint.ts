@@ -25,7 +25,7 @@ function startWatcher(): Watcher {
   return watcher;
 }
 
-/** Starts the worker for {@link onceSigint} early, because that takes as long as compiling a small model. */
+/** Starts the worker for {@link onceSigint} early, because starting a worker takes as long as compiling a small model. */
 export function prestartSigintWatcher(): void {
   if (!isMainThread) prestarted ??= startWatcher();
 }
@@ -33,9 +33,10 @@ export function prestartSigintWatcher(): void {
 /**
  * Calls `handler` on the first SIGINT. A second SIGINT terminates the process.
  *
- * During an evaluation, V8 takes over SIGINT in order to interrupt it, and Node suspends its own listeners. If the command runs
- * in a worker thread, the main thread would have to remove and reinstall its listener each time, and a signal in between would kill the process. A
- * dedicated worker therefore listens all the time, through the same V8 mechanism. The most recent listener receives the signal.
+ * TLA+ evaluations run with `breakOnSigint`, so V8 handles SIGINT during each one, and Node suspends its own listeners. If
+ * the command runs in a worker thread, the main thread would have to remove and reinstall its listener around each
+ * evaluation, and a signal in between would kill the process. A dedicated worker therefore listens all the time, also
+ * through `breakOnSigint`. The most recently installed listener receives the signal.
  *
  * @returns a function that removes the handler
  */

@@ -12,7 +12,7 @@ import {
 } from './report.js';
 
 /** Below this many states, fixed overhead dominates the memory per state. */
-const minStatesForSize = 10_000;
+const minStatesForBytesPerState = 10_000;
 
 /** The outcome and the statistics of a check, one per line. */
 export function summaryText(report: Report): string {
@@ -21,7 +21,8 @@ export function summaryText(report: Report): string {
   const seconds = durationMs / 1000;
   const generatedText =
     generated === undefined ? 'generated count unknown' : `${thousands(generated)} generated`;
-  const size = states < minStatesForSize ? '' : `${Math.round(stateBytes / states)} bytes per state, `;
+  const size =
+    states < minStatesForBytesPerState ? '' : `${Math.round(stateBytes / states)} bytes per state, `;
   const rate = seconds === 0 ? 0 : Math.round(states / seconds);
   const skipped =
     flags.until === undefined ? result.unchecked.filter(({ status }) => status === 'skipped') : [];
@@ -89,7 +90,7 @@ function outcomeText(report: Report): string {
   return noViolationText(report);
 }
 
-/** For a search that ran to its end. */
+/** Describes the outcome of a search that ended without a violation and without hitting a limit. */
 function noViolationText(report: Report): string {
   const { result, search } = report;
   const { alwaysPossible } = result;

@@ -13,14 +13,14 @@ import { mainTrace, type Report } from './report.js';
 
 /** Puts the counterexample before the summary, and the results of `--unfair` and `--always-possible` after it. */
 export function withTraces(report: Report, summary: string): string {
-  const paint = colours(report.flags.color);
+  const style = colours(report.flags.color);
   const { unfairLoops, alwaysPossible } = report.result;
   const trace = mainTrace(report.result);
   const sections = [
-    ...(trace === undefined ? [] : [[paint.bold(headline(report)), ...traceLines(trace, paint)]]),
+    ...(trace === undefined ? [] : [[style.bold(headline(report)), ...traceLines(trace, style)]]),
     [summary],
-    ...unfairLoops.map((loop) => unfairLoopLines(loop, paint)),
-    ...(alwaysPossible === undefined ? [] : [alwaysPossibleLines(alwaysPossible, paint)]),
+    ...unfairLoops.map((loop) => unfairLoopLines(loop, style)),
+    ...(alwaysPossible === undefined ? [] : [alwaysPossibleLines(alwaysPossible, style)]),
   ];
   return sections.map((lines) => lines.join('\n')).join('\n\n');
 }
@@ -60,15 +60,15 @@ function headline({ result, search: { outcome }, flags }: Report): string {
   }
 }
 
-function traceLines({ steps, unmatched, loop, falseConditions }: Trace, paint: Colours): readonly string[] {
+function traceLines({ steps, unmatched, loop, falseConditions }: Trace, style: Colours): readonly string[] {
   return [
     ...steps.flatMap((step, index) => [
       `  ${index + 1}. ${index === 0 ? 'initial state' : (step.action ?? 'unnamed action')}`,
       ...stateLines(step, steps[index - 1]),
     ]),
     ...(unmatched === undefined ? [] : unmatchedLines(unmatched)),
-    ...(loop === undefined ? [] : loopLines(loop, paint)),
-    ...falseConditions.map((condition) => `  ${paint.bold('false:')} ${conjunctText(condition)}`),
+    ...(loop === undefined ? [] : loopLines(loop, style)),
+    ...falseConditions.map((condition) => `  ${style.bold('false:')} ${conjunctText(condition)}`),
   ];
 }
 
@@ -88,28 +88,28 @@ function unmatchedLines({ log, line, lines, event }: UnmatchedLine): readonly st
   ];
 }
 
-function loopLines({ start, stuttering, action, reasons }: Loop, paint: Colours): readonly string[] {
+function loopLines({ start, stuttering, action, reasons }: Loop, style: Colours): readonly string[] {
   return [
     stuttering
       ? '  stuttering forever'
       : `  back to state ${start + 1}${action === undefined ? '' : ` via ${action}`}`,
-    ...reasons.map((reason) => `  ${paint.bold('because')} ${reason}`),
+    ...reasons.map((reason) => `  ${style.bold('because')} ${reason}`),
   ];
 }
 
 function unfairLoopLines(
   { name, trace, excludedBy, alsoNeeded }: UnfairLoop,
-  paint: Colours,
+  style: Colours,
 ): readonly string[] {
   return [
-    paint.bold(`${name} holds only under fairness: this infinite behaviour would otherwise violate it`),
-    ...traceLines(trace, paint),
-    ...excludedBy.map((condition) => `  ${paint.bold('excluded by:')} ${condition}`),
-    ...alsoNeeded.map((condition) => `  ${paint.bold('also required:')} ${condition}`),
+    style.bold(`${name} holds only under fairness: this infinite behaviour would otherwise violate it`),
+    ...traceLines(trace, style),
+    ...excludedBy.map((condition) => `  ${style.bold('excluded by:')} ${condition}`),
+    ...alsoNeeded.map((condition) => `  ${style.bold('also required:')} ${condition}`),
   ];
 }
 
-function alwaysPossibleLines(result: AlwaysPossibleResult, paint: Colours): readonly string[] {
+function alwaysPossibleLines(result: AlwaysPossibleResult, style: Colours): readonly string[] {
   const { name, without, verdict, reason, deadEnds, counterexample } = result;
   const excluding = without.length === 0 ? '' : ` without ${without.join(' or ')}`;
   if (verdict === 'holds') return [`always possible: ${name} is reachable from every state${excluding}`];
@@ -119,10 +119,10 @@ function alwaysPossibleLines(result: AlwaysPossibleResult, paint: Colours): read
       ? ''
       : ` It is also unreachable from ${thousands(deadEnds - 1)} other ${deadEnds === 2 ? 'state' : 'states'}.`;
   return [
-    paint.bold(
+    style.bold(
       `${name} can become unreachable: no path${excluding} leads to it from the last state of this behaviour`,
     ),
-    ...traceLines(counterexample, paint),
-    `  ${paint.bold('unreachable:')} ${name}.${othersNote}`,
+    ...traceLines(counterexample, style),
+    `  ${style.bold('unreachable:')} ${name}.${othersNote}`,
   ];
 }

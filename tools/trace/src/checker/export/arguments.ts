@@ -14,11 +14,11 @@ import { isTuple, key, SynodError, TlaSet } from '@synod/tla';
 /** Above this many argument tuples, an action's steps are labelled without arguments. */
 const maxArgumentTuples = 10_000;
 
-/** A placeholder for the action call within an occurrence. */
+/** Stands for the action call in the formula generated for one occurrence of an action in Next. */
 const actionPlaceholder = 'HereIsTheAction';
 
 /**
- * Enumerates the argument tuples of one occurrence of an action, if the enclosing `\E` bounds are constant sets.
+ * Enumerates the argument tuples of one occurrence of an action in Next, if the enclosing `\E` bounds are constant sets.
  *
  * @returns tuples of TLA+ expressions; undefined if the bounds depend on the state or cannot be evaluated
  */

@@ -82,7 +82,7 @@ const branchingTypes: ReadonlySet<Expression['type']> = new Set([
   'case',
 ]);
 
-/** Returns the actions that have no subactions, such as the labels of a PlusCal process. */
+/** Returns the actions that have no subactions. In a PlusCal translation, these are the actions for the labels. */
 function leafActions(modules: Modules, { actions }: StepFormulas): readonly string[] {
   const definitions = definitionsOf(modules);
   const names = new Set(Array.from(actions.keys(), unqualifiedName));

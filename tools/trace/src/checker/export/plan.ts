@@ -15,7 +15,7 @@ import { type ExportPlan, exportModel } from '@synod/tlc';
 import { terminalProgress } from '../../terminal/display.js';
 
 /**
- * Plans the TLC export of a bundled model. If the model has no TypeScript transcription, the plan is derived from the
+ * Plans the TLC export of a bundled model. If its specification has no TypeScript port, the plan is derived from the
  * TLA+ source and includes transitions but no operators.
  */
 export async function planExport(project: Project, entry: ModelEntry): Promise<ExportPlan> {
@@ -27,7 +27,7 @@ export async function planExport(project: Project, entry: ModelEntry): Promise<E
   return { ...plan, module: entry.module, expected: expectedCounts(entry) };
 }
 
-/** Plans the export of a transcribed model: every action with every argument tuple, and every operator. */
+/** Plans the export of a model with a TypeScript port: every action with every argument tuple, and every operator. */
 function planTranscribedExport(project: Project, { entry, system, hasTransitions }: Model): ExportPlan {
   return {
     model: entry.name,

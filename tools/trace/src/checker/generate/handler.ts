@@ -58,7 +58,7 @@ export async function generateCommand(
   }
 }
 
-/** A TLC dump does not name its module but a trace must, so the name falls back to the file name. */
+/** A trace header needs a module name. A TLC state graph dump has none, so the dump's file name is used instead. */
 function withModuleName(model: Model): Model {
   if (model.spec !== '') return model;
   return { ...model, spec: basename(model.name).replace(/\..*$/, '') || 'Unknown' };

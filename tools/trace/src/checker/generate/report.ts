@@ -43,7 +43,7 @@ function statisticsText(statistics: GenerationStatistics, colours: Colours): str
   const minBehaviours = bound.behaviours === undefined ? '' : ` in ${counted(bound.behaviours, 'behaviour')}`;
   const comparison = bound.exact
     ? 'the event count is optimal'
-    : `the result has ${ratio.toFixed(3)} times as many`;
+    : `the test cases have ${ratio.toFixed(3)} times as many events`;
   const rows = [
     ['covered', `${thousands(covered)} of ${thousands(total)} ${coverNoun(cover)}`],
     ['behaviours', `${thousands(behaviours)}, longest ${counted(maxSteps, 'step')}`],
@@ -123,9 +123,11 @@ export interface GenerationStatistics {
   readonly total: number;
   readonly covered: number;
   readonly behaviours: number;
+  /** The total number of steps in all behaviours. */
   readonly events: number;
   /** The number of steps in the longest behaviour. */
   readonly longest: number;
+  /** A lower bound on the size of any suite with the same coverage. */
   readonly bound: GeneratedSuite['bound'];
   /** The number of events divided by the lower bound. */
   readonly ratio: number;
