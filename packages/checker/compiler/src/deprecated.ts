@@ -38,8 +38,8 @@ export type { EngineTable, TableColumn } from './engine.js';
 
 export function printIr(formula: Formula, variables: readonly string[] = []): string {
   const parts = subformulas(formula).map((part) => printIr(part, variables));
-  const word = nodeName(formula, variables);
-  return parts.length === 0 ? word : `${word}(${parts.join(', ')})`;
+  const name = nodeName(formula, variables);
+  return parts.length === 0 ? name : `${name}(${parts.join(', ')})`;
 }
 
 function nodeName(formula: Formula, variables: readonly string[]): string {

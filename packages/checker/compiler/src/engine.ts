@@ -23,11 +23,11 @@ export interface Engine {
   readonly width: number;
   /** The buffer in which `init` and `next` put a state before each call of `emit`. */
   readonly successor: Int32Array;
-  /** During a call of `emit`: how many times in a row that state is generated. The default is 1. */
+  /** During a call of `emit`: how many consecutive times the emitted state is generated. The default is 1. */
   readonly multiplicity?: number;
   /**
-   * The reasons why TLC's count of generated states may differ from that of `init` and `next`. The distinct states are
-   * the same.
+   * The reasons why TLC's count of generated states may differ from the number that `init` and `next` emit. The set of
+   * distinct states is the same.
    */
   readonly uncounted?: readonly string[];
   /** If this engine does not generate states in TLC's order, returns one that does. */
@@ -37,7 +37,7 @@ export interface Engine {
    * Use it through `withSearchEngine`, because the search may have to restart.
    */
   readonly forSearch?: () => Engine;
-  /** Returns the shared state encoding. Pass it to another thread as `ModelPrograms.joined`. */
+  /** Returns the shared state encoding. Pass it to a worker thread as `ModelPrograms.joined`. */
   readonly share?: () => object;
   /** Imports the values that other threads have added to the shared encoding. Call it before using states from those threads. */
   readonly catchUp?: () => void;
@@ -47,7 +47,7 @@ export interface Engine {
   /** Decodes a label number that was passed to `emit`. */
   label(number: number): Label;
   readonly invariants: readonly StatePredicate[];
-  /** As in TLC, a state that violates one is checked, but neither counted nor expanded. */
+  /** As in TLC, a state that violates a constraint is checked, but neither counted nor expanded. */
   readonly constraints: readonly StatePredicate[];
   readonly actionConstraints: readonly StepPredicate[];
   readonly properties: readonly EngineProperty[];
@@ -55,16 +55,22 @@ export interface Engine {
   readonly behaviour?: () => Behaviour;
   /** The value of the cfg file's VIEW, which identifies a state. */
   readonly view: ((states: Int32Array, at: number) => TlaValue) | undefined;
-  /** With `view`: a number that identifies its value, in all threads that share the state encoding. */
+  /** The interned id of the VIEW's value. It is the same in all threads that share the state encoding. */
   readonly viewWord?: ((states: Int32Array, at: number) => number) | undefined;
   /** Writes the canonical representative of a state under SYMMETRY to `target`, starting at `targetAt`. */
   readonly representative:
     | ((states: Int32Array, at: number, target: Int32Array, targetAt: number) => void)
     | undefined;
   readonly checkDeadlock: boolean;
-  /** The properties that read `TLCGet("queue")`, also through definitions. They can be checked only during the search. */
+  /**
+   * The properties that read `TLCGet("queue")`, directly or through definitions. They can be checked only during the
+   * search.
+   */
   readonly queueProperties?: readonly string[];
-  /** Whether anything that the search evaluates prints, or depends on when it is evaluated (`TLCGet`). */
+  /**
+   * Whether the search evaluates an expression that has side effects: it prints, or it reads search state with
+   * `TLCGet`.
+   */
   readonly hasEffects?: boolean;
   /** Whether the model has an initial predicate and a next-state relation. The default is true. */
   readonly hasBehaviour?: boolean;
@@ -75,8 +81,8 @@ export interface Engine {
   /** Encodes a state into `successor`. Returns false if one of the values cannot occur in a state of the model. */
   encode(values: readonly TlaValue[]): boolean;
   /**
-   * Looks up an operator by name, such as `SafeAt` or `V!chosen`. Undefined unless it exists and has constant or state
-   * level.
+   * Looks up an operator by name, such as `SafeAt` or `V!chosen`. Returns undefined unless it exists and is
+   * constant-level or state-level.
    */
   operator(name: string): EngineOperator | undefined;
 }
@@ -88,7 +94,8 @@ export interface OperatorRequest {
 }
 
 /**
- * Receives each state in {@link Engine.successor}. `label` is the number of the step's label, or -1 if labels are off.
+ * Called for each generated state, which is in {@link Engine.successor}. `label` is the number of the step's label, or
+ * -1 if labels are disabled.
  */
 export type Emit = (label: number) => void;
 
@@ -113,14 +120,14 @@ export interface EngineProperty {
 export interface EngineOperator {
   readonly formals: readonly string[];
   readonly value: (states: Int32Array, at: number, parameters: readonly TlaValue[]) => TlaValue;
-  /** Prepares the operator for evaluating many argument lists together. Only memoizing engines have it. */
+  /** Prepares the operator for evaluating many argument lists together. Only memoizing engines provide it. */
   readonly bind?: (parameters: readonly (readonly TlaValue[])[]) => BoundOperator;
 }
 
-/** An operator bound to a list of argument lists. Its results are numbered, and equal values have the same number. */
+/** An operator bound to several argument lists. Its results are interned, so equal values have the same id. */
 export interface BoundOperator {
   /**
-   * Evaluates the operator in a state, and writes the number of the result for each argument list to `target`, starting at
+   * Evaluates the operator in a state, and writes the id of the result for each argument list to `target`, starting at
    * `targetAt`.
    */
   readonly evaluate: (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void;
@@ -177,7 +184,7 @@ export interface Behaviour {
   readonly atoms: Atoms;
   /** The temporal conjuncts of the specification other than `[][Next]_vars`. */
   readonly fairness: readonly Temporal[];
-  /** The part of each PROPERTY that cannot be checked on single states and steps, if it has one. */
+  /** The liveness part of each PROPERTY that has one: the part that cannot be checked on single states and steps. */
   readonly liveness: readonly { readonly name: string; readonly formula: Temporal }[];
 }
 

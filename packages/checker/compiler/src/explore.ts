@@ -1,6 +1,6 @@
 /**
- * Low-level API. The part of `synod/compiler` that the state search needs, which loads faster. To model-check a file,
- * use `synod/explorer`.
+ * Low-level API. The subset of `synod/compiler` that state exploration needs. It loads faster than the full API.
+ * To model-check a file, use `synod/explorer`.
  *
  * @packageDocumentation
  */
@@ -15,8 +15,19 @@ export type { ModelPrograms } from './load-program.js';
 export { rejectUnavailableStatistics } from './lower/tlc-get.js';
 export type { Module } from './parse/syntax.js';
 export { loadModules, type Modules, type ModuleText, type ReadModule } from './resolve/load-modules.js';
-export type { CheckOptions, CheckViolation as Complaint, GoalReached as Reached } from './search/checks.js';
-export { type TimeLimit, type TimeLimitedRunner as InTime, withTimeLimit } from './search/deadline.js';
+export type {
+  CheckOptions,
+  /** A violation of an invariant or a property. */
+  CheckViolation as Complaint,
+  /** The search reached the goal named by `until`. */
+  GoalReached as Reached,
+} from './search/checks.js';
+export {
+  type TimeLimit,
+  /** Runs a function under a time limit. */
+  type TimeLimitedRunner as InTime,
+  withTimeLimit,
+} from './search/deadline.js';
 export { exploreEngine } from './search/explore.js';
 export { type Simulation, type SimulationOptions, simulateEngine } from './search/simulate.js';
 export type { ExploredGraph } from './search/state-graph.js';

@@ -32,7 +32,7 @@ export {
   printDefinition,
   /** @deprecated Use the source text, `formula.span.text`. */
   printIr,
-  /** @deprecated Use the `code` of a `Program`, in which a plan is nested loops. */
+  /** @deprecated Use the `code` of a `Program`, where each plan is compiled to nested loops. */
   printPlan,
   /** @deprecated Use `QueryDiagnostics`. */
   type StepNotes,
@@ -47,6 +47,7 @@ export {
   type Emit,
   type EngineOperator,
   type EngineProperty,
+  /** An operator with the argument lists for which it will be evaluated. */
   type OperatorRequest as AskedOperator,
   type StatePredicate,
   type StepPredicate,

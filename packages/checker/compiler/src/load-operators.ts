@@ -12,9 +12,12 @@ import type { ConcreteValue, Value } from './values/types.js';
 /** A generated operator: its value in a state, and its read set. */
 export interface OperatorCode extends Pick<LoweredOperator, 'name' | 'formals'> {
   readonly value: (states: Int32Array, at: number, values: readonly Value[]) => Value;
-  /** Absent if memoization is off, or if it has `conjuncts`. */
+  /** Absent if memoization is disabled, or if the operator has `conjuncts`. */
   readonly reads?: (values: readonly ConcreteValue[]) => ReadSet;
-  /** The operators that it is a conjunction of. Each has a smaller read set, and so more hits. */
+  /**
+   * If the operator is a conjunction of other operators, their names. Each has a smaller read set, and so a higher
+   * cache hit rate.
+   */
   readonly conjuncts?: readonly string[];
 }
 
@@ -22,23 +25,23 @@ function internAll(parameters: readonly TlaValue[]): readonly ConcreteValue[] {
   return parameters.map((parameter) => fromTla(parameter));
 }
 
-/** Returns the lookup of operators by name. */
+/** Returns a function that looks up an operator by name. */
 export function createOperators(
   codes: readonly OperatorCode[],
   getMemoizer: () => Memoizer,
   withTable: WithTable,
 ): Engine['operator'] {
   const byName = new Map(codes.map((code) => [code.name, code]));
-  /** An operator without parameters has one memo table, which the conjunctions that contain it share. */
+  /** An operator without parameters has one memo table, shared by all conjunctions that contain the operator. */
   const shared = new Map<OperatorCode, BoundOperator['evaluate']>();
-  const sharedWords = (code: OperatorCode): BoundOperator['evaluate'] =>
+  const sharedEvaluator = (code: OperatorCode): BoundOperator['evaluate'] =>
     getOrCompute(shared, code, () => memoized(code, [[]]));
   const memoized = (
     { value, reads, conjuncts = [] }: OperatorCode,
     tuples: readonly (readonly ConcreteValue[])[],
   ): BoundOperator['evaluate'] => {
     if (reads === undefined) {
-      const parts = conjuncts.map((name) => sharedWords(byName.get(name) as OperatorCode));
+      const parts = conjuncts.map((name) => sharedEvaluator(byName.get(name) as OperatorCode));
       return conjunctionOf(parts, tuples.length);
     }
     const requests = tuples.map((tuple) => ({
@@ -61,7 +64,7 @@ export function createOperators(
       bind: (parameters) => {
         const isShared = formals.length === 0 && parameters.length === 1;
         const evaluateWords = withTable(() =>
-          isShared ? sharedWords(code) : memoized(code, parameters.map(internAll)),
+          isShared ? sharedEvaluator(code) : memoized(code, parameters.map(internAll)),
         );
         return {
           evaluate: (states, at, target, targetAt) =>

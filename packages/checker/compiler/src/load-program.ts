@@ -137,7 +137,7 @@ function createEngine(
         for (const leaf of parts.leaves) leaf.run(states, at, emit);
       }),
     label: (number) => {
-      // A label is encoded as the word of a tuple: the action's index, then its parameters.
+      // A label is encoded as the interned id of a tuple: the action's index, then its parameters.
       const tuple = number < 0 ? [] : (withTable(() => toTla(valueOf(number))) as readonly TlaValue[]);
       const [index, ...parameters] = tuple;
       const action = data.engine.actions[index as number]?.name;
@@ -167,7 +167,10 @@ function reductions(
   };
 }
 
-/** Splitting Next evaluates its constant guards and bounds. An error in one is thrown after the successors of the disjuncts before it. */
+/**
+ * Splits Next into its disjuncts, which evaluates constant guards and bounds. An evaluation error is deferred until the
+ * preceding disjuncts have emitted their successors.
+ */
 function splitNext(code: GeneratedEngine): readonly Leaf[] {
   const leaves: Leaf[] = [];
   try {
@@ -192,7 +195,7 @@ function createBehaviour(
 }
 
 /**
- * Encodes a state. Returns false for a value that TLC does not have, such as an integer beyond 32 bits or a set of
+ * Encodes a state. Returns false for a value that TLC cannot represent, such as an integer beyond 32 bits or a set of
  * mixed kinds.
  */
 function encode(values: readonly TlaValue[], write: StateLayout['write']): boolean {

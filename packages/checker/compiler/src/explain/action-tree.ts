@@ -66,7 +66,7 @@ export function compileActionTree(source: ConstrainedAction, context: QueryConte
 }
 
 interface NodeScope {
-  /** The names that are shown with a false condition. */
+  /** The bindings to report with a false condition. */
   readonly bindings: readonly Binding[];
   /** The LET definitions and operator arguments in scope. */
   readonly definitions: readonly Definition[];
@@ -106,7 +106,10 @@ class TreeWriter {
     return position === 'level' ? analysis.hasEffects(formula) : analysis.reads(formula).now.has(position);
   }
 
-  /** The body of a definition. Arguments are passed by name, so they can be actions, or variables that the body assigns. */
+  /**
+   * The code of the node for an inlined call. Arguments are passed by name, so they can be actions, or variables that
+   * the body assigns.
+   */
   inline(w: CodeWriter, { definition, arguments: operands }: Formula<'call'>, scope: NodeScope): string {
     const { parameters, body } = definition;
     const values = new Map<Local, Formula>();
@@ -230,17 +233,17 @@ class TreeWriter {
   }
 
   #domain(w: CodeWriter, bounds: readonly FormulaBound[], span: Span, scope: NodeScope): string {
-    const closedBounds = bounds.map((bound) => ({ ...bound, set: withDefinitionsInScope(bound.set, scope) }));
+    const scopedBounds = bounds.map((bound) => ({ ...bound, set: withDefinitionsInScope(bound.set, scope) }));
     const sets = bounds.map(({ set }) => set);
     return objectCode({
       ...variableReads(w, sets),
       span: w.span(span),
-      sets: w.function([], (inner) => arrayCode(boundSetsCode(inner, closedBounds, asValue))),
+      sets: w.function([], (inner) => arrayCode(boundSetsCode(inner, scopedBounds, asValue))),
       nonEmpty: this.#test(w, { op: 'exists', bounds, body: constant(true, span), span }, scope),
     });
   }
 
-  /** Undefined unless the target is a primed variable. */
+  /** The code of an assignment node. Undefined unless the target is a primed variable. */
   #assign(w: CodeWriter, test: Formula, target: Formula, set: Formula, scope: NodeScope): string | undefined {
     const variable = variableIn(target, true);
     if (typeof variable !== 'number') return undefined;
@@ -253,7 +256,7 @@ class TreeWriter {
     }));
   }
 
-  /** One node for each component, because some may already be assigned and others not. */
+  /** Generates one node for each component of the UNCHANGED, because only some components may be assigned already. */
   #unchanged(w: CodeWriter, { of: operand, span }: Formula<'unchanged'>, scope: NodeScope): string {
     const component = (inner: CodeWriter, of: Formula): string => {
       const text = `UNCHANGED ${/^\w+$/.test(of.span.text) ? of.span.text : `(${of.span.text})`}`;

@@ -73,13 +73,13 @@ export interface FinishedRun extends Pick<EngineExploration, 'distinct' | 'depth
 export interface TraceSpecification extends Pick<Config, 'constraints' | 'actionConstraints'> {
   /** The name after NEXT or SPECIFICATION. */
   readonly next: string;
-  /** The variable that points to the current event; undefined if `TLCGet("level")` does. */
+  /** The variable that holds the index of the current event. Undefined if `TLCGet("level")` is the index. */
   readonly position: string | undefined;
 }
 
 /** Why no step consumes the next event of a trace. */
 export interface UnmatchedExplanation {
-  /** The index of the state that comes closest to consuming it. */
+  /** The index of the state that comes closest to consuming the event. */
   readonly index: number;
   /** The conditions that are false in that state. */
   readonly conjuncts: readonly Conjunct[];
@@ -120,8 +120,8 @@ export interface Evaluator {
    * Why an action cannot take a recorded step. Unlike `explainGuards`, it evaluates assignments, and chooses the
    * witnesses that best fit the recorded state.
    *
-   * @param mismatches counts the differences between the recorded state and a next state, whose values are in the order
-   * of `variables` and undefined where unassigned
+   * @param mismatches counts the differences between the recorded state and a next state. The next state is an array in
+   * the order of `variables`, with undefined for unassigned variables.
    */
   explainEvent(
     action: string,
@@ -154,8 +154,8 @@ export interface Evaluator {
  * @param root the module whose variables make up a state
  * @param constants a value for each constant of the root and of the modules that it extends, unless the constant is
  * overridden. A value for a definition replaces that definition.
- * @param overrides the substitutions of a cfg file, and its strings, which make CHOOSE agree with TLC. A `Config` can
- * be passed.
+ * @param overrides the substitutions of a cfg file, and its strings in source order, so that CHOOSE picks the same
+ * element as TLC. A `Config` can be passed.
  * @param finished the finished search, for evaluating a POSTCONDITION. Without it, `TLCGet` is rejected and nothing is
  * printed.
  * @throws InputError for unknown or duplicate names, wrong numbers of arguments, and constants without a value
@@ -185,7 +185,10 @@ export function evaluator(
   const withTable = tableRunner(new InternTable(texts));
   const withRun = finishedRunContext(finished);
 
-  /** Makes a function of a compiled query accept an operator name, and `@synod/tla` states and parameters. */
+  /**
+   * Adapts a function on compiled queries, so that it accepts an operator name, and states and parameters as
+   * `TlaValue`s.
+   */
   const lift =
     <Output>(evaluateQuery: (query: CompiledQuery, ...inputs: QueryInputs) => Output) =>
     (
@@ -273,7 +276,7 @@ function eventExplainers(
     explainEvent: (name, actuals, before, mismatches) => {
       const explanation = withTable(() => {
         const action = asDefinition(definitionNamed(name, scope, context), context);
-        // A wrong number of parameters is an error, which `guards` reports.
+        // The fallback, `guards`, throws the error for a wrong number of parameters.
         if (action.parameters.length !== actuals.length) return undefined;
         const tree = getOrCompute(trees, name, () => compileActionTree({ action }, context) ?? null);
         const start = { state: read(before), parameters: actuals.map((item) => fromTla(item)), mismatches };
@@ -351,7 +354,9 @@ function withLocation<Result>(span: Span, evaluate: () => Result): Result {
   }
 }
 
-/** Returns a function that evaluates with the `TLCGet` values and the output of a finished search, if there is one. */
+/**
+ * Returns a function that runs `work` with the `TLCGet` values and the `print` callback of the finished search, if any.
+ */
 function finishedRunContext(run?: FinishedRun): <Result>(work: () => Result) => Result {
   const { generated, distinct = 0, depth = 0, seconds = 0 } = run ?? {};
   const generatedField = generated === undefined ? {} : { generated };

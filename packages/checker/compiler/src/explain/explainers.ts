@@ -42,7 +42,7 @@ export interface ValueExplanation {
 
 /** Whether the guards of an action hold in a state and, if not, the false guards for the closest witnesses. */
 export interface GuardExplanation extends ValueExplanation {
-  /** The number of conjuncts that hold. Of several explanations, the one with the highest number is the closest. */
+  /** The number of conjuncts that hold. Of several explanations, the one with the highest number is closest to TRUE. */
   readonly satisfied: number;
 }
 
@@ -62,7 +62,7 @@ export interface Verdict extends GuardExplanation {
 
 interface ExplainContext {
   readonly bindings: Conjunct['bindings'];
-  /** Whether there is no next state, so that conditions on it count as true. */
+  /** Whether only guards are checked: there is no next state, and conditions that read it count as true. */
   readonly guardsOnly: boolean;
 }
 
@@ -177,8 +177,8 @@ function formatValue(value: Value): string {
 }
 
 /**
- * Reports all false conjuncts, not only the first. After a false conjunct, one that cannot be evaluated is skipped,
- * because the false one may be its guard. @public
+ * Reports all false conjuncts, not only the first. A conjunct that cannot be evaluated is skipped if an earlier
+ * conjunct is false, because the earlier one may be its guard. @public
  */
 export function explainConjunction(
   context: ExplainContext,
@@ -257,7 +257,7 @@ export function explainQuantifier(
 
 const printOrderCache = new WeakMap<readonly ConcreteValue[], readonly ConcreteValue[]>();
 
-/** Sorts elements in the order in which they are printed. Of equally close witnesses, the first is reported. */
+/** Sorts elements in the order in which they are printed. This order breaks ties between equally close witnesses. */
 export function inPrintOrder(elements: readonly ConcreteValue[]): readonly ConcreteValue[] {
   return getOrCompute(printOrderCache, elements, () =>
     set(elements.map((element) => toTla(element))).elements.map((value) => fromTla(value)),
@@ -305,10 +305,10 @@ export function explainCall(
   formula: Formula<'call'>,
   definition: Explainer,
 ): Verdict {
-  // The body of a LET definition can refer to the names that are bound around it.
+  // The body of a LET definition can refer to the names bound by enclosing expressions.
   const inner = definition(formula.definition.inner ? context : { ...context, bindings: {} });
   const [first, second] = inner.conjuncts;
-  // Do not repeat the name of an operator that calls itself, or its namesake in an instance.
+  // Do not report the same call twice if an operator calls itself, or an instance's operator of the same name.
   const isSame = second === undefined && first?.text === oneLine(formula.span.text);
   const because = isSame ? first.because : inner.conjuncts;
   return { ...inner, conjuncts: [conjunctOf(formula, context, undefined, because)] };

@@ -24,7 +24,8 @@ export interface VariableReads {
 export interface Test extends VariableReads {
   readonly type: 'test';
   /**
-   * Whether it reads the trace and no other state, as `Log[l].event = "open"` does. Selectors decide which step an
+   * Whether the condition reads the trace and no other variables, as `Log[l].event = "open"` does. Selectors decide
+   * which step an
    * event describes.
    */
   readonly isSelector: boolean;
@@ -36,7 +37,7 @@ export interface Test extends VariableReads {
 interface Domain extends VariableReads {
   readonly span: Span;
   readonly sets: () => readonly Value[];
-  /** Reported if there is no witness. */
+  /** The condition to report if one of the sets is empty. */
   readonly nonEmpty: LazyNode;
 }
 
@@ -56,7 +57,7 @@ export type Node =
       readonly body: (...witness: ConcreteValue[]) => LazyNode;
     } & VariableReads)
   | ({ readonly type: 'if'; readonly branch: () => LazyNode } & VariableReads)
-  /** `x' = e` or `x' \in S`, which is only a test once `x'` has a value. */
+  /** `x' = e` or `x' \in S`, which acts as a test if `x'` is already assigned. */
   | { readonly type: 'assign'; readonly variable: number; readonly domain: Domain; readonly test: LazyNode }
   | { readonly type: 'compose'; readonly left: LazyNode; readonly right: LazyNode }
   /** A state constraint, evaluated in the next state. */
@@ -102,7 +103,7 @@ export interface Path {
   readonly frame: Frame;
   readonly passed: readonly EvaluatedTest[];
   readonly failed: readonly EvaluatedTest[];
-  /** The number of conditions that are false, or cannot be evaluated after a false one. */
+  /** The number of false conditions, plus the later conditions that cannot be evaluated. */
   readonly misses: number;
   readonly selectorMisses: number;
   /** The number of conditions that hold before the first false one. */
@@ -124,7 +125,10 @@ const maxVisits = 50_000;
 /** Larger sets are not enumerated just for an explanation. */
 const maxEnumeratedSize = 10_000;
 
-/** How many false conditions a path may have and still branch. A search that takes too long is repeated with the next value. */
+/**
+ * Limits on the number of false conditions with which a path may still branch. A search that exceeds `maxVisits` is
+ * retried with the next limit.
+ */
 const tolerances: readonly number[] = [Number.POSITIVE_INFINITY, 1, 0];
 
 /** The path that comes closest to the event. Undefined if the action has too many branches to search. */
@@ -157,7 +161,9 @@ function compareByFit(a: Path, b: Path): number {
   );
 }
 
-/** Among messages, the best witness is the one that differs from the event in the fewest fields. */
+/**
+ * For a state-dependent set, such as a set of messages, the best witness differs from the event in the fewest fields.
+ */
 function compareByFalseSelectors(a: Path, b: Path): number {
   return a.selectorMisses - b.selectorMisses || compareByDistance(a, b);
 }
@@ -243,7 +249,8 @@ class PathSearch {
       case 'compose':
         return this.#compose(node, path, then);
       case 'constraint': {
-        // A state that the action cannot reach may violate any constraint.
+        // After a false condition the next state may be unreachable, so only constraints that read the trace are
+        // relevant.
         if (path.failed.length > 0 && !node.readsTrace) return then(path);
         const { frame } = path;
         const after = { now: frame.next, next: this.#unassigned, level: frame.level + 1 };
@@ -358,7 +365,10 @@ function* mapIterable<T, U>(items: Iterable<T>, transform: (item: T) => U): Iter
   for (const item of items) yield transform(item);
 }
 
-/** A part that cannot be evaluated is never reported. It counts against a path only after a false condition, which may guard it. */
+/**
+ * Skips a condition that cannot be evaluated. It is never reported, and counts as a miss only after a false condition,
+ * which may be its guard.
+ */
 function skipCondition(path: Path, selectors: number = 0): Path {
   if (path.misses === 0) return path;
   return { ...path, misses: path.misses + 1, selectorMisses: path.selectorMisses + selectors };
@@ -371,7 +381,10 @@ function withFailuresOf(best: Path, disjuncts: readonly Path[]): Path {
   return { ...best, failed: [...new Set(failed)] };
 }
 
-/** Undefined if the formula reads a variable that has no value, or raises an error. */
+/**
+ * Evaluates a formula in a frame. Returns undefined if the formula reads a variable that has no value, or raises an
+ * error.
+ */
 function evaluate<T>(tree: ActionTree, reads: VariableReads, frame: Frame, compute: () => T): T | undefined {
   const { now, next, level } = frame;
   if (reads.now.some((index) => now[index] === undefined)) return undefined;
@@ -410,7 +423,7 @@ export function falseConditions(
   });
 }
 
-/** The number of conjuncts that hold on a path, including those within its conditions. */
+/** The number of conjuncts that hold on a path, including conjuncts nested inside its conditions. */
 export function countSatisfied(tree: ActionTree, { passed, failed }: Path): number {
   return [...passed, ...failed].reduce(
     (sum, evaluated) => sum + (verdictOf(tree, evaluated)?.satisfied ?? 0),

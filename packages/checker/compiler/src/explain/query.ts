@@ -40,7 +40,7 @@ export interface CompiledQuery {
   readonly explainer: (...inputs: QueryInputs) => explainers.Explainer;
 }
 
-/** Generates and runs code that may read both states. @param write returns the code of the result */
+/** Generates and runs code that may read the current and the next state. @param write returns the code of the result */
 export function loadQueryCode(
   { nextPlaceholders, ...specification }: QueryContext,
   write: (w: CodeWriter) => string,
@@ -146,8 +146,8 @@ function explainerCode(w: CodeWriter, formula: Formula): string {
 }
 
 /**
- * Whether an explanation descends into a call. It does not for library operators, or for arguments and LET definitions
- * without parameters.
+ * Whether an explanation descends into a call. It does not descend into library operators, arguments, or LET
+ * definitions without parameters.
  */
 function isExplainable(formula: Formula): formula is Formula<'call'> {
   if (formula.op !== 'call') return false;
@@ -205,7 +205,7 @@ function guardsCode(w: CodeWriter, action: Formula): string {
   });
 }
 
-/** The operators whose operands are shown when they are false. */
+/** The comparison operators. The operands of a false comparison are reported. */
 const comparisons: ReadonlySet<string> = new Set([
   '=',
   '#',
@@ -218,7 +218,7 @@ const comparisons: ReadonlySet<string> = new Set([
   '\\subseteq',
 ]);
 
-/** The operands of a comparison, or one UNCHANGED for each component of an UNCHANGED. */
+/** The operands of a comparison, or `UNCHANGED x` and `UNCHANGED y` for `UNCHANGED <<x, y>>`. */
 function detailsOf({ lowering }: CodeWriter, formula: Formula): readonly Formula[] {
   if (formula.op === 'builtin' && comparisons.has(formula.name)) return formula.arguments;
   if (formula.op !== 'unchanged') return [];

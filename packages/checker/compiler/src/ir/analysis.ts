@@ -38,7 +38,7 @@ export class StaticAnalysis {
     return readsIn(this.#definitionDependencies(definition));
   }
 
-  /** Whether it has side effects: it prints, or its value varies between evaluations. */
+  /** Whether a formula has side effects: it prints, or its value varies between evaluations. */
   hasEffects(formula: Formula): boolean {
     return this.#dependencies(formula).has('effects');
   }
@@ -58,7 +58,10 @@ export class StaticAnalysis {
     return new Set([...this.#dependencies(formula)].filter((dependency) => typeof dependency !== 'string'));
   }
 
-  /** Whether a formula is constant (it reads no variable and has no side effects), given that the names in `constants` are. */
+  /**
+   * Whether a formula is constant (it reads no variable and has no side effects), assuming that the names in
+   * `constants` are constant.
+   */
   isConstant(formula: Formula, constants: ReadonlySet<Name> = none as ReadonlySet<Name>): boolean {
     return [...this.#dependencies(formula)].every((dependency) =>
       typeof dependency === 'string' ? !/^[xp]|^effects/.test(dependency) : constants.has(dependency),
@@ -78,7 +81,7 @@ export class StaticAnalysis {
     return getOrCompute(this.#booleans, definition, () => this.isBoolean(definition.body), false);
   }
 
-  /** Whether it contains a temporal operator, directly or through definitions. */
+  /** Whether a formula contains a temporal operator, directly or through definitions. */
   isTemporal(formula: Formula): boolean {
     return this.#dependencies(formula).has('temporal');
   }
@@ -202,7 +205,10 @@ export class StaticAnalysis {
     return inner ? dependencies.add(definition) : dependencies;
   }
 
-  /** The locals that a definition uses outside ENABLED, and `prime` if it has a prime there. Only these can reach the caller's next state. */
+  /**
+   * The locals that a definition uses outside any ENABLED, plus the flag `prime` if a prime occurs outside ENABLED.
+   * Only these uses can read the caller's next state.
+   */
   #outsideEnabled(definition: Definition): Dependencies {
     const visit = (formula: Formula): readonly (Name | string)[] => {
       if (formula.op === 'enabled') return [];
@@ -247,8 +253,8 @@ export class StaticAnalysis {
   }
 
   /**
-   * Whether an argument can be evaluated before the call, because the definition always evaluates it. An Assert or a side effect in the
-   * definition may have to come first.
+   * Whether an argument can be evaluated before the call, because the definition always evaluates it. False if the
+   * definition contains an Assert or a side effect, which may have to run before the argument is evaluated.
    */
   isStrict(definition: Definition, parameter: Local): boolean {
     const dependencies = this.#definitionDependencies(definition);
@@ -270,7 +276,8 @@ export class StaticAnalysis {
         return names.add(formula.local);
       case 'prime':
       case 'unchanged': {
-        // Names are evaluated in the next state, so only the variables carry over.
+        // A name under a prime is evaluated in the next state, not the current one, so only the variables are primed
+        // and kept.
         const variables = new Set([...names].filter((name) => typeof name === 'string'));
         return new Set([...(formula.op === 'prime' ? [] : names), ...toNextState(variables)]);
       }
@@ -291,7 +298,10 @@ export class StaticAnalysis {
   }
 }
 
-/** Whether it is the library's `TLCCache`. With a constant key, TLC evaluates the cached expression once, even if it reads registers. */
+/**
+ * Whether a definition is the library's `TLCCache`. With a constant key, TLC evaluates the cached expression once, even
+ * if it reads registers.
+ */
 function isCache({ name, action, inner }: Definition): boolean {
   return name === 'TLCCache' && action === undefined && !inner;
 }
@@ -332,7 +342,7 @@ export function definitionsIn(formula: Formula): ReadonlySet<Definition> {
   });
 }
 
-/** The transitive closure of the call graph from some definitions. */
+/** The definitions that are reachable from `roots` in the call graph, including `roots`. */
 export function reachable(roots: Iterable<Definition>): ReadonlySet<Definition> {
   const definitions = new Set(roots);
   for (const definition of definitions)
@@ -344,7 +354,7 @@ export function reachable(roots: Iterable<Definition>): ReadonlySet<Definition> 
 const strictKinds: ReadonlySet<string> = new Set(
   'set tuple product functionSet record recordSet apply prime unchanged'.split(' '),
 );
-/** The kinds of formulas that are only certain to evaluate their first operand. */
+/** The kinds of formulas that are guaranteed to evaluate only their first operand. */
 const shortCircuitKinds: ReadonlySet<string> = new Set('and or choose filter except if case'.split(' '));
 
 /** The direct subformulas that every evaluation of a formula evaluates. */

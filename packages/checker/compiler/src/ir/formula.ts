@@ -4,7 +4,10 @@ import type { Span } from '../parse/syntax.js';
 interface Located {
   /** The source location, for errors. */
   readonly span: Span;
-  /** The variables of instances that this formula was substituted for, innermost first. `instance` numbers the INSTANCE. */
+  /**
+   * The variables of instances that this formula was substituted for, innermost first. `instance` is the index of the
+   * INSTANCE.
+   */
   readonly replaces?: readonly { readonly instance: number; readonly name: string }[];
 }
 
@@ -24,7 +27,7 @@ export interface Local {
  * the LET, and may use the enclosing locals.
  */
 export interface Definition {
-  /** `Send`, `V!SafeAt` */
+  /** The qualified name, such as `Send` or `V!SafeAt`. */
   readonly name: string;
   /** Unique within one `Lowered`. */
   readonly id: number;
@@ -38,9 +41,11 @@ export interface Definition {
   readonly action?: string;
   /** Whether it is a LET definition or an argument, and so may use enclosing names. */
   readonly inner: boolean;
-  /** @deprecated Only the definitions written in a specification have it. Inspect the calls in `body` instead. */
+  /** @deprecated Set only on definitions from the source text. Inspect the calls in `body` instead. */
   readonly recursive?: boolean;
-  /** @deprecated Only the definitions written in a specification have it: 0 constant, 1 state, 2 action. Inspect `body` instead. */
+  /**
+   * @deprecated 0 constant, 1 state, 2 action. Set only on definitions from the source text. Inspect `body` instead.
+   */
   readonly level?: 0 | 1 | 2;
   /** @deprecated Always absent. A formula that is substituted for a variable of an instance has `replaces`. */
   readonly standsForVariable?: boolean;
@@ -67,12 +72,15 @@ type Kinds =
   | { readonly op: 'constant'; readonly value: TlaValue }
   /** A variable, by its index among the root module's declarations. Under a prime it refers to the next state. */
   | { readonly op: 'variable'; readonly index: number }
-  /** Within ENABLED, a variable of an instance: it has a next value of its own, and `value` is substituted for it in the current state. */
+  /**
+   * Within ENABLED, a variable of an instantiated module. In the current state it equals `value`; in the next state it
+   * is an independent variable.
+   */
   | { readonly op: 'instanceVariable'; readonly index: number; readonly value: Formula }
   | { readonly op: 'local'; readonly local: Local }
   /** `F(a)` where F is a parameter. */
   | { readonly op: 'operator'; readonly local: Local; readonly arguments: readonly Formula[] }
-  /** An operator passed as an argument, in any notation: `+` becomes `LAMBDA a, b : a + b`. */
+  /** An operator passed as an argument, normalized to a LAMBDA: `+` becomes `LAMBDA a, b : a + b`. */
   | { readonly op: 'lambda'; readonly parameters: readonly Local[]; readonly body: Formula }
   /** A call of a module-level definition, or of an enclosing LET definition. */
   | {
@@ -122,7 +130,7 @@ type Kinds =
       readonly consequent: Formula;
       readonly alternative: Formula;
     }
-  /** Takes the first arm whose condition is TRUE. It is an error if there is none and no OTHER. */
+  /** Takes the first arm whose condition is TRUE. It is an error if no arm matches and there is no OTHER. */
   | {
       readonly op: 'case';
       readonly arms: readonly { readonly condition: Formula; readonly value: Formula }[];

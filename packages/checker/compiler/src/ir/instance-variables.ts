@@ -6,14 +6,17 @@ import { unsupportedAt } from '../parse/errors.js';
 import { contains } from './analysis.js';
 import type { Definition, Formula } from './formula.js';
 
-/** An action in which the variables of instantiated modules are variables again. */
+/** An action in which the WITH substitutions for the variables of instantiated modules have been undone. */
 export interface BoundAction {
   readonly action: Formula;
-  /** One use of each such variable, in the order of their indexes. */
+  /** The restored variables in index order, each with the formula that was substituted for it. */
   readonly variables: readonly { readonly name: string; readonly value: Formula }[];
 }
 
-/** Whether a call stays within a parameterized instance and passes its parameters on. Only their names contain a `!`. */
+/**
+ * Whether a call stays within a parameterized instance and forwards the instance's parameters, which are the only
+ * parameters with a `!` in their names.
+ */
 function passesInstanceParameters({ definition, enters, replaces }: Formula<'call'>): boolean {
   return (
     enters === undefined && replaces === undefined && definition.parameters[0]?.name.includes('!') === true
@@ -21,11 +24,13 @@ function passesInstanceParameters({ definition, enters, replaces }: Formula<'cal
 }
 
 /**
- * Undoes the substitutions of the instances around an ENABLED, which quantifies over the next values of its own module's variables.
- * Substitutions of instances that the action itself enters stay in place. The definitions that depend on the new variables, and LET
- * definitions from outside that read the state, are copied into a LET around the action, where its next state is in scope.
+ * Undoes the WITH substitutions of the instances that enclose an ENABLED, because ENABLED quantifies over the primed
+ * variables of the module in which it is written. Substitutions of instances that the action calls into (`I!Op`) stay
+ * in
+ * place. Two kinds of definitions are copied into a LET around the action, where the action's next state is in scope:
+ * those that depend on the restored variables, and enclosing LET definitions that read the state.
  *
- * @param firstIndex the index of the first new variable
+ * @param firstIndex the index of the first restored variable
  */
 export function bindInstanceVariables(root: Formula, firstIndex: number, lowering: Lowering): BoundAction {
   const { facts: analysis, nextId } = lowering;
@@ -94,10 +99,10 @@ export function bindInstanceVariables(root: Formula, firstIndex: number, lowerin
 }
 
 /**
- * The intermediate state of `A \cdot B` ranges over the variables of its own module. The model's variables can stand in for them only if
- * the instance just renames them.
+ * The intermediate state of `A \cdot B` ranges over the variables of the module in which it is written. Checks that the
+ * instance only renames those variables, so that the model's variables can be used instead.
  *
- * @throws InputError `tla-unsupported` otherwise
+ * @throws InputError `tla-unsupported` if the substitution is not a renaming
  */
 export function checkComposition(formula: Formula<'compose'>, lowering: Lowering): void {
   // The indexes only need to differ from those of all existing variables.

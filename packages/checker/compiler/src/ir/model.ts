@@ -32,7 +32,7 @@ export interface Lowered
   readonly unchecked: readonly Unchecked[];
   /**
    * Strings and names in the order in which TLC first encounters them, which determines the order of set elements.
-   * Others sort last.
+   * Strings that are not listed sort last.
    */
   readonly texts: readonly string[];
   /** The values of the model's constants. */
@@ -40,7 +40,7 @@ export interface Lowered
   readonly lowering: Lowering;
 }
 
-/** A property that cannot be checked on single states and steps. */
+/** A property with a liveness part, which cannot be checked on single states and steps. */
 export interface Unchecked {
   readonly name: string;
   /** Its temporal conjuncts, each with its location. */
@@ -64,8 +64,9 @@ export interface LoweredOperator extends ActionName {
  * A PROPERTY, split into the conjuncts that must hold initially, in every state, over every step, and over whole
  * behaviours.
  *
- * Each of `steps` is an `[A]_v`: `action` is A, and `unchanged` is `v' = v`. Under a `\A`, where v may differ between
- * elements, `action` has both and `unchanged` is FALSE. `within` is the action name of the enclosing definition.
+ * Each of `steps` is an `[A]_v`: `action` is A, and `unchanged` is `v' = v`. Under a `\A`, where v may depend on
+ * the bound variable, `action` is the whole `[A]_v` and `unchanged` is FALSE.
+ * `within` is the action name of the enclosing definition.
  */
 export interface Property extends Pick<Named, 'name' | 'span'> {
   readonly initial: readonly Formula[];

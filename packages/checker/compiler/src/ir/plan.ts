@@ -19,13 +19,13 @@ type Kinds =
   /** `x' = e`, if x' is not yet assigned on this path. */
   | { readonly step: 'assign'; readonly variable: number; readonly value: Formula; readonly next: Plan }
   /**
-   * `\E` and `x' \in S`: continues once for each element. Several bound names become nested loops, with the last
-   * outermost.
+   * `\E` and `x' \in S`: continues once for each element. Several bound names become nested loops, and the last name
+   * is the outermost loop.
    */
   | { readonly step: 'each'; readonly bound: FormulaBound; readonly next: Plan }
   /** `\/`: runs every branch. */
   | { readonly step: 'either'; readonly branches: readonly Plan[] }
-  /** IF, and CASE as a chain of these. */
+  /** IF. A CASE becomes a chain of `branch` steps. */
   | {
       readonly step: 'branch';
       readonly condition: Formula;
@@ -37,7 +37,7 @@ type Kinds =
   /**
    * A `\A` whose body contains `\/` or `\E`, which TLC treats as a conjunction. `body` runs for the first element, each
    * `goto` with this id continues with the following element, and `next` runs after the last. The body assigns no
-   * variable. Several locals range over all combinations. Any other `\A` is a `when`.
+   * variable. With several bound variables, it runs for each combination. Any other `\A` is a `when`.
    */
   | {
       readonly step: 'every';
@@ -47,15 +47,16 @@ type Kinds =
       readonly next: Plan;
     }
   /**
-   * Several paths in `body` share the continuation `rest`. Each ends in a `goto` with its id and an argument for each
-   * parameter.
+   * Several paths in `body` share the continuation `rest`. Each path ends in a `goto` that has this id and one
+   * argument for each parameter.
    */
   | ({ readonly step: 'join'; readonly body: Plan } & SharedPlan)
   | { readonly step: 'goto'; readonly id: number; readonly arguments: readonly Formula[] }
   /**
-   * `A \cdot B`. After `first`, A assigns an intermediate state. After `second`, B leads from there to the next state.
-   * After `last`, the current state is the original one again. The variables in `kept`, which A does not mention and
-   * whose next values are already known, keep their current values in the intermediate state.
+   * A phase boundary in `A \cdot B`. `first` precedes A, which assigns an intermediate state. `second` precedes B,
+   * which leads from the intermediate state to the next state. `last` restores the original current state. The
+   * variables in `kept`, which A does not mention and whose next values are already known, keep their current values in
+   * the intermediate state.
    */
   | {
       readonly step: 'between';
@@ -65,7 +66,7 @@ type Kinds =
     }
   /** A complete state. For Init there is no label. */
   | { readonly step: 'successor'; readonly label: PlanLabel | undefined }
-  /** An error if it is reached: these variables are unassigned, or there is another `message`. */
+  /** Raises an error if it is reached. The error is that `variables` are unassigned, unless `message` is set. */
   | {
       readonly step: 'incomplete';
       readonly variables: readonly number[];

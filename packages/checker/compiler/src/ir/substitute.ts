@@ -47,7 +47,7 @@ export function substitute(root: Formula, values: ReadonlyMap<Name, Formula>, co
 /**
  * Copies a formula and the definitions that it uses, replacing subformulas wherever they occur.
  *
- * @param replacementOf returns undefined for a subformula that stays. It is not applied within constant definitions.
+ * @param replacementOf returns undefined to keep a subformula. It is not applied within constant definitions.
  */
 export function replaceThroughCalls(
   root: Formula,
@@ -84,8 +84,8 @@ export function inlineCall(
 }
 
 /**
- * Flattens a tuple into its components, through nested tuples and definitions. Any other formula is its own only
- * component.
+ * Flattens a tuple into its components, through nested tuples and definitions. Any other formula is returned as a
+ * single component.
  */
 export function componentsOf(formula: Formula, lowering: Lowering): readonly Formula[] {
   if (formula.op === 'tuple') return formula.elements.flatMap((element) => componentsOf(element, lowering));

@@ -50,8 +50,8 @@ import {
 } from './rules.js';
 
 /**
- * Checks the levels of every definition, ASSUME and INSTANCE, as SANY does, and of the formulas that the cfg file
- * names, as TLC does. Also detects unknown names, uses before definition, and wrong numbers of arguments.
+ * Checks the level of every definition, ASSUME and INSTANCE, as SANY does. Checks the levels of the formulas named in
+ * the cfg file, as TLC does. Also detects unknown names, uses before definition, and wrong numbers of arguments.
  *
  * @returns a function that gives the level of a definition
  * @throws InputError `tla-level`, `tla-unknown-name`, `tla-arity`
@@ -127,7 +127,7 @@ function checkSubstitution(
 
 /**
  * The 1-based position of the first argument that an operator primes, or 0. SANY forbids priming the arguments of a
- * RECURSIVE operator, and of one that is substituted for a constant operator.
+ * RECURSIVE operator, or of an operator that is substituted for a constant operator.
  */
 function firstPrimedArgument({ ofInstances }: DefinitionEntity, { parameters }: DefinedOperator): number {
   return parameters.slice(ofInstances).findIndex(({ maxLevel }) => maxLevel < 2) + 1;
@@ -277,7 +277,7 @@ function levelOfApplication(expression: Application, env: LevelEnvironment): Lev
   const { arguments: actuals } = resolution?.call ?? expression;
   const arities = isOperator(denotation) ? denotation.arities : [];
   if (actuals.length !== arities.length) throw arityError(span, arities.length, actuals.length);
-  // The name is not an operator, so its binding has the level and the cause.
+  // The name denotes a value, so return the level information of its binding.
   if (!isOperator(denotation)) return denotation;
   const operands = actuals.map((operand, index) => {
     const arity = arities[index] as number;
@@ -318,7 +318,7 @@ function levelOfName(entity: Entity | undefined, expression: Application, env: L
     case 'instance':
       throw unknownName(entity.name, span, ' as an operator: it names an INSTANCE');
     case 'unsupported':
-      // It is rejected when it is used. Here only its arguments are checked.
+      // An unsupported operator is rejected when it is evaluated. Here only its arguments are checked.
       return builtinOperator(name, actuals.length);
     case undefined: {
       const rule = path.length === 0 ? languageOperators.get(name) : undefined;

@@ -22,7 +22,7 @@ export interface ParameterConstraint {
 export interface LevelInfo {
   readonly level: Level;
   readonly cause: Span | undefined;
-  /** The parameters that it depends on. Its level is at least that of their arguments. */
+  /** The parameters that the expression depends on. In a call, its level is at least the level of their arguments. */
   readonly dependsOn: ReadonlySet<ParameterConstraint>;
 }
 
@@ -35,12 +35,12 @@ const levelNames: readonly string[] = [
   'a temporal formula',
 ];
 
-/** `an action (level 2)` */
+/** Describes a level for an error message, such as `an action (level 2)`. */
 export function describeLevel(level: Level): string {
   return `${levelNames[level]} (level ${level})`;
 }
 
-/** The maximum of some levels, with the cause of its first occurrence. */
+/** The highest of the levels, with the cause of the first item that has that level. */
 export function highestLevel(levels: readonly LevelInfo[]): LevelInfo {
   const top = levels.reduce((a, b) => (b.level > a.level ? b : a), constantLevel);
   const dependent = levels.filter(({ dependsOn }) => dependsOn.size > 0);

@@ -31,7 +31,7 @@ export interface Environment {
   readonly names: ReadonlyMap<string, NameBinding>;
 }
 
-/** Larger than any hand-written specification. Only definitions that double in size at each level reach it. */
+/** The size limit, far above any hand-written specification. Only definitions that expand exponentially reach it. */
 const maxNodes = 300_000;
 
 /** @param root the scope in which names are resolved */
@@ -61,7 +61,7 @@ export function createLowering(
 }
 
 /**
- * Maps each entity that a module extending the root can use, including those of named instances, to its qualified name.
+ * Maps each entity that the root module exports, including the members of named instances, to its qualified name.
  */
 function qualifiedNames(root: Scope): ReadonlyMap<Entity, string> {
   const names = new Map<Entity, string>();

@@ -188,7 +188,8 @@ function lowerEntity(entity: Entity, expression: Application, env: Environment):
     case 'standard':
       return lowerBuiltin(entity.name, expression, env);
     case 'unsupported':
-      // It fails only if it is evaluated, which in `Inv \/ JsonSerialize("trace.json", Trace)` it usually is not.
+      // An unsupported operator fails only when it is evaluated, so `Inv \/ JsonSerialize("trace.json", Trace)` works
+      // while Inv holds.
       return builtin('unsupported', [constant(entity.construct, span)], span);
     case 'instance':
       throw unknownName(entity.name, span, ' as an operator: it names an INSTANCE');
@@ -212,7 +213,7 @@ function lowerEntity(entity: Entity, expression: Application, env: Environment):
       const { body } = definition;
       const isInlined = entity.type === 'substituted' && (body.op === 'constant' || body.op === 'variable');
       const use = isInlined ? { ...body, span } : lowerCall(definition, expression, env);
-      if (entity.standsFor === 'variable') return asSubstitute(use, entity, env);
+      if (entity.standsFor === 'variable') return markAsSubstituted(use, entity, env);
       const enclosing = enclosingInstances(env.scope.context);
       const enters = enclosingInstances(entity.scope.context).filter(
         (instance) => !enclosing.includes(instance),
@@ -230,9 +231,9 @@ function enclosingInstances(context: Context): readonly number[] {
 }
 
 /** Records which variable of which instance a formula is substituted for. */
-function asSubstitute(use: Formula, entity: DefinitionEntity, { scope }: Environment): Formula {
+function markAsSubstituted(use: Formula, entity: DefinitionEntity, { scope }: Environment): Formula {
   const { name, body } = entity.definition;
-  // As in TLC, a variable that is mapped to a model variable of the same name is that variable.
+  // As in TLC, a variable that is mapped to a model variable of the same name is treated as that model variable.
   const isSame =
     use.op === 'variable' && use.replaces === undefined && body.type === 'apply' && body.name === name;
   if (isSame) return use;
@@ -256,7 +257,7 @@ export function lowerDefinition(entity: DefinitionEntity, lowering: Lowering): D
       ...extra,
     });
   } catch (error) {
-    // This definition has no body, so discard it and everything lowered after it, which may refer to it.
+    // Lowering the body failed, so discard this definition and all later cache entries, which may refer to it.
     const cachedKeys = [...cache.keys()];
     for (const unfinished of cachedKeys.slice(cachedKeys.indexOf(entity))) cache.delete(unfinished);
     throw error;

@@ -45,7 +45,8 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
     const specification =
       specificationFormula && splitSpecification(specificationFormula, variables, lowering);
     const behaviour = modelBehaviour(config, specification, (name) => named(name).body, linked);
-    // Like newer versions of TLC, require these to be definitions without parameters. They do not affect the search.
+    // Like newer versions of TLC, require ALIAS and POSTCONDITION to name definitions without parameters. They do not
+    // affect the search.
     for (const name of [config.alias ?? [], config.postconditions ?? []].flat())
       definitionNamed(name, scope, config);
     const properties = config.properties.map((name) => splitProperty(named(name), lowering));
@@ -96,7 +97,7 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
   });
 }
 
-/** @throws InputError `tla-unsupported` for a recursive temporal operator, whose expansion would not end */
+/** @throws InputError `tla-unsupported` for a recursive temporal operator, whose expansion would not terminate */
 function rejectRecursiveTemporal(formula: Formula, { facts: analysis }: Lowering): void {
   contains(formula, (part) => {
     if (
@@ -180,7 +181,7 @@ function constantValues(
   return values;
 }
 
-/** A definition without parameters that the cfg names. */
+/** Looks up a definition that the cfg file refers to. It must have no parameters. */
 export function definitionNamed(
   name: string,
   { names, module }: Scope,
