@@ -25,8 +25,7 @@ export interface Test extends VariableReads {
   readonly type: 'test';
   /**
    * Whether the condition reads the trace and no other variables, as `Log[l].event = "open"` does. Selectors decide
-   * which step an
-   * event describes.
+   * which step an event describes.
    */
   readonly isSelector: boolean;
   readonly holds: () => boolean;

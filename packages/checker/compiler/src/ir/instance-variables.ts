@@ -26,9 +26,8 @@ function passesInstanceParameters({ definition, enters, replaces }: Formula<'cal
 /**
  * Undoes the WITH substitutions of the instances that enclose an ENABLED, because ENABLED quantifies over the primed
  * variables of the module in which it is written. Substitutions of instances that the action calls into (`I!Op`) stay
- * in
- * place. Two kinds of definitions are copied into a LET around the action, where the action's next state is in scope:
- * those that depend on the restored variables, and enclosing LET definitions that read the state.
+ * in place. Two kinds of definitions are copied into a LET around the action, where the action's next state is in
+ * scope: those that depend on the restored variables, and enclosing LET definitions that read the state.
  *
  * @param firstIndex the index of the first restored variable
  */
