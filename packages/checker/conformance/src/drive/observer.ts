@@ -21,9 +21,9 @@ export interface Observer {
   read(observed: unknown): Observation;
   /** The variables observed so far. */
   readonly variables: ReadonlySet<string>;
-  /** Records an observation that matched these states, for `uncompared`. */
+  /** Updates `uncompared` after an observation has matched the given states. */
   recordMatch(observation: Observation, states: readonly { readonly state: number }[]): void;
-  /** The variables in which `{}` matched a non-empty function. */
+  /** Variables that were not fully compared, because an observed `{}` (a wildcard) matched a non-empty function. */
   readonly uncompared: ReadonlySet<string>;
 }
 
@@ -51,7 +51,7 @@ export function createObserver(space: StateSpace): Observer {
         const message = 'observe() must return an object with the values of some or all variables.';
         throw new InputError('observe', message);
       }
-      // A Map has the same JSON as an object, but is compared in full.
+      // A Map has the same JSON as an object, but must match exactly, whereas an object may omit keys.
       const cacheKey = JSON.stringify([json, mapPaths]);
       const cached = cache.get(cacheKey);
       if (cached !== undefined) return cached;
@@ -97,7 +97,7 @@ const maxDepth = 500;
 /**
  * Deep-copies an observation into the trace format, so that later mutation cannot affect it.
  *
- * @param field its path, for messages: `observe().votes`
+ * @param field the path of `source`, for messages: `observe().votes`
  * @param mapPaths receives the path of each Map
  * @throws InputError for a value such as a Date, which would otherwise appear empty
  */
@@ -115,7 +115,7 @@ function copyJson(source: unknown, field: string, mapPaths: string[], depth = 0)
   if (prototype !== null && Object.getPrototypeOf(prototype) !== null) {
     throw invalidObservation(field, `is a ${value.constructor.name}`);
   }
-  // An undefined field is not observed, but a Map is compared in full.
+  // An undefined field of an object counts as unobserved. A Map must match exactly, so none of its entries is dropped.
   const fields = Object.entries(value).filter(([, inner]) => inner !== undefined || isMap(source));
   return Object.fromEntries(
     fields.map(([name, inner]) => [name, copyJson(inner, `${field}.${name}`, mapPaths, depth + 1)]),

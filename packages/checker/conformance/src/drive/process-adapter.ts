@@ -15,7 +15,7 @@ export interface ProcessAdapter extends Adapter {
 
 /**
  * Creates an adapter for an implementation in any language. It exchanges one JSON object per line over the process's
- * standard input and output:
+ * standard input and output (requests on the left, responses on the right):
  *
  *     {"reset":{…}}                                          {"ok":true}
  *     {"step":"Phase1b","params":{"a":"a1"},"expected":{…}}  {"ok":true}, or {"ok":false} to reject

@@ -3,13 +3,14 @@ import type { TraceReport } from '../trace/report.js';
 /** The result of driving an implementation through behaviours, as plain data. */
 export interface DriveReport {
   readonly spec: string;
-  /** The name of the model. */
+  /** The name of the model that the implementation was checked against. */
   readonly against: string;
   readonly verdict: 'conforms' | 'diverges';
   /** The number of behaviours run. The run stops at the first failure. */
   readonly behaviours: number;
-  /** The number of steps taken. `refusals` counts the disabled steps that were attempted and correctly rejected. */
+  /** The number of steps taken. */
   readonly steps: number;
+  /** The number of disabled steps that were attempted and correctly rejected. */
   readonly refusals: number;
   /**
    * The number of behaviours abandoned early because the implementation chose a different transition with the same
@@ -17,30 +18,30 @@ export interface DriveReport {
    */
   readonly left: number;
   readonly failure?: DriveFailure;
-  /** A message for each part that was not compared. */
+  /** Warnings about anything that was not compared, such as a variable that was never observed. */
   readonly warnings: readonly string[];
 }
 
 /** A behaviour in which the implementation diverges from the specification. */
 export interface DriveFailure {
-  readonly kind: /** It rejected a step that the specification allows. */
+  readonly kind: /** The implementation rejected a step that the specification allows. */
     | 'refused'
-    /** It took a step that the specification does not allow. */
+    /** The implementation took a step that the specification does not allow. */
     | 'not-allowed'
     /** The values observed after a step or a `reset` match no possible state. */
     | 'observation'
-    /** The values observed after a refused step differ from those before it. */
+    /** The values observed after a rejected step differ from those observed before it. */
     | 'changed'
     /** An adapter method threw. */
     | 'threw';
   /** Names the failing step and what went wrong. */
   readonly message: string;
-  /** The labels of the shortest sequence found that fails in the same way. The last one is the failing step. */
+  /** The step labels of the failing behaviour after shrinking. The last label is the failing step. */
   readonly labels: readonly string[];
-  /** The length of the behaviour in which the failure was first found. */
+  /** The length of the failing behaviour before shrinking. */
   readonly foundIn: number;
   /**
-   * The shortest sequence as trace lines for `synod validate`. `report` is present only if that trace diverges, which
+   * The shrunk behaviour as trace lines for `synod validate`. `report` is present only if that trace diverges, which
    * is not the case when the implementation rejected or threw on a step that the specification allows.
    */
   readonly trace: readonly string[];

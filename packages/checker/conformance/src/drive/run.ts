@@ -17,11 +17,11 @@ export interface DriveContext {
   readonly labels: readonly Label[];
   readonly stepsOf: StepLookup;
   readonly observer: Observer;
-  /** Called with each step that was certainly taken, and its source state. */
+  /** Called with a step and its source state, if the observations identify both its source and its target uniquely. */
   readonly onStep?: (from: number, step: SpaceStep) => void;
 }
 
-/** The steps of a run. */
+/** The steps to perform in a run (one execution of the implementation, from `reset`). */
 export interface Plan {
   readonly behaviour: SpaceBehaviour;
   /** A final step that is attempted if it is disabled at the end of the behaviour. */
@@ -70,7 +70,7 @@ function isEnabled({ context }: RunState, state: number, label: Label): boolean 
 /** The return value of an adapter method, or the error that it threw. */
 export type Attempt<T> = { readonly value: T } | { readonly error: unknown };
 
-/** Requests a step from the implementation. `expected` is undefined if it must reject the step. */
+/** Asks the implementation to take a step. `expected` is the target state, or undefined for a disabled step. */
 function requestStep(
   { context }: RunState,
   label: Label,
@@ -98,7 +98,7 @@ async function attempt<T>(work: () => T | Promise<T>): Promise<Attempt<T>> {
   }
 }
 
-/** The part of a failure that describes a thrown error. */
+/** Builds the `message` and `thrown` fields of a failure from a thrown error. */
 function describeThrow(
   operation: string,
   error: unknown,

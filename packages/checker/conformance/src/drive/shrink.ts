@@ -9,7 +9,7 @@ export interface FailedRun extends RunOutcome {
   readonly failed: RunFailure;
 }
 
-/** The shortest run found that fails in the same way. */
+/** The result of shrinking: the shortest run found that reproduces the original failure. */
 export interface ShrunkFailure {
   readonly run: FailedRun;
   /** A remark about reproducing the failure; undefined if it reproduces normally. */
@@ -22,8 +22,8 @@ const flakyRemark =
   'The failure did not reproduce with the same steps: the implementation depends on something else, such as time, randomness or state that survives a reset.';
 
 /**
- * Reproduces a failure, then shrinks it while it fails in the same way: with the same kind, at a step of the same
- * action.
+ * Reproduces a failure, then shrinks the failing run. A shorter run is accepted only if it fails with the same kind of
+ * failure, at a step of the same action.
  *
  * @param shrink whether to shrink at all
  */
@@ -40,14 +40,14 @@ export async function reproduceAndShrink(
     const isSame = failed?.kind === kind && failed.label?.action === label?.action;
     return isSame ? { ...run, failed } : undefined;
   };
-  const plain = await rerun(plan, false);
-  const withProbes = plain === undefined ? await rerun(plan, true) : undefined;
-  const first = plain ?? withProbes;
+  const withoutProbes = await rerun(plan, false);
+  const withProbes = withoutProbes === undefined ? await rerun(plan, true) : undefined;
+  const first = withoutProbes ?? withProbes;
   if (first === undefined) return { run: failedRun, remark: flakyRemark };
   const run = shrink
-    ? await shrinkRun(context, first, (candidatePlan) => rerun(candidatePlan, plain === undefined))
+    ? await shrinkRun(context, first, (candidatePlan) => rerun(candidatePlan, withoutProbes === undefined))
     : first;
-  return { run, ...(plain === undefined ? { remark: needsProbesRemark } : {}) };
+  return { run, ...(withoutProbes === undefined ? { remark: needsProbesRemark } : {}) };
 }
 
 /** Shrinks greedily: continues from the first failing candidate until no candidate fails. */

@@ -12,7 +12,7 @@ import { compiledEngine, type OpenedEngine, type OpenedModule, openedModule } fr
 export interface EngineFiles {
   /** The TLA+ module. */
   readonly spec: FileReference;
-  /** The cfg file. Default: the file with the module's name, in the same directory. */
+  /** The cfg file. Default: `<module>.cfg` in the module's directory. */
   readonly config?: FileReference | undefined;
   /** An alias of `config`. */
   readonly cfg?: FileReference | undefined;
@@ -105,8 +105,8 @@ function readsEnvironment(modules: Modules): boolean {
 }
 
 /**
- * Opens a module with cached names and constants. It is analysed only if more is needed, such as to explain a disabled
- * step.
+ * Opens a module, taking its declared names and constant values from the cache. On a cache hit, semantic analysis is
+ * deferred until it is needed, for example to explain a disabled step.
  */
 async function cachedModule(
   root: string,

@@ -9,11 +9,11 @@ export interface StepGraphOptions {
   readonly onProgress?: ((states: number) => void) | undefined;
 }
 
-/** The state graph of a compiled specification, and its engine states under the same IDs. */
+/** The state graph of a compiled specification, and the engine's packed states. Both use the same state IDs. */
 export interface StepGraph {
   readonly graph: StateGraph;
   readonly states: EngineStates;
-  /** The number of leading states that were expanded: all of them, unless the limit was reached. */
+  /** The number of states whose successors were generated (the lowest IDs): all, unless the limit was reached. */
   readonly expanded: number;
   /** Whether the cfg file's constraints excluded a transition from the state. */
   readonly isCut: (state: number) => boolean;
@@ -25,7 +25,7 @@ export interface EngineVisitor {
   state?(state: number, isInitial: boolean): void;
   /** Called each time an initial state is generated, including duplicates. */
   initial?(state: number): void;
-  /** Called before the transitions from a state. */
+  /** Called before the outgoing transitions of a state are visited. */
   from(state: number): void;
   step(from: number, label: number, to: number): void;
   /** Called for each transition that a constraint excludes. */
@@ -35,8 +35,8 @@ export interface EngineVisitor {
 /**
  * Explores a compiled specification breadth first. As in TLC, states that the constraints exclude are not visited.
  *
- * @returns the states, and the number of leading states that were expanded
- * @throws InputError `view` or `symmetry`: with either, one state represents several and there is no exact graph
+ * @returns the states, and the number of states whose successors were generated (the lowest IDs)
+ * @throws InputError `view` or `symmetry` if the cfg file uses VIEW or SYMMETRY, which merge distinct states
  */
 export function visitEngine(
   engine: Engine,
@@ -76,7 +76,7 @@ export function visitEngine(
  * Builds the graph of all reachable states and labelled transitions of a compiled specification. Like TLC's dump, it is
  * in breadth-first order and omits what the constraints exclude. State values are decoded on demand.
  *
- * @throws InputError `view` or `symmetry`: with either, one state represents several and there is no exact graph
+ * @throws InputError `view` or `symmetry` if the cfg file uses VIEW or SYMMETRY, which merge distinct states
  */
 export function stepGraphOf(engine: Engine, options: StepGraphOptions = {}): StepGraph {
   const initial = new Set<number>();
@@ -123,7 +123,7 @@ function createTransitionList(): {
 } {
   const [starts, labels, targets] = [new IntList(), new IntList(), new IntList()];
   let first = 0;
-  // The targets of the current state. Most transitions have a new target, and so need no duplicate check.
+  // The successors of the current state. Most transitions have a new target, and so need no duplicate check.
   const seenTargets = new Set<number>();
   return {
     from() {
@@ -200,7 +200,7 @@ export function satisfiesConstraints({ constraints }: Engine, words: Int32Array)
   return constraints.every(({ holds }) => holds(words, 0));
 }
 
-/** @throws InputError `view` or `symmetry`: with either, one state represents several and there is no exact graph */
+/** @throws InputError `view` or `symmetry` if the cfg file uses VIEW or SYMMETRY, which merge distinct states */
 function assertExact({ name, view, representative }: Engine): void {
   const feature = view !== undefined ? 'VIEW' : representative !== undefined ? 'SYMMETRY' : undefined;
   if (feature === undefined) return;

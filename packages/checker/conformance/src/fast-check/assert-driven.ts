@@ -42,7 +42,8 @@ export async function assertDriven<V extends Vocabulary = AnyVocabulary>(
   return runProperty(property, parameters, async (details) => {
     const { errorInstance: cause } = details;
     if (cause instanceof InputError) throw cause;
-    // The message includes the report, and a test runner would print it again as the cause.
+    // The message includes the report, so a DivergenceError is not attached as the cause: a test runner would print
+    // the report twice.
     if (details.failed)
       throw new Error(await formatRunFailure(details), cause instanceof DivergenceError ? {} : { cause });
   });
@@ -87,8 +88,8 @@ export interface DrivenOptions extends BehaviourConstraints {
 
 /**
  * A fast-check property that an implementation conforms to a specification: in any behaviour it takes the enabled
- * steps, rejects the disabled ones, and reports a possible state after each step. Use it with `fc.assert`;
- * `assertDriven` does the same with a more detailed failure message.
+ * steps, rejects the disabled ones, and after each step reports a state that the specification allows.
+ * Use it with `fc.assert`; `assertDriven` does the same with a more detailed failure message.
  *
  * @throws InputError if the length constraints are invalid
  */

@@ -95,7 +95,7 @@ class BehaviourArbitrary<V extends Vocabulary> extends fc.Arbitrary<ModelBehavio
 /** Returns a random integer in `[0, bound)`. */
 type RandomBelow = (bound: number) => number;
 
-/** Where both kinds are enabled, one step in this many is a stuttering step. */
+/** If both stuttering and non-stuttering steps are enabled, the walk stutters with probability `1 / stutterOdds`. */
 const stutterOdds = 8;
 
 /**
@@ -103,14 +103,14 @@ const stutterOdds = 8;
  * only a stuttering step is enabled. Returns undefined if no behaviour has `minLength` steps.
  *
  * It picks an action first and then one of its transitions, so an action with many parameter values is no more likely
- * than one with few. The result depends only on `random`, not on earlier queries to the space.
+ * than one with few. The result depends only on `random`, not on earlier queries to the state space.
  */
 function randomWalk(
   space: StateSpace,
   random: RandomBelow,
   { minLength, length }: { readonly minLength: number; readonly length: number },
 ): SpaceBehaviour | undefined {
-  // For each known dead end, the smallest number of further steps that cannot be taken from it.
+  // Maps each known dead-end state to the smallest n for which it is known to have no outgoing path of n steps.
   const deadEnds = new Map<number, number>();
   const canContinue = (state: number, remaining: number): boolean =>
     remaining < (deadEnds.get(state) ?? Infinity) || remaining <= 0;

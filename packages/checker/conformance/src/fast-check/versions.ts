@@ -22,7 +22,7 @@ export async function runProperty<T>(
   if ('check' in fc) return onResult(await fc.check(property, parameters));
   const { assert, readConfigureGlobal } = fc as typeof import('fast-check');
   const { plugins = [] } = { ...readConfigureGlobal(), ...parameters };
-  // The first plugin that throws determines the error: the user's, then this one, then fast-check's own.
+  // The first plugin that throws determines the error. The user's plugins run first, then ours, then fast-check's own.
   return assert(property, { ...parameters, plugins: [...plugins, () => ({ onAllRunsComplete: onResult })] });
 }
 

@@ -6,13 +6,13 @@ import {
   type TestPath,
 } from './test-paths.js';
 
-/** The exact search is used only up to this many actions, and this many (state, action set) pairs. */
+/** Limits for the exact search: the number of actions, and the number of (state, action set) pairs. */
 const maxExactActions = 12;
 const maxExactPairs = 2 ** 23;
 
 /**
- * Covers every reachable action with the fewest events, and then the fewest behaviours. Falls back to a greedy
- * heuristic if there are too many states or actions.
+ * Covers every reachable action with the fewest events (steps in total), breaking ties by the fewest behaviours. Falls
+ * back to a greedy heuristic if there are too many states or actions.
  *
  * @param actionOfStep the action ID of each transition
  * @param actionCount the number of actions
@@ -101,15 +101,15 @@ function shortestPathsByActionSet(
 ): readonly (TestPath | undefined)[] {
   const { offsets, targets, initial, size } = graph;
   const setCount = 2 ** count;
-  const arrivals = new Int32Array(size * setCount).fill(-2);
+  const parentSteps = new Int32Array(size * setCount).fill(-2);
   const parents = new Int32Array(size * setCount);
   const pathBySet = new Array<TestPath | undefined>(setCount).fill(undefined);
   let missingCount = setCount;
   const pathTo = (pair: number): TestPath => {
     const steps: number[] = [];
     let current = pair;
-    for (; (arrivals[current] as number) >= 0; current = parents[current] as number)
-      steps.push(arrivals[current] as number);
+    for (; (parentSteps[current] as number) >= 0; current = parents[current] as number)
+      steps.push(parentSteps[current] as number);
     return { start: Math.floor(current / setCount), steps: steps.toReversed() };
   };
   /** Records this path for every subset of its actions that has no shorter one yet. */
@@ -124,7 +124,7 @@ function shortestPathsByActionSet(
     }
   };
   let level = initial.map((state) => state * setCount);
-  for (const pair of level) arrivals[pair] = -1;
+  for (const pair of level) parentSteps[pair] = -1;
   for (let length = 0; level.length > 0; length++) {
     level.forEach(record);
     if (missingCount === 0 || length >= maxLength) break;
@@ -135,8 +135,8 @@ function shortestPathsByActionSet(
         if (usable[step] === 0) continue;
         const bit = bits[actionOfStep[step] as number] as number;
         const to = (targets[step] as number) * setCount + (set | (1 << bit));
-        if (arrivals[to] !== -2) continue;
-        arrivals[to] = step;
+        if (parentSteps[to] !== -2) continue;
+        parentSteps[to] = step;
         parents[to] = pair;
         next.push(to);
       }
@@ -152,7 +152,7 @@ function cheapestPartition(testPaths: readonly (TestPath | undefined)[], count: 
   const costs = new Float64Array(all + 1).fill(Infinity);
   const parts = new Int32Array(all + 1);
   costs[0] = 0;
-  // All behaviours together cost less than one event, because there are no more behaviours than actions.
+  // A tie-breaker: there is at most one behaviour per action, so the sum of these costs is less than one event.
   const behaviourCost = 1 / (count + 1);
   for (let set = 1; set <= all; set++) {
     const lowest = set & -set;

@@ -2,7 +2,7 @@ import { stateNetwork, stepNetwork } from './flow-network.js';
 import { minCostFlow } from './min-cost-flow.js';
 import { type CoveragePlan, type CoverageProblem, countEvents, type TestPath } from './test-paths.js';
 
-/** Covers every reachable transition with the fewest events, and then the fewest behaviours. */
+/** Covers every reachable transition with the fewest events (total steps), breaking ties by the fewest behaviours. */
 export function coverSteps(problem: CoverageProblem): CoveragePlan {
   const network = stepNetwork(problem);
   const { amounts, entryFlow } = minCostFlow(network);
@@ -38,9 +38,9 @@ export function coverStates(problem: CoverageProblem): CoveragePlan {
 }
 
 /**
- * Decomposes a flow into one path per start. Each path is extended until no transition is left, and then the cycles
- * that it touches are spliced in (Hierholzer's algorithm, 1873). A cycle that no path touches gets its own path, with a
- * shortest prefix.
+ * Decomposes a flow into paths from the initial states. Each path is extended until no transition is left, and then
+ * the cycles that it touches are spliced in (Hierholzer's algorithm, 1873). A cycle that no path touches gets its own
+ * path, prefixed with a shortest path from an initial state.
  *
  * @param multiplicities how many times each transition must be taken
  * @param starts how many paths start in each state

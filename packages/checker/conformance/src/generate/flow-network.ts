@@ -1,8 +1,8 @@
 import type { CoverageProblem } from './test-paths.js';
 
 /**
- * An uncapacitated transshipment problem: flow must go from supply nodes, or from entries that add it at a cost, to
- * demand nodes. The arcs out of node `v` are those from `offsets[v]` up to `offsets[v + 1]`.
+ * An uncapacitated transshipment problem: flow must go to demand nodes, either from supply nodes or, at a cost, from
+ * entry nodes. The arcs out of node `v` are those from `offsets[v]` up to `offsets[v + 1]`.
  */
 export interface Network {
   readonly offsets: Int32Array;
@@ -12,15 +12,15 @@ export interface Network {
   /** Each node's supply and demand. At least one of the two is 0. */
   readonly supply: Int32Array;
   readonly demand: Int32Array;
-  /** Nodes with unlimited supply, at a cost of 1 per unit. */
+  /** The entry nodes (initial states). They have unlimited supply, at a cost of 1 per unit. */
   readonly entries: readonly number[];
   /** The graph transition that each arc represents, or -1. */
   readonly steps: Int32Array;
 }
 
 /**
- * The cost of an event, where starting a behaviour costs 1. An elementary change to a flow adds or removes at most one
- * behaviour, so this is enough to minimize events first and behaviours second.
+ * The cost of an event (one step of a behaviour); starting a behaviour costs 1. Augmenting along a simple cycle adds or
+ * removes at most one behaviour, so a cost of 2 is enough to minimize events first and behaviours second.
  */
 const eventCost = 2;
 
@@ -50,7 +50,7 @@ export function stepNetwork({ graph, sources, usable }: CoverageProblem): Networ
 
 /**
  * The network for covering every state. State `s` is split into an arrival node `2s` with demand 1 and a departure node
- * `2s + 1` with supply 1. Further visits pass through both.
+ * `2s + 1` with supply 1. Repeat visits to the state pass through both nodes.
  */
 export function stateNetwork({ graph, paths, usable, maxLength }: CoverageProblem): Network {
   const { offsets, heads, steps } = distinctArcs({ graph, usable }, 2);

@@ -23,8 +23,9 @@ import {
 } from './test-paths.js';
 
 /**
- * Generates behaviours that together cover every action, transition or state of a graph. The total number of events is
- * minimal where that can be computed, and small otherwise. The result is deterministic.
+ * Generates behaviours that together cover every action, transition or state of a graph. The total number of steps
+ * ("events") is minimal where an exact solution is feasible, and is reduced heuristically otherwise. The result is
+ * deterministic.
  *
  * @throws InputError if no step can be taken, or `maxLength` is not a positive integer
  */
@@ -42,8 +43,8 @@ export function generateBehaviours(graph: StateGraph, options: GenerateOptions):
     goals,
   );
   const events = countEvents(pruned);
-  const uncovered = Array.from(timesCovered(goals, pruned), (counts, goalId) => ({ times: counts, goalId }))
-    .filter(({ times: counts }) => counts === 0)
+  const uncovered = Array.from(timesCovered(goals, pruned), (count, goalId) => ({ count, goalId }))
+    .filter(({ count }) => count === 0)
     .map(({ goalId }) => goals.describeUncovered(goalId));
   return {
     behaviours: toBehaviours(orderByGain(pruned, goals), graph),
@@ -152,7 +153,7 @@ function pruneRedundant(testPaths: readonly TestPath[], goals: Goals): readonly 
   return pruned;
 }
 
-/** Whether a path covers a goal whose count is zero. */
+/** Whether a path covers a goal that is still uncovered according to `counts`. */
 function coversNewGoal(
   { start, steps }: TestPath,
   { goalOfStart, goalOfStep }: Goals,
@@ -226,9 +227,9 @@ export interface GeneratedSuite {
   readonly uncovered: readonly UncoveredGoal[];
 }
 
-/** A lower bound for covering the graph. */
+/** A lower bound on the size of any test suite with the same coverage. */
 export interface GeneratedBound {
-  /** The minimum total number of steps of any behaviours, of any length, that cover the same goals. */
+  /** A lower bound on the total number of steps needed to cover the same goals, even without a length limit. */
   readonly events: number;
   /** The minimum number of behaviours with a total of `events` steps, if known. */
   readonly behaviours?: number;

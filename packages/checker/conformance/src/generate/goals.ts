@@ -20,17 +20,18 @@ export type UncoveredGoal =
       readonly needs: number | undefined;
     };
 
-/** The numbered goals to cover: actions, states or transitions. */
+/** The coverage goals (actions, states or transitions), with IDs from 0 to `size - 1`. */
 export interface Goals {
   readonly size: number;
-  /** The goal covered by each transition, and by starting in a state; -1 for none. */
+  /** The ID of the goal that each transition covers. */
   readonly goalOfStep: Int32Array;
+  /** The ID of the goal that is covered by starting in a state, or -1 if there is none. */
   readonly goalOfStart: (state: number) => number;
   /** Describes a goal that is not covered. */
   readonly describeUncovered: (goalId: number) => UncoveredGoal;
 }
 
-/** Numbers the goals of a coverage criterion. */
+/** Enumerates the goals of a coverage criterion. */
 export function createGoals(cover: CoverageCriterion, problem: CoverageProblem): Goals {
   switch (cover) {
     case 'actions':

@@ -14,6 +14,7 @@ export function countEvents(testPaths: readonly TestPath[]): number {
 /** A graph prepared for test generation. */
 export interface CoverageProblem {
   readonly graph: StateGraph;
+  /** The shortest paths from the initial states. */
   readonly paths: Paths;
   /** The source state of each transition. */
   readonly sources: Int32Array;
@@ -23,7 +24,7 @@ export interface CoverageProblem {
   readonly maxLength: number;
 }
 
-/** Marks the transitions that are usable within `maxLength`: those whose source state is closer than that. */
+/** Marks the transitions that are usable within `maxLength`: those whose source state is at a smaller depth. */
 export function createProblem(graph: StateGraph, paths: Paths, maxLength: number): CoverageProblem {
   const { offsets, targets, size } = graph;
   const sources = new Int32Array(targets.length);
@@ -41,8 +42,8 @@ export function createProblem(graph: StateGraph, paths: Paths, maxLength: number
 const maxExpanded = 2000;
 
 /**
- * Returns a breadth-first search for a shortest path from a state through a target transition. It gives undefined if
- * the path would exceed the given length or the search budget.
+ * Returns a breadth-first search for a shortest path that starts in a given state and ends with a target transition.
+ * The search returns undefined if it finds none within the given length and the `maxExpanded` budget.
  */
 export function createNearestSearch(
   { graph, usable }: CoverageProblem,
@@ -50,13 +51,13 @@ export function createNearestSearch(
 ): (from: number, maxLength: number) => readonly number[] | undefined {
   const { offsets, targets, size } = graph;
   const seen = new Int32Array(size);
-  const arrivals = new Int32Array(size);
+  const parentSteps = new Int32Array(size);
   const parents = new Int32Array(size);
   let round = 0;
   return (from, maxLength) => {
     round++;
     seen[from] = round;
-    arrivals[from] = -1;
+    parentSteps[from] = -1;
     let level = [from];
     let expanded = 0;
     for (let length = 1; length <= maxLength && level.length > 0 && expanded < maxExpanded; length++) {
@@ -69,7 +70,7 @@ export function createNearestSearch(
           const to = targets[step] as number;
           if (seen[to] === round) continue;
           seen[to] = round;
-          arrivals[to] = step;
+          parentSteps[to] = step;
           parents[to] = state;
           next.push(to);
         }
@@ -81,8 +82,8 @@ export function createNearestSearch(
 
   function stepsTo(state: number): readonly number[] {
     const steps: number[] = [];
-    for (let current = state; (arrivals[current] as number) >= 0; current = parents[current] as number) {
-      steps.push(arrivals[current] as number);
+    for (let current = state; (parentSteps[current] as number) >= 0; current = parents[current] as number) {
+      steps.push(parentSteps[current] as number);
     }
     return steps.toReversed();
   }

@@ -22,10 +22,10 @@ export interface TraceTextOptions {
 
 /**
  * Creates a serializer from behaviours to traces (docs/trace-format.md). It caches the JSON of each state and label, so
- * it is fast for large suites. An unnamed step, or a behaviour without steps, becomes an event that has only a state.
+ * it is fast for large suites. An unlabelled step, or a behaviour without steps, becomes a state-only event.
  *
  * @param space the state space of the behaviours
- * @returns a function from a behaviour, and the header's optional `meta` field, to the text of the trace
+ * @returns a function that takes a behaviour and an optional `meta` header field, and returns the text of the trace
  */
 export function traceTexts(
   space: StateSpace,

@@ -102,14 +102,14 @@ function hasModelTag(json: unknown): boolean {
   return Object.hasOwn(json, '#model') || Object.values(json).some(hasModelTag);
 }
 
-/** The names that occur in a graph. */
+/** The model value names and strings that occur in a graph. */
 export interface GraphNames {
   readonly modelValues: ReadonlySet<string>;
   /** Strings and record field names. */
   readonly strings: ReadonlySet<string>;
 }
 
-/** Collects the names in all states and labels of a graph. */
+/** Collects the model value names and strings in all states and labels of a graph. */
 export function collectNames(graph: StateGraph): GraphNames {
   const modelValues = new Set<string>();
   const strings = new Set<string>();

@@ -28,7 +28,7 @@ export interface GraphSource {
   readonly module?: string | undefined;
   /** The order of the variables. Default: sorted by name, because TLC's order differs between versions. */
   readonly variables?: readonly string[] | undefined;
-  /** The action and arguments of each label, if the labels were generated for the export. */
+  /** The action and arguments of each label, if Synod generated the labels when it exported the graph with TLC. */
   readonly labels?: ReadonlyMap<string, ParsedLabel> | undefined;
   /** The names of model values, for formats that cannot distinguish them from strings. */
   readonly modelValues?: ReadonlySet<string> | undefined;
@@ -46,16 +46,16 @@ export interface ParsedLabel {
 export interface RunCounts {
   /** Distinct states. */
   readonly distinct: number;
-  /** Distinct initial states plus generated transitions. Undefined if constraints exclude some. */
+  /** Distinct initial states plus generated transitions. Undefined if constraints exclude any of them. */
   readonly generated?: number | undefined;
   /** Distinct initial states. */
   readonly initial?: number | undefined;
 }
 
-/** A parsed graph, and which information its file provided. */
+/** A parsed graph, with flags for the information that its file provided. */
 export interface ExportedGraph {
   readonly kind: GraphKind;
-  /** A transition that the file does not name has the action `''`. */
+  /** An unlabelled transition has the action `''`. */
   readonly graph: StateGraph;
   readonly known: GraphKnowledge;
   /** The parameter names of each action, if the file has them. */
@@ -66,15 +66,15 @@ export interface ExportedGraph {
   readonly warnings: readonly string[];
 }
 
-/** Which properties of a graph are known from its file. */
+/** Flags for the information that a graph file provides, which depends on its format. */
 export interface GraphKnowledge {
   /** Whether the initial states are known. */
   readonly initial: boolean;
   /** Whether the transitions are known. */
   readonly steps: boolean;
-  /** Whether parameters are known, so that a label without any has none. */
+  /** Whether the file records action parameters. If false, an empty parameter list may mean that they are unknown. */
   readonly parameters: boolean;
-  /** Whether the values are exact. They are not in a JSON error trace, where sets become tuples. */
+  /** Whether the values are exact. False for a JSON error trace, where sets become tuples. */
   readonly values: boolean;
   /** Whether the numbers of states and transitions match TLC's counts for a complete run. */
   readonly complete: boolean;

@@ -13,9 +13,9 @@ export interface GraphHeader {
   readonly initial: number | null;
   /** The number of transitions, or null if unknown. */
   readonly steps: number | null;
-  /** Whether parameters are known, so that a transition without `params` has none. */
+  /** Whether the file records action parameters. If false, a missing `params` may mean that they are unknown. */
   readonly parameters: boolean;
-  /** Whether the values are exact. They are not in a TLC JSON error trace, where sets become tuples. */
+  /** Whether the values are exact. False for a graph from a TLC JSON error trace, where sets become tuples. */
   readonly exact: boolean;
   /** Whether the numbers of states and transitions match TLC's counts for a complete run. */
   readonly complete: boolean;
@@ -27,7 +27,7 @@ export interface GraphHeader {
   readonly behaviours?: readonly { readonly states: readonly number[]; readonly loop?: number }[];
 }
 
-/** The line of a state. */
+/** A line that describes a state. */
 export interface GraphStateLine {
   /** The state's ID. IDs count from 0 in line order. */
   readonly state: number;
@@ -36,12 +36,12 @@ export interface GraphStateLine {
   readonly values: { readonly [variable: string]: Json };
 }
 
-/** The line of a transition. */
+/** A line that describes a transition. */
 export interface GraphStepLine {
   readonly from: number;
   /** Absent if unknown. */
   readonly action?: string;
-  /** Absent if there are none or they are unknown. */
+  /** Absent if the action has no parameters or they are unknown. */
   readonly params?: readonly Json[];
   readonly to: number;
 }

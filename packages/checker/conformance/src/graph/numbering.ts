@@ -3,9 +3,9 @@ import { key } from '@synod/tla';
 
 /** A canonical numbering of a graph's states, used when writing it. */
 export interface Numbering {
-  /** The state with each number. */
+  /** Maps each canonical number to the original state ID. */
   readonly order: Int32Array;
-  /** The number assigned to each state. */
+  /** Maps each original state ID to its canonical number. */
   readonly numbers: Int32Array;
   /** Each state's distance from the initial states, or -1 if it is unreachable. */
   readonly distances: Int32Array;
@@ -15,7 +15,7 @@ export interface Numbering {
 
 /**
  * Numbers the states breadth first from 0, independently of the order in the input. Initial states are sorted by their
- * text, transitions by label, and the targets of one label by their text. Unreachable states come last, sorted by their
+ * canonical text. Successors are sorted by transition label, then by text. Unreachable states come last, sorted by
  * text. If no initial state is known, the file's order is kept.
  */
 export function numberStates(graph: StateGraph): Numbering {
@@ -57,13 +57,15 @@ export function numberStates(graph: StateGraph): Numbering {
   const rest: number[] = [];
   for (let state = 0; state < graph.size; state++) if (isUnnumbered(state)) rest.push(state);
   for (const state of graph.initial.length > 0 ? sortByText(graph, rest) : rest) add(state, -1);
-  const number = (step: number): number => numbers[graph.targets[step] as number] as number;
+  const targetNumber = (step: number): number => numbers[graph.targets[step] as number] as number;
   return {
     order,
     numbers,
     distances,
     steps: (state) =>
-      steps(state).toSorted((left, right) => rank(left) - rank(right) || number(left) - number(right)),
+      steps(state).toSorted(
+        (left, right) => rank(left) - rank(right) || targetNumber(left) - targetNumber(right),
+      ),
   };
 }
 

@@ -25,21 +25,21 @@ export function packGraph(graph: StateGraph): PackedGraph {
   const width = variables.length;
   const tuples = new Int32Array(size * width);
   // Equal values are usually the same object, so a lookup by identity avoids most key computations.
-  const objects = variables.map(() => new Map<TlaValue, number>());
+  const idsByObject = variables.map(() => new Map<TlaValue, number>());
   const keys = variables.map(() => new Map<string, number>());
-  const numberOf = (variable: number, value: TlaValue): number => {
+  const intern = (variable: number, value: TlaValue): number => {
     const idsByText = keys[variable] as Map<string, number>;
     const text = key(value);
     const number = idsByText.get(text) ?? idsByText.size;
     idsByText.set(text, number);
-    objects[variable]?.set(value, number);
+    idsByObject[variable]?.set(value, number);
     return number;
   };
   for (let state = 0; state < size; state++) {
     const values = graph.values(state);
     for (let i = 0; i < width; i++) {
       const value = values[i] as TlaValue;
-      tuples[state * width + i] = objects[i]?.get(value) ?? numberOf(i, value);
+      tuples[state * width + i] = idsByObject[i]?.get(value) ?? intern(i, value);
     }
   }
   const labels = graph.labels.map((label) => ({ ...label, parameters: label.parameters.map(key) }));
@@ -48,7 +48,7 @@ export function packGraph(graph: StateGraph): PackedGraph {
   return { name, variables, size, initial, ...steps, generated, components, tuples, labels };
 }
 
-/** A deserialized graph, which can also be searched by value indices. */
+/** A deserialized graph. A state can also be looked up by the indices of its values in `components`. */
 export interface UnpackedGraph extends StateGraph, Pick<PackedGraph, 'components' | 'tuples'> {
   /** Finds the state with these indices into `components`. Returns -1 if there is none or an index is -1. */
   findTuple(tuple: ArrayLike<number>): number;

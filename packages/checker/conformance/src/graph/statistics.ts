@@ -7,7 +7,7 @@ import { type Numbering, numberStates } from './numbering.js';
 export interface GraphStatistics {
   readonly states: number;
   readonly initial: number | null;
-  /** The number of distinct labelled transitions. The other transition statistics count these too. */
+  /** The number of distinct labelled transitions. The other transition statistics are based on the same definition. */
   readonly steps: number | null;
   readonly selfLoops: number | null;
   /** The number of states without outgoing transitions. */
@@ -22,7 +22,7 @@ export interface GraphStatistics {
   readonly levels: readonly number[] | null;
   /** The number of unreachable states. */
   readonly unreached: number | null;
-  /** The transitions per action, in descending order. Unnamed transitions have the action `''`. */
+  /** The number of transitions per action, in descending order. Unnamed transitions have the action `''`. */
   readonly actions: readonly { readonly action: string; readonly steps: number }[] | null;
   /** The number of distinct values of each variable. */
   readonly variables: readonly { readonly variable: string; readonly values: number }[];

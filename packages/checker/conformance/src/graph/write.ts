@@ -121,8 +121,8 @@ export function behaviourTo(graph: StateGraph, state: number): Behaviour | undef
 }
 
 /**
- * Serializes a behaviour in Apalache's Informal Trace Format (ITF). Each state's `#meta` names the action that reached
- * it, if known.
+ * Serializes a behaviour in Apalache's Informal Trace Format (ITF). Each state's `#meta` names the action that led
+ * to it, if known.
  */
 export function itfText(graph: StateGraph, { states, loop }: Behaviour): string {
   const variables = graph.variables.map((variable, index) => ({ variable, index }));

@@ -53,7 +53,7 @@ async function readOnce(
   const reader = createLabelReader(labels, file);
   const texts: string[] = [];
   const numberOf = (text: string | undefined): number => {
-    const number = reader.number(text);
+    const number = reader.intern(text);
     const { action, parameters } = reader.parsed(text);
     texts[number] ??= labelKey(action, parameters);
     return number;

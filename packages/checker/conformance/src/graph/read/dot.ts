@@ -4,7 +4,7 @@ import type { ExportedGraph, GraphSource } from '../exported-graph.js';
 import { createLabelReader, type LabelReader } from './labels.js';
 
 /**
- * Reads the output of TLC's `-dump dot,… FILE`, omitting what a constraint excludes.
+ * Reads the output of TLC's `-dump dot,… FILE`, omitting the states and transitions that a constraint excludes.
  *
  * @returns the graph and its builder, which can look up states by value IDs
  */
@@ -28,7 +28,7 @@ export async function readDotGraph(
         if (initial) lazyBuilder.initial(state);
       },
       edge(from, to, text, kind) {
-        if (kind === 'step') steps.step(from, labels.number(text), to);
+        if (kind === 'step') steps.step(from, labels.intern(text), to);
       },
     },
     { file, variables, counts: counts && { distinct: counts.distinct, generated: counts.generated } },
@@ -46,6 +46,7 @@ export async function readDotGraph(
     known: {
       initial: true,
       steps: true,
+      // TLC versions after 1.7 (`head`) include the parameters in action labels.
       parameters: source.labels !== undefined || hasParameters || (hasActions && summary.writer === 'head'),
       values: true,
       complete: counts?.generated !== undefined,
@@ -56,7 +57,7 @@ export async function readDotGraph(
   };
 }
 
-/** Buffers transitions between DOT nodes until the state of every node is known. */
+/** Buffers transitions between DOT nodes until every node has been mapped to a state ID. */
 function createEdgeBuffer(): {
   node(node: number, state: number): void;
   step(from: number, label: number, to: number): void;

@@ -87,7 +87,7 @@ function brokenTrace(problem: string, file: string | undefined): InputError {
 export interface BehaviourGraphBuilder {
   /** Starts a behaviour in its initial state. */
   begin(values: readonly TlaValue[]): void;
-  /** Appends a step to the state with these values. */
+  /** Extends the current behaviour with a step whose target state has these values. */
   step(label: ParsedLabel, values: readonly TlaValue[]): void;
   /** Closes a lasso by returning to the state at this index, with a labelled step or by stuttering. */
   loop(index: number, label: ParsedLabel | undefined): void;

@@ -4,7 +4,7 @@ import { readExportFile, readManifest } from '@synod/tla/node';
 import type { Signature } from '../../check/operators/table.js';
 import type { ParsedLabel } from '../exported-graph.js';
 
-/** The content of a TLC export, with its two files decompressed. */
+/** The content of a TLC export directory: its manifest data, and its decompressed graph and state files. */
 export interface TlcExportSource {
   /** The name of the module. */
   readonly module: string;

@@ -14,7 +14,7 @@ export interface GraphLineReader {
 }
 
 const stepLine = /^\{"from":(0|[1-9]\d{0,8}),(.*)"to":(0|[1-9]\d{0,8})\}$/;
-/** Text between `from` and `to` that could be a duplicate key, which would override one of the two IDs. */
+/** Matches label text that could contain a second `from` or `to` key, which would override one of the two state IDs. */
 const ambiguous = /\\|"from"|"to"/;
 
 const initialMark = '"initial":true,';
@@ -25,7 +25,7 @@ export function createGraphLineReader(
   variables: readonly string[],
   parse: (text: string) => TlaValue | undefined,
 ): GraphLineReader {
-  const slices = createValueSlices(parse);
+  const valueReader = createValueReader(parse);
   const names = variables.map((name, i) => `${i === 0 ? '' : ','}${JSON.stringify(name)}:`);
   let last: readonly Slice[] = [];
   const labels = new Map<string, number>();
@@ -41,7 +41,7 @@ export function createGraphLineReader(
       const valueSlices: Slice[] = [];
       for (const [i, name] of names.entries()) {
         if (!text.startsWith(name, offset)) return undefined;
-        const slice = slices.read(text, offset + name.length, last[i]);
+        const slice = valueReader.read(text, offset + name.length, last[i]);
         if (slice === undefined) return undefined;
         valueSlices.push(slice);
         offset = slice.end;
@@ -68,7 +68,7 @@ export function createGraphLineReader(
 }
 
 /** Reads values in place from lines of JSON, parsing each distinct text only once. */
-interface ValueSlices {
+interface ValueReader {
   /**
    * Reads the value that starts at `offset`. Returns undefined if it needs a full parse.
    *
@@ -89,13 +89,15 @@ const setPrefix = '{"#set":[';
 /** The maximum nesting of sets that are read element by element. */
 const maxSetDepth = 20;
 
-/** The cache is cleared when it holds more than this. */
+/** The value cache is cleared when its keys exceed this many characters in total. */
 const maxCachedChars = 32_000_000;
 
-const [quote, backslash, comma, open, close, openBrace, closeBrace] = [34, 92, 44, 91, 93, 123, 125];
+const [quote, backslash, comma, openBracket, closeBracket, openBrace, closeBrace] = [
+  34, 92, 44, 91, 93, 123, 125,
+];
 
 /** @param parse parses one value; returns undefined if it is invalid or needs a full parse */
-function createValueSlices(parse: (text: string) => TlaValue | undefined): ValueSlices {
+function createValueReader(parse: (text: string) => TlaValue | undefined): ValueReader {
   const cache = new Map<string, RankedEntry>();
   let cachedChars = 0;
   const parseCached = (slice: string): RankedEntry | undefined => {
@@ -117,21 +119,21 @@ function createValueSlices(parse: (text: string) => TlaValue | undefined): Value
     end = valueEnd(text, offset);
     return end < 0 ? undefined : parseCached(text.slice(offset, end));
   };
-  const element = (text: string, offset: number, depth: number): RankedEntry | undefined => {
+  const readElement = (text: string, offset: number, depth: number): RankedEntry | undefined => {
     if (!text.startsWith(setPrefix, offset)) return readValue(text, offset);
-    const inner = elements(text, offset + setPrefix.length, depth);
+    const inner = readSet(text, offset + setPrefix.length, depth);
     return inner && entryOf(inner);
   };
-  const elements = (text: string, start: number, depth: number): TlaSet | undefined => {
+  const readSet = (text: string, start: number, depth: number): TlaSet | undefined => {
     if (depth === 0) return undefined;
     const entries: RankedEntry[] = [];
     let offset = start;
-    let isLast = text.charCodeAt(offset) === close;
+    let isLast = text.charCodeAt(offset) === closeBracket;
     while (!isLast) {
-      const entry = element(text, offset, depth - 1);
+      const entry = readElement(text, offset, depth - 1);
       if (entry === undefined) return undefined;
       entries.push(entry);
-      isLast = text.charCodeAt(end) === close;
+      isLast = text.charCodeAt(end) === closeBracket;
       if (!isLast && text.charCodeAt(end) !== comma) return undefined;
       offset = isLast ? end : end + 1;
     }
@@ -146,14 +148,14 @@ function createValueSlices(parse: (text: string) => TlaValue | undefined): Value
         if (next === comma || next === closeBrace) return { ...last, end: offset + last.text.length };
       }
       const value = text.startsWith(setPrefix, offset)
-        ? elements(text, offset + setPrefix.length, maxSetDepth)
+        ? readSet(text, offset + setPrefix.length, maxSetDepth)
         : readValue(text, offset)?.value;
       return value === undefined ? undefined : { value, text: text.slice(offset, end), end };
     },
   };
 }
 
-/** A value with the key and hash needed to build a set of it. */
+/** Wraps a value with the key and hash that it needs as a set element. */
 function entryOf(value: TlaValue): RankedEntry {
   const text = key(value);
   // Elements are written in key order, so no rank is needed.
@@ -173,8 +175,8 @@ function valueEnd(text: string, offset: number): number {
     if (c === quote) {
       i++;
       for (; i < text.length && text.charCodeAt(i) !== quote; i++) if (text.charCodeAt(i) === backslash) i++;
-    } else if (c === openBrace || c === open) depth++;
-    else if (c === closeBrace || c === close) {
+    } else if (c === openBrace || c === openBracket) depth++;
+    else if (c === closeBrace || c === closeBracket) {
       if (depth === 0) return i;
       depth--;
     } else if (c === comma && depth === 0) return i;

@@ -2,10 +2,10 @@ import type { GraphBuilder } from '@synod/spec';
 import { InputError, parseActionLabel } from '@synod/tla';
 import type { ParsedLabel } from '../exported-graph.js';
 
-/** Parses and interns the labels of one file, which has few distinct ones. */
+/** Parses and interns the transition labels of one file. A file has few distinct labels, so each is parsed once. */
 export interface LabelReader {
   /** Returns the ID of a label. A missing label has an ID too. */
-  number(text: string | undefined): number;
+  intern(text: string | undefined): number;
   /** Returns a label's action and arguments. A missing label has an empty action name. */
   parsed(text: string | undefined): ParsedLabel;
   /** Registers all labels with a builder, and returns the builder's ID for each. */
@@ -17,7 +17,7 @@ export interface LabelReader {
 }
 
 /**
- * @param generatedLabels the action and arguments of each label, if the labels were generated for the export
+ * @param generatedLabels the action and arguments of each label, if Synod generated the labels for a TLC export
  * @param file the file name, for messages
  */
 export function createLabelReader(
@@ -40,15 +40,15 @@ export function createLabelReader(
     if (label.parameters !== undefined) hasParameters = true;
     return { action: label.name, parameters: label.parameters ?? [] };
   };
-  const number = (text = ''): number => {
+  const intern = (text = ''): number => {
     const existing = numbers.get(text);
     if (existing !== undefined) return existing;
     numbers.set(text, labels.length);
     return labels.push(resolve(text)) - 1;
   };
   return {
-    number,
-    parsed: (text) => labels[number(text)] as ParsedLabel,
+    intern,
+    parsed: (text) => labels[intern(text)] as ParsedLabel,
     addTo: (builder) => labels.map((label) => builder.label(label.action, label.parameters)),
     summary: () => ({ hasActions, hasParameters }),
     unparsed: () => unparsed,

@@ -20,7 +20,7 @@ import { variablesIn } from './error-traces.js';
 export async function readTransitionsGraph(source: GraphSource): Promise<ExportedGraph> {
   const { file, counts, variables } = source;
   let lazyBuilder: GraphBuilder | undefined;
-  const numberOf = (state: readonly ValueEntry[], place: Place): number => {
+  const internState = (state: readonly ValueEntry[], place: Place): number => {
     const names = variables ?? state.map((_, index) => `v${index + 1}`);
     if (names.length !== state.length) {
       const message = `The states have ${state.length} variables, but ${names.length} names were given: ${names.join(', ')}.`;
@@ -29,15 +29,15 @@ export async function readTransitionsGraph(source: GraphSource): Promise<Exporte
     lazyBuilder ??= new GraphBuilder(source.module ?? '', names);
     return lazyBuilder.state(state.map(({ value }) => value));
   };
-  /** The number of states before the first transition, which include the initial ones. */
+  /** The number of states printed before the first transition. These include the initial states. */
   let statesBeforeFirstStep: number | undefined;
   const lineCounts = await readTransitions(
     source.chunks,
     {
-      state: (state, _, place) => void numberOf(state, place),
+      state: (state, _, place) => void internState(state, place),
       step(from, actions, to, place) {
         statesBeforeFirstStep ??= lazyBuilder?.size ?? 0;
-        const [sourceState, target] = [numberOf(from, place), numberOf(to, place)];
+        const [sourceState, target] = [internState(from, place), internState(to, place)];
         const builder = lazyBuilder as GraphBuilder;
         if (actions.length === 0) builder.step(sourceState, builder.label('', []), target);
         for (const { name, parameters } of actions) {
@@ -79,7 +79,7 @@ export async function readTransitionsGraph(source: GraphSource): Promise<Exporte
 }
 
 /**
- * Checks a count of states or transitions against TLC's.
+ * Checks the number of states or transitions against the count that TLC reported.
  *
  * @throws InputError if they differ
  */

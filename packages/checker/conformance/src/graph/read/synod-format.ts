@@ -20,9 +20,9 @@ export interface StateGraphReader {
 }
 
 /**
- * Creates a reader for the entries after a header.
+ * Validates a header, and creates a reader for the states and transitions that follow it.
  *
- * @throws InputError, here and from the reader, if a part is invalid, missing or unexpected
+ * @throws InputError if an entry or field is invalid, missing or unexpected; the reader's methods throw it too
  */
 export function createStateGraphReader(
   json: unknown,
@@ -31,8 +31,8 @@ export function createStateGraphReader(
 ): StateGraphReader {
   const header = readHeader(json, headerLocation);
   const builder = new GraphBuilder(header.module ?? '', header.variables);
-  const values = header.variables.map(() => createValueDecoder(header));
-  const parameter = createValueDecoder(header);
+  const valueDecoders = header.variables.map(() => createValueDecoder(header));
+  const decodeParameter = createValueDecoder(header);
   const initial = new Set<number>();
   const lines = createGraphLineReader(header.variables, createFastPathParser(header));
   let steps = 0;
@@ -73,13 +73,13 @@ export function createStateGraphReader(
       if (missing !== undefined)
         throw invalidGraph(`State ${state} is missing the variable ${formatJson(missing)}`, location);
       const stateValues = header.variables.map((name, index) =>
-        (values[index] as ValueDecoder)(fields[name], location),
+        (valueDecoders[index] as ValueDecoder)(fields[name], location),
       );
       add(builder.size, stateValues, mark === true, location);
     },
     step(part, location) {
       const { from, action, params, to } = stepFields(part, builder.size, location);
-      const parameters = params.map((argument) => parameter(argument, location));
+      const parameters = params.map((argument) => decodeParameter(argument, location));
       const label = builder.label(action, parameters);
       lines.cacheLabel(label);
       builder.step(from, label, to);
@@ -165,7 +165,7 @@ function createValueDecoder({ modelValues }: GraphHeader): ValueDecoder {
   };
 }
 
-/** The maximum nesting on the fast path. Enclosing sets are limited separately. */
+/** The maximum JSON nesting depth on the fast path, not counting enclosing sets, which have their own limit. */
 const maxFastPathDepth = 500;
 
 /** Returns the fast path's value parser, which gives undefined if the full parser must read or reject the line. */
@@ -272,7 +272,7 @@ function readHeader(json: unknown, location: Place): GraphHeader {
   check('module', module === undefined || typeof module === 'string', 'a string');
   check(
     'variables',
-    isNames(variables) && new Set(variables).size === variables.length,
+    isNameArray(variables) && new Set(variables).size === variables.length,
     'an array of distinct names',
   );
   check('states', isIndex(states), 'a non-negative integer');
@@ -281,11 +281,11 @@ function readHeader(json: unknown, location: Place): GraphHeader {
   for (const field of ['parameters', 'exact', 'complete'] as const) {
     check(field, typeof fields[field] === 'boolean', 'true or false');
   }
-  check('modelValues', isNames(modelValues), 'an array of names');
+  check('modelValues', isNameArray(modelValues), 'an array of names');
   const actions = typeof formals === 'object' && formals !== null ? Object.values(formals) : undefined;
   check(
     'formals',
-    formals === undefined || actions?.every(isNames) === true,
+    formals === undefined || actions?.every(isNameArray) === true,
     'an object that maps actions to arrays of names',
   );
   check(
@@ -297,7 +297,7 @@ function readHeader(json: unknown, location: Place): GraphHeader {
   return fields as unknown as GraphHeader;
 }
 
-function isNames(value: unknown): value is readonly string[] {
+function isNameArray(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((name) => typeof name === 'string' && name !== '');
 }
 
