@@ -37,7 +37,7 @@ export interface ServiceMember<Command, Result, Query, Reply> {
   /** The approximate milliseconds until a session expires without a keep-alive. Undefined if it is not open. */
   timeToLive(session: number): number | undefined;
   /**
-   * Changes the membership while the cluster stays available. Call it on the leader.
+   * Changes the membership without downtime. Call it on the leader.
    *
    * @throws RuntimeError `members` if the change is rejected, or LogError if it may not have taken effect
    */
@@ -79,7 +79,7 @@ export interface OpenedMember<Command, Result, Query, Reply> {
 /**
  * Implements `replicate`.
  *
- * @param extend starts the application's background work, and returns the service that clients get
+ * @param extend starts the application's background work, and returns the service that is exposed to clients
  */
 export async function openMember<Command, Result, Query, Reply>(
   create: () => StateMachine<Command, Result, Query, Reply>,
@@ -188,7 +188,8 @@ function trackLifecycle(stopped: Promise<void>, reporter: EventReporter, close: 
 }
 
 /**
- * Transfers leadership, if this member has it, and waits for its clients to move. It forwards their requests meanwhile.
+ * If this member is the leader, transfers leadership and waits for its clients to reconnect to the new leader. Their
+ * requests are forwarded meanwhile.
  */
 async function transferLeadership(log: ReplicatedLog, clients: ConnectedClients): Promise<void> {
   if (log.status().role !== 'leading') return;

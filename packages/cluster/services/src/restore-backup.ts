@@ -54,8 +54,8 @@ export async function restoreBackup(
     await backup.close();
   }
   const openSessions = [...state.sessions.keys()];
-  // The old cluster may have issued session ids, revisions and fencing tokens after the backup. Skip those numbers
-  // first, so that the deletion of leased keys does not reuse one of the revisions.
+  // The old cluster may have issued session ids, revisions and fencing tokens after the backup. Skip past them before
+  // closing the sessions, so that deleting leased keys does not reuse a revision.
   state.skip(recoveryIndexGap, 'restore');
   let index = backup.index + recoveryIndexGap;
   for (const session of openSessions) {

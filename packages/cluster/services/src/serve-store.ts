@@ -79,8 +79,8 @@ async function startStore(
     if (line.event === 'joining') server?.serveAsLearner();
     log(line);
   };
-  // Disable the determinism check: the store's own tests cover that, and the store may be large. Undefined options
-  // count as absent.
+  // Disable the determinism check: the store's own tests cover determinism, and the store may be large. Undefined
+  // options count as absent.
   const options = {
     ...rest,
     ...election,
@@ -89,7 +89,8 @@ async function startStore(
     check: false,
     maxCommandBytes: maxStoreCommandBytes,
   } as ReplicateOptions;
-  // Take a snapshot that earlier versions reject, so that they cannot replay the following commands differently.
+  // When the state format changes, take a snapshot. Earlier versions reject it, which stops them from replaying later
+  // commands with different results.
   const create = (): unknown => storeV2(() => setImmediate(() => member?.takeSnapshot()));
   const opened = await openMember(
     create as typeof store,

@@ -11,7 +11,7 @@ export type Outcome =
   /** An earlier command of the session has not executed yet, so this one was skipped. Send both again. */
   | { readonly type: 'early' }
   /**
-   * The session has ended. `last` is the sequence number of its last executed command, unless that has been discarded.
+   * The session has ended. `last` is the sequence number of its last executed command, if it is still retained.
    */
   | { readonly type: 'ended'; readonly last?: number | undefined }
   /** The entry is not in the log and never will be. Send it again. */

@@ -6,7 +6,10 @@ export interface ServiceStatus extends LogStatus, MemberHealth {
   /** Set if replicas have diverged. */
   readonly different?: Divergence;
   readonly addresses: Readonly<Record<string, string>>;
-  /** Whether the member supports client-confirmed reads (`unconfirmed-read` and `confirm` requests). Earlier versions omit it. */
+  /**
+   * Whether the member supports client-confirmed reads, in which the client itself confirms the leader with a quorum
+   * (`unconfirmed-read` and `confirm` requests). Earlier versions omit this field.
+   */
   readonly glances?: true;
   /** The size limit of a log entry, if it is not the default. */
   readonly maxCommandBytes?: number;
@@ -18,13 +21,16 @@ export interface MemberHealth {
   readonly program?: string;
   /** When the member last saw the leader change or disappear, in milliseconds since the epoch by its own clock. */
   readonly since?: number;
-  /** Replication lag: the number of possibly acknowledged commands that it has not applied. Undefined if unknown. */
+  /**
+   * Replication lag: the number of possibly acknowledged commands that the member has not applied. Undefined if
+   * unknown.
+   */
   readonly behind?: number;
   /** Undefined if the member has no data directory. */
   readonly space?: DiskSpace;
   /** The active health warnings. */
   readonly troubles?: readonly HealthWarning[];
-  /** The active alarms, if it is a member of a store. */
+  /** The active alarms, if the member runs the key-value store. */
   readonly alarms?: readonly AlarmType[];
 }
 
@@ -33,7 +39,7 @@ export interface DiskSpace {
   /** The space available to the member. `total` is the size of the file system. */
   readonly free: number;
   readonly total: number;
-  /** The size of its data directory. */
+  /** The size of the member's data directory. */
   readonly data: number;
 }
 
@@ -50,7 +56,7 @@ export interface Divergence {
   /**
    * - `answers`: the command at `index` had different results on different members.
    * - `state`: all results agree, but the states after `index` differ.
-   * - `repetition`: on this member, the command at `index` had a different result on the shadow instance.
+   * - `repetition`: on this member, the command at `index` had a different result when it was replayed.
    * - `snapshot`: an instance restored from this member's snapshot behaves differently from `index` on, so the snapshot
    *   is incomplete.
    */
@@ -63,8 +69,8 @@ export interface Divergence {
 }
 
 /**
- * Why a member cannot serve requests, according to its own status. Even without a reason it may be partitioned, which
- * only a linearizable read reveals.
+ * Why a member cannot serve requests, according to its own status. If this returns undefined, the member may still be
+ * partitioned, which only a linearizable read reveals.
  */
 export function unavailableReason(
   status: LogStatus & { readonly different?: Divergence },

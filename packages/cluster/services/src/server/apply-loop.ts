@@ -31,8 +31,8 @@ export interface ApplyLoop {
 const tickMs = 100;
 
 /**
- * One consistency check in this many includes the state, or every one while a trace is recorded; fewer if its digest
- * would take more than 1/1000 of the time.
+ * Every 60th consistency check also compares state digests; while a trace is recorded, every check does. State digests
+ * are computed less often if they would otherwise take more than 1/1000 of the elapsed time.
  */
 const checksPerStateDigest = 60;
 const stateDigestCostFactor = 1000;
@@ -56,11 +56,11 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
   });
   state.timeToLive = (session) => leases.remainingMs(session);
   let isProposing = false;
-  /** The low-disk mode is entered through the log, because all members must reject the same commands. */
+  /** Low-disk mode is switched on and off by a log entry, because all members must reject the same commands. */
   const updateLowDiskMode = (): void => {
     const { role, short: isLowDisk = false, ledger: formatVersion = 1 } = status;
     if (role !== 'leading' || isLowDisk === state.isLowDisk || isProposing) return;
-    // Earlier versions ignore the entry. That is harmless only when it leaves the mode.
+    // Earlier versions ignore the entry. That is harmless only if the entry turns the mode off.
     if (isLowDisk && formatVersion < 2) return;
     isProposing = true;
     void propose({ type: 'low-disk', isLowDisk }).finally(() => {
@@ -104,7 +104,7 @@ async function applyAll({ state, log }: ApplyLoopOptions, check: ConsistencyChec
     if (entry.type === 'command') {
       const { isUpgraded } = state;
       state.apply(entry.index, entry.command);
-      // Earlier versions reject this snapshot. Without it, they would replay the following commands differently.
+      // Earlier versions reject this snapshot. Without it, they would replay later commands with different results.
       if (state.isUpgraded !== isUpgraded) log.takeSnapshot();
       check.onApplied(entry.index, state.digest, entry.command);
     } else {
@@ -114,7 +114,7 @@ async function applyAll({ state, log }: ApplyLoopOptions, check: ConsistencyChec
   }
 }
 
-/** A new cluster was forced from one surviving member, so indexes and counters jump ahead. */
+/** Advances the index and the counters after a forced recovery from one surviving member (`synod member force`). */
 function skip(state: SessionStateMachine, check: ConsistencyCheck, count: number): void {
   state.skip(count, 'force');
   check.restart(state.index ?? 0, state.digest);
@@ -128,7 +128,7 @@ function scheduleConsistencyChecks(
   const { id, compareEvery = 10_000 } = options;
   const minStateDigestIntervalMs =
     (options.rotatingTrace === undefined ? checksPerStateDigest : 1) * compareEvery;
-  /** The milliseconds that the last state digest took, and those since the last check of each kind. */
+  /** The duration of the last state digest, and the time since the last check of each kind. */
   let stateDigestMs = 0;
   let elapsedMs = { results: 0, state: 0 };
   let { digest } = state;

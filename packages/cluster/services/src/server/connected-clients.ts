@@ -2,18 +2,18 @@ import { encodeServiceResponse } from '../protocol/messages.js';
 
 /** The clients that are connected to a member. */
 export interface ConnectedClients {
-  /** Call it with each request. */
+  /** Call this for each request. */
   register(respond: (bytes: Uint8Array) => void, disconnected: AbortSignal): void;
   /** Notifies the clients of a new leader. They request the status and reconnect. */
   notifyLeaderChange(): void;
   /**
-   * Resolves when all clients have disconnected, or after a timeout: some are busy, and earlier versions ignore the
-   * notification.
+   * Resolves when all clients have disconnected, or after a timeout: some clients are busy, and older clients ignore
+   * the leader-change notification.
    */
   drained(): Promise<void>;
 }
 
-/** How long clients get to move to the new leader. Their requests are forwarded meanwhile. */
+/** How long to wait for clients to reconnect to the new leader. Their requests are forwarded meanwhile. */
 const drainTimeoutMs = 500;
 
 export function trackClients(): ConnectedClients {

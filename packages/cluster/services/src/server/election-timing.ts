@@ -7,8 +7,9 @@ export interface ElectionSettings {
   /** The interval between the leader's heartbeats: 50 to 2000, rounded down to a multiple of 50 (default 50). */
   readonly heartbeatIntervalMs?: number | undefined;
   /**
-   * A follower starts an election after one to two times this long without a heartbeat: five heartbeat intervals to
-   * 50000, rounded up to a multiple of 50 (default: six heartbeat intervals, that is 300).
+   * The election timeout. A follower that receives no heartbeat starts an election after a random delay of one to two
+   * timeouts. The value ranges from five heartbeat intervals to 50000, and is rounded up to a multiple of 50 (default:
+   * six heartbeat intervals, which is 300 at the default interval).
    */
   readonly electionTimeoutMs?: number | undefined;
 }
@@ -19,7 +20,7 @@ const heartbeatsPerTimeout = { default: 6, min: 5 };
 const maxHeartbeatIntervalMs = 2000;
 const maxElectionTimeoutMs = 50_000;
 
-/** Converts the settings to options of the log. @throws RuntimeError `bad-option` */
+/** Converts the settings to log options. @throws RuntimeError `bad-option` */
 export function electionOptions({
   heartbeatIntervalMs = tickMs,
   electionTimeoutMs = heartbeatsPerTimeout.default * heartbeatIntervalMs,
@@ -41,7 +42,7 @@ export function electionOptions({
       heartbeat,
       electionTimeout: { min: electionTicks, max: 2 * electionTicks },
       startup: Math.min(electionTicks, heartbeatsPerTimeout.default * heartbeat),
-      // Requests wait through a failover. With the default timeout, this is the log's default of 100 ticks.
+      // Requests must outlast a failover. With the default election timeout, this is the log's default of 100 ticks.
       requestTimeout: 88 + 2 * electionTicks,
     },
   };
@@ -59,14 +60,14 @@ export interface Timeouts {
   readonly requestMs: number;
   /** A health check waits this long for a linearizable read. */
   readonly healthCheckMs: number;
-  /** A member that has had no leader for this long ends the streams that require one. */
+  /** A member that has had no leader for this long closes the streams that require a leader. */
   readonly leaderlessMs: number;
   /** A member that has just started waits this long for a leader before it serves its local state. */
   readonly startupMs: number;
   readonly minLeaseTtlMs: number;
 }
 
-/** Derives a member's timeouts, with etcd's formulas where it has them. Short election timeouts do not lower them. */
+/** Derives a member's timeouts, using etcd's formulas where they exist. Each timeout has a fixed minimum. */
 export function deriveTimeouts({
   heartbeatIntervalMs = 0,
   electionTimeoutMs = 0,

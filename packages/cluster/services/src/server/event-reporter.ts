@@ -73,8 +73,8 @@ export function createEventReporter(
     },
     onFailure(error) {
       const detail = `this member has stopped: ${error instanceof Error ? error.message : String(error)}`;
-      // A caller with a logger is expected to watch `stopped` too. Others would only see a process that no longer
-      // responds.
+      // A caller that passes a logger is expected to handle `stopped` too. Without this report, other callers would
+      // only see an unresponsive process.
       if (options.log === undefined && !isRemoval(error)) report('error', 'ended', detail);
       return new ServiceError('not-executed', detail);
     },

@@ -135,7 +135,7 @@ const warningMessages: Readonly<
   },
 };
 
-/** Undefined if the file system does not report it. */
+/** Returns undefined if the disk space cannot be determined. */
 async function readDiskSpace(dir: string): Promise<DiskSpace | undefined> {
   try {
     return { ...(await diskSpaceOf(dir)), data: await directorySize(dir) };
@@ -164,8 +164,8 @@ export type WarningChange = 'raised' | 'cleared' | undefined;
 /** A longer sync counts as slow, because commands wait for it. */
 const slowSyncSeconds = 0.1;
 /**
- * A disk is slow if at least this many syncs, and half of all, are slow. One is not enough: a process pause causes one
- * too.
+ * A disk is slow if at least this many syncs in the window are slow, and they make up at least half of its syncs. A
+ * single slow sync is not enough, because a process pause can cause it.
  */
 const minSyncs = 5;
 /** The length of the sliding window, in checks. */
@@ -193,7 +193,7 @@ export function createSlowDiskDetector(): SlowDiskDetector {
       const slowCount = samples.reduce((sum, sample) => sum + sample.slow, 0);
       const wasSlow = isSlow;
       if (slowCount >= minSyncs && 2 * slowCount >= total) isSlow = true;
-      // Too few syncs are no evidence of recovery.
+      // Clear the warning only if there are enough syncs to show a recovery.
       else if (total >= minSyncs && 10 * slowCount <= total) isSlow = false;
       if (isSlow === wasSlow) return undefined;
       return isSlow ? 'raised' : 'cleared';
@@ -215,8 +215,8 @@ export interface LagSample {
 }
 
 /**
- * Detects replication lag by the time that a member takes to reach an earlier position of the leader. A number of
- * commands would mean little.
+ * Detects replication lag by the time that a member takes to reach an earlier commit index of the leader. A lag
+ * measured in commands would depend on the load.
  */
 export function createLagDetector(): (sample: LagSample) => WarningChange {
   let target: { readonly index: number; readonly since: number } | undefined;

@@ -87,8 +87,8 @@ async function serveReadiness(
 }
 
 /**
- * Why clients should avoid this member, if they should. Its knowledge of the leader may be stale, so it must also
- * complete a ReadIndex.
+ * Returns the reason why this member is not ready, or undefined if it is ready. Its view of the leader may be stale, so
+ * it must also complete a ReadIndex request.
  */
 async function checkReadiness({ status, readBarrier }: Service): Promise<string | undefined> {
   const problem = unavailableReason(status());
@@ -124,7 +124,10 @@ const requestTimeoutMs = 5000;
 /** A connection that transfers nothing for this time is closed, even if responses are unread. */
 const idleTimeoutMs = 10_000;
 
-/** Node parses pipelined requests without waiting for their responses, so one read could start thousands. */
+/**
+ * Node parses pipelined requests without waiting for their responses, so one socket read could start thousands of
+ * requests.
+ */
 const maxPipelinedRequests = 8;
 
 /** Creates the server for health and metrics, with limits on its connections and their requests. */
@@ -148,7 +151,7 @@ function createLimitedHttpServer(log: NodeLog, listener: RequestListener): Serve
     response.once('close', () => count(socket, -1));
     listener(request, response);
   });
-  // This port needs no certificate, so its connections must not take the slots of clients.
+  // This port is unauthenticated, so its connections must not use up the clients' connection slots.
   connectionLimiter.guard(server, { name: 'metrics', log, maxSlots: 0 });
   return server.setTimeout(idleTimeoutMs);
 }

@@ -206,7 +206,7 @@ function customGauges(
   const applicationGauges = new Map<string, Gauge>();
   return (values) => {
     for (const [rawName, value] of Object.entries(values)) {
-      // Prometheus allows no other characters, and one invalid name would break the whole scrape.
+      // Prometheus restricts the characters in metric names, and one invalid name would break the whole scrape.
       const name = rawName.replaceAll(/\W/g, '_');
       const metric =
         applicationGauges.get(name) ?? gauge(`state_${name}`, 'Custom gauge reported by the state machine.');

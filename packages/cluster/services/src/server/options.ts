@@ -4,14 +4,14 @@ import type { Divergence } from '../protocol/status.js';
 import { checkLimit } from './client-limits.js';
 import type { Gauges } from './metrics.js';
 
-/** Options of a member: those of its log, except for the ones that `replicate` sets itself. */
+/** A member's options. They include all log options that `replicate` does not set itself. */
 export interface ReplicateOptions
   extends Omit<LogOptions, 'snapshot' | 'snapshotAside' | 'onRequest' | 'onLeader' | 'metrics'> {
   /** The version of the program. `status()` reports it, which shows the progress of a rolling upgrade. */
   readonly program?: string;
   /**
-   * The command timeout in milliseconds. After it, a command that was sent fails with `outcome-unknown` (default
-   * 30000).
+   * The command timeout in milliseconds. When it expires, a command that was already sent fails with `outcome-unknown`
+   * (default 30000).
    */
   readonly timeout?: number;
   /** The `HOST:PORT` of the HTTP server for health, readiness and metrics (default: none). */
@@ -25,8 +25,9 @@ export interface ReplicateOptions
    */
   readonly check?: boolean;
   /**
-   * The interval between consistency checks, in milliseconds (default 10000). Members compare their results if there
-   * were commands, and less often their states.
+   * The interval between consistency checks, in milliseconds (default 10000). Members compare checksums of their
+   * command results, unless no command has run since the last check. They compare checksums of their entire state at a
+   * longer interval.
    */
   readonly compareEvery?: number;
   /** How long the last sequence number of an ended session is retained, in milliseconds (default: one hour). */
@@ -47,7 +48,7 @@ const serviceOptionNames = namesOf<Omit<ReplicateOptions, keyof LogOptions>>()(
   'program timeout http gauges check compareEvery sessionRetentionMs maxWatches figures remember',
 );
 
-/** Validates the options and extracts those of the log. @throws RuntimeError `unknown-option` or `bad-option` */
+/** Validates the options and extracts the log options. @throws RuntimeError `unknown-option` or `bad-option` */
 export function toLogOptions(options: ReplicateOptions): LogOptions {
   requireOptions(options, 'replicate');
   rejectUnknownOptions(options, { ...logOptionNames, ...serviceOptionNames }, 'replicate');
@@ -59,7 +60,7 @@ export function toLogOptions(options: ReplicateOptions): LogOptions {
 
 /** The events of a member, with their listener arguments. */
 export interface ServiceEvents {
-  /** The leader has changed. It is undefined if this member knows of no leader. */
+  /** The leader has changed. `leader` is undefined if this member knows of no leader. */
   leader: [leader: string | undefined];
   /** A session was closed by its client, or has expired. */
   ended: [session: number];

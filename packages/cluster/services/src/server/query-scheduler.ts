@@ -1,9 +1,9 @@
 import type { ClientFlowControl } from '@synod/runtime';
 
 /**
- * Runs a query and sends its response, unless the response does not fit into the client's output.
+ * Runs a query and sends its response, unless the response does not fit into the client's send buffer.
  *
- * @returns 0 if it is done; otherwise the size of the response, and it is run again when that fits
+ * @returns 0 if the query is done; otherwise the response size. The query runs again once that much space is free
  */
 export type Query = () => number;
 
@@ -20,7 +20,7 @@ const sliceMs = 10;
 /** A waiting connection runs queries for this time before the next one is served. */
 const quantumMs = 1;
 
-/** How often connections that wait for output space are checked. */
+/** How often connections that wait for send buffer space are checked. */
 const pollMs = 5;
 
 interface QueuedConnection {
@@ -54,20 +54,20 @@ export function createQueryScheduler(
   /** @returns whether any query was completed */
   const runQuantum = (connection: QueuedConnection): boolean => {
     const end = spentMs + quantumMs;
-    let isCompleted = false;
+    let madeProgress = false;
     // The query leaves the queue before it runs, because its response may close the connection and clear the queue.
     for (let query = connection.queries.shift(); query !== undefined; query = connection.queries.shift()) {
       if (spentMs >= end || !attempt(connection, query)) {
         connection.queries.unshift(query);
         break;
       }
-      isCompleted = true;
+      madeProgress = true;
     }
-    return isCompleted;
+    return madeProgress;
   };
   const schedule = (): void => {
     if (isResuming) return;
-    // The slice is renewed early, so that ordinary load never uses it up.
+    // The time slice is reset early, so that ordinary load never uses it up.
     isResuming = spentMs >= sliceMs / 4;
     if (isResuming) setImmediate(resume);
     else if (waiting.size > 0) poll ??= setTimeout(resume, pollMs).unref();

@@ -17,13 +17,16 @@ import { createQueryScheduler, type QueryQueue } from './query-scheduler.js';
 import { sendBackup } from './send-backup.js';
 import type { Service } from './service.js';
 
-/** The limit on a client's requests in flight, and on its watches. Further ones are rejected. */
+/** The limit on a client's requests in flight, and on its watches. Requests beyond it are rejected. */
 const maxRequestsPerClient = 16_384;
 
 /** The flow-control window of a subscription. */
 const maxUnackedBytes = 1_048_576;
 
-/** A watch keeps its request in memory. A longer one counts as in flight for as long as the watch lasts. */
+/**
+ * A watch keeps its request in memory. A request larger than this counts against the client's in-flight bytes until the
+ * watch ends.
+ */
 const smallWatchBytes = 1024;
 
 interface Client {
@@ -32,7 +35,7 @@ interface Client {
   readonly flow: ClientFlowControl;
   readonly queries: QueryQueue;
   requests: number;
-  /** Its streaming requests, by id. */
+  /** The client's streaming requests, by id. */
   readonly streams: Map<number, OpenStream>;
 }
 
@@ -104,7 +107,7 @@ function dispatch(service: Service, client: Client, request: ServiceRequest): vo
       return stream?.stop();
     case 'ack':
       return stream?.acknowledge(body);
-    // These two never wait, because clients use them to distinguish a busy member from a failed one.
+    // `status` and `confirm` never wait, because clients use them to distinguish a busy member from a failed one.
     case 'status':
       return client.respond({ type: 'result', id, body: encodeQueryResult(service.status) });
     case 'confirm': {
@@ -113,7 +116,7 @@ function dispatch(service: Service, client: Client, request: ServiceRequest): vo
     }
     case 'subscribe':
     case 'backup':
-      // Nothing could stop the earlier stream once its id is reused.
+      // Stop any earlier stream with this id, because it could not be cancelled once the id is reused.
       stream?.stop();
       return type === 'subscribe' ? admitWatch(service, client, request) : streamBackup(service, client, id);
     case 'send':
@@ -221,7 +224,7 @@ function admitWatch(service: Service, client: Client, request: ServiceRequest): 
 
 /**
  * Streams events to a client. If the client falls behind, the stream ends, and the client resubscribes once it has
- * consumed what was sent. So the backlog stays in the store's history, which has it anyway, and not in a queue.
+ * consumed what was sent. The backlog is thus read from the store's history and needs no separate queue.
  */
 function streamEvents(
   { machine, readBarrier, watches }: Service,

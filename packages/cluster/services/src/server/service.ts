@@ -18,7 +18,8 @@ export interface Service {
   /** This member's configuration and highest ballot; undefined if it is not participating. */
   readonly ballotPosition: () => BallotPosition | undefined;
   /**
-   * Like `ballotPosition`, but only if the local state is up to date provided that no other member has become leader.
+   * Like `ballotPosition`, but undefined unless the local state is up to date for that ballot. The client must still
+   * confirm that no other member has become leader.
    */
   readonly unconfirmedReadPosition: () => BallotPosition | undefined;
   readonly status: () => ServiceStatus;
@@ -111,8 +112,8 @@ function withUpgrade(
       await send(encodeEntry({ type: 'upgrade' }));
       return state.needsUpgrade(entry) ? { type: 'not-executed' } : send(entry);
     }
-    // The command must still reach the log, because later ones of its session wait for it. All members reject it, with
-    // a message that does not name the cause.
+    // The command must still reach the log, because later commands in its session wait for it. All members reject it,
+    // with a message that does not name the cause.
     const outcome = await send(entry);
     const isRejected = outcome.type === 'answered' && 'refused' in (decodeData(outcome.answer) as Result);
     return isRejected && state.needsUpgrade(entry) ? { type: 'answered', answer: tooOldResult } : outcome;

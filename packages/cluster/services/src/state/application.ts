@@ -10,7 +10,8 @@ export interface CommandContext {
   /** Whether a session is open. Use it for state that is tied to a session, such as leases. */
   readonly isOpen: (session: number) => boolean;
   /**
-   * True until the cluster has upgraded. A command must then behave as it did in earlier versions. See `needsUpgrade`.
+   * True until the cluster has upgraded. While it is true, commands must behave as they did in earlier versions. See
+   * `needsUpgrade`.
    */
   readonly isOld?: boolean;
   /** Undefined until the cluster has upgraded. */
@@ -56,15 +57,16 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
   allowedWhenDiskFull?(command: Command, context?: CommandContext): boolean;
   /**
    * Whether a command uses features that earlier versions of Synod lack and must reject. Before the first such command,
-   * the members agree that all of them have upgraded, after which none can downgrade. Until all have, the command fails
-   * with `too-old`.
+   * the members agree that all of them have upgraded, after which none can downgrade. Until all members have upgraded,
+   * the command fails with `too-old`.
    */
   needsUpgrade?(command: Command): boolean;
   /** Called when a session is closed or expires, at the same log index on all members. */
   ended?(session: number, index: number): void;
   /**
-   * Called when the state continues in a new cluster, restored from a backup or forced from one survivor. The old
-   * cluster may have advanced further, so add `offset` to every counter whose values must stay unique, such as revisions.
+   * Called when the state continues in a new cluster, after a restore from a backup or a forced recovery from one
+   * surviving member. The old cluster may have advanced further, so add `offset` to every counter whose values must
+   * stay unique, such as revisions.
    *
    * @param cause `force` if a surviving member was forced to continue alone
    */

@@ -16,8 +16,8 @@ export interface ConsistencyCheckOptions {
 
 /**
  * Detects divergence between replicas through the log. A `compare` entry marks a checkpoint, and each member proposes
- * its digests at that index. If the result digests differ, all members propose their digests after each recent entry,
- * which locates the first entry that diverged.
+ * its digests at that index. If the result digests differ, each member proposes its digest history (one digest per
+ * recent entry), which locates the first entry that diverged.
  */
 export interface ConsistencyCheck {
   /** Call it after each applied entry, with the running digest of all results. */
@@ -29,11 +29,15 @@ export interface ConsistencyCheck {
 }
 
 /**
- * Members should compare after at most this many entries, while the digests since the last check are still retained.
+ * Members should compare digests after at most this many entries, so that the digests since the last check are still
+ * retained.
  */
 export const maxEntriesBetweenChecks = 30_000;
 
-/** The checkpoints to retain. Under heavy load, many checkpoints pass while the digest of a large state is computed. */
+/**
+ * The number of checkpoints to retain. Under heavy load, many checkpoints pass while the digest of a large state is
+ * computed.
+ */
 const maxCheckpoints = 64;
 
 type Digest = Entry & { readonly type: 'digest' };
@@ -51,7 +55,7 @@ export function createConsistencyCheck(options: ConsistencyCheckOptions): Consis
   /** The last applied index when this member proposed its digest history. */
   let historySentAt: number | undefined;
   let isLocated = false;
-  /** The first checkpoint after that with different results, if no divergence had been located by then. */
+  /** The first checkpoint after `historySentAt` whose results differ, if no divergence had been located by then. */
   let unlocatedAt: number | undefined;
 
   const proposeHistory = (): void => {
@@ -150,7 +154,7 @@ function createDigestProposer(
   return async (checkpoint, results, wantsState) => {
     if (!wantsState || isBusy) return propose({ type: 'digest', member, checkpoint, results });
     isBusy = true;
-    // An application that cannot serialize its state is reported when a snapshot is taken.
+    // Ignore serialization errors here: they are reported when a snapshot is taken.
     const state = await stateDigest().catch(() => undefined);
     isBusy = false;
     propose({ type: 'digest', member, checkpoint, results, state });
@@ -196,7 +200,10 @@ function hasMismatch(values: ReadonlyMap<number, number>): boolean {
   return new Set(values.values()).size > 1;
 }
 
-/** The members that differ from the majority of the cluster. Without a majority, all that reported a value. */
+/**
+ * The members that differ from the majority of the cluster. If there is no majority, returns all members that reported
+ * a value.
+ */
 function minorityMembers(values: ReadonlyMap<number, number>, members: readonly string[]): readonly string[] {
   const counts = new Map<number, number>();
   for (const value of values.values()) counts.set(value, (counts.get(value) ?? 0) + 1);

@@ -12,7 +12,7 @@ export interface DeterminismCheckOptions {
    * @param afterRestore whether the shadow was restored from a snapshot, which may have been incomplete
    */
   readonly onDivergence: (index: number, afterRestore: boolean) => void;
-  /** Called when the state is too large to keep twice. The check then stops. */
+  /** Called when the state is too large to keep a second copy. The check then stops. */
   readonly onTooLarge: () => void;
   /** Called if a snapshot cannot be taken or restored. The check then stops. */
   readonly onSnapshotError: (error: unknown) => void;
@@ -190,7 +190,7 @@ function encodeCompletion(completion: Completion): Uint8Array {
   try {
     return encodeData(result);
   } catch {
-    // Clients never receive such a result, so all of them count as equal. See `executeCommand`.
+    // Clients never receive an unencodable result, so all such results count as equal. See `executeCommand`.
     return new Uint8Array();
   }
 }

@@ -1,4 +1,4 @@
-// Lease expiry. Every lease is backed by a session, and this file decides when a session expires. There are three kinds:
+// Lease expiry. Every lease is backed by a session, and this file decides when a session expires. Session types:
 //
 // - A client session deduplicates the commands of one client, which keeps it alive (client/keep-alive.ts).
 // - A native lease (`client.lease()`, and each lock) is an additional session of a client. Its id is the session id.
@@ -50,7 +50,7 @@ export function createLeaseExpiry(options: LeaseExpiryOptions): LeaseExpiry {
   const retention = createEndedRetention(options);
   let currentTick = 0;
   const leadership = (): string => `${election()} ${isLeading()}`;
-  let countedLeadership = leadership();
+  let lastLeadership = leadership();
   let isProposing = false;
   const propose = async (entries: readonly Entry[]): Promise<void> => {
     isProposing = true;
@@ -77,8 +77,8 @@ export function createLeaseExpiry(options: LeaseExpiryOptions): LeaseExpiry {
   return {
     tick() {
       currentTick += 1;
-      if (countedLeadership !== leadership()) {
-        countedLeadership = leadership();
+      if (lastLeadership !== leadership()) {
+        lastLeadership = leadership();
         // A new leader restarts every TTL, because clients may have been unable to reach a leader for a while.
         lastActivity.clear();
         retention.clear();
@@ -104,7 +104,7 @@ function createEndedRetention({
   readonly forgettable: (currentTick: number) => readonly number[];
   readonly clear: () => void;
 } {
-  /** Samples of the most recently ended session, with the tick at which each was taken. */
+  /** Periodic samples: `last` is the most recently ended session as of tick `at`. */
   let samples: { readonly at: number; readonly last: number }[] = [];
   const step = Math.ceil(endedRetentionMs / tickMs / 60);
   return {
@@ -116,7 +116,7 @@ function createEndedRetention({
       if (first === undefined || (currentTick - first.at) * tickMs <= endedRetentionMs) return [];
       const endedIds = [...ended.keys()];
       const forgettable = endedIds.slice(0, endedIds.indexOf(first.last) + 1);
-      // Sessions beyond the batch limit follow at the next tick.
+      // Sessions beyond the batch limit are returned on the next tick.
       if (forgettable.length === 0) samples = samples.slice(1);
       return forgettable.slice(0, maxForgottenPerEntry);
     },

@@ -14,7 +14,7 @@ import { decodeSessions, encodeSessions, snapshotChunks, splitSnapshot } from '.
 export interface SessionStateMachine extends SessionState {
   /** Applies the next log entry. */
   apply(index: number, entry: Uint8Array): void;
-  /** Skips `count` indexes, because the old cluster may have used them and they must not get a second meaning. */
+  /** Skips `count` indexes, because the old cluster may have used them and they must not be reused. */
   skip(count: number, cause?: 'restore' | 'force'): void;
   /** Returns the application's reply. It may throw a `CommandRejectedError`. */
   query(query: unknown): unknown;
@@ -227,11 +227,11 @@ function createSubscribers(
 }
 
 /**
- * Executes a command. Members compare checksums of their results, so every message that can end up in one must keep its
- * exact wording across versions. Otherwise a rolling upgrade would be reported as a divergence. `rejectionText`
- * rewords them for clients.
+ * Executes a command. Members compare checksums of their results, so every message that can appear in a result must
+ * keep its exact wording across versions. Otherwise a rolling upgrade would be reported as a divergence.
+ * `rejectionText` rewords these messages for clients.
  *
- * @returns its encoded `Result`
+ * @returns the encoded `Result`
  */
 function executeCommand(
   application: StateMachine,

@@ -2,7 +2,7 @@ import type { DetachedSessions } from './application.js';
 
 /** The replicated state of a session. */
 export interface Session {
-  /** It expires after this many milliseconds without activity. */
+  /** The session expires after this many milliseconds without activity. */
   readonly ttl: number;
   /** The log index of its last command or keep-alive. */
   activity: number;
@@ -21,7 +21,7 @@ export interface SessionState {
   digest: number;
   /** Whether commands that could grow the state are rejected, because disk space is low. */
   isLowDisk: boolean;
-  /** Whether commands that earlier versions reject are executed. */
+  /** Whether the cluster has upgraded, which enables the commands that earlier versions reject. */
   isUpgraded: boolean;
 }
 
@@ -55,7 +55,7 @@ export class SessionTable implements DetachedSessions {
     if (record !== undefined) record.activity = this.index;
   }
 
-  /** @returns whether it was open */
+  /** @returns whether the session was open */
   close(session: number): boolean {
     const { sessions, ended } = this.#state;
     const record = sessions.get(session);

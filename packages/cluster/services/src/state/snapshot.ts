@@ -15,7 +15,7 @@ interface StoredSessions {
   ])[];
   readonly ended: readonly (readonly [number, number])[];
   readonly digest: number;
-  /** Whether the low-disk mode is on. */
+  /** Whether low-disk mode is on (`SessionState.isLowDisk`). */
   readonly isShort?: true;
 }
 
@@ -79,7 +79,7 @@ export function snapshotChunks(
   const iterator = startSnapshot(application);
   const read = async (): Promise<IteratorResult<Uint8Array | string>> => iterator.next();
   const first = read();
-  // It may fail before the snapshot is read. The reader gets the error later.
+  // The first chunk may fail before the snapshot is read. The reader gets the error later.
   first.catch(() => {});
   async function* chunks(): AsyncGenerator<Uint8Array | string, void, undefined> {
     try {
@@ -111,7 +111,9 @@ function startSnapshot(
   }
 }
 
-/** Checked for JavaScript callers. A number, for example, would be written as nothing, and the state would be lost. */
+/**
+ * Checked for JavaScript callers. A number, for example, would be written as zero bytes, and the state would be lost.
+ */
 const badChunksMessage = '"snapshot" must return an array or a generator of strings or Uint8Arrays.';
 
 function isChunk(chunk: unknown): boolean {

@@ -27,7 +27,7 @@ export interface LockOptions {
   readonly holder?: string | undefined;
 }
 
-/** `campaign` takes the holder as a separate argument. */
+/** The option types that `lock` and `campaign` share. `campaign` takes the holder as a separate argument. */
 export const campaignKinds: OptionKinds<Omit<LockOptions, 'holder'>> = {
   ttl: 'number',
   wait: 'number',

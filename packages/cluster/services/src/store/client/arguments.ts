@@ -13,8 +13,7 @@ export type Data = string | Uint8Array;
 export type Keys = Data | { readonly prefix: Data } | { readonly from: Data; readonly to?: Data | undefined };
 
 /**
- * @throws ServiceError for a string with a lone surrogate, because different such strings would encode to the same
- * bytes
+ * @throws ServiceError for a string with a lone surrogate, because distinct strings could then encode to the same bytes
  */
 export function toBytes(data: Data): Bytes {
   if (data instanceof Uint8Array) return data;

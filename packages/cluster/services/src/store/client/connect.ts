@@ -54,8 +54,8 @@ export interface StoreClient extends KeyValueClient, DetachedLeaseClient {
   /** Lists the holder and the waiters of every lock, or of the named one. */
   locks(name?: string): Promise<readonly LockState[]>;
   /**
-   * Forcibly releases a lock; with `token`, only if its holder has that token. @returns the former holder, if the lock
-   * was released
+   * Forcibly releases a lock; if `token` is given, the holder must have that fencing token. @returns the former holder,
+   * if the lock was released
    */
   breakLock(name: string, token?: number): Promise<LockEntry | undefined>;
   election(name: string): Election;
@@ -138,8 +138,8 @@ export function createStoreClient(service: StoreService): StoreClient {
     async compact(revision) {
       await service.execute({ type: 'compact', revision }).catch((error: unknown) => {
         if (!(error instanceof ServiceError) || error.code !== 'compacted') throw error;
-        // The store's message is misleading if this is the oldest retained revision, but replicated results must never
-        // change.
+        // The store's message is misleading if this is the oldest retained revision. Reword it here, because replicated
+        // results must never change.
         throw new ServiceError(
           error.code,
           `the history before revision ${revision} has already been compacted.`,

@@ -22,7 +22,7 @@ export interface DetachedLeaseClient {
   timeToLive(
     id: string,
   ): Promise<{ readonly ttl: number; readonly left: number; readonly keys: readonly Buffer[] }>;
-  /** The ids of all detached leases, the first to expire first. */
+  /** The ids of all detached leases, sorted by expiry time, earliest first. */
   grants(): Promise<readonly string[]>;
 }
 

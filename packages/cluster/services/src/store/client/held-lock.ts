@@ -24,8 +24,9 @@ export interface LockStore extends Pick<KeyValueClient, 'range' | 'watch'> {
 }
 
 /**
- * A lease that runs transactions in its own session. After a cluster is replaced, the `new-cluster` error must reach
- * the client's next command, and not be consumed by a lock, which retries by itself.
+ * A lease that runs transactions in its own session. After a cluster is replaced, the client's next command must get
+ * the `new-cluster` error. A lock retries automatically, so it would swallow that error if it used the client's
+ * session.
  */
 export interface LockLease extends Lease, Pick<KeyValueClient, 'txn'> {}
 
@@ -92,28 +93,28 @@ export function createHeldLock(
     markLost(
       isNewCluster(lease.ended.reason) ? 'a new cluster has replaced the old one.' : leaseExpiredReason,
     );
-  const write = (): void => {
+  const rewriteKey = (): void => {
     const put = { type: 'put', key, value: encodeLockValue(holder, since), lease: lease.id } as const;
     // Errors can be ignored: the value is only informational.
     lease.txn({ compare: [held], success: [put] }).catch(() => undefined);
   };
-  // If another client overwrites the key without the lease, it would never expire.
-  const onPut = (leaseId: number): void => (leaseId === lease.id ? undefined : write());
+  // If another client overwrites the key without the lease, the key would never expire, so rewrite it.
+  const onPut = (leaseId: number): void => (leaseId === lease.id ? undefined : rewriteKey());
   const stopSignal = AbortSignal.any([lease.ended, releaseController.signal]);
   const ownKey = { key: Buffer.from(key), createRevision: token };
-  // Node retains a composite signal as long as it has listeners, so do not listen to `end`.
+  // Node retains a composite signal as long as it has listeners, so do not listen on `stopSignal`.
   lease.ended.addEventListener('abort', onLeaseEnded);
   retryUntilAborted(() => waitForDeletion(store, ownKey, revision + 1, stopSignal, onPut), stopSignal).then(
     () => markLost('its key was deleted.'),
     () => undefined,
   );
   // The key still records when the wait started, and should record when the lock was acquired.
-  if (hasWaited) write();
+  if (hasWaited) rewriteKey();
   return {
     token,
     held,
     get lost() {
-      // After a process pause, the caller may run before any timer has.
+      // After a process pause, the caller may run before the lease's expiry timer has fired.
       if (lease.ended.aborted) onLeaseEnded();
       return lostController.signal;
     },

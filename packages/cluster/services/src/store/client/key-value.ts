@@ -77,7 +77,10 @@ export interface TransactionResponse extends Omit<ResponseTo<'txn'>, 'responses'
   >[];
 }
 
-/** A transaction that contains others. All comparisons see the store as it was before the outermost transaction. */
+/**
+ * A transaction that may contain nested transactions. All comparisons see the store as it was before the outermost
+ * transaction.
+ */
 export interface NestedTransaction extends Pick<Transaction, 'compare'> {
   readonly success?: readonly NestedOperation[] | undefined;
   readonly failure?: readonly NestedOperation[] | undefined;
@@ -98,7 +101,7 @@ export interface WatchOptions {
   /** Includes the previous key-value pair in each event. */
   readonly prevKv?: boolean | undefined;
   /**
-   * Also yields progress notifications: changes without events, which confirm that nothing was missed up to their
+   * Also yields progress notifications: responses without events, which confirm that nothing was missed up to their
    * revision.
    */
   readonly progress?: boolean | undefined;
@@ -111,7 +114,7 @@ export interface QuotaLimits {
   readonly bytes?: number | undefined;
   /** A fixed size limit for the history. It replaces automatic retention. */
   readonly history?: number | undefined;
-  /** Removes the fixed limit. */
+  /** Removes the fixed history limit, which restores automatic retention. */
   readonly resetHistory?: boolean | undefined;
 }
 
@@ -125,7 +128,7 @@ export interface Lease {
   readonly ttl: number;
   /** Aborted when the lease has ended or may have expired, because no keep-alive was acknowledged in time. */
   readonly ended: AbortSignal;
-  /** The milliseconds left without another keep-alive, and the attached keys. */
+  /** Returns the remaining TTL in milliseconds (`left`) and the attached keys. */
   timeToLive(): Promise<{ readonly left: number; readonly keys: readonly Buffer[] }>;
   /** Ends the lease and deletes its keys. */
   revoke(): Promise<void>;

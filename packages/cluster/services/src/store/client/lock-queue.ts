@@ -3,11 +3,13 @@ import type { KeyValueClient, StoredKeyValue } from './key-value.js';
 
 /** The holder of a lock, or a client that is waiting for it. */
 export interface LockEntry {
-  /** The fencing token that it has or will have as the holder. The entry with the lowest token holds the lock. */
+  /** The client's fencing token, assigned when it joins the queue. The entry with the lowest token holds the lock. */
   readonly token: number;
   /** The client's description of itself; empty if it gave none. */
   readonly holder: string;
-  /** When it acquired the lock or started to wait, by its own clock. Undefined for clients of earlier versions. */
+  /**
+   * When the client acquired the lock or started to wait, by its own clock. Undefined for clients of earlier versions.
+   */
   readonly since: Date | undefined;
 }
 
