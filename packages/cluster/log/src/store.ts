@@ -21,7 +21,7 @@ export interface StoredSnapshot extends SnapshotMeta {
 export interface SnapshotWriter {
   /** @param isUrgent whether to favour the throughput of the snapshot over the latency of the log's own syncs */
   write(chunk: Uint8Array, isUrgent?: boolean): Promise<void>;
-  /** Makes the snapshot durable, and the latest one. */
+  /** Makes the snapshot durable, and installs it as the latest snapshot. */
   commit(): Promise<void>;
   /** Abandons the snapshot. */
   discard(): Promise<void>;
@@ -49,7 +49,7 @@ export interface LogStore {
    * store may replace its log with them (durably at the next sync), or keep the newest part of the log as it is.
    */
   checkpoint(records: readonly LogRecord[]): void;
-  /** Starts writing a new snapshot. The latest one stays valid until it is committed. */
+  /** Starts writing a new snapshot. The previous snapshot stays valid until the new one is committed. */
   writeSnapshot(meta: SnapshotMeta): Promise<SnapshotWriter>;
   /** Opens the latest snapshot, or returns undefined if there is none. */
   readSnapshot(): Promise<StoredSnapshot | undefined>;

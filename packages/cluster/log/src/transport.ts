@@ -4,8 +4,8 @@ import {
   type MemoryNetwork,
   type MemoryNetworkOptions,
   type NodeLog,
-  memoryNetwork as networkOfNodes,
   RuntimeError,
+  memoryNetwork as runtimeMemoryNetwork,
   type Transport,
   tcpTransport,
 } from '@synod/runtime';
@@ -14,10 +14,10 @@ import type { LogOptions, Members } from './options.js';
 /** The maximum message size between members, and the maximum send queue per peer, in bytes. */
 const peerLimits = { frame: 67_108_864, queue: 134_217_728 };
 
-/** Only the connection limit of the process applies. */
+/** The transport sets no connection limit of its own, so only the process's limit applies. */
 export const tcpLimits: Partial<Limits> = { ...peerLimits, connections: Number.POSITIVE_INFINITY };
 
-/** The TCP transport of the first configuration. Its `next` creates those of later ones. */
+/** The TCP transport of the first configuration. Its `next` method creates the transports of later configurations. */
 export function createTcpTransport(
   { id, log, tls }: LogOptions,
   { cluster, addresses, listen }: Members,
@@ -39,7 +39,8 @@ const mismatchGraceMs = 10_000;
 
 /**
  * Suppresses log lines about connections rejected for a configuration mismatch. These are normal during a membership
- * change, and while a node waits to be added.
+ * change, and while a node waits to be added. Such a line is logged only if the node is still in the first
+ * configuration after `mismatchGraceMs`.
  *
  * @param isFirst whether this node is in the first configuration, which operators write and which must match on all
  * members
@@ -65,5 +66,5 @@ export function channelOf({ channel }: Transport): ByteChannel {
  * `network.transport(id)`.
  */
 export function memoryNetwork(members: readonly string[], options: MemoryNetworkOptions = {}): MemoryNetwork {
-  return networkOfNodes(members, { ...options, limits: { ...peerLimits, ...options.limits } });
+  return runtimeMemoryNetwork(members, { ...options, limits: { ...peerLimits, ...options.limits } });
 }

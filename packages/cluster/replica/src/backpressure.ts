@@ -1,8 +1,9 @@
 import { type Core, sendDurably } from './state.js';
 
 /**
- * Limits on votes for slots that cannot be executed yet, because an earlier slot is undecided. A promise reports all of them
- * in one frame of at most 64 MiB, and an election needs that promise. The margins leave room for one batch of the largest size.
+ * Byte limits on votes for slots that cannot be executed yet, because an earlier slot is undecided. A promise reports
+ * all such votes in one frame of at most 64 MiB, and an election needs that promise. The margins leave room for one
+ * batch of the largest size.
  */
 export const maxUnexecutedBytes = { leader: 31_457_280, follower: 49_283_072 } as const;
 
@@ -28,7 +29,10 @@ export function isThrottled({ state, limits }: Core): boolean {
   return state.throttledAt !== undefined || state.writtenBytes - state.syncedBytes > limits.behindBytes;
 }
 
-/** Sends this member a message that waits for the disk. Its arrival shows how many of the written bytes are durable. */
+/**
+ * Sends this member a message that is delivered after the next sync. Its arrival shows how many of the written bytes
+ * are durable.
+ */
 export function probeDisk(core: Core): void {
   const { id, state } = core;
   if (state.writtenBytes === state.probedBytes || state.probedBytes !== state.syncedBytes) return;

@@ -5,8 +5,8 @@ import { chosenFrom, resendFactor } from './replication.js';
 import { type Core, send } from './state.js';
 
 /**
- * Handles the leader's announcement that all slots up to `chosen` (Raft's commit index) are chosen. Where this member
- * voted in the leader's ballot, that vote is the chosen batch. It fetches the other slots.
+ * Handles the leader's announcement that all slots up to `chosen` (Raft's commit index) are chosen. If this member
+ * voted for a slot in the leader's ballot, the batch of that vote was chosen. The other slots are fetched.
  */
 export function advanceChosen(core: Core, from: NodeId, bal: number, chosen: number): void {
   const { state } = core;
@@ -33,7 +33,7 @@ export function fetchChosen(core: Core, from: NodeId): void {
 export function handleFetch(core: Core, to: NodeId, { from }: LogMessage & { readonly type: 'fetch' }): void {
   const { state, timing } = core;
   if (from <= state.compactedThrough) return void core.immediate.push({ type: 'send-snapshot', to });
-  // The requester retries without knowing how large the response is.
+  // The requester may retry while a large response is still in transit, so do not resend it yet.
   const last = state.largeResponses.get(to);
   if (last?.from === from && state.now < last.until) return;
   const batches = chosenFrom(core, from);

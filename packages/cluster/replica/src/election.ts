@@ -51,8 +51,8 @@ function electionTimeoutRange({
 }
 
 /**
- * Doubles the election timeout after each failed election, up to 32 times. With slow disks or links, phase 1 can take
- * longer than the timeout, and each candidate would otherwise preempt the previous one forever.
+ * Doubles the election timeout after each failed election, up to 32 times its base value. With slow disks or links,
+ * phase 1 can take longer than the timeout, and each candidate would otherwise preempt the previous one forever.
  */
 function electionBackoff({ state }: Core): number {
   return 2 ** Math.min(Math.max(state.failedElections - 1, 0), 5);
@@ -80,7 +80,8 @@ function requestPreVotes(core: Core): void {
 
 /**
  * Answers a pre-vote. It is refused while another leader or candidate is active, including this member: a candidate
- * that granted it would invite the ballot that preempts its own. A stuck candidate times out, and then grants it.
+ * that granted it would invite the ballot that preempts its own. A stuck candidate grants pre-votes again after it
+ * times out.
  */
 export function handlePreVote(core: Core, from: NodeId): void {
   const { state } = core;
@@ -202,7 +203,8 @@ function maybeBecomeLeader(core: Core): void {
  * that retry immediately can preempt each other indefinitely. A leader runs a pre-vote immediately: the sender may only
  * have missed its election, and clients are waiting.
  *
- * Otherwise this ballot is implausibly far above the sender's, and intermediate ballots raise the sender step by step.
+ * Otherwise the ballot was rejected as implausibly far above the sender's, so this member sends intermediate ballots to
+ * raise the sender's promise step by step.
  */
 export function handleRejection(core: Core, from: NodeId, message: LogMessage & { type: 'rejected' }): void {
   const { id, state, cluster, timing } = core;

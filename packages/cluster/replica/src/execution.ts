@@ -32,8 +32,8 @@ export function execute(core: Core): void {
 }
 
 /**
- * Seals this configuration's log on its stop command. Queued requests and proposals for later slots will never be
- * executed in it.
+ * Seals this configuration's log when its stop command is executed. Queued requests and proposals for later slots will
+ * never be executed in it.
  */
 function sealLog(core: Core, slot: number, batch: Batch): void {
   const { state } = core;

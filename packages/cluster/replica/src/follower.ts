@@ -29,7 +29,7 @@ export function onLeaderKnown(core: Core, leader: { readonly id: NodeId; readonl
   setLeader(core, leader);
   for (const [id, { to, isRead }] of state.forwarded) {
     if (to === leader.id) continue;
-    // The previous leader may or may not have proposed it.
+    // The previous leader may or may not have proposed the forwarded request.
     state.forwarded.delete(id);
     respondLocally(core, id, lostOutcome(isRead));
   }

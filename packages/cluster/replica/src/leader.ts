@@ -19,9 +19,9 @@ import {
 import { phase2Targets, preferConfirmed, setPreferredQuorum, widenToAllPeers } from './thrifty-quorum.js';
 
 /**
- * Becomes leader after a quorum has promised. For each slot with reported votes, it proposes the batch of the highest
- * ballot again, and it fills the gaps between them with no-ops. If a member of the quorum has compacted slots that this
- * one has not executed, it fetches them first instead.
+ * Becomes leader after a quorum has promised. For each slot with reported votes, it re-proposes the batch with the
+ * highest ballot, and it fills the gaps between them with no-ops. If a member of the quorum has compacted slots that
+ * this member has not executed, this member fetches them instead and does not become leader yet.
  */
 export function becomeLeader(
   core: Core,
@@ -165,8 +165,8 @@ export function handleVote(core: Core, from: NodeId, { bal, slot }: LogMessage &
   completeReads(core, role);
   role.unannouncedBytes += bytesOf(proposal.batch);
   if (state.role !== role) return;
-  // Announce early in two cases: the previous leader's clients are waiting for the recovered slots, or followers
-  // outside the preferred quorum are falling too far behind.
+  // Announce the commit index early in two cases: the previous leader's clients are waiting for the recovered slots, or
+  // followers outside the preferred quorum are falling too far behind.
   const hasRecovered = wasRecovering && state.executed >= role.recoveredThrough;
   if (hasRecovered || role.unannouncedBytes > core.limits.batchBytes / 4) broadcastHeartbeat(core, role);
 }
@@ -198,8 +198,8 @@ export function handleHeartbeatResponse(
 }
 
 /**
- * Tells another member to start an election. This one keeps leading until it promises the new ballot, so clients are
- * not blocked while the transferee persists its promise.
+ * Tells another member to start an election. This member remains leader until it promises the new ballot, so clients
+ * are not blocked while the transferee persists its promise.
  */
 export function transferLeadership(core: Core, to: NodeId): void {
   const { role, now } = core.state;

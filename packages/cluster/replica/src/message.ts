@@ -76,7 +76,7 @@ export type LogMessage =
   | { readonly type: 'alive'; readonly bal: number; readonly round: number; readonly executed: number }
   /** Pre-vote request: the sender has lost contact with the leader, and asks whether it may start a ballot. */
   | { readonly type: 'ask' }
-  /** Pre-vote response. `yes` if the sender knows of no other active leader. `maxBal` is the sender's ballot. */
+  /** Pre-vote response. `yes` if the sender knows of no other active leader. `maxBal` is its highest promise. */
   | {
       readonly type: 'consent';
       readonly yes: boolean;

@@ -8,8 +8,8 @@ export interface ReplicaLimits {
   /** The maximum number of slots in flight. At the limit, commands queue up and go into one batch. */
   readonly inFlight: number;
   /**
-   * The number of followers that receive a proposal in addition to a quorum. More of them hide a slow follower, but
-   * make each command more expensive.
+   * The number of followers that receive a proposal in addition to a quorum. A higher value masks slow followers, but
+   * makes each command more expensive.
    */
   readonly spare: number;
   /** The maximum command bytes in a batch, and in a response to `fetch`. A single command may exceed it. */
@@ -44,8 +44,8 @@ export interface ReplicaOptions {
   /** The members, each of which is proposer, acceptor and learner: `clusterOf(members)`. */
   readonly cluster: Cluster;
   /**
-   * The incarnation: a number that differs after every restart, to distinguish this process's requests from earlier
-   * ones.
+   * The incarnation: a number that differs after every restart, to distinguish this process's requests from those of
+   * earlier processes.
    */
   readonly life: number;
   readonly timing?: TimingOptions;
@@ -59,8 +59,8 @@ export interface RecoveredState {
   /** The latest snapshot: the last slot and the last command index that it covers. */
   readonly snapshot?: { readonly slot: number; readonly index: number } | undefined;
   /**
-   * The number of commands in earlier configurations, if the log continues one. Undefined means that their state is
-   * missing, and the member must install a snapshot before it receives any other input.
+   * The number of commands in earlier configurations, if the log continues one. In such a log, undefined means that the
+   * earlier state is missing, and the member must install a snapshot before it receives any other input.
    */
   readonly before?: number | undefined;
   readonly records: readonly LogRecord[];

@@ -28,7 +28,7 @@ export function recover(core: Core, recovered: RecoveredState): void {
   const learned = new Map<number, Batch>();
   let chosenThrough = state.base;
   let maxChosen = 0;
-  /** Replays the fact that all slots up to `chosen` were chosen when a record was written. */
+  /** Marks the slots up to `chosen`, the commit index at the time a record was written, as chosen. */
   const markChosen = (chosen: number): void => {
     maxChosen = Math.max(maxChosen, chosen);
     for (; chosenThrough < chosen; chosenThrough += 1) {

@@ -30,8 +30,8 @@ import { onSlowPeerTimer } from './thrifty-quorum.js';
 /** One member of a replicated log, as a deterministic state machine: leader or follower, acceptor, and executor. */
 export interface Replica {
   /**
-   * Processes inputs. The host must carry out the result in the order that `LogStep` defines. Commands passed in one
-   * call go into one batch, so pass everything that was read in one turn of the event loop together.
+   * Processes inputs. The host must perform the returned effects in the order that `LogStep` defines. Commands passed
+   * in one call go into one batch, so pass everything that was read in one turn of the event loop together.
    */
   step(...inputs: readonly LogInput[]): LogStep;
   /** Returns records that supersede all earlier ones, to start a new WAL segment with. */
@@ -44,7 +44,7 @@ export interface ReplicaStatus {
   readonly role: 'follower' | 'asking' | 'preparing' | 'leading';
   readonly leader: NodeId | undefined;
   readonly ballot: number;
-  /** Whether it is the leader and could serve linearizable reads once a quorum confirms its leadership. */
+  /** Whether this member is the leader and could serve linearizable reads once a quorum confirms its leadership. */
   readonly isCurrent: boolean;
   /** Whether this configuration's stop command has been executed. */
   readonly hasEnded: boolean;
@@ -87,7 +87,7 @@ export function openReplica(
     step(...inputs) {
       for (const input of inputs) handleInput(core, input);
       proposeQueued(core);
-      // Waiting for the next tick would throttle a disk that has kept up.
+      // Probe early: waiting for the next tick could throttle the member even though its disk has kept up.
       if (core.state.writtenBytes - core.state.syncedBytes > core.limits.behindBytes / 2) probeDisk(core);
       confirmLeadership(core);
       flushResponses(core);

@@ -43,7 +43,10 @@ export function chosenFrom({ state, limits }: Core, from: number): readonly Batc
 
 const mebibyte = 1_048_576;
 
-/** A throttled follower drops batches, and they must be retransmitted well before their clients time out. */
+/**
+ * Caps the resend delay. A throttled follower drops batches, and they must be retransmitted well before their clients
+ * time out.
+ */
 const maxResendFactor = 8;
 
 /**

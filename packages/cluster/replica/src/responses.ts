@@ -13,8 +13,8 @@ export function respond(core: Core, { id, origin }: Request, outcome: Outcome): 
 }
 
 /**
- * Sends this step's responses to the members that forwarded requests. Each member first learns how far the log is
- * chosen, so it has executed a command by the time its client sees the result. A 2a sent in the same step already
+ * Sends this step's responses to the members that forwarded requests. Each member first learns the commit
+ * index, so it has executed a command by the time its client sees the result. A 2a sent in the same step already
  * carries that commit index.
  */
 export function flushResponses(core: Core): void {
@@ -46,7 +46,8 @@ export function completeProposal(core: Core, slot: number, batch: Batch, index: 
   const proposal = core.state.proposals.get(slot);
   if (proposal === undefined) return;
   core.state.proposals.delete(slot);
-  // A batch is only ever proposed for one slot. If another batch was chosen there, it will never be executed.
+  // A batch is only ever proposed for one slot. If another batch was chosen there, this member's batch will never be
+  // executed.
   const isChosen = isSameBatch(batch, proposal.batch);
   for (const [offset, request] of proposal.requests.entries()) {
     respond(core, request, isChosen ? { type: 'executed', index: index + offset } : { type: 'not-executed' });

@@ -6,11 +6,11 @@ import type { SnapshotWriter, StoredSnapshot } from '../store.js';
 import type { LogOwner } from './segment.js';
 import { createSnapshotFile, openSnapshotFile, snapshotVersion } from './snapshot-file.js';
 
-/** The header of a backup: the position of its state, and the member that it was taken from. */
+/** The header of a backup: its last command index, and the member that it was taken from. */
 export interface BackupHeader extends Pick<LogOwner, 'cluster' | 'node' | 'configuration'> {
   /** The index of the last command that the state includes. */
   readonly index: number;
-  /** The time at which it was taken, in ISO 8601. */
+  /** When the backup was taken, in ISO 8601. */
   readonly taken?: string;
 }
 
@@ -95,7 +95,10 @@ export async function streamBackup(
 
 async function noop(): Promise<void> {}
 
-/** Hides the trailer that `streamBackup` adds. In a file without it, the byte tested here is never zero. */
+/**
+ * Hides the padding and SHA-256 that `streamBackup` appends. They are detected by the zero byte before the digest: an
+ * unpadded backup never has a zero at that offset.
+ */
 async function withoutDigest(reader: DiskReader | undefined): Promise<DiskReader | undefined> {
   if (reader === undefined || reader.size % sectorBytes !== digestLength || reader.size < sectorBytes)
     return reader;
@@ -133,7 +136,7 @@ async function removeAbandoned(file: string, disk: LogDisk): Promise<void> {
 export async function openBackup(file: string, disk: LogDisk = nodeDisk): Promise<Backup> {
   const openToRead = async (): Promise<DiskReader | undefined> => withoutDigest(await disk.openToRead(file));
   const snapshotFile = await openSnapshotFile({ openToRead }, file).catch(async (error: unknown) => {
-    if (await isSnapshot(disk, file)) return rethrowForBackup(error);
+    if (await looksLikeSnapshot(disk, file)) return rethrowForBackup(error);
     throw new RuntimeError('not-a-backup', `${file} is not a backup: it has no backup header.`);
   });
   if (snapshotFile === undefined) throw new RuntimeError('no-file', `${file} does not exist.`);
@@ -147,8 +150,10 @@ export async function openBackup(file: string, disk: LogDisk = nodeDisk): Promis
   };
 }
 
-/** Whether a file that cannot be opened is a corrupt snapshot: one bad byte leaves most of its header readable. */
-async function isSnapshot(disk: LogDisk, file: string): Promise<boolean> {
+/**
+ * Whether a file that failed to open still looks like a snapshot. One corrupt byte leaves most of a header readable.
+ */
+async function looksLikeSnapshot(disk: LogDisk, file: string): Promise<boolean> {
   const reader = await disk.openToRead(file).catch(() => undefined);
   const prefix = Buffer.from((await reader?.read(0, maxHeaderBytes).catch(() => undefined)) ?? []).toString();
   await reader?.close();
@@ -157,7 +162,9 @@ async function isSnapshot(disk: LogDisk, file: string): Promise<boolean> {
 
 const maxHeaderBytes = 1024;
 
-/** Rewrites a corruption error with advice for a backup instead of a member. */
+/**
+ * Rethrows an error. In a corruption error, the advice about data directories is replaced with advice about backups.
+ */
 function rethrowForBackup(error: unknown): never {
   if (!(error instanceof RuntimeError) || error.code !== 'damaged-snapshot') throw error;
   const [problem = ''] = error.message.split('. ');

@@ -22,14 +22,14 @@ export interface BootstrapOptions {
 const optionNames = namesOf<BootstrapOptions>()('folder node cluster address disk');
 
 /**
- * The gap that a recovered cluster leaves in command indexes and in numbers that the application issues, so that it
- * reuses none that the original cluster may have issued since. It covers a day at more than 10,000 commands per second.
+ * The gap that a recovered cluster leaves in command indexes and in the application's own counters, so that it never
+ * reuses a number that the original cluster may have issued. It covers a day at more than 10,000 commands per second.
  */
 export const recoveryIndexGap = 1_000_000_000;
 
 /**
- * Bootstraps a single-member cluster from a state. Add further members once it runs. It gets a new identity, so no node
- * or client of another cluster mistakes it for its own, even if the names match.
+ * Bootstraps a single-member cluster from an application snapshot. Add further members once it is running. The cluster
+ * gets a new identity, so no node or client of another cluster confuses the two clusters, even if their names match.
  *
  * @param state the application's snapshot after `index` commands
  * @throws RuntimeError `not-empty` if the directory already contains a log
@@ -66,18 +66,17 @@ export async function bootstrapLog(
 /** The result of a forced recovery: the new configuration, and the commands that it keeps. */
 export interface ForcedRecovery {
   readonly configuration: Configuration;
-  /**
-   * The number of commands known to be chosen, and of later ones that the member only voted for, which may or may not
-   * have been chosen.
-   */
+  /** The number of commands known to be chosen. */
   readonly known: number;
+  /** The number of later commands that the member voted for. They may or may not have been chosen. */
   readonly voted: number;
 }
 
 /**
- * Forces a new single-member cluster from one survivor, after a majority is permanently lost. It keeps the commands
- * known to be chosen, and the later ones that it voted for, because those may have been acknowledged. Later indexes are
- * `recoveryIndexGap` higher, because the lost members may have used some. The member must be stopped.
+ * Forces a new single-member cluster from one survivor, after a majority is permanently lost. The survivor keeps the
+ * commands known to be chosen, and the later ones that it voted for, because those may have been acknowledged. The
+ * command index then jumps by `recoveryIndexGap`, because the lost members may have used the next indexes. The member
+ * must be stopped.
  *
  * @param dryRun only reports the result, without changing the log
  * @throws RuntimeError `no-log`, `no-state` or `changing`, or the errors of `openLogStorage`
@@ -138,10 +137,10 @@ export async function forceNewCluster(options: BootstrapOptions, dryRun = false)
 
 function singleMemberConfiguration(
   { node, address }: BootstrapOptions,
-  disk: string,
+  diskIdentity: string,
   number: number,
 ): Configuration {
-  return { number, identity: randomUUID(), members: { [node]: { address, disk } } };
+  return { number, identity: randomUUID(), members: { [node]: { address, disk: diskIdentity } } };
 }
 
 function countCommands(batches: readonly Batch[]): number {
@@ -149,8 +148,8 @@ function countCommands(batches: readonly Batch[]): number {
 }
 
 /**
- * The batches after a slot: those known to be chosen, and the votes that follow them without a gap. A stop command that
- * may not have been chosen is omitted, with everything after it.
+ * The batches after slot `from`: those known to be chosen, and the votes that follow them without a gap. A stop command
+ * that may not have been chosen is omitted, with everything after it.
  */
 function survivingBatches(
   records: readonly LogRecord[],

@@ -21,11 +21,14 @@ export interface StoredLog extends LogOwner {
   readonly records: readonly LogRecord[];
   /** The offset of a torn write in the last file, if any. The member will discard it. */
   readonly torn?: number;
-  /** The number of records ever written, up to the last of these. */
+  /** The total number of records ever written to this log, including compacted ones. */
   readonly position: number;
-  /** The last slot and command that the member knows to be chosen. Undefined if it is waiting for a peer's snapshot. */
+  /**
+   * The last slot and command index that the member knows to be chosen. Undefined if it is waiting for a peer's
+   * snapshot.
+   */
   readonly executed: SnapshotMeta | undefined;
-  /** Where this log continues an earlier configuration, unless it is the cluster's first. */
+  /** The point at which this log continues an earlier configuration. Undefined in a cluster's first configuration. */
   readonly beginning?: ConfigurationStart;
   /** Set if the log is sealed, and a later configuration continues it. */
   readonly hasEnded?: true;
@@ -104,7 +107,7 @@ async function readOnce(dataDir: string, disk: LogDisk): Promise<StoredLogs> {
     const snapshot = await collectCorruption(() => checkSnapshot(logDir));
     const log = await collectCorruption(() => readLog(logDir, snapshot));
     if (log !== undefined) logs.push(log);
-    // With a snapshot, the member needs no earlier log. It may have crashed while removing them.
+    // A snapshot makes earlier logs obsolete, so ignore their errors: a crash may have left them partly removed.
     if (log?.snapshot !== undefined && corruptionErrors.length === before) corruptionErrors.length = 0;
   }
   if (corruptionErrors.length === 0) await collectCorruption(async () => checkPredecessors(dataDir, logs));
@@ -172,7 +175,7 @@ async function readLog(
   };
 }
 
-/** Whether the first log has been removed, leaving only the marker that keeps older releases out. */
+/** Whether the first log has been removed, leaving only the marker segment that prevents a downgrade. */
 async function hasOnlyDowngradeGuard(logDir: LogDirectory): Promise<boolean> {
   const last = (await listLogFiles(logDir)).segments.at(-1);
   return last !== undefined && (await readSegmentHeader(logDir, last))?.['goesOn'] !== undefined;

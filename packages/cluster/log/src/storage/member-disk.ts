@@ -17,20 +17,20 @@ export interface MemberDisk {
   /**
    * Opens the log of a configuration.
    *
-   * @param first its initial records, if it does not exist yet
+   * @param first the initial records, used if the log does not exist yet
    */
   open(number: number, cluster: Cluster, first?: InitialRecords): Promise<LogStore>;
   /** Opens a sealed log for replay. */
   openSealed(number: number): Promise<LogStore>;
   /**
-   * Removes the logs of all configurations before this one.
+   * Removes the logs of all configurations before `number`.
    *
    * @param isUrgent whether to remove them immediately instead of gradually
    */
   removeLogsBefore(number: number, isUrgent?: () => boolean): Promise<void>;
   /** The free space in bytes, or undefined if it is unknown. */
   freeBytes(): Promise<number | undefined>;
-  /** The identity that this disk will have in the cluster that its node is waiting to join. */
+  /** The identity of this data directory, for a node that is waiting to join a cluster. */
   identity(): Promise<string>;
 }
 
@@ -119,7 +119,7 @@ export async function readSegmentHeader(
   return frame.type === 'frame' ? parseJson(frame.payload) : undefined;
 }
 
-/** Reads from a segment's header where its log starts. */
+/** Reads the log's starting point from a segment header. */
 async function readLogStart(logDir: LogDirectory, number: number): Promise<ConfigurationStart | undefined> {
   const first = await readSegmentHeader(logDir, number);
   if (first !== undefined) return parseConfigurationStart(first['start']);
@@ -131,8 +131,9 @@ async function readLogStart(logDir: LogDirectory, number: number): Promise<Confi
 const maxHeaderBytes = 65_536;
 
 /**
- * Writes a marker segment that releases without membership changes reject. They would otherwise treat the directory as
- * empty and start a new log. Its field `goesOn` names where the log continues.
+ * Writes a marker segment that is rejected by releases that predate membership changes. They would otherwise treat the
+ * directory as empty and start a new log. The marker's `goesOn` field points to the subdirectories in which the log
+ * continues.
  */
 async function writeDowngradeGuard({ disk, folder }: LogDirectory, number: number): Promise<void> {
   const file = join(folder, segmentName(number));

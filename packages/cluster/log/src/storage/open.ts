@@ -44,7 +44,10 @@ const optionNames = namesOf<LogStorageOptions>()(
   'folder node cluster configuration disk segmentBytes first hasEnded',
 );
 
-/** The start of a log that continues an earlier configuration, whose members already know each other's identities. */
+/**
+ * The initial contents of a log that continues an earlier configuration. Its members already know each other's
+ * identities.
+ */
 export interface InitialRecords {
   /** Where this log continues the earlier configuration. */
   readonly beginning: ConfigurationStart;
@@ -56,17 +59,19 @@ export interface InitialRecords {
 
 /** A member's storage on disk: write-ahead log segments and snapshots. */
 export interface LogStorage extends LogStore {
-  /** The bytes that a restart would read, written since the last checkpoint. A snapshot reduces them. */
+  /**
+   * The size in bytes of the WAL that a restart would replay. It shrinks when the log is compacted after a snapshot.
+   */
   readonly size: number;
-  /** Whether one of its snapshots is being read. That may continue after it is closed. */
+  /** Whether one of its snapshots is being read. A read may continue after the storage is closed. */
   readonly isRead: boolean;
 }
 
 /**
- * Opens or creates the log in a member's directory, which stays locked until it is closed.
+ * Opens or creates the log in a member's directory, which stays locked until the log is closed.
  *
  * The previous process's last write may have failed even though its bytes are readable, so they are rewritten into a
- * new segment. All earlier writes are durable, because no write starts before the previous one is synced. A start
+ * new segment. All earlier writes are durable, because no write starts before the previous one is synced. Startup
  * therefore costs one small write, however long the log is.
  *
  * The caller must ensure two things: that a member with a new log has not lost an old one (see `origin`, and
@@ -161,7 +166,7 @@ async function open(
   };
 }
 
-/** The files of the previous process that a started log no longer needs. Its latest snapshot has a new name by then. */
+/** The previous process's files that are obsolete after startup. The latest snapshot has been renamed by then. */
 function obsoleteFiles(
   { segments, snapshots, tempFiles }: LogFiles,
   needed: RecoveredLog['needed'],

@@ -12,15 +12,18 @@ const truncateStepBytes = 4 * 1024 ** 2;
 
 const truncatePauseMs = 10;
 
-/** Obsolete files that remain after this time are removed immediately, or a busy log would outgrow their removal. */
+/**
+ * Obsolete files that remain after this time are removed immediately, or a busy log would create them faster than they
+ * are removed.
+ */
 const maxPurgeMs = 5000;
 
 /**
- * Removes a file, gradually if it is large. It is renamed to a temporary name first, because a crash may leave part of
- * it.
+ * Removes a file, gradually if it is large. It is renamed to a temporary name first, because a crash may leave it
+ * partly truncated.
  *
- * @param isUrgent whether to unlink it without truncation, either so that a reader can continue, or to be done
- * immediately
+ * @param isUrgent whether to unlink it without truncation, either because it is still being read or to free its
+ * space immediately
  */
 export async function removeFile(
   { disk, folder }: LogDirectory,
@@ -32,7 +35,7 @@ export async function removeFile(
   if (size <= truncateStepBytes || isUrgent()) return disk.remove(path);
   const renamed = name.endsWith('.new') ? path : `${path}.new`;
   if (renamed !== path) await disk.rename(path, renamed);
-  // If truncation fails, unlink it anyway: nothing looks for the temporary name before the next start.
+  // If truncation fails, unlink it anyway: nothing looks for the temporary name before the next startup.
   await truncateGradually(disk, renamed, isUrgent).catch(() => {});
   await disk.remove(renamed);
 }
@@ -75,7 +78,7 @@ export function createPurger(logDir: LogDirectory): {
     try {
       for (const name of select(await listLogFiles(logDir))) await removeFile(logDir, name, isUrgent);
     } catch {
-      // The next call or the next start retries.
+      // The next call or the next startup retries.
     }
   };
   return {

@@ -58,7 +58,7 @@ export interface NumberedSnapshot extends SnapshotMeta {
 /** The metadata of a segment file that compaction needs. */
 export interface SegmentInfo extends RecordMaxima {
   readonly number: number;
-  /** The number of records written before its first one. */
+  /** The number of records written before this segment. */
   readonly position: number;
   readonly size: number;
 }
@@ -70,15 +70,16 @@ export interface RecoveredLog {
   readonly records: readonly LogRecord[];
   /** The offset of a torn write in the last segment, if any. */
   readonly torn: number | undefined;
-  /** The start of the next segment. The last write may have failed, so it is rewritten there. */
+  /** The initial contents of the next segment. The last write may have failed, so its records are rewritten there. */
   readonly next: { readonly header: SegmentHeader; readonly records: readonly LogRecord[] };
-  /** The segments that were read, and those still needed in addition to the next one. */
+  /** The numbers of the segments that were read. */
   readonly segments: readonly number[];
+  /** The existing segments that are still needed once the next segment has been written. */
   readonly needed: readonly SegmentInfo[];
 }
 
 /**
- * Recovers a node's log. In each segment, only the records before the start of the next segment count.
+ * Recovers a node's log. In each segment, records at or after the starting position of the next segment are ignored.
  *
  * @param owner the expected owner (default: not checked)
  * @returns undefined if there is no log yet
@@ -123,7 +124,7 @@ function planNextSegment(
 ): Pick<RecoveredLog, 'next' | 'segments' | 'needed'> {
   const segments = segmentsRead.map(({ number }) => number);
   const needed = segmentsRead.map(infoOf);
-  // Nothing in the last segment is known to be durable, not even its name, so the next segment replaces it.
+  // Nothing in the last segment is known to be durable, not even its directory entry, so the next segment replaces it.
   if (synced === 0) {
     return {
       next: { header, records },

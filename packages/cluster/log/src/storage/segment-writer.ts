@@ -30,7 +30,8 @@ export interface SegmentWriter {
   write(records: EncodedRecords, position: number): Promise<void>;
   /**
    * Drops the oldest segments that a snapshot covers completely, at a cost that does not depend on the rest of the log.
-   * The last of them is replaced with a checkpoint of a single promise, which is all that the snapshot does not imply.
+   * The last of them is replaced with a checkpoint that holds only their highest ballot, as a promise record, because
+   * the snapshot covers everything else.
    */
   dropCovered(snapshot: number): Promise<void>;
   /** The number of bytes that a restart would read now. */
@@ -41,7 +42,7 @@ export interface SegmentWriter {
 
 export interface SegmentWriterOptions {
   readonly logDir: LogDirectory;
-  /** The existing segments that the first new one continues, oldest first. */
+  /** The existing segments that are still needed, oldest first. New segments follow them. */
   readonly needed: readonly SegmentInfo[];
   /** The log's handshake records so far. Each segment starts with all of them. */
   readonly handshakeRecords: () => Iterable<HandshakeRecord>;
@@ -54,14 +55,16 @@ export interface SegmentWriterOptions {
 
 export function createSegmentWriter(options: SegmentWriterOptions): SegmentWriter {
   const { logDir, nextNumber, purgeBefore, segmentBytes } = options;
-  let current: { readonly opened: DiskFile; readonly head: SegmentHeader; readonly file: string } | undefined;
+  let current:
+    | { readonly handle: DiskFile; readonly header: SegmentHeader; readonly file: string }
+    | undefined;
   let segments = [...options.needed];
   const startSegment = async (header: SegmentHeader, records: EncodedRecords): Promise<void> => {
-    const { opened, file, info } = await createSegment(options, nextNumber(), header, records);
+    const { handle, file, info } = await createSegment(options, nextNumber(), header, records);
     const old = current;
     segments = header.snapshot === undefined ? [...segments, info] : [info];
-    current = { opened, head: header, file };
-    await old?.opened.close();
+    current = { handle, header, file };
+    await old?.handle.close();
     if (header.snapshot !== undefined) purgeBefore(info.number);
   };
   return {
@@ -69,14 +72,14 @@ export function createSegmentWriter(options: SegmentWriterOptions): SegmentWrite
     async write(records, position) {
       const last = segments.at(-1);
       if (current === undefined || last === undefined) throw new Error('no segment is open');
-      const { opened, head: header, file } = current;
+      const { handle, header, file } = current;
       if (last.size > segmentBytes) {
         const { snapshot: _, ...continued } = header;
         await startSegment({ ...continued, position }, records);
         return;
       }
       const chunks = [encodeSyncMarker(position), ...records.chunks];
-      await writeDurably(opened, chunks, last.size, file);
+      await writeDurably(handle, chunks, last.size, file);
       const { maxSlot, maxBal } = mergeMaxima(last, records);
       const size = last.size + totalLength(chunks);
       segments[segments.length - 1] = { number: last.number, position: last.position, size, maxSlot, maxBal };
@@ -93,10 +96,10 @@ export function createSegmentWriter(options: SegmentWriterOptions): SegmentWrite
         return;
       const { maxBal } = segments.slice(0, count).reduce<RecordMaxima>(mergeMaxima, maximaOf([]));
       const promise = { chunks: [encodeLogRecord({ type: 'promise', bal: maxBal })], maxSlot: 0, maxBal };
-      const header = { ...current.head, snapshot, position: firstRetained.position - 1 };
-      const { opened, info } = await createSegment(options, replaced.number, header, promise);
+      const header = { ...current.header, snapshot, position: firstRetained.position - 1 };
+      const { handle, info } = await createSegment(options, replaced.number, header, promise);
       segments = [info, ...segments.slice(count)];
-      await opened.close();
+      await handle.close();
       purgeBefore(info.number);
     },
     get size() {
@@ -105,7 +108,7 @@ export function createSegmentWriter(options: SegmentWriterOptions): SegmentWrite
     get file() {
       return current?.file ?? logDir.folder;
     },
-    close: async () => current?.opened.close(),
+    close: async () => current?.handle.close(),
   };
 }
 
@@ -115,16 +118,16 @@ async function createSegment(
   number: number,
   header: SegmentHeader,
   { chunks: records, maxSlot, maxBal }: EncodedRecords,
-): Promise<{ readonly opened: DiskFile; readonly file: string; readonly info: SegmentInfo }> {
+): Promise<{ readonly handle: DiskFile; readonly file: string; readonly info: SegmentInfo }> {
   const file = join(logDir.folder, segmentName(number));
   const chunks = [
     encodeSegmentHeader(header),
     ...Array.from(handshakeRecords(), encodeHandshakeRecord),
     ...records,
   ];
-  const opened = await replaceFile({ ...logDir, file, tempFile: `${file}.new` }, chunks);
+  const handle = await replaceFile({ ...logDir, file, tempFile: `${file}.new` }, chunks);
   return {
-    opened,
+    handle,
     file,
     info: { number, position: header.position, size: totalLength(chunks), maxSlot, maxBal },
   };

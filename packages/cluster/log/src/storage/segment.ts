@@ -12,7 +12,7 @@ import { type ConfigurationStart, parseConfigurationStart } from '../configurati
 /** The format version that this release writes. */
 export const segmentVersion = 1;
 
-/** The owner of a log's files. They are rejected if any field differs. */
+/** The owner of a log's files. A member rejects files whose owner differs from its own in any field. */
 export interface LogOwner {
   /** The cluster's name. */
   readonly cluster: string;
@@ -41,7 +41,7 @@ export interface SegmentHeader extends LogOwner {
 }
 
 export interface ParsedSegment {
-  /** The header. Undefined if even that is incomplete. */
+  /** Undefined if the header is incomplete or invalid. */
   readonly header: SegmentHeader | undefined;
   readonly records: readonly LogRecord[];
   readonly handshakeRecords: readonly HandshakeRecord[];
@@ -52,13 +52,13 @@ export interface ParsedSegment {
    * `newer`: data from a newer release. `damaged`: corruption, so records that others rely on may be lost.
    */
   readonly tail: 'clean' | 'torn' | 'newer' | 'damaged';
-  /** The offset of that remainder. */
+  /** The byte offset at which the tail starts. */
   readonly offset: number;
-  /** The reason, if `newer` or `damaged`. */
+  /** The reason, if `tail` is `newer` or `damaged`. */
   readonly reason?: string;
 }
 
-/** The highest slot (or 0) and the highest ballot (or -1) in some records. */
+/** The highest slot (or 0) and the highest ballot (or -1) in a list of records. */
 export interface RecordMaxima {
   readonly maxSlot: number;
   readonly maxBal: number;
@@ -180,7 +180,7 @@ export type Fields = Readonly<Record<string, unknown>>;
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** The fields of a JSON object, or none if the payload is not one. */
+/** The fields of a JSON object, or an empty object if the payload is not a JSON object. */
 export function parseJson(payload: Uint8Array): Fields {
   try {
     const value: unknown = JSON.parse(decoder.decode(payload));

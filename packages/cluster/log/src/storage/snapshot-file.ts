@@ -9,28 +9,34 @@ export const snapshotVersion = 1;
 
 /** The header: the first record of a snapshot. */
 export interface SnapshotHeader extends LogOwner, SnapshotMeta {
+  /** The format version. */
   readonly snapshot: number;
   /** The time at which a backup was taken. */
   readonly taken?: string;
 }
 
-/** The state bytes per record. All blocks but the last have this size, so any block can be located directly. */
+/**
+ * The state is stored in blocks of this many bytes, one per record. All blocks but the last have this size, so any
+ * block can be located directly.
+ */
 const blockLength = 65_536;
 
 /** The bytes that framing adds to a payload. */
 const frameOverhead: number = frame(Uint8Array.of(0)).length - 1;
 
-/** The trailer holds the size of the state. It has a fixed length, so that it can be located too. */
+/**
+ * The trailer holds the size of the state. It has a fixed length, so that it can be located from the end of the file.
+ */
 const trailerLength = 32;
 
 function encodeTrailer(bytes: number): Uint8Array {
   return frame(new TextEncoder().encode(JSON.stringify({ bytes }).padEnd(trailerLength)));
 }
 
-/** The approximate bytes per sync. Votes on the same disk have to wait for each such sync. */
+/** The approximate number of bytes written between syncs. WAL writes to the same disk have to wait for each sync. */
 const syncBytesNormal = 512 * 1024;
 
-/** The same for an urgent snapshot, whose throughput matters more than the latency of votes. */
+/** The bytes between syncs for an urgent snapshot, whose throughput matters more than the latency of votes. */
 const syncBytesUrgent = 4 * 1024 * 1024;
 
 /** The buffer always has space for one more block and the trailer. */
@@ -52,7 +58,7 @@ export async function createSnapshotFile(
 ): Promise<SnapshotFileWriter> {
   const file: DiskFile = await withDiskErrors(path, 'created', () => disk.create(path));
   const start = framedJson(header);
-  // All blocks are written from one buffer. A buffer per block would create as much garbage as the state is large, and
+  // All blocks are written from one buffer. A buffer per block would create garbage equal to the size of the state, and
   // collecting it would repeatedly pause the member. The buffer stays small for a small state.
   let buffer = Buffer.allocUnsafeSlow(start.length + headroomBytes);
   buffer.set(start);
@@ -114,7 +120,7 @@ export async function createSnapshotFile(
   };
 }
 
-/** An open snapshot whose length is consistent. Its blocks are verified as they are read. */
+/** An open snapshot whose file size matches its trailer. Its blocks are verified as they are read. */
 export interface SnapshotFile {
   readonly header: SnapshotHeader;
   /** The size of the state and of the file, in bytes. */
@@ -138,7 +144,7 @@ export async function openSnapshotFile(
   const reader = await withDiskErrors(path, 'read', () => disk.openToRead(path));
   if (reader === undefined) return undefined;
   try {
-    const { head: header, dataOffset } = await readHeader(reader, path);
+    const { header, dataOffset } = await readHeader(reader, path);
     const size = await readTrailer(reader, path, dataOffset);
     return {
       header,
@@ -157,7 +163,7 @@ export async function openSnapshotFile(
 async function readHeader(
   reader: DiskReader,
   path: string,
-): Promise<{ readonly head: SnapshotHeader; readonly dataOffset: number }> {
+): Promise<{ readonly header: SnapshotHeader; readonly dataOffset: number }> {
   const bytes = await withDiskErrors(path, 'read', () => reader.read(0, blockLength));
   const parsed = frameAt(bytes, lengthWithoutTrailingZeros(bytes), 0);
   if (parsed.type !== 'frame') throw corruptionError(path, 0, 'the header is incomplete');
@@ -175,7 +181,7 @@ async function readHeader(
     throw corruptionError(path, 0, 'the first record is not a snapshot header');
   }
   const header = { snapshot, ...owner, slot, index, ...(typeof taken === 'string' && { taken }) };
-  return { head: header, dataOffset: parsed.next };
+  return { header, dataOffset: parsed.next };
 }
 
 /** @returns the size of the state in bytes */
@@ -194,7 +200,7 @@ async function readTrailer(reader: DiskReader, path: string, dataOffset: number)
   return size;
 }
 
-interface Range {
+interface ByteRange {
   readonly from: number;
   readonly to: number;
   /** The size of the whole state in bytes. */
@@ -205,7 +211,7 @@ async function readBlocks(
   reader: DiskReader,
   path: string,
   dataOffset: number,
-  { from, to, size }: Range,
+  { from, to, size }: ByteRange,
 ): Promise<Uint8Array> {
   if (to <= from) return new Uint8Array();
   const first = Math.floor(from / blockLength);

@@ -92,7 +92,7 @@ export function openSnapshotStore(options: SnapshotStoreOptions): SnapshotStore 
 /**
  * Creates a snapshot's temporary file.
  *
- * @param publish renames it into place once it is complete and durable
+ * @param publish renames the file into place once it is complete and durable
  */
 async function createWriter(
   options: SnapshotStoreOptions,
@@ -133,7 +133,7 @@ async function discard({ disk, folder }: LogDirectory, name: string): Promise<vo
   await withDiskErrors(join(folder, name), 'removed', () => disk.remove(join(folder, name)));
 }
 
-/** Reports any failure: a member whose disk fails must stop, whatever it was doing. */
+/** Runs `work` and reports any error to `fail`: a member whose disk fails must stop, whatever it was doing. */
 async function reportingFailure<T>({ fail }: SnapshotStoreOptions, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
@@ -172,7 +172,7 @@ async function openLatest(
       };
     }
     removeReader();
-    // If it is no longer the latest, a newer snapshot has just replaced it, so retry.
+    // The file is missing. Retry if a newer snapshot has just replaced it.
     if (target === latest()) {
       throw new RuntimeError('damaged-snapshot', `${path} is missing: it was deleted externally.`);
     }

@@ -11,10 +11,11 @@ export interface WalWriter {
   /** @throws RuntimeError `too-large`, `closed`, or the error of a failed disk */
   append(records: readonly LogRecord[]): void;
   /**
-   * Compacts the log after a snapshot, given records that supersede all earlier ones. If they are few, the next sync
-   * starts a segment with them. Otherwise they stay where they are, and only whole segments before them are dropped.
+   * Compacts the log after a snapshot, given records that supersede all earlier ones. If they are small enough, the
+   * next sync starts a segment with them. Otherwise they stay where they are, and only whole segments before them are
+   * dropped.
    *
-   * @param snapshot the last slot of the snapshot that they depend on
+   * @param snapshot the last slot of the snapshot that the records depend on
    */
   checkpoint(records: readonly LogRecord[], snapshot: number): void;
   /** Drops the segments that a snapshot through this slot covers completely. */
@@ -34,11 +35,11 @@ export interface WalWriterOptions extends Omit<SegmentWriterOptions, 'handshakeR
 }
 
 /** A checkpoint rewrites at most this fraction of a segment: 4 MiB by default. */
-const maxCheckpointShare = 1 / 16;
+const maxCheckpointFraction = 1 / 16;
 
 /**
- * Starts a segment with these records, and returns a writer that appends to it. Unlike the options, the records are not
- * retained, because they reference the bytes of a whole recovered segment.
+ * Starts a segment with these records, and returns a writer that appends to it. The records are passed separately from
+ * `options`, which the writer retains, because they would keep a whole recovered segment in memory.
  */
 export async function startWalWriter(
   options: WalWriterOptions,
@@ -85,7 +86,7 @@ export async function startWalWriter(
     },
     checkpoint(superseding, snapshot) {
       queue.checkWritable();
-      const chunks = encodeWithin(superseding, maxCheckpointShare * segmentBytes);
+      const chunks = encodeWithin(superseding, maxCheckpointFraction * segmentBytes);
       // The queue remembers a failure, and the next append or sync throws it.
       if (chunks === undefined) return void dropCovered(snapshot).catch(() => {});
       nextHeader = { snapshot, position: queue.added };

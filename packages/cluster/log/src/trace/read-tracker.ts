@@ -13,7 +13,7 @@ export interface ReadRecorder {
   clockEntryOf(member: NodeId): number;
 }
 
-/** A read whose response was lost is never removed, so the oldest ones are dropped beyond this number. */
+/** A read whose response was lost is never removed, so the oldest reads are evicted when this limit is exceeded. */
 const maxPendingReads = 100_000;
 
 /**
@@ -60,7 +60,8 @@ export class ReadTracker {
     else if (message.type === 'answer' && this.#pending.size > 0)
       this.#answer(`${to} ${message.life} ${message.id}`, message.outcome);
     else if (message.type === 'alive' && message.round > 0) {
-      // A confirmation adds nothing unless the leader has taken a step since the last, so idle heartbeats are omitted.
+      // A confirmation adds nothing unless the leader has taken a step since the previous confirmation, so idle
+      // heartbeats are not recorded.
       const confirm = `${message.bal} ${this.#recorder.clockEntryOf(to)}`;
       if (confirm !== this.#lastConfirm) this.#recorder.record('Confirm', `"b":${message.bal}`);
       this.#lastConfirm = confirm;
@@ -80,7 +81,7 @@ export class ReadTracker {
     this.#pending.delete(key);
     if (outcome.type !== 'executed') return;
     const fields = `"b":${this.#ballot},"asked":${read.clock},"seen":${read.index},"index":${outcome.index}`;
-    // Reads that arrived together and got the same response are one event.
+    // Reads that arrived together and got the same response are recorded as one event.
     if (fields !== this.#lastAnswer) this.#recorder.record('Answer', fields);
     this.#lastAnswer = fields;
   }

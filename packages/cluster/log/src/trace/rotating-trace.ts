@@ -9,7 +9,7 @@ import { type SegmentFiles, segmentFiles } from './segment-files.js';
 import { type SegmentCause, SegmentWriter } from './segment-writer.js';
 import { TraceSummary } from './summary.js';
 
-/** What a member needs from its trace, whether that is a single file or rotates. */
+/** What a member needs from its trace, which is either a single file or a set of rotating segments. */
 export interface MemberTrace extends Pick<Recorder, 'stamp' | 'flush' | 'close'> {
   /** Called for each effect, in order, before it runs. `next` is the effect that follows it. */
   observe(effect: LogEffect, next: LogEffect | undefined): void;
@@ -25,7 +25,7 @@ export interface RotatingTraceContext {
   readonly id: NodeId;
   readonly cluster: Cluster;
   readonly configuration: number;
-  /** The number of commands before this log, if it continues one that this member has executed. */
+  /** The number of commands before this log, if it continues an earlier log that this member has executed. */
   readonly priorCommands: number | undefined;
   /** The identity of the member's data directory. */
   readonly disk: string;
@@ -57,7 +57,7 @@ export class RotatingTrace implements MemberTrace {
   readonly #self: number;
   /** The vector clock, in the order of the members. */
   readonly #clock: number[];
-  readonly #initialCount: number;
+  readonly #initialClockValue: number;
   readonly #summary: TraceSummary;
   readonly #writer: SegmentWriter;
   /** The peers that were reported as untraced, and have not sent a clock since. */
@@ -66,7 +66,7 @@ export class RotatingTrace implements MemberTrace {
   readonly #digests: RotatingTraceOptions['digests'];
   #hasStarted = false;
   /** The member's own clock entry in the last message that it sent. */
-  #lastSentCount = 0;
+  #lastSentClockValue = 0;
   /** The slot and the index of the last recorded digests. */
   #appliedSlot = -1;
   #stateIndex = -1;
@@ -81,8 +81,8 @@ export class RotatingTrace implements MemberTrace {
     this.#context = { ...context, records: [] };
     this.#members = cluster.acceptors;
     this.#self = this.#members.indexOf(id);
-    this.#initialCount = initialCount(files);
-    this.#clock = this.#members.map((member) => (member === id ? this.#initialCount : 0));
+    this.#initialClockValue = initialClockValue(files);
+    this.#clock = this.#members.map((member) => (member === id ? this.#initialClockValue : 0));
     this.#summary = new TraceSummary(maxBal, base, records);
     this.#digests = digests;
     this.#reads = new ReadTracker(id, {
@@ -134,7 +134,7 @@ export class RotatingTrace implements MemberTrace {
   }
 
   stamp(): VectorClock {
-    this.#lastSentCount = this.#count;
+    this.#lastSentClockValue = this.#ownClockValue;
     const clock: Record<string, number> = {};
     for (const [index, member] of this.#members.entries()) clock[member] = this.#clock[index] ?? 0;
     // No peer may depend on a clock entry that has not been written to a file.
@@ -151,7 +151,7 @@ export class RotatingTrace implements MemberTrace {
   }
 
   /**
-   * Writes the first checkpoint once the node is a member. A node that waits to be added must leave no trace of a
+   * Writes the first checkpoint once the node is a member. A node that waits to be added must not record a trace for a
    * configuration that it never belonged to.
    *
    * @param hasActed whether the node is taking a step of the specification, which is always recorded
@@ -165,20 +165,20 @@ export class RotatingTrace implements MemberTrace {
     return this.#hasStarted;
   }
 
-  get #count(): number {
+  get #ownClockValue(): number {
     return this.#clock[this.#self] ?? 0;
   }
 
   /** Any event since the last sent message can mark a read's arrival. If there is none, an `Ask` event marks it. */
   #freshClockValue(): number {
-    if (this.#count <= this.#lastSentCount) this.#record('Ask', '');
-    return this.#count;
+    if (this.#ownClockValue <= this.#lastSentClockValue) this.#record('Ask', '');
+    return this.#ownClockValue;
   }
 
   /** Lines are built by hand, because `JSON.stringify` would be most of the cost of recording. */
   #record(action: string, fields: string): void {
     if (!this.#ensureStarted()) return;
-    this.#clock[this.#self] = this.#count + 1;
+    this.#clock[this.#self] = this.#ownClockValue + 1;
     this.#writer.add(`{"clock":[${this.#clock.join(',')}],"action":"${action}"${fields && ','}${fields}}\n`);
   }
 
@@ -205,7 +205,7 @@ export class RotatingTrace implements MemberTrace {
       time: new Date().toISOString(),
       ...cause,
       recovered: Math.max(executed, 0),
-      started: this.#initialCount,
+      started: this.#initialClockValue,
       untraced: [...this.#untraced],
       checkpoint: this.#summary.checkpoint(),
     };
@@ -215,12 +215,13 @@ export class RotatingTrace implements MemberTrace {
 
 /**
  * The member's own clock entry at startup. It must exceed every value that a peer has seen, even if the segments with
- * those events were lost, so it is derived from the time: 100 per millisecond since 2025. Messages have 48 bits for it.
+ * those events were lost, so it is derived from the time: 100 per millisecond since 2025. Messages encode the entry in
+ * 48 bits.
  */
-function initialCount(files: SegmentFiles): number {
+function initialClockValue(files: SegmentFiles): number {
   const fromTime = Math.min(Math.max(1, (Date.now() - Date.UTC(2025, 0)) * 100), 2 ** 47);
   try {
-    return Math.max(fromTime, Math.min(files.lastCount() + 1, 2 ** 47 + 2 ** 46));
+    return Math.max(fromTime, Math.min(files.clockUpperBound() + 1, 2 ** 47 + 2 ** 46));
   } catch {
     // The writer reports the unusable directory.
     return fromTime;

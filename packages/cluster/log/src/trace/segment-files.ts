@@ -1,10 +1,10 @@
 import { closeSync, mkdirSync, openSync, readdirSync, readSync, rmSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The segments of one member in one configuration: `DIR/ID.cCONFIGURATION.NUMBER.ndjson`. */
+/** The trace segments of one member in one configuration: `DIR/ID.cCONFIGURATION.NUMBER.ndjson`. */
 export interface SegmentFiles {
   /** An upper bound on the member's clock entry in the existing segments, or 0 if there are none. */
-  lastCount(): number;
+  clockUpperBound(): number;
   /** Closes the current segment, deletes the oldest ones to make room, and starts the next. */
   open(header: string): void;
   write(lines: string): void;
@@ -24,7 +24,7 @@ interface Segment {
 /** The size limit is divided among this many segments, so a rotation deletes this fraction of the trace. */
 const segmentsPerLimit = 8;
 
-/** Each start adds a segment, so a crash loop would otherwise fill the directory with small files. */
+/** Each restart adds a segment, so a crash loop would otherwise fill the directory with small files. */
 const maxSegments = 256;
 
 /** @param maxBytes the size limit of this member's segments, in all configurations together */
@@ -54,10 +54,10 @@ export function segmentFiles(
     file = undefined;
   };
   return {
-    lastCount() {
+    clockUpperBound() {
       const last = newest(listSegments(directory, id));
-      // An event takes more than one byte.
-      return last === undefined ? 0 : firstCount(last.path) + last.size;
+      // Each event increments the entry by one and takes more than one byte, so the file size bounds the increase.
+      return last === undefined ? 0 : maxHeaderClockValue(last.path) + last.size;
     },
     open(header) {
       close();
@@ -104,8 +104,8 @@ function deleteOldest(segments: readonly Segment[], maxBytes: number): void {
   }
 }
 
-/** The highest entry of the clock in a segment's header, which comes first in the line. */
-function firstCount(path: string): number {
+/** The highest entry of the vector clock in a segment's header. The clock is near the start of the file. */
+function maxHeaderClockValue(path: string): number {
   const file = openSync(path, 'r');
   try {
     const start = Buffer.alloc(1024);

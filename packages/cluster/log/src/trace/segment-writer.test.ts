@@ -15,7 +15,7 @@ function setup(): {
     if (disk.error !== undefined) throw new Error(disk.error);
   };
   const files = {
-    lastCount: () => 0,
+    clockUpperBound: () => 0,
     open(header: string) {
       check();
       segments.push(header);

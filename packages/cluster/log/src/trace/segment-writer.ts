@@ -9,7 +9,7 @@ export type SegmentCause =
 /** How long recording is suspended after a failed write, and after slow ones. */
 const retryMs = { failed: 1000, slow: 30_000 };
 
-/** Writes block the member, so a slow disk counts as failed. A single slow write may be a pause of the process. */
+/** Writes block the member, so a slow disk counts as failed. A single slow write may only be a process pause. */
 const slowWriteMs = 250;
 const maxSlowWrites = 3;
 
@@ -88,7 +88,7 @@ export class SegmentWriter {
   }
 
   #retry({ error, retryAt }: { readonly error: string; readonly retryAt: number }): void {
-    // The second condition holds if the system clock was set back.
+    // A remaining time above `retryMs.slow` means that the system clock was set back, so retry immediately.
     const remainingMs = retryAt - this.#now();
     if (this.#isClosed || (remainingMs > 0 && remainingMs <= retryMs.slow)) return;
     if (!this.#open({ cause: 'gap', error })) return;

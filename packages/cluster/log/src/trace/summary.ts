@@ -6,6 +6,7 @@ type VoteRun = [from: number, to: number, bal: number, origin: number];
 /** A member's part of the state of ReplicatedLog.tla, as the first line of a trace segment records it. */
 export interface Checkpoint {
   readonly maxBal: number;
+  /** The last slot that the snapshot covers. */
   readonly base: number;
   /** The last executed slot. */
   readonly done: number;

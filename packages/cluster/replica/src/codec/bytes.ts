@@ -26,8 +26,9 @@ export interface Writer {
   readonly hasStopFlags: boolean;
 }
 
-/** The maximum size of a varint, and of all numbers outside batches and commands. */
+/** The maximum size of a varint. */
 export const maxVarintBytes = 8;
+/** The maximum total size of the numeric fields outside batches and commands. */
 const maxHeaderBytes = 8 * maxVarintBytes;
 
 /**
@@ -84,7 +85,7 @@ export function readVarint(reader: Reader): number {
     if (byte === undefined) throw malformed(reader, 'truncated varint');
     value += (byte & 127) * scale;
     if (byte < 128) {
-      // Only the shortest encoding is valid, so two values are equal exactly if their bytes are.
+      // Only the shortest encoding is valid, so two values are equal if and only if their encodings are.
       if (byte === 0 && length > 1) throw malformed(reader, 'overlong varint encoding');
       if (value > Number.MAX_SAFE_INTEGER) throw malformed(reader, 'varint exceeds 2^53 - 1');
       reader.offset += 1;

@@ -184,7 +184,7 @@ const messages = createCodec<LogMessage>('message', {
   lead: [14, { bal: number }],
 });
 
-/** The same rule applies to records. */
+/** As with messages, the tag and fields of a record kind never change. */
 const records = createCodec<LogRecord>('record', {
   promise: [1, { bal: ballot }],
   vote: [2, { slot: number, bal: number, chosen: number, batch }],
