@@ -16,7 +16,7 @@ export function BallotAssumption(k: Constants): boolean {
       forAll(range(0, b), (c) => k.Ballot.has(c)));                         //       0..b \subseteq Ballot
 }
 
-/** `low..high`, where both are known to be ballots. */
+/** `low..high`, typed as ballot numbers. The bounds are not checked. */
 export function ballots(low: number, high: number): Iterable<Ballot> {
   return range(low, high) as Iterable<Ballot>;
 }

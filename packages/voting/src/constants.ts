@@ -5,7 +5,7 @@ import type { Constants } from './state.js';
 /**
  * Reads the constants of Voting from the assignments of a cfg file.
  *
- * @throws InputError if one is missing or of the wrong shape, or an ASSUME of the module does not hold
+ * @throws InputError if a constant is missing or has the wrong type, or an ASSUME of the module does not hold
  */
 export function constants(assignment: Assignment): Constants {
   const shapes = {

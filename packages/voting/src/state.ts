@@ -46,7 +46,7 @@ export type State = {
   readonly maxBal: TlaFunction<Acceptor, BallotOrNone>;
 };
 
-/** The trace signature of Voting: its actions with their parameters, and its variables. */
+/** The names that a trace of Voting may use: its actions with their parameters, and its variables. */
 export type VotingVocabulary = {
   readonly actions: {
     readonly IncreaseMaxBal: { readonly a: string; readonly b: number };

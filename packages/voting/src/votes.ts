@@ -15,7 +15,7 @@ export const ChosenAt: Predicate<[b: Ballot, v: Value]> = operator((k, s, b, v) 
     forAll(Q, (a) => VotedFor(s, a, b, v)));                                //    \A a \in Q : VotedFor(a, b, v)
 });
 
-/** The chosen values, which implement the variable of Consensus. @spec Voting!chosen */
+/** The chosen values, which implement the variable `chosen` of Consensus. @spec Voting!chosen */
 export function chosen(k: Constants, s: State): TlaSet<Value> {
   return filter(k.Value, (v) =>                                             // {v \in Value :
     exists(k.Ballot, (b) => ChosenAt(k, s, b, v)));                         //    \E b \in Ballot : ChosenAt(b, v)}

@@ -18,6 +18,7 @@ export {
   type WrittenEvent,
 } from './recorder.js';
 export {
+  // The result of reading an existing trace, exported under its released name.
   type ResumedTrace as Resumed,
   type ResumeOptions,
   resumeTrace,

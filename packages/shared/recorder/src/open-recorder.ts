@@ -24,7 +24,7 @@ const optionNames = namesOf<OpenRecorderOptions>()('process header onEvent slow 
 
 export interface OpenedRecorder {
   readonly recorder: Recorder;
-  /** What the file contained, without a torn last line. Undefined if it did not exist. */
+  /** The result of reading the existing trace, ignoring a torn last line. Undefined if the file did not exist. */
   readonly found: ResumedTrace | undefined;
 }
 
@@ -33,7 +33,7 @@ const chunkBytes = 1024 * 1024;
 /**
  * Records the trace of a process in a file, and resumes it if the file exists.
  *
- * @throws RecorderError if the file is corrupt before its last line, belongs to another process, has another header
+ * @throws RecorderError if the file is corrupt before its last line, belongs to another process, has a different header
  * (`meta` may differ), or is not writable. The file is then left unchanged.
  */
 export function openRecorder(path: string, options: OpenRecorderOptions): OpenedRecorder {

@@ -43,14 +43,15 @@ export interface Recorder {
   /** The vector clock to attach to a message that is sent now. */
   stamp(): VectorClock | undefined;
   /**
-   * Merges the clock of a received message, so that later events happen after those that its sender had recorded.
+   * Merges the clock of a received message, so that later events are causally ordered after the sender's events.
    *
-   * @throws RecorderError if it is not a valid clock: see `isVectorClock`
+   * @throws RecorderError if the clock is invalid: see `isVectorClock`
    */
   receive(clock: VectorClock | undefined): void;
   /**
-   * Reports that later events may depend on steps that no trace contains. The next event gets `midRun` in its `meta`,
-   * which makes a divergence inconclusive. One mark covers the whole trace, so further calls have no effect.
+   * Marks a gap: later events may depend on steps that were never recorded. The next event gets `midRun` in its `meta`,
+   * so validation reports a divergence as inconclusive. One mark covers the whole trace, so further calls have no
+   * effect.
    */
   markGap?(): void;
   /**
@@ -128,7 +129,7 @@ export function recorder(options: RecorderOptions): Recorder {
     try {
       sink.write(pendingHeader + pendingLines);
     } catch (error) {
-      // It is unknown how much was written, so nothing may follow.
+      // The write may have been partial, so nothing more may be appended.
       failure = { error };
       throw error;
     }

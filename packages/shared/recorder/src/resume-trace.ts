@@ -9,14 +9,14 @@ export interface ResumedTrace extends ResumePoint {
   readonly process: string | undefined;
   /** The number of bytes in complete lines. */
   readonly kept: number;
-  /** The number of bytes after them: a line torn by a crash of its writer. No other process has observed its event. */
+  /** The number of bytes in a last line that was torn by a crash. No other process has observed that line's event. */
   readonly cut: number;
 }
 
 export interface ResumeOptions {
   /** The file name, for error messages. */
   readonly file?: string;
-  /** The process that must have written the trace (default: that of the first event). */
+  /** The process that must have written the trace (default: the first event's process). */
   readonly process?: string;
 }
 
@@ -26,7 +26,7 @@ const optionNames = namesOf<ResumeOptions>()('file process');
 export interface TraceResumer {
   /** @throws RecorderError with the line number, if the trace is corrupt or belongs to another process */
   push(bytes: Uint8Array): void;
-  /** Call it after the last chunk. */
+  /** Returns the result. Call this after the last chunk. */
   end(): ResumedTrace;
 }
 

@@ -15,9 +15,9 @@ import { RecorderError, rejectUnknownOptions } from './errors.js';
 /** The destination of a trace's lines. */
 export interface Sink {
   /**
-   * Writes complete lines. Once it returns, they survive a crash of the process.
+   * Writes complete lines. Once the call returns, the lines survive a process crash.
    *
-   * @throws if not all of them could be written
+   * @throws if the lines could not be written in full
    */
   write(lines: string): void;
   close(): void;
@@ -45,7 +45,7 @@ export function memorySink(): MemorySink {
 /** The file operations that a sink needs. Tests inject failing ones. */
 export interface FileOperations {
   open(path: string): number;
-  /** Returns the number of leading bytes written, which may be fewer than all. */
+  /** Returns the number of bytes written. A short write is possible. */
   write(file: number, bytes: Uint8Array): number;
   sync(file: number): void;
   close(file: number): void;
@@ -70,8 +70,8 @@ const durableDisk: FileOperations = {
 
 export interface FileSinkOptions {
   /**
-   * Whether each write is synced to disk (default: false). Without it, a crash of the process loses nothing, but a
-   * crash of the machine may lose the last lines.
+   * Whether each write is synced to disk (default: false). Without syncing, a process crash loses nothing, but a
+   * machine crash may lose the last lines.
    */
   readonly sync?: boolean;
 }
@@ -123,7 +123,7 @@ export function writeError(path: string, cause: unknown): RecorderError {
 const chunkBytes = 1024 * 1024;
 
 /**
- * Makes the entries of a directory durable. Otherwise a crash of the machine may lose a new file even though its bytes
+ * Makes the entries of a directory durable. Otherwise a machine crash may lose a new file even though its contents
  * are synced.
  */
 function syncDirectory(dir: string): void {
@@ -164,7 +164,7 @@ export function rewriteAtomically(path: string, length: number): void {
   syncDirectory(dirname(file));
 }
 
-/** Not `copyFileSync`, because the two files might then share their blocks on disk. */
+/** Avoids `copyFileSync`, which may create a reflink that shares the original's disk blocks. */
 function copy(from: number, to: number, length: number): void {
   const chunk = Buffer.alloc(chunkBytes);
   for (let remaining = length; remaining > 0; ) {

@@ -5,7 +5,7 @@ export function traceJson(value: object): string {
     const text = JSON.stringify(value);
     if (!text.includes('{}')) return text;
   } catch {
-    // The value has a bigint. Any other error is thrown again below.
+    // The value contains a bigint. Any other error is thrown again below.
   }
   const line = mapValues(value, (values, field) =>
     observedFields.has(field) ? mapValues(values, (observed) => markMaps(observed, [])) : values,
@@ -17,9 +17,10 @@ export function traceJson(value: object): string {
 const observedFields = new Set(['init', 'params', 'state', 'derived']);
 
 /**
- * Wraps each Map in `#exact` where a function would be compared only at its keys, so that a missing entry is detected.
+ * Wraps Maps in `#exact`, so that validation detects a missing entry. Without the tag, a Map would be treated as a
+ * partial value, and only the keys that it contains would be compared.
  *
- * @param ancestors ends the recursion at a cycle, which `JSON.stringify` then reports
+ * @param ancestors the enclosing objects, used to stop at a cycle, which `JSON.stringify` then reports
  */
 function markMaps(source: unknown, ancestors: readonly unknown[]): unknown {
   const value = serializable(source);
@@ -36,14 +37,15 @@ function markMaps(source: unknown, ancestors: readonly unknown[]): unknown {
   });
 }
 
-/** Copies an array, Map or object with other values. Anything else is returned unchanged. */
-function mapValues(source: unknown, change: (value: unknown, name: string) => unknown): unknown {
+/** Copies an array, Map or object, applying `transform` to each value. Anything else is returned unchanged. */
+function mapValues(source: unknown, transform: (value: unknown, name: string) => unknown): unknown {
   const value = serializable(source);
-  if (Array.isArray(value)) return value.map((inner, index) => change(inner, String(index)));
-  if (isMap(value)) return new Map(Array.from(value, ([name, inner]) => [name, change(inner, String(name))]));
+  if (Array.isArray(value)) return value.map((inner, index) => transform(inner, String(index)));
+  if (isMap(value))
+    return new Map(Array.from(value, ([name, inner]) => [name, transform(inner, String(name))]));
   if (tagOf(value) !== '[object Object]') return value;
   return Object.fromEntries(
-    Object.entries(value as object).map(([name, inner]) => [name, change(inner, name)]),
+    Object.entries(value as object).map(([name, inner]) => [name, transform(inner, name)]),
   );
 }
 
@@ -67,7 +69,7 @@ function encodeNative(_: string, value: unknown): unknown {
   if (tagOf(value) === '[object Set]') return { '#set': [...(value as Set<unknown>)] };
   if (!isMap(value)) return value;
   const entries = [...value];
-  // A function without entries would match every function, whereas `[]` matches only the empty one.
+  // As a partial value, `{}` would match every TLA+ function, whereas `[]` matches only the empty function.
   if (entries.length === 0) return [];
   const isRecord = entries.every(([key]) => typeof key === 'string' && !key.startsWith('#'));
   return isRecord ? Object.fromEntries(entries) : { '#map': entries };

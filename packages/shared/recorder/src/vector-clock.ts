@@ -1,6 +1,6 @@
 import { RecorderError } from './errors.js';
 
-/** For each process, the number of its latest event that the clock's owner knows of. */
+/** Maps each process name to its logical time: how many of that process's events are in the causal past. */
 export type VectorClock = Readonly<Record<string, number>>;
 
 /** Whether a process name is valid. `__proto__` is not safe as an object key. */
@@ -21,7 +21,7 @@ export function isVectorClock(value: unknown): value is VectorClock {
 
 /** The mutable vector clock of a process. It only increases. */
 export interface ProcessClock {
-  /** Counts an event of this process. */
+  /** Increments this process's own entry. */
   tick(): void;
   /** Merges the clock of another process. */
   merge(clock: VectorClock): void;

@@ -7,10 +7,10 @@
 const terminationSignals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 /**
- * Runs a task that must clean up before the process exits. SIGINT, SIGTERM and SIGHUP abort the task's signal. Once the
- * task has settled, the signal is raised again, so the process still terminates with the usual status.
+ * Runs a task that must clean up before the process exits. SIGINT, SIGTERM and SIGHUP abort the task's AbortSignal.
+ * Once the task has settled, the OS signal is raised again, so the process still terminates with the usual status.
  *
- * @param outer the signal of an enclosing call, which then handles termination instead
+ * @param outer the AbortSignal of an enclosing call; if it is given, that call handles the OS signals instead
  */
 export async function untilInterrupted<T>(
   work: (signal: AbortSignal) => Promise<T>,

@@ -85,7 +85,7 @@ it('the index lists every page', () => {
 
 /** For each row of the README's performance table, the first cells of its source row in docs/performance.md. */
 const sourceRows: Readonly<Record<string, string>> = {
-  'Explore large public models': 'Geometric mean of 21',
+  'Explore large public models': 'Geometric mean of 21 models',
   'Explore Paxos with three ballots': '3 ballots, no properties | synod',
   'Explore Paxos, checking the invariant and the refinement': '3 ballots, Inv and refinement of Voting',
   'Validate a trace of 5,000 events': '5,000 events, fully observed | spec engine',

@@ -32,7 +32,7 @@ func describeKeys(kvs ...*mvccpb.KeyValue) []object {
 	return all
 }
 
-// keys puts one key and reads another. The mirrors and the ordered reads observe these keys.
+// keys puts one key and reads another. The mirror and ordering recipes observe these keys.
 func (w *worker) keys() {
 	key, value := randomKey("keys/"), w.unique()
 	w.call("keys", "put", []string{key, value}, "info", func(ctx context.Context) (any, error) {
@@ -55,7 +55,7 @@ func rangeResult(response *clientv3.GetResponse, err error) (any, error) {
 	return object{"revision": response.Header.Revision, "kvs": describeKeys(response.Kvs...)}, nil
 }
 
-// ordering reads from each member in turn, and relies on the revisions in the responses.
+// ordering does serializable reads across the members. etcd's ordering package uses the response revisions to detect stale reads.
 func (w *worker) ordering() {
 	kv := ordering.NewKV(w.KV, ordering.NewOrderViolationSwitchEndpointClosure(w.Client))
 	for range 10 {
@@ -66,7 +66,7 @@ func (w *worker) ordering() {
 	}
 }
 
-// mirror copies the keys. The function that it returns watches their changes and keeps requesting progress notifications.
+// mirror copies the keys. The function that it returns watches them for changes and keeps requesting progress notifications.
 func (w *worker) mirror() func() {
 	var syncer mirror.Syncer
 	retry(func(ctx context.Context) error {
@@ -101,7 +101,7 @@ func (w *worker) mirror() func() {
 	}
 }
 
-// stm transfers an amount from one of three accounts to the next, and returns their previous balances.
+// stm transfers an amount from one of three accounts to the next, and records both previous balances.
 func (w *worker) stm() {
 	from, amount, receipt := rand.IntN(3), 1+rand.IntN(1000), "receipts/"+w.unique()
 	accounts := []int{from, (from + 1) % 3}
@@ -123,7 +123,7 @@ func (w *worker) stm() {
 	})
 }
 
-// didTransfer resolves the outcome of a transfer whose response was lost, because too many unknown outcomes make the history intractable.
+// didTransfer resolves the outcome of a transfer whose response was lost, because too many unknown outcomes make the history too expensive to check.
 // It writes the receipt if there is none, so that a transfer that is still in flight fails with a conflict.
 func (w *worker) didTransfer(receipt string) (transferred bool) {
 	retry(func(ctx context.Context) error {
@@ -135,10 +135,12 @@ func (w *worker) didTransfer(receipt string) (transferred bool) {
 	return transferred
 }
 
-// leasing reads from a cache that other writers must invalidate first. Its own writes are nested transactions.
+// leasing reads from a client-side cache, which other clients must invalidate before they write. Its own writes are nested transactions.
 //
-// This avoids three bugs of etcd's leasing package: its Put retries a write whose response was lost; a failed write may take effect
-// after the key has been cached again; and so may the release of a key, which the package retries after two seconds.
+// It writes with Txn, and ends the session after an error or after one second, to avoid three bugs in etcd's leasing package:
+//   - Put retries a write whose response was lost.
+//   - A failed write may take effect after the key has been cached again.
+//   - The release of a key, which the package retries after two seconds, may also take effect after the key has been cached again.
 func (w *worker) leasing() {
 	w.withSession(func(session *concurrency.Session) {
 		kv, end, err := leasing.NewKV(w.Client, "owners/", concurrency.WithLease(session.Lease()))

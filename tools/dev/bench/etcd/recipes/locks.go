@@ -7,7 +7,7 @@ import (
 	"go.etcd.io/etcd/client/v3/concurrency"
 )
 
-// hold acquires an exclusive resource, does some work, and releases it. If the release fails, closing the session releases it.
+// hold acquires a lock or leadership, calls work, and then releases it. If the release fails, closing the session releases it.
 func (w *worker) hold(history string, acquire, release func(context.Context) error, work func()) {
 	if !w.call(history, "acquire", nil, "fail", func(ctx context.Context) (any, error) { return true, acquire(ctx) }) {
 		return

@@ -35,7 +35,7 @@ func main() {
 		_, err := first.Put(ctx, "keys/first", "before the mirrors")
 		return err
 	})
-	// A mirror with one endpoint resumes there after the member restarts. The last mirror fails over to another member.
+	// A mirror with a single endpoint reconnects to the same member after that member restarts. The last mirror fails over to another member.
 	var mirrors sync.WaitGroup
 	for i := range endpoints {
 		mirrors.Go(connect(fmt.Sprint("mirror ", i), endpoints[i:i+1]).mirror())
@@ -82,7 +82,7 @@ func connect(name string, endpoints []string) *worker {
 
 var output sync.Mutex
 
-// emit prints an event. Lines appear in real-time order.
+// emit prints an event in Jepsen's history format, where f is the operation name. Lines appear in real-time order.
 func (w *worker) emit(history, kind, f string, value any) {
 	output.Lock()
 	defer output.Unlock()
@@ -109,7 +109,7 @@ func (w *worker) unique() string {
 	return fmt.Sprint(w.name, ".", w.count)
 }
 
-// withSession runs with its own lease and then revokes it, so that a delayed request cannot affect the next session.
+// withSession runs work in a session with a new lease and then revokes the lease, so that a delayed request cannot affect the next session.
 func (w *worker) withSession(work func(*concurrency.Session)) {
 	ctx, cancel := timeoutContext()
 	defer cancel()

@@ -10,11 +10,11 @@ import { writeReport } from './report.js';
 import {
   etcdApiRow,
   eventTable,
-  type Finding,
+  type GoalResult,
   type Goals,
   loadRow,
+  outageResult,
   outageSentence,
-  outageText,
 } from './table.js';
 import type { BenchmarkTarget } from './target.js';
 
@@ -70,7 +70,7 @@ interface ServerTable {
 
 /** The results of the measurements that have no etcd counterpart. */
 interface Extras {
-  readonly findings: readonly Finding[];
+  readonly goalResults: readonly GoalResult[];
   /** Rows for the event table in docs/performance.md. */
   readonly events: readonly Cells[];
   /** The Markdown tables that follow the event table. */
@@ -79,11 +79,11 @@ interface Extras {
   readonly extraJson: object;
 }
 
-/** Synod's targets, and the measurements that have no etcd counterpart and run after the workloads. */
+/** Synod's benchmark targets, and any Synod-only measurements to run after the workloads. */
 interface SynodSetup {
   readonly synod: BenchmarkTarget;
   readonly certificates?: string | undefined;
-  /** The same servers, accessed by etcd clients. */
+  /** Creates a target in which etcd clients access Synod's servers. */
   readonly viaEtcdApi?: (etcd: BenchmarkTarget) => BenchmarkTarget;
   readonly measureExtras?: () => Promise<Extras>;
 }
@@ -112,8 +112,11 @@ export async function benchServers(
   const etcdApiResult = results.find(({ name }) => name === 'synod-etcd');
   if (etcdApiResult !== undefined)
     rows.push(...workloads.map((workload) => etcdApiRow(workload, etcdApiResult, etcdResult)));
-  const findings = [outageText(synodResult, etcdResult, goals, etcdApiResult), ...(extras?.findings ?? [])];
-  const text = findings.map((finding) => finding.text).join('\n\n');
+  const goalResults = [
+    outageResult(synodResult, etcdResult, goals, etcdApiResult),
+    ...(extras?.goalResults ?? []),
+  ];
+  const text = goalResults.map((result) => result.text).join('\n\n');
   const markdown =
     extras === undefined
       ? outageSentence(synodResult, etcdResult, etcdApiResult)
@@ -122,5 +125,5 @@ export async function benchServers(
     { headings, rows, text, markdown, results, extraJson: extras?.extraJson ?? {} },
     { json, write, root, markers },
   );
-  return [...findings, ...rows].every(({ met }) => met !== false) ? 0 : 1;
+  return [...goalResults, ...rows].every(({ met }) => met !== false) ? 0 : 1;
 }

@@ -10,7 +10,7 @@ const sources = fileURLToPath(new URL('../../etcd', import.meta.url));
 /** The programs of the Go module and their packages. Only `etcd` links the etcd server. */
 const packages = { etcd: '.', recipes: './recipes', etcdctl: 'go.etcd.io/etcd/etcdctl/v3' };
 
-/** Also tries the default location, because Go's installer does not add it to PATH. */
+/** Finds `go` on PATH or in its default install directory, which Go's installer does not add to PATH. */
 export const findGo = (): string | undefined =>
   ['go', '/usr/local/go/bin/go'].find((command) => spawnSync(command, ['version']).status === 0);
 

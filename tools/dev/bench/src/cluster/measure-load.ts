@@ -11,7 +11,7 @@ export interface LoadStats {
   /** Latency percentiles. */
   readonly p50Ms: number;
   readonly p99Ms: number;
-  /** The CPU time per operation of all servers, and of the load generator. */
+  /** CPU time per operation, in microseconds: summed over the servers, and for the load generator. */
   readonly serverCpuUs: number;
   readonly clientCpuUs: number;
 }
@@ -109,7 +109,7 @@ export async function measureOutage(
   throw new Error('no write succeeded within 20 s after the leader was killed');
 }
 
-/** Starts the load generator. If the signal is aborted, it is killed without printing statistics. */
+/** Starts the load generator. Aborting the signal kills the generator before it prints statistics. */
 export function startLoad(
   [command, ...leadingArgs]: BenchmarkTarget['loadCommand'],
   signal: AbortSignal,
@@ -122,7 +122,7 @@ export function startLoad(
   return process;
 }
 
-/** The CPU time that a process has used, or NaN except on Linux, which reports it in hundredths of a second. */
+/** The CPU time that a process has used. Linux reports it in hundredths of a second; other systems yield NaN. */
 function cpuSeconds({ pid }: ChildProcess): number {
   try {
     const text = readFileSync(`/proc/${pid}/stat`, 'utf8');

@@ -11,7 +11,7 @@ export interface Workload extends Pick<LoadOptions, 'clients' | 'operation'> {
 export interface BenchmarkPlan {
   readonly workloads: readonly Workload[];
   readonly runs: number;
-  /** The measured duration of each run of each workload. */
+  /** How long each run is measured, excluding the warm-up. */
   readonly seconds: number;
   readonly warmUp: number;
   readonly folder: string;
@@ -37,8 +37,8 @@ interface TargetState extends TargetResults {
 }
 
 /**
- * Servers are measured in their steady state. The JIT compiles code after a few thousand uses, and until then a Synod
- * member needs two to three times the CPU time per command. A single client causes the most work per command.
+ * Servers are measured in their steady state. The JIT compiles code after a few thousand calls, and until then a Synod
+ * member needs two to three times the CPU time per command. The work per command is highest with a single client.
  */
 const warmUpPhases = [
   { clients: 64, durationFactor: 1 },

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { logGoals } from '../log/command.js';
 import type { LoadStats } from './measure-load.js';
 import type { TargetResults } from './measure-targets.js';
-import { loadRow, outageText } from './table.js';
+import { loadRow, outageResult } from './table.js';
 
 const runs = (
   name: 'synod' | 'etcd',
@@ -42,9 +42,9 @@ test('reports the medians of all runs', () => {
 
 test('requires a failover time below one second', () => {
   const etcd = runs('etcd', 1, 1, [1.2]);
-  expect(outageText(runs('synod', 1, 1, [0.4, 0.5, 3]), etcd, logGoals)).toEqual({
+  expect(outageResult(runs('synod', 1, 1, [0.4, 0.5, 3]), etcd, logGoals)).toEqual({
     met: true,
     text: 'Failover time: 0.50 s (0.40–3.00) for Synod, and 1.20 s (1.20–1.20) for etcd. Goal: under 1 s, met.',
   });
-  expect(outageText(runs('synod', 1, 1, [1]), undefined, logGoals).met).toBe(false);
+  expect(outageResult(runs('synod', 1, 1, [1]), undefined, logGoals).met).toBe(false);
 });

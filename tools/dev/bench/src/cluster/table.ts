@@ -7,8 +7,8 @@ import type { TargetResults, Workload } from './measure-targets.js';
 /** Synod's performance goals, relative to etcd. */
 export interface Goals {
   /**
-   * From `clients` clients upwards, throughput must be at least `minRatio` times that of etcd, with no more CPU time per
-   * operation.
+   * With at least `clients` clients, Synod must reach `minRatio` times etcd's throughput, and use no more CPU time per
+   * operation than etcd.
    */
   readonly loads: Readonly<Record<'put' | 'get', readonly (readonly [clients: number, minRatio: number])[]>>;
   /** The maximum write unavailability after the leader is killed. */
@@ -56,7 +56,7 @@ export function loadRow(
   return { cells, goal: minRatio === undefined ? '' : `ratio ≥ ${minRatio}`, met };
 }
 
-/** The row for the store accessed through the etcd v3 API. With 16 or more clients, it must match etcd's throughput. */
+/** The row for the store accessed through the etcd v3 API. With 16 or more clients, Synod must match etcd's throughput. */
 export function etcdApiRow(
   workload: Workload,
   synod: TargetResults,
@@ -71,19 +71,19 @@ export function etcdApiRow(
   return { ...row, cells: row.cells.with(0, `${workload.name}, etcd v3 API`) };
 }
 
-/** A measurement as the terminal report describes it, and whether it meets its goal. */
-export interface Finding {
+/** A measurement's text for the terminal report, and whether the measurement meets its goal. */
+export interface GoalResult {
   readonly text: string;
   readonly met: boolean;
 }
 
 /** Reports the write unavailability after the leader is killed. */
-export function outageText(
+export function outageResult(
   synod: TargetResults,
   etcd: TargetResults | undefined,
   { maxOutageSeconds }: Pick<Goals, 'maxOutageSeconds'>,
   viaEtcdApi?: TargetResults,
-): Finding {
+): GoalResult {
   const met = summarize(synod.outageSeconds).median < maxOutageSeconds;
   return {
     met,

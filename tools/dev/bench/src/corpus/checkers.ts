@@ -24,29 +24,29 @@ export interface CheckerResult {
   readonly isUnsupported?: boolean;
   /** The time limit that the run exceeded, in seconds. */
   readonly timeout?: number | undefined;
-  /** The counts of a complete search. */
+  /** State counts and search depth, if the search completed. */
   readonly distinct?: number | undefined;
   readonly generated?: number | null | undefined;
   readonly depth?: number | undefined;
-  /** TLC measured the depth with one worker. With several workers it may be too large. */
+  /** Whether TLC ran with one worker. With several workers, TLC may overestimate the depth. */
   readonly isDepthExact?: boolean;
 }
 
-/** The environment of both checkers. */
-export interface Checkers extends Limits {
+/** The paths and limits used to run both model checkers. */
+export interface CheckerContext extends Limits {
   readonly root: string;
   readonly scratch: string;
   readonly tlc: Pick<Tlc, 'jar' | 'java'>;
 }
 
-export async function runTlcOn(model: CorpusModel, checkers: Checkers): Promise<CheckerResult> {
+export async function runTlcOn(model: CorpusModel, context: CheckerContext): Promise<CheckerResult> {
   const compositionFlags = model.composesActions ? ['-Dtlc2.tool.impl.Tool.cdot=true'] : [];
-  const options = tlcArguments(checkers, 'states', model.workers, model.cfg);
+  const options = tlcArguments(context, 'states', model.workers, model.cfg);
   const args = [...compositionFlags, ...options, '-tool', model.module];
-  const finished = await run({ command: checkers.tlc.java, arguments: args, cwd: model.folder }, checkers);
+  const finished = await run({ command: context.tlc.java, arguments: args, cwd: model.folder }, context);
   // TLC leaves its state files behind unless it succeeds.
-  await rm(join(checkers.scratch, 'states'), { recursive: true, force: true });
-  return { ...parseTlcResult(finished, checkers), isDepthExact: model.workers === '1' };
+  await rm(join(context.scratch, 'states'), { recursive: true, force: true });
+  return { ...parseTlcResult(finished, context), isDepthExact: model.workers === '1' };
 }
 
 const violations: { readonly [code: number]: string } = {
@@ -59,7 +59,7 @@ const violations: { readonly [code: number]: string } = {
 
 /** TLC reports these evaluation errors with the exit code of a violation. */
 const evaluationError = /^Evaluating (?:assumption|action property|postcondition)/i;
-/** These errors are limits of TLC. They are not a verdict on the model. */
+/** These errors come from TLC's own limitations. They are not a verdict on the model. */
 const tlcLimit =
   /StackOverflowError|ran out of memory|OutOfMemoryError|is a tautology|maximum supported size/;
 
@@ -85,18 +85,19 @@ export function parseTlcResult({ code, seconds, stdout }: Run, { timeout }: Limi
 
 export async function runSynodOn(
   model: CorpusModel,
-  checkers: Checkers,
+  context: CheckerContext,
   ...options: readonly string[]
 ): Promise<CheckerResult> {
-  const program = join(checkers.root, 'tools/trace/dist/bundle/main.js');
+  const program = join(context.root, 'tools/trace/dist/bundle/main.js');
   const args = [program, 'explore', model.module, '--cfg', model.cfg, '--json', ...options];
-  const finished = await run({ command: process.execPath, arguments: args, cwd: model.folder }, checkers);
-  return { ...parseSynodResult(finished, checkers), peakBytes: finished.peakBytes };
+  const finished = await run({ command: process.execPath, arguments: args, cwd: model.folder }, context);
+  return { ...parseSynodResult(finished, context), peakBytes: finished.peakBytes };
 }
 
 /** The output of `synod explore --json`. It has only `error` if exploration did not start. */
 interface ExploreJson extends Pick<CheckerResult, 'distinct' | 'generated' | 'depth'> {
   readonly outcome?: string;
+  /** The human-readable summary. */
   readonly says?: string;
   readonly name?: string;
   readonly error?: string;

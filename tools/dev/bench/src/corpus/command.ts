@@ -11,7 +11,7 @@ import { currentMachine, machineText } from '../output/machine.js';
 import { corpusMarkers, replaceTable } from '../output/performance-page.js';
 import { logProgress } from '../output/progress.js';
 import { markdownTable, plainTable } from '../output/tables.js';
-import { type CheckerResult, type Checkers, runSynodOn, runTlcOn } from './checkers.js';
+import { type CheckerContext, type CheckerResult, runSynodOn, runTlcOn } from './checkers.js';
 import { isLarge, type LargeModel, largeModelHeadings, largeModelRows } from './large-models.js';
 import { type CorpusModel, findModels, incomparableReason, withoutDeadlockCheck } from './models.js';
 import { type Comparison, classify, formatReport } from './report.js';
@@ -50,7 +50,7 @@ function addModule(text: string, modules: CorpusOptions['module']): CorpusOption
   return new Map(modules).set(model, file);
 }
 
-/** Returns exit code 1 if the checkers disagree on a model, and 2 if TLC has no verdict for any model. */
+/** Returns exit code 1 if the checkers disagree on a model, and 2 if no model could be compared. */
 async function benchCorpus(root: string, collection: string, options: CorpusOptions): Promise<number> {
   const { only = [''], module = new Map(), timeout, tlc: file } = options;
   const tlc = await findTlc({ log: logProgress });
@@ -69,12 +69,12 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
     if (models.length === 0) throw new InputError('corpus', `no matching models in ${collection}`);
     const comparisons: Comparison[] = [];
     const add = async (model: CorpusModel): Promise<Comparison> => {
-      const checkers = { root, scratch, tlc, timeout, signal };
-      const comparison = await compare(model, cache[model.name], checkers);
+      const context = { root, scratch, tlc, timeout, signal };
+      const comparison = await compare(model, cache[model.name], context);
       if (isLarge(comparison))
         large.push({
           ...comparison,
-          oneThreadSeconds: await timeOneThread(model, comparison.synod, checkers),
+          oneThreadSeconds: await timeOneThread(model, comparison.synod, context),
         });
       comparisons.push(comparison);
       logProgress(`${model.name}: ${comparison.category}`);
@@ -100,32 +100,36 @@ async function benchCorpus(root: string, collection: string, options: CorpusOpti
   return all.every(({ category }) => category === 'not comparable') ? 2 : 0;
 }
 
-/** @throws Error if the result differs from the one with all threads */
+/**
+ * Times Synod on a model with `--workers 1`.
+ *
+ * @throws Error if the result differs from `expected`, the multi-threaded result
+ */
 async function timeOneThread(
   model: CorpusModel,
   expected: CheckerResult,
-  checkers: Checkers,
+  context: CheckerContext,
 ): Promise<number> {
-  const result = await runSynodOn(model, checkers, '--workers', '1');
+  const result = await runSynodOn(model, context, '--workers', '1');
   const differing = (['verdict', 'distinct', 'generated', 'depth'] as const).find(
     (key) => result[key] !== expected[key],
   );
   if (differing === undefined) return result.seconds;
   throw new Error(
-    `${model.name}: ${differing} is ${result[differing]} with one thread, and ${expected[differing]} with all`,
+    `${model.name}: ${differing} is ${result[differing]} with one thread, and ${expected[differing]} with all threads`,
   );
 }
 
 async function compare(
   model: CorpusModel,
   cached: CheckerResult | undefined,
-  checkers: Checkers,
+  context: CheckerContext,
 ): Promise<Comparison> {
-  const hasMoreTime = cached?.timeout !== undefined && cached.timeout < (checkers.timeout ?? Infinity);
-  let tlc = cached === undefined || hasMoreTime ? await runTlcOn(model, checkers) : cached;
-  const synod = tlc.verdict === undefined ? undefined : await runSynodOn(model, checkers);
+  const hasLongerTimeout = cached?.timeout !== undefined && cached.timeout < (context.timeout ?? Infinity);
+  let tlc = cached === undefined || hasLongerTimeout ? await runTlcOn(model, context) : cached;
+  const synod = tlc.verdict === undefined ? undefined : await runSynodOn(model, context);
   if (tlc.isDepthExact !== true && synod?.distinct === tlc.distinct && synod?.depth !== tlc.depth) {
-    const { depth } = await runTlcOn({ ...model, workers: '1' }, checkers);
+    const { depth } = await runTlcOn({ ...model, workers: '1' }, context);
     tlc = { ...tlc, depth, isDepthExact: true };
   }
   return { name: model.name, synod, tlc, ...classify(synod, tlc, incomparableReason(model)) };

@@ -18,6 +18,6 @@ it('lists the smallest speedup first, and ends with the geometric means', () => 
   expect(rows).toEqual([
     ['Slow', '5,000', '10.0', '20.0', '2.0', '1.0', '200 MB'],
     ['Fast', '5,000', '2.0', '36.0', '18.0', '4.0', '200 MB'],
-    ['Geometric mean of 2', '', '', '', '6.0', '2.0', ''],
+    ['Geometric mean of 2 models', '', '', '', '6.0', '2.0', ''],
   ]);
 });

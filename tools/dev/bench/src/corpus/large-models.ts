@@ -3,13 +3,13 @@ import type { Cells } from '../output/tables.js';
 import type { CheckerResult } from './checkers.js';
 import type { Comparison } from './report.js';
 
-/** Below this, the time is mostly that of starting the two checkers. */
+/** In shorter runs, startup time dominates for both checkers. */
 const minTlcSeconds = 10;
 
 /** A model that takes TLC long enough for a comparison of speed. */
 export interface LargeModel extends Pick<Comparison, 'name' | 'tlc'> {
   readonly synod: CheckerResult;
-  /** The time of Synod with `--workers 1`. */
+  /** Synod's run time with `--workers 1`. */
   readonly oneThreadSeconds: number;
 }
 
@@ -47,6 +47,6 @@ export function largeModelRows(models: readonly LargeModel[]): readonly Cells[] 
     ]);
   return [
     ...rows,
-    [`Geometric mean of ${models.length}`, '', '', '', mean(overTlc), mean(overOneThread), ''],
+    [`Geometric mean of ${models.length} models`, '', '', '', mean(overTlc), mean(overOneThread), ''],
   ];
 }

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
 
-/** A cfg file of a collection, with its module. */
+/** A model in the corpus: a cfg file and its module. */
 export interface CorpusModel {
   /** The path of the cfg file without `.cfg`, or the path of a module that embeds its cfg. It is also the cache key. */
   readonly name: string;
@@ -12,7 +12,7 @@ export interface CorpusModel {
   readonly cfg: string;
   /** TLC accepts `A \cdot B` only if a system property enables it. */
   readonly composesActions: boolean;
-  /** TLC's `-workers`. With one worker, a model with several errors always reports the same one. */
+  /** TLC's `-workers`. With one worker, TLC always reports the same error for a model that has several. */
   readonly workers: 'auto' | '1';
 }
 
@@ -101,7 +101,7 @@ function guessModule(folder: string, cfgName: string): string {
   return candidates.toSorted((a, b) => shared(b) - shared(a) || a.length - b.length)[0] ?? cfgName;
 }
 
-/** The same model without the deadlock check, which hides the state count and all later violations. */
+/** Disables a model's deadlock check, because stopping at a deadlock hides the state count and later violations. */
 export function withoutDeadlockCheck(model: CorpusModel, scratch: string): CorpusModel {
   const text = readFileSync(resolve(model.folder, model.cfg), 'utf8');
   const original = model.cfg.endsWith('.tla') ? (embeddedCfg.exec(text)?.[1] ?? '') : text;

@@ -18,7 +18,7 @@ export interface Comparison extends Classification {
 /**
  * Compares Synod's result with TLC's.
  *
- * @param incomparable the reason why the results may legitimately differ; it never excuses a crash or a hang
+ * @param incomparable the reason why the results may legitimately differ; a crash or a hang still counts as a disagreement
  */
 export function classify(
   synod: CheckerResult | undefined,

@@ -6,7 +6,7 @@ import { isTuple, key, TlaFunction, TlaSet, type TlaValue, toJson } from '@synod
 import { readBytesSync } from '@synod/tla/node';
 
 /** The counts that TLC would report for a generated graph. */
-export interface WrittenGraph {
+export interface GraphCounts {
   readonly states: number;
   readonly generated: number;
 }
@@ -17,7 +17,7 @@ export interface WrittenGraph {
  *
  * @param traces the `traces/tlc` directory
  */
-export function writeLargeDot(traces: string, path: string, bytes: number): WrittenGraph {
+export function writeLargeDot(traces: string, path: string, bytes: number): GraphCounts {
   const text = readBytesSync(join(traces, 'MCPaxosTiny', 'steps.dot.gz')).toString();
   const lines = text.split('\n');
   const body = lines.slice(4).filter((line) => /^-?\d/.test(line));
@@ -42,7 +42,7 @@ export function writeLargeDot(traces: string, path: string, bytes: number): Writ
         generated++;
         continue;
       }
-      out.write(`${nodeOfCopy(line, copy, idOf)}\n`);
+      out.write(`${rewriteNode(line, copy, idOf)}\n`);
       states++;
       if (line.endsWith('style = filled]')) generated++;
     }
@@ -53,10 +53,10 @@ export function writeLargeDot(traces: string, path: string, bytes: number): Writ
 }
 
 /**
- * Shifts a node's ballots by the copy number. The "no ballot" value is also made distinct, for nodes that have no
- * ballots.
+ * Rewrites a DOT node for one copy of the graph: replaces its id, and offsets its ballots according to the copy number.
+ * Each copy also gets its own "no ballot" value instead of -1, so that states without ballots differ between copies.
  */
-function nodeOfCopy(line: string, copy: number, idOf: (id: string) => string): string {
+function rewriteNode(line: string, copy: number, idOf: (id: string) => string): string {
   const shifted = line
     .replace(/^-?\d+/, idOf)
     .replaceAll(
@@ -158,7 +158,7 @@ export async function writeLargeTrace(
 }
 
 /**
- * Encodes a value as an implementation would record it: model values as strings, and functions over them as objects.
+ * Encodes a value as an implementation would record it: model values as strings, and functions as JSON objects.
  */
 function toRecordedValue(value: TlaValue): unknown {
   if (value instanceof TlaSet) return { '#set': value.elements.map(toRecordedValue) };

@@ -27,7 +27,7 @@ export const configMaps = '/api/v1/namespaces/default/configmaps';
 export const secrets = '/api/v1/namespaces/default/secrets';
 export const events = '/api/v1/namespaces/default/events';
 
-/** An Event, which the API server attaches to a lease. */
+/** A Kubernetes Event. The API server stores Events with an etcd lease. */
 export const leasedEvent: object = {
   metadata: { name: 'leased' },
   involvedObject: { kind: 'ConfigMap', namespace: 'default', name: 'a' },

@@ -25,7 +25,7 @@ export class Harness {
     this.#signal = signal;
   }
 
-  /** Starts a server, which must keep running until it is stopped by its name. */
+  /** Starts a server, which must keep running until `stop(name)` is called. */
   start(name: string, command: string, ...args: readonly string[]): void {
     this.#signal.throwIfAborted();
     this.#servers.set(name, startServer(this.#logOf(name), command, ...args));
@@ -56,7 +56,7 @@ export class Harness {
     });
   }
 
-  /** Runs one named check, and prints what it found. */
+  /** Runs one named check, and prints its result. */
   async step(name: string, check: () => Promise<string>): Promise<void> {
     try {
       console.log(`ok      ${name}: ${await check()}`);

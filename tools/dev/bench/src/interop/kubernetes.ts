@@ -13,15 +13,15 @@ import {
 import type { Harness } from './harness.js';
 import { SynodCluster } from './stores.js';
 
-/** Runs `kube-apiserver` on three members, and then validates their traces. */
+/** Runs `kube-apiserver` against a three-member Synod cluster, and then validates the members' traces. */
 export async function testKubernetes(harness: Harness): Promise<void> {
   const cluster = await SynodCluster.configure(harness, 'kubernetes');
   const api = new ApiServer(harness, makeCertificates(harness.folder));
   await harness.step('start', async () => {
     await cluster.startAll();
-    // A watch that resumes must not be compacted, so the interval is long compared with a failover.
+    // The compaction interval is much longer than a failover, so that watches never resume at a compacted revision.
     await api.start(cluster.urls, '--event-ttl=5s', '--etcd-compaction-interval=30s');
-    return 'kube-apiserver is ready on three members';
+    return 'kube-apiserver is ready, backed by three members';
   });
   const { resourceVersion: firstVersion } = (await api.expect(200, 'GET', configMaps)).metadata;
   await harness.step('objects and watches', () => checkObjects(api, configMaps));
@@ -66,7 +66,7 @@ async function checkObjects(api: ApiServer, collection: string): Promise<string>
     { type: 'MODIFIED', object: updated },
   ]);
   assert.deepEqual(received.at(-1)?.object.data, updated.data);
-  return 'create, update, conflicts and delete, and their three events';
+  return 'create, update and delete produced three watch events, and conflicting writes were rejected';
 }
 
 async function checkPagination(api: ApiServer): Promise<string> {
@@ -125,7 +125,7 @@ interface Load {
   verify(): Promise<void>;
 }
 
-/** Creates objects concurrently while it watches their collection. */
+/** Starts concurrent writers that create objects in a collection, and a watch on that collection. */
 async function startLoad(harness: Harness, api: ApiServer, collection: string): Promise<Load> {
   const { resourceVersion } = (await api.expect(200, 'GET', collection)).metadata;
   const watched = collect(

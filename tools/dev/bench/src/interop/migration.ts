@@ -21,7 +21,7 @@ export async function testEtcdImport(harness: Harness): Promise<void> {
     await cluster.startAll(true);
     const summary = await compareStores(url, cluster, imported);
     await cluster.stopAll();
-    return `${summary}; ${imported.missedRevisions} later revisions reported`;
+    return `${summary}; ${imported.missedRevisions} revisions reported as missed by the import`;
   });
   await harness.step('TLS and authentication', async () => {
     const cluster = await SynodCluster.configure(harness, 'secured');

@@ -23,7 +23,7 @@ export interface GatewayResponse {
 
 export const base64 = (text: string): string => Buffer.from(text, 'latin1').toString('base64');
 
-/** Calls the JSON gateway of etcd or Synod, so that no check depends on the gRPC client of the import. */
+/** Calls the JSON gateway of etcd or Synod, so that no check depends on the gRPC client that `import-etcd` uses. */
 export async function gateway(url: string, path: string, request: object = {}): Promise<GatewayResponse> {
   const options = { method: 'POST', body: JSON.stringify(request), signal: AbortSignal.timeout(timeoutMs) };
   const response = await fetch(`${url}/v3/${path}`, options);
@@ -32,10 +32,14 @@ export async function gateway(url: string, path: string, request: object = {}): 
   return JSON.parse(text) as GatewayResponse;
 }
 
-/** Keys from this prefix on may have large values, and the gateway of etcd 3.4 returns at most 4 MiB. */
+/** Keys at or after this prefix may have large values. They need small pages: etcd 3.4's gateway returns at most 4 MiB. */
 export const largePrefix = 'value/';
 
-/** Reads all keys in pages. @param revision 0 for a store that is not being written to */
+/**
+ * Reads all keys in pages.
+ *
+ * @param revision the revision to read; 0 means the latest, which is consistent only without concurrent writes
+ */
 export async function allKeys(url: string, revision = 0): Promise<readonly KeyValue[]> {
   const all: KeyValue[] = [];
   const ranges = [
@@ -53,9 +57,9 @@ export async function allKeys(url: string, revision = 0): Promise<readonly KeyVa
 }
 
 /**
- * Starts a single etcd.
+ * Starts a single-member etcd cluster.
  *
- * @param certificates the directory from `makeCertificates`, for the second URL, which requires mutual TLS
+ * @param certificates the directory from `makeCertificates`, used for `tlsUrl`, which requires mutual TLS
  */
 export async function startEtcd(
   harness: Harness,
@@ -103,7 +107,7 @@ export class SynodCluster {
     const cluster = new SynodCluster(harness, name, addresses);
     const members = Object.fromEntries(ids.map((id, i) => [id, addresses[i]]));
     for (const [i, id] of ids.entries()) {
-      // The API server compacts, and a test must not mistake the store's own compaction for the API server's.
+      // Disable auto-compaction, so that any compaction that a test observes was requested by kube-apiserver.
       const memberOptions = { autoCompaction: false, etcd: addresses[3 + i], http: addresses[6 + i] };
       writeFileSync(
         cluster.#config(id),
@@ -137,15 +141,15 @@ export class SynodCluster {
     this.#harness.start(id, process.execPath, cli, ...args);
   }
 
-  /** Starts all members. @param isImported whether a1 has the data, so that the others must be added */
+  /** Starts all members. @param isImported whether a1 holds imported data, in which case the others join with `member add` */
   async startAll(isImported = false): Promise<void> {
     this.start('a1');
-    // A node that reaches no member at startup acts as a founding member at first, and records a trace as one.
+    // Wait for a1: a node that reaches no member at startup initially acts, and records its trace, as a founding member.
     if (isImported) await this.#harness.eventually(async () => assert(await this.#isReady('a1')));
     for (const id of ids.slice(1)) this.start(id);
     for (const id of isImported ? ids.slice(1) : [])
       await this.#harness.eventually(async () => {
-        // An attempt with an unknown outcome may have added it.
+        // An earlier attempt with an unknown outcome may already have added this member.
         if (await this.#isReady(id)) return;
         const address = this.#addresses[ids.indexOf(id)] ?? '';
         const { status, stderr } = await this.synod([

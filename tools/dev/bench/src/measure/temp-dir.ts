@@ -21,7 +21,7 @@ export async function withDurableTempDir<T>(
   return withTempDir(parent, measure);
 }
 
-/** Runs a measurement in a temporary directory, and removes it afterwards. The signal is aborted on Ctrl-C. */
+/** Runs a measurement in a temporary directory, which is removed afterwards. The signal is aborted on Ctrl-C. */
 export async function withTempDir<T>(
   parent: string,
   measure: (folder: string, signal: AbortSignal) => Promise<T>,

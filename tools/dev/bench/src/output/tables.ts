@@ -41,8 +41,8 @@ export function tableWithGoals(head: Cells, rows: readonly ResultRow[]): string 
 
 /** Formats a table without borders. */
 export function plainTable(head: Cells, rows: readonly Cells[]): string {
-  const corners = ['top', 'bottom', 'left', 'right', 'mid'];
-  const pairs = corners.flatMap((corner) => [corner, ...corners.map((other) => `${corner}-${other}`)]);
+  const borders = ['top', 'bottom', 'left', 'right', 'mid'];
+  const pairs = borders.flatMap((border) => [border, ...borders.map((other) => `${border}-${other}`)]);
   const table = new Table({
     head: [...head],
     chars: { ...Object.fromEntries(pairs.map((name) => [name, ''])), middle: '  ' },

@@ -24,7 +24,7 @@ const { values } = parseArgs({
     operation: { type: 'string', default: 'put' },
     interval: { type: 'string', default: '0' },
     certificates: { type: 'string', default: '' },
-    /** Puts this many keys without measuring anything. */
+    /** The number of keys to preload, without measuring anything. */
     fill: { type: 'string', default: '0' },
     /** Puts and reads a key at this interval, in seconds, until the process is killed. */
     probe: { type: 'string', default: '0' },

@@ -4,7 +4,7 @@ import { makeCertificates } from '../cluster/certificates.js';
 import { benchServers, type ServerOptions, serverCommand } from '../cluster/command.js';
 import type { Workload } from '../cluster/measure-targets.js';
 import { synodTarget, synodViaEtcdApi } from '../cluster/synod.js';
-import { type Finding, type Goals, loadHeadings } from '../cluster/table.js';
+import { type GoalResult, type Goals, loadHeadings } from '../cluster/table.js';
 import { servicesMarkers } from '../output/performance-page.js';
 import { logProgress } from '../output/progress.js';
 import { failoverRows, failoverText, measureFailover } from './failover.js';
@@ -76,12 +76,12 @@ function benchServices(
         const targetWithStalls = synodTarget('service', certificates, true);
         const plan = { keys, warmUp: options.warmUp, folder, certificates, signal };
         const snapshot = keys === 0 ? undefined : await measureSnapshot(targetWithStalls, plan, logProgress);
-        const findings: Finding[] = [];
-        if (failover !== undefined) findings.push(failoverText(failover));
-        if (snapshot !== undefined) findings.push(snapshotText(snapshot));
+        const goalResults: GoalResult[] = [];
+        if (failover !== undefined) goalResults.push(failoverText(failover));
+        if (snapshot !== undefined) goalResults.push(snapshotText(snapshot));
         const events = failover === undefined ? [] : failoverRows(failover);
         const tables = snapshot === undefined ? [] : [snapshotTable(snapshot)];
-        return { findings, events, tables, extraJson: { failover, snapshot, tls } };
+        return { goalResults, events, tables, extraJson: { failover, snapshot, tls } };
       },
     };
   });

@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { thousands } from '@synod/tla';
 import { startLoad } from '../cluster/measure-load.js';
-import type { Finding } from '../cluster/table.js';
+import type { GoalResult } from '../cluster/table.js';
 import {
   type BenchmarkTarget,
   type Server,
@@ -134,7 +134,7 @@ export function maxLatencyAt(time: number, writes: readonly Write[]): number {
 }
 
 /** Reports the write latency during failover. */
-export function failoverText({ stopped, paused }: FailoverStats): Finding {
+export function failoverText({ stopped, paused }: FailoverStats): GoalResult {
   const [stop, pause] = [summarize(stopped), summarize(paused)];
   const met = stop.median < maxLatencyGoalsMs.stopped && pause.median < maxLatencyGoalsMs.paused;
   return {

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connectLog } from '@synod/log';
 import { thousands } from '@synod/tla';
 import { startLoad } from '../cluster/measure-load.js';
-import type { Finding } from '../cluster/table.js';
+import type { GoalResult } from '../cluster/table.js';
 import { type BenchmarkTarget, type Server, startCluster, stopCluster } from '../cluster/target.js';
 import { type Cells, markdownTable, plainTable, verdict } from '../output/tables.js';
 import { tlsOptions } from '../programs/tls-options.js';
@@ -158,7 +158,7 @@ async function snapshotSlot({ address }: Server, options: ReturnType<typeof tlsO
 }
 
 /** Reports the latency during snapshots. */
-export function snapshotText(stats: SnapshotStats): Finding {
+export function snapshotText(stats: SnapshotStats): GoalResult {
   const met = Math.max(stats.during.get, stats.during.put) <= maxLatencyGoalMs;
   const goal = `Goal: read and write latency of at most ${maxLatencyGoalMs} ms during the snapshots, ${verdict(met)}.`;
   return { met, text: `${plainTable(...snapshotCells(stats))}\n${goal}` };
