@@ -5,7 +5,7 @@ import { canonical } from './values.js';
 
 /** The operations on one independent object. */
 export interface ObjectHistory {
-  /** The key of the object, if the history has many. */
+  /** The object's key, if the history has several objects. */
   readonly key?: unknown;
   readonly operations: readonly Operation[];
 }
@@ -21,7 +21,7 @@ export function splitIntoObjects(operations: readonly Operation[], model: Model)
   }
   const groups = new UnionFind();
   const parts = operations.map(({ f, arguments: args }) => model.parts?.(f, args));
-  // An operation on all parts joins them all.
+  // If an operation accesses all parts of the state, the history cannot be split.
   if (parts.includes(undefined)) return [{ operations }];
   for (const names of parts) groups.join(names ?? []);
   const objects = groupBy(operations, (_, index) => groups.find(parts[index]?.[0] ?? ''));
@@ -81,7 +81,7 @@ class UnionFind {
   }
 }
 
-/** The operations on one part of an object, projected onto that part. */
+/** The operations on one part of an object (such as a key), projected onto that part. */
 export interface PartHistory {
   readonly key: string;
   readonly spans: readonly Span[];

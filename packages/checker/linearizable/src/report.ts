@@ -4,7 +4,7 @@ import { canonical } from './values.js';
 
 /** Options for drawing a counterexample in a terminal. */
 export interface TextOptions {
-  /** The maximum width (default 120). A counterexample that needs more is shown as a list. */
+  /** The maximum width (default 120). A wider counterexample is shown as a list. */
   readonly columns?: number | undefined;
   /** Highlights the operation that cannot be linearized, for example with a colour. */
   readonly mark?: ((text: string) => string) | undefined;
@@ -126,7 +126,7 @@ function formatValue(value: unknown): string {
   return shown.replace(/^(.{28}).{5,}(.{28})$/su, '$1…$2');
 }
 
-/** Describes the violation in one line and, if they are known, lists the valid results in a second. */
+/** Describes the violation in one line. A second line lists the valid results, if they are known. */
 export function explain(verdict: NotLinearizable): readonly string[] {
   const { operation, part, cause, possible = [] } = verdict;
   const label = labelOf(operation);

@@ -26,11 +26,12 @@ export type TemporalVerdict = {
 } & ({ readonly holds: true } | { readonly holds: false; readonly lasso: Lasso });
 
 /**
- * Returns a function that searches a finite graph for a behaviour that violates a property. Time and memory are linear
- * in the states and steps, times the number of conditions. Strong fairness can take one round for each condition, and
- * each nested `<>` can double the cost. The values of atoms are cached across claims.
+ * Returns a function that searches a finite graph for a behaviour that violates a property. Time and memory are
+ * proportional to the size of the graph times the number of fairness conditions. Each strong fairness condition can
+ * require another SCC decomposition, and each nested `<>` can double the cost. The values of atoms are cached across
+ * claims.
  *
- * @throws InputError `liveness` from that function, if the tableau or its product with the graph is too large
+ * @throws InputError `liveness` from the returned function, if the tableau or its product with the graph is too large
  */
 export function temporalChecker(
   graph: GraphStructure,

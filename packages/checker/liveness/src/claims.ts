@@ -34,8 +34,8 @@ export interface LivenessRow {
 }
 
 /**
- * Checks a liveness claim about a state graph, and that dropping any one of its premises refutes it. Returns a row for the whole claim,
- * followed by one per premise.
+ * Checks a liveness claim about a state graph, and that dropping any one of its premises refutes it. Returns the result
+ * with all premises, followed by one result per dropped premise.
  *
  * To check the temporal properties of a `.tla` file, use `checkModel` from `synod/explorer`.
  */
@@ -55,7 +55,7 @@ export function checkLiveness({ graph, premises, goal }: LivenessClaim): readonl
   });
 }
 
-/** A fully explored bounded model of Paxos or MultiPaxos, with the ballot and the quorum of the claim. */
+/** A fully explored bounded model of Paxos or MultiPaxos, with the ballot and quorum for which liveness is claimed. */
 export interface PaxosLiveModel<S> {
   readonly system: TransitionSystem<S>;
   readonly exploration: Exploration<S>;
@@ -125,7 +125,7 @@ export function multiPaxosClaim<S>(model: PaxosLiveModel<S>): LivenessClaim {
 
 /**
  * The text of a premise, and the values of its action's leading parameters. The action is weakly fair for each
- * combination.
+ * combination of these values.
  */
 type FairnessPremise = readonly [text: string, values: readonly (readonly TlaValue[])[]];
 

@@ -8,7 +8,7 @@ interface CycleSearch {
    * Repeatedly takes a shortest path to a state or step that satisfies a pending condition, and then returns to the
    * start.
    *
-   * @returns the indices of its steps, which is empty if stuttering in the start state is enough
+   * @returns the cycle's step indices; empty if stuttering in the start state satisfies all conditions
    */
   readonly from: (start: number) => readonly number[];
   /** The total number of states that these searches have visited. */

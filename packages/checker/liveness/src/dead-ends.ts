@@ -6,8 +6,8 @@ export interface PossibilityProblem {
   /** Whether a state satisfies the goal. */
   readonly goal: (state: number) => boolean;
   /**
-   * Whether the path to the goal may take the step with this index. The default allows all. It does not restrict the
-   * reachable states.
+   * Whether the path to the goal may take the step with this index. The default allows all. States that are reachable
+   * only by disallowed steps are still checked.
    */
   readonly allowed?: ((step: number) => boolean) | undefined;
 }
@@ -19,14 +19,14 @@ export type PossibilityVerdict =
       readonly holds: false;
       /** The number of states from which the goal is unreachable. */
       readonly deadEnds: number;
-      /** The path to the nearest dead end: its initial state, and then `steps`, the indices of its steps. */
+      /** The initial state of the path to the nearest dead end. `steps` holds the path's step indices. */
       readonly start: number;
       readonly steps: readonly number[];
     };
 
 /**
- * Searches a finite graph for states from which a goal is unreachable. It needs no fairness. No TLA+ formula expresses
- * this: `<>P` also fails if some behaviour avoids P forever although P stays reachable.
+ * Searches a finite graph for states from which a goal is unreachable. No fairness assumption is needed. TLA+ cannot
+ * express this property: `<>P` also fails if some behaviour avoids P forever although P stays reachable.
  */
 export function findDeadEnd(problem: PossibilityProblem): PossibilityVerdict {
   const canReach = statesReachingGoal(problem);

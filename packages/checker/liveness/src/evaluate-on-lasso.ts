@@ -58,7 +58,7 @@ function evaluate(positions: Positions, atoms: GraphAtoms, formula: Temporal): r
     case 'eventually': {
       const inner = valuesOf(formula.of);
       const isUniversal = formula.type === 'always';
-      // From a position in the cycle, the whole cycle is in the future. The positions of the prefix are computed
+      // From a position in the cycle, the whole cycle is in the future. The values in the prefix are computed
       // backwards.
       const cycle = inner.slice(loopStart);
       const valueInCycle = isUniversal ? cycle.every(Boolean) : cycle.some(Boolean);

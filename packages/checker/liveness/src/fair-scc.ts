@@ -13,7 +13,10 @@ export interface AcceptanceCondition {
 /** For each state, the positive id of its fair SCC, or 0 if it is on no fair cycle. */
 export type FairComponents = Int32Array;
 
-/** The states `states[start]` up to, but excluding, `states[end]`. Most SCCs have one state, so allocating a subarray for each would be too slow. */
+/**
+ * An SCC, as the index range [start, end) of `states`. Most SCCs have one state, so allocating a subarray for each
+ * would be too slow.
+ */
 interface Component {
   readonly states: Int32Array;
   readonly start: number;
@@ -21,8 +24,8 @@ interface Component {
 }
 
 /**
- * Finds the SCCs that contain a cycle satisfying all conditions. A cycle can cover every state and step of an SCC,
- * which is optimal except for a strong fairness condition that is triggered but not satisfied there. Then the
+ * Finds the SCCs that contain a cycle satisfying all conditions. It suffices to test the cycle that covers every state
+ * and step of an SCC, unless that cycle triggers a strong fairness condition without satisfying it. In that case the
  * triggering states are removed, and the rest is decomposed again. A single state is an SCC too, because a behaviour
  * may stutter in it.
  *

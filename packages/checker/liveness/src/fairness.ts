@@ -34,7 +34,7 @@ export function strongFairness(graph: StateGraph, name: string, matchesAction: L
 /**
  * `[][~A]_vars`, as a filter for `allowed`.
  *
- * @returns whether the step with an index may be taken, which it may unless it is a step of A
+ * @returns a predicate on step indices that rejects the steps of A
  */
 export function never(graph: StateGraph, matchesAction: LabelPredicate): (step: number) => boolean {
   const { steps } = markActionSteps(graph, matchesAction);
@@ -62,7 +62,7 @@ function markActionSteps(
   const isActionLabel = Uint8Array.from(graph.labels, (label) => (matchesAction(label) ? 1 : 0));
   const steps = new Uint8Array(graph.targets.length);
   const states = new Uint8Array(graph.size);
-  // For each state, the last source from which A was seen to lead to it.
+  // For each target state, the source of the most recently scanned A step into it.
   const lastSource = new Int32Array(graph.size).fill(-1);
   for (let from = 0; from < graph.size; from++) {
     const [first, end] = [graph.offsets[from] as number, graph.offsets[from + 1] as number];

@@ -14,8 +14,9 @@ export type LivenessVerdict = {
 } & ({ readonly holds: true } | { readonly holds: false; readonly lasso: Lasso });
 
 /**
- * Searches a finite graph for a fair behaviour that violates the goal. Time and memory are linear in the states and
- * steps, times the number of fairness conditions. Strong fairness can take one round for each condition.
+ * Searches a finite graph for a fair behaviour that violates the goal. Time and memory are proportional to the size of
+ * the graph times the number of fairness conditions. Each strong fairness condition can require another SCC
+ * decomposition.
  *
  * @returns a verdict that the goal holds, or a lasso with a shortest prefix. The result is deterministic.
  */

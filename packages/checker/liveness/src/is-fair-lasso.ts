@@ -31,7 +31,7 @@ export function isFairLasso(problem: LivenessProblem, lasso: Lasso): boolean {
 function violatesGoal({ goal }: LivenessProblem, states: readonly number[], cycleStart: number): boolean {
   if (goal.type === 'eventually') return !states.some(goal.holds);
   if (states.slice(cycleStart).some(goal.to)) return false;
-  // P must hold again after the last state that satisfies Q.
+  // `P ~> Q` is violated if P holds after the last state that satisfies Q.
   return states.slice(states.findLastIndex(goal.to) + 1).some(goal.from);
 }
 

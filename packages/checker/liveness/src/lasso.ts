@@ -15,7 +15,7 @@ export interface UnrolledLasso {
   /** The states of the prefix and of one pass through the cycle. */
   readonly states: readonly number[];
   /**
-   * The label of the step to each state after the first, followed by that of the step that closes the cycle, if any.
+   * The step labels: `labels[i]` leads out of `states[i]`. If there is a cycle, the last label closes it.
    */
   readonly labels: readonly Label[];
   /** The index in `states` to which the cycle returns. */

@@ -107,7 +107,8 @@ function temporal(type: Unary, body: NormalForm): NormalForm {
   const inner = isLimit ? limitForm(body) : body;
   const independent = findPrefixIndependent(inner);
   if (independent !== undefined) {
-    // Split into cases: it has the same value at every point, and the formula is monotonic in it.
+    // Case split on the prefix-independent subformula: its value is constant along a behaviour, and the enclosing
+    // formula is monotonic in it.
     const caseTrue = and([independent, temporal(type, substitute(inner, independent, TRUE))]);
     const caseFalse = temporal(type, substitute(inner, independent, FALSE));
     return or([caseTrue, caseFalse]);
@@ -121,7 +122,10 @@ function temporal(type: Unary, body: NormalForm): NormalForm {
   return { type, body: inner, key: `${type}(${inner.key})` };
 }
 
-/** A formula as it is in the limit, where `<>P` is either always true or always false. */
+/**
+ * Rewrites a formula for a sufficiently late suffix of a behaviour, where `<>P` equals `[]<>P` and `[]P` equals
+ * `<>[]P`.
+ */
 function limitForm(formula: NormalForm): NormalForm {
   if (formula.type === 'and') return and(formula.items.map(limitForm));
   if (formula.type === 'or') return or(formula.items.map(limitForm));

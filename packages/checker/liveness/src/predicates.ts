@@ -13,13 +13,16 @@ type Evaluate = (state: number, step: number) => boolean;
  * It is a class because V8 optimizes the search for one call target, and would deoptimize it for each new closure.
  */
 export class Predicate {
-  /** Whether its value over a step can differ from its value when stuttering in the step's first state. */
+  /** Whether this is an action predicate, whose value can depend on the step as well as on its source state. */
   readonly isAction: boolean;
   readonly #evaluate: Evaluate;
   readonly #stateCache: Int32Array;
   readonly #stepCache: Int32Array | undefined;
 
-  /** @param kind an `action` is evaluated once for each step, and a `compound action` on every call, which avoids a cache */
+  /**
+   * @param kind an `action` is cached per step. A `compound action` has no step cache, and is re-evaluated on every
+   * call
+   */
   constructor(graph: GraphStructure, kind: 'state' | 'action' | 'compound action', evaluate: Evaluate) {
     this.isAction = kind !== 'state';
     this.#evaluate = evaluate;

@@ -1,7 +1,7 @@
 import type { StateGraph } from '@synod/spec';
 import type { Fairness } from './fairness.js';
 
-/** The goal that every fair behaviour must reach. Each predicate takes the number of a state. */
+/** The goal that every fair behaviour must reach. Each predicate takes a state index. */
 export type Goal =
   /** `<>P` */
   | { readonly type: 'eventually'; readonly holds: (state: number) => boolean }

@@ -18,7 +18,7 @@ interface Transition {
 export interface ProductGraph {
   /** The states in which a behaviour can stay in a tableau node, in breadth-first order. */
   readonly statesIn: (tableauNode: number) => Int32Array;
-  /** A shortest path to one of those states. */
+  /** A shortest path to a state in `statesIn(tableauNode)`. */
   readonly path: (
     tableauNode: number,
     state: number,
@@ -111,7 +111,11 @@ function expand(search: ProductSearch, pair: number): void {
   }
 }
 
-/** The visited states of one tableau node that satisfy its invariant. @param first the number of its pair with state 0 */
+/**
+ * The visited states of one tableau node that satisfy its invariant.
+ *
+ * @param first the index of the pair (tableau node, state 0)
+ */
 function statesIn(pairs: Int32Array, first: number, size: number, { invariant }: CompiledNode): Int32Array {
   const states = new Int32Array(size);
   let count = 0;

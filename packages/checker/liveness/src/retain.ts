@@ -1,6 +1,6 @@
 /**
- * Filters states in place, and returns the part of the array that holds the result. `Int32Array.prototype.filter` would collect them on
- * the JavaScript heap first.
+ * Filters states in place, and returns the part of the array that holds the result. `Int32Array.prototype.filter` would
+ * collect the matching states on the JavaScript heap first.
  */
 export function retain(states: Int32Array, predicate: (state: number) => boolean): Int32Array {
   let count = 0;

@@ -2,7 +2,7 @@ import type { GraphStructure } from './predicates.js';
 
 /** The queue and the spanning tree of a breadth-first search. A parent or a step of -1 means none. */
 export class SearchTree {
-  // Parents and steps are stored plus one, so that the arrays start as zeros, which take no memory until they are touched.
+  // Parents and steps are offset by 1, so that 0 means none. Zero-filled pages use no memory until they are written.
   readonly #parents: Int32Array;
   readonly #parentSteps: Int32Array;
   readonly #isVisited: Uint8Array;
@@ -56,11 +56,11 @@ export class SearchTree {
 }
 
 /**
- * A shortest non-empty path from a state that ends with a target step.
+ * Finds a shortest non-empty path that starts at `from` and ends with a target step.
  *
- * @param tree an empty tree for the states of the graph
+ * @param tree an empty search tree with one node per state
  * @param isTarget is called for each allowed step, with the states that it connects
- * @returns the indices of its steps, or undefined if there is no such path
+ * @returns the path's step indices, or undefined if there is no such path
  */
 export function shortestPath(
   graph: GraphStructure,

@@ -31,22 +31,22 @@ const maxNodes = 1024;
 /** Builds the tableau of a conjunction of `[]` and `<>` formulas. */
 export function buildTableau(formulas: readonly Obligation[]): Tableau {
   const start: Obligations = new Map(formulas.map((formula) => [formula.key, formula]));
-  const nodeNumbers = new Map<string, number>();
+  const nodeIds = new Map<string, number>();
   const nodeObligations: Obligations[] = [];
-  const numberOf = (obligations: Obligations): number => {
+  const internNode = (obligations: Obligations): number => {
     const name = [...obligations.keys()].toSorted().join(';');
-    const number = nodeNumbers.get(name) ?? nodeObligations.push(obligations) - 1;
+    const number = nodeIds.get(name) ?? nodeObligations.push(obligations) - 1;
     if (number >= maxNodes) throw tableauTooLarge();
-    nodeNumbers.set(name, number);
+    nodeIds.set(name, number);
     return number;
   };
-  for (const eventualities of subsets(eventualitiesUnderBoxes(start)))
-    numberOf(new Map([...start, ...eventualities]));
+  for (const eventualities of subsets(eventualitiesUnderAlways(start)))
+    internNode(new Map([...start, ...eventualities]));
   const initialCount = nodeObligations.length;
   const nodes: TableauNode[] = [];
   for (let number = 0; number < nodeObligations.length; number++) {
     const obligations = nodeObligations[number] as Obligations;
-    const transitions = successorsOf(obligations).map(({ guard, next }) => ({ guard, to: numberOf(next) }));
+    const transitions = successorsOf(obligations).map(({ guard, next }) => ({ guard, to: internNode(next) }));
     nodes.push({
       invariant: condition(obligations, obligations),
       transitions,
@@ -56,7 +56,9 @@ export function buildTableau(formulas: readonly Obligation[]): Tableau {
   return { nodes, initialCount };
 }
 
-/** What a state or step must satisfy for `obligations` to hold from it, given that `next` holds from the next one. */
+/**
+ * The condition on the current state or step under which `obligations` hold, given that `next` holds in the next state.
+ */
 function condition(obligations: Obligations, next: Obligations): NormalForm {
   return and([...obligations.values()].map((formula) => currentCondition(formula, next)));
 }
@@ -80,9 +82,9 @@ function currentCondition(formula: NormalForm, next: Obligations): NormalForm {
  * A behaviour can stay in a node only if each of its `<>` obligations is nested in a `[]`. Any other `<>` must eventually be discharged.
  */
 function acceptanceOf(obligations: Obligations): TableauNode['acceptance'] {
-  const underBoxes = eventualitiesUnderBoxes(obligations, true);
+  const underAlways = eventualitiesUnderAlways(obligations, true);
   const eventualities = [...obligations.values()].filter(({ type }) => type === 'eventually');
-  if (eventualities.some(({ key }) => !underBoxes.has(key))) return undefined;
+  if (eventualities.some(({ key }) => !underAlways.has(key))) return undefined;
   return eventualities.map(({ body }) => currentCondition(body, obligations));
 }
 
@@ -93,15 +95,15 @@ function successorsOf(
   const nested = new Map(
     [...obligations.values()].flatMap((formula) => [...temporalSubformulas(formula.body)]),
   );
-  const underBoxes = eventualitiesUnderBoxes(obligations, true);
-  const boxes = [...obligations].filter(([, { type }]) => type === 'always');
+  const underAlways = eventualitiesUnderAlways(obligations, true);
+  const alwaysFormulas = [...obligations].filter(([, { type }]) => type === 'always');
   const eventualities = new Map([...obligations].filter(([, { type }]) => type === 'eventually'));
-  const candidates = new Map([...nested].filter(([key]) => !obligations.has(key) && !underBoxes.has(key)));
+  const candidates = new Map([...nested].filter(([key]) => !obligations.has(key) && !underAlways.has(key)));
   const successors: { readonly guard: NormalForm; readonly next: Obligations }[] = [];
   for (const added of subsets(candidates)) {
     for (const remaining of subsets(eventualities)) {
       if (added.size === 0 && remaining.size === eventualities.size) continue;
-      const next: Obligations = new Map([...boxes, ...remaining, ...added]);
+      const next: Obligations = new Map([...alwaysFormulas, ...remaining, ...added]);
       const guard = condition(obligations, next);
       if (
         guard.key !== FALSE.key &&
@@ -114,7 +116,8 @@ function successorsOf(
 }
 
 /**
- * Whether dropping an obligation would change the entry condition. For a `<>` under a new `[]`, both choices are kept.
+ * Whether dropping an obligation would change the entry condition. A `<>` nested in a `[]` always counts as needed, so
+ * that the successors with and without it are both kept.
  */
 function isNeeded(
   obligation: Obligation,
@@ -123,15 +126,15 @@ function isNeeded(
   guard: NormalForm,
 ): boolean {
   const otherObligations = new Map([...next].filter(([key]) => key !== obligation.key));
-  if (obligation.type === 'eventually' && eventualitiesUnderBoxes(otherObligations).has(obligation.key))
+  if (obligation.type === 'eventually' && eventualitiesUnderAlways(otherObligations).has(obligation.key))
     return true;
   return condition(obligations, otherObligations).key !== guard.key;
 }
 
 /** The `<>` subformulas of the `[]` obligations. Those that are obligations themselves are included only with `includeActive`. */
-function eventualitiesUnderBoxes(obligations: Obligations, includeActive = false): Obligations {
-  const boxes = [...obligations.values()].filter(({ type }) => type === 'always');
-  const nested = boxes.flatMap(({ body }) => [...temporalSubformulas(body)]);
+function eventualitiesUnderAlways(obligations: Obligations, includeActive = false): Obligations {
+  const alwaysFormulas = [...obligations.values()].filter(({ type }) => type === 'always');
+  const nested = alwaysFormulas.flatMap(({ body }) => [...temporalSubformulas(body)]);
   return new Map(
     nested.filter(([key, { type }]) => type === 'eventually' && (includeActive || !obligations.has(key))),
   );

@@ -1,6 +1,6 @@
 /**
- * A temporal formula over numbered atoms. Those from the compiler also have source locations. As in TLA+, a step atom
- * under `always` must allow stuttering, and one under `eventually` must exclude it.
+ * A temporal formula over numbered atoms. Formulas produced by the compiler also have source locations. As in TLA+, a
+ * step atom under `always` must allow stuttering, and one under `eventually` must exclude it.
  */
 export type Temporal =
   | { readonly type: 'state' | 'step' | 'enabled'; readonly atom: number }

@@ -5,10 +5,10 @@ import { SearchTree, shortestPath } from './search-tree.js';
 /** The maximum number of decisions, because a set of decisions is stored in the bits of an integer. */
 export const maxDecisions = 30;
 
-/** An algorithm that should decide one value. */
+/** The state graph of a consensus algorithm, for valence analysis. */
 export interface ValenceProblem {
   readonly graph: StateGraph;
-  /** The decisions made so far in a state, as a bit set: `1 << i` for the i-th. */
+  /** The decisions made so far in a state, as a bit set: bit i represents decision i. */
   readonly decided: (state: number) => number;
   /** The number of possible decisions. */
   readonly decisions: number;
@@ -26,7 +26,9 @@ export interface Valence {
   readonly states: number;
   /** The multivalent states, which have several possible decisions, in breadth-first order. */
   readonly open: readonly number[];
-  /** The multivalent states from which every non-stuttering step leaves at most one decision. */
+  /**
+   * The multivalent states from which every non-stuttering step leads to a state with at most one possible decision.
+   */
   readonly critical: readonly number[];
   /** The multivalent states in which a value is already decided, so that agreement can be violated. */
   readonly answered: readonly number[];

@@ -36,8 +36,9 @@ function queueStep(
  * Whether a model is the standard, initially empty queue. A custom model may be derived from it and behave differently.
  */
 export function isQueue(model: Model): boolean {
-  const isChanged = model.outcomes !== undefined || model.parts !== undefined || model.revision !== undefined;
-  return model.step === queueStep && !isChanged && isSame(model.init, []);
+  const isCustomized =
+    model.outcomes !== undefined || model.parts !== undefined || model.revision !== undefined;
+  return model.step === queueStep && !isCustomized && isSame(model.init, []);
 }
 
 function isEmptyDequeue(f: string, _args: unknown, result: unknown): boolean {
@@ -67,8 +68,8 @@ export function unorderedQueue(): Model<readonly unknown[]> {
     step(values, f, args, result) {
       if (f === 'enqueue') return sorted([...values, args]);
       if (f === 'drain') {
-        const isAll = result === undefined || (Array.isArray(result) && hasSameValues(result, values));
-        return isAll ? [] : undefined;
+        const isComplete = result === undefined || (Array.isArray(result) && hasSameValues(result, values));
+        return isComplete ? [] : undefined;
       }
       if (f !== 'dequeue') throw unknownOperation('queue', f, 'enqueue, dequeue and drain');
       if (result === null) return values.length === 0 ? values : undefined;
@@ -111,7 +112,7 @@ export function valueSet(): Model<readonly unknown[]> {
 }
 
 /**
- * Whether a result has exactly the sorted values of a state. Most mismatches differ in length, which avoids the sort.
+ * Whether `result` is a permutation of `values`, which must be sorted. The length check usually avoids a sort.
  */
 function hasSameValues(result: readonly unknown[], values: readonly unknown[]): boolean {
   return result.length === values.length && isSame(sorted(result), values);

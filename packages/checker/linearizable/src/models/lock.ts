@@ -3,7 +3,7 @@ import type { Model } from '../model.js';
 import { canonical, isRecord, unknownOperation } from '../values.js';
 
 interface LockState {
-  /** The highest token issued; null before the first. */
+  /** The highest token issued; null if none has been issued. */
   readonly token: number | string | null;
   /**
    * `yes`: the holder of `token` may still hold the lock, because lease expiry is not observed. `perhaps`: the holder
@@ -16,8 +16,8 @@ interface LockState {
  * A lock with leases and fencing tokens. When a lease expires, the lock can be acquired again while its holder may still believe
  * that it holds it. So two clients may appear to hold it at once, and only the tokens show which came later.
  *
- * - `acquire`: returns a token higher than all earlier ones, also as `{ token }`; or false if the lock is held
- * - `release`: takes the token. The result true means that the token held the lock until now
+ * - `acquire`: returns a token higher than all earlier ones (bare or as `{ token }`), or false if the lock is held
+ * - `release`: takes the token. It returns true if the token still held the lock
  * - `holds`: takes the token, and returns whether it holds the lock
  */
 export function lock(): Model<LockState> {
@@ -37,7 +37,7 @@ export function lock(): Model<LockState> {
           held: isRelease ? 'no' : token === undefined ? state.held : 'yes',
         };
       }
-      // Without a token, the caller may not be the holder. With one, a lease that was observed to have expired
+      // Without a token, the caller may not be the holder. With a token, a lease that was observed to have expired
       // stays expired.
       const isHolder = mayHold && token !== undefined && state.held === 'yes';
       return isHolder && (isRelease || result === false) ? { ...state, held: 'no' } : state;
@@ -60,7 +60,7 @@ function acquire(state: LockState, result: unknown): LockState | undefined {
   return state.token === null || BigInt(token) > BigInt(state.token) ? { token, held: 'yes' } : undefined;
 }
 
-/** Whether this can be the highest token issued. */
+/** Whether `token` can be the highest token issued. */
 function isHighest(token: number | string, state: LockState): boolean {
   if (state.token === null) return true;
   const [candidate, highest] = [BigInt(token), BigInt(state.token)];
@@ -72,7 +72,7 @@ function nextToken(token: LockState['token']): LockState['token'] {
   return token === null ? null : (tokenOf(String(BigInt(token) + 1n)) ?? null);
 }
 
-/** The token in arguments or a result. A large token is a string of digits. */
+/** Extracts the token from an operation's arguments or result. A large token is a string of digits. */
 export function tokenOf(value: unknown): number | string | undefined {
   const token = isRecord(value) ? value['token'] : value;
   if (typeof token === 'number' && Number.isSafeInteger(token)) return token;

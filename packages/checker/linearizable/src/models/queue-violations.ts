@@ -4,10 +4,11 @@ import { canonical } from '../values.js';
 /** A result that no queue can produce, with the operations that prove it. */
 export interface QueueViolation {
   readonly operation: Operation;
+  /** The counterexample, as in `NotLinearizable`. */
   readonly part: readonly Operation[];
 }
 
-/** A value and the operations that dequeued it. More than one is a violation. */
+/** The operations that enqueued and dequeued one value. More than one dequeue is a violation. */
 interface Item {
   enqueued?: Operation;
   readonly dequeues: Operation[];
@@ -26,15 +27,16 @@ interface QueuedInterval {
 
 interface QueueHistory {
   readonly items: readonly Item[];
-  /** Sorted by their start. */
+  /** Sorted by start time. */
   readonly intervals: readonly QueuedInterval[];
   /** Operations that found the queue empty, or drained it. */
   readonly emptyResults: readonly Operation[];
 }
 
 /**
- * Looks for queue violations without a search: a value that is dequeued twice or before it is enqueued, one that
- * overtakes another, or an empty result while the queue holds a value. Each value must be enqueued at most once.
+ * Looks for queue violations without a search: a value that is dequeued twice or before it is enqueued, values that are
+ * dequeued out of FIFO order, or an empty result while the queue holds a value. Each value must be enqueued at most
+ * once.
  *
  * @returns the first violation. If there is none, the history may still be non-linearizable
  */
@@ -84,7 +86,7 @@ function toQueueHistory(operations: readonly Operation[]): QueueHistory | undefi
   for (const { enqueued, dequeues } of items.values()) {
     dequeues.sort((a, b) => a.returned - b.returned);
     if (enqueued === undefined) continue;
-    // If the outcome of the enqueue is unknown, this starts at `Infinity`.
+    // If the outcome of the enqueue is unknown, the interval starts at `Infinity`.
     const interval = {
       enqueued,
       dequeued: dequeues[0],
@@ -96,7 +98,7 @@ function toQueueHistory(operations: readonly Operation[]): QueueHistory | undefi
   return { items: [...items.values()], intervals: intervals.sort((a, b) => a.from - b.from), emptyResults };
 }
 
-/** A value that was never enqueued, or was already dequeued. */
+/** Finds a dequeue of a value that had not been enqueued, or had already been dequeued. */
 function phantomDequeues({ enqueued, dequeues: [first, second] }: Item): QueueViolation[] {
   if (first === undefined) return [];
   if (enqueued === undefined || first.returned < enqueued.called)

@@ -42,12 +42,12 @@ function isRead(f: string): boolean {
   return f === 'read' || f === 'get';
 }
 
-/** The number of reads after a write that are searched for its value. */
+/** The maximum number of subsequent reads to search for a written value. */
 const maxReadsSearched = 30;
 
 /**
- * With appends, the first read that contains a value shows when it was added and after which others. With plain writes,
- * many values are equal, so this would reveal nothing.
+ * Ranks each write by the first read that contains its value, which shows when and in what order values were appended.
+ * A history without appends is not ranked, because many of its writes have equal values.
  */
 function rankByReads(operations: readonly Operation[]): ReadonlyMap<Operation, number> {
   const ranks = new Map<Operation, number>();

@@ -22,7 +22,7 @@ export interface Request {
   readonly compare: readonly Comparison[];
   readonly success: readonly Action[];
   readonly failure: readonly Action[];
-  /** Whether it is a single action, so that its result is not a list. */
+  /** Whether the request is a single action, whose result is one response instead of a list. */
   readonly isSingle: boolean;
 }
 
@@ -50,9 +50,9 @@ const targets: Readonly<Record<string, Comparison['target']>> = {
   lease: 'lease',
 };
 
-/** @throws HistoryError `operation` if it is not a valid request */
+/** @throws HistoryError `operation` if the request is invalid */
 export function parseRequest(f: string, args: unknown): Request {
-  // Some tests name a read-only transaction "read".
+  // Some Jepsen tests name a read-only transaction "read".
   if (f !== 'txn' && f !== 'transaction' && !isMicroOpList(args)) {
     return { compare: [], success: [parseAction(f, args)], failure: [], isSingle: true };
   }
@@ -86,12 +86,12 @@ export function keysOf({ compare, success, failure }: Request): string[] {
   return [...new Set([...compare, ...success, ...failure].map(({ key }) => key))];
 }
 
-/** The response to each action; undefined if the result does not have one. */
+/** The response to each action, by index. An element is undefined if the result omits that response. */
 export function responsesOf({ isSingle }: Request, result: unknown): readonly unknown[] {
   if (isSingle) return [result];
   const list = isRecord(result) ? result['responses'] : result;
   if (!Array.isArray(list)) return [];
-  // Jepsen's transactions repeat the request, with the values that were read. Any other list is a value.
+  // Jepsen's transactions repeat the request, with the values that were read. Any other response is returned as is.
   return list.map((response: unknown) =>
     Array.isArray(response) && isMicroOpList([response]) ? (response[2] as unknown) : response,
   );
@@ -103,11 +103,11 @@ export function projectOntoKey(key: string, request: Request, result: unknown): 
   const isOnKey = (item: { readonly key: string }): boolean => item.key === key;
   const comparesOnlyThisKey = compare.every(isOnKey);
   if (result === undefined) {
-    const [first, second] = [success.filter(isOnKey), failure.filter(isOnKey)];
+    const [onSuccess, onFailure] = [success.filter(isOnKey), failure.filter(isOnKey)];
     const operations = comparesOnlyThisKey
-      ? [txn({ compare, success: first, failure: second }, undefined)]
+      ? [txn({ compare, success: onSuccess, failure: onFailure }, undefined)]
       : // Either branch may have run.
-        [first, second].map((actions) => txn({ success: actions }, undefined));
+        [onSuccess, onFailure].map((actions) => txn({ success: actions }, undefined));
     return { operations, isWhole: false };
   }
   const fields = isRecord(result) ? result : {};
@@ -180,7 +180,7 @@ function invalidRequest(reason: string, input: unknown): HistoryError {
   );
 }
 
-/** The states of keys that a result reports, if it has a revision. */
+/** The key states that a result reports. Empty if the result has no revision. */
 export function observationsOf(
   request: Request,
   result: unknown,
@@ -191,7 +191,7 @@ export function observationsOf(
   const observedAt = revision.isNew ? revision.number - 1 : revision.number;
   const succeeded = !isRecord(result) || result['succeeded'] !== false;
   const { compare, success, failure } = request;
-  // If one of several conditions failed, it is unknown which.
+  // If a transaction with several conditions fails, the result does not show which condition was false.
   const decided = succeeded || compare.length === 1 ? compare : [];
   const observations: Observation[] = [];
   for (const comparison of decided) {
@@ -239,7 +239,7 @@ function toObservedState({
 
 const asNumber = (value: unknown): number | undefined => (typeof value === 'number' ? value : undefined);
 
-/** An equality that holds reveals the value. */
+/** The key state that a comparison reveals (undefined for a missing key). Only an equality reveals anything. */
 function observedByComparison(
   { target, result, value }: Comparison,
   holds: boolean,

@@ -12,7 +12,7 @@ import {
   responsesOf,
 } from './store-requests.js';
 
-/** The keys that have a value. */
+/** The store's contents, by key. */
 type Entries = ReadonlyMap<string, Entry>;
 
 /**
@@ -41,7 +41,7 @@ export function store(initial: unknown = null): Model<Entries> {
     revision: (f, args, result) => revisionOf(parseRequest(f, args), result),
     reads: (f, args, result) => {
       const { success, failure } = parseRequest(f, args);
-      // A read with a revision is not read-only for the model, which records the key's revisions from it.
+      // A read that reports a revision changes the model's state, because the model records the key's revisions.
       return (
         reportedRevision(result) === undefined && [...success, ...failure].every(({ type }) => type === 'get')
       );
@@ -74,7 +74,7 @@ export function store(initial: unknown = null): Model<Entries> {
   return model;
 }
 
-/** The create and mod revisions of keys that a result reports. */
+/** The create and mod revisions that a result reports for each key. */
 function changesInResult(request: Request, result: unknown): readonly Change[] {
   const branch = isRecord(result) && result['succeeded'] === false ? request.failure : request.success;
   return responsesOf(request, result).flatMap((response, index) => {
@@ -158,7 +158,7 @@ function revisionOf(request: Request, result: unknown): Revision | undefined {
   return { number, isNew: effects.has(undefined) ? undefined : false };
 }
 
-/** A key that has a value. */
+/** The value and metadata of an existing key. */
 interface Entry {
   readonly value: unknown;
   /** Its create revision, mod revision and version; undefined if no result has reported them. */
@@ -185,10 +185,10 @@ function applyAction(
 ): Entry | undefined {
   if (type === 'get') return before;
   if (type === 'delete') return undefined;
-  // Count versions only if revisions are known, because states without them are equal more often.
-  const first = revision === undefined ? undefined : 1;
+  // Track versions only if revisions are known. Omitting versions makes more states equal, which shrinks the search.
+  const initialVersion = revision === undefined ? undefined : 1;
   const version =
-    before === undefined ? first : before.version === undefined ? undefined : before.version + 1;
+    before === undefined ? initialVersion : before.version === undefined ? undefined : before.version + 1;
   return createEntry({
     value: type === 'put' ? value : append(before?.value ?? null, value),
     created: before === undefined ? revision : before.created,
@@ -200,7 +200,7 @@ function applyAction(
 /**
  * Checks the response to an action against the current entry.
  *
- * @returns the entry, completed with what the response reports, or `mismatch`
+ * @returns the entry merged with the metadata in the response, or `mismatch`
  */
 function checkResponse(
   before: Entry | undefined,
@@ -211,8 +211,8 @@ function checkResponse(
   if (response === undefined) return before;
   if (type === 'delete') {
     const deleted = isRecord(response) ? response['deleted'] : response;
-    const isCounted = typeof deleted === 'number' || typeof deleted === 'boolean';
-    return isCounted && Boolean(deleted) !== (before !== undefined) ? 'mismatch' : before;
+    const hasDeleteCount = typeof deleted === 'number' || typeof deleted === 'boolean';
+    return hasDeleteCount && Boolean(deleted) !== (before !== undefined) ? 'mismatch' : before;
   }
   if (type !== 'get') {
     const previous = isRecord(response) ? response['prevKv'] : undefined;
@@ -225,7 +225,7 @@ function checkResponse(
   }
   const value = isRecord(response) && 'revision' in response ? (response['value'] ?? null) : response;
   if (before !== undefined) return isSame(value, before.value) ? before : 'mismatch';
-  // A list without appends may be reported as empty or as missing.
+  // A list that was never appended to may be reported as empty or as missing.
   const isEmpty = initial === null && Array.isArray(value) && value.length === 0;
   return isEmpty || isSame(value, initial) ? before : 'mismatch';
 }

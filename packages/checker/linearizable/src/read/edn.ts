@@ -20,7 +20,7 @@ const string = /"((?:[^"\\]|\\[^])*)"/y;
 const closing: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '#{': '}' };
 
 /**
- * Parses all values of an EDN text, the data notation of Clojure. Keywords and symbols become strings, lists and
+ * Parses all values in a text in EDN, Clojure's data notation. Keywords and symbols become strings, lists and
  * vectors become arrays, maps become objects, and sets become sorted arrays. Record tags are dropped. An integer that a
  * JavaScript number cannot represent stays a string.
  *
@@ -33,7 +33,7 @@ export function parseEdn(text: string): EdnDocument {
     const value = read(cursor);
     if (value !== discarded) values.push(value);
   }
-  // Lines are usually requested in text order, so count incrementally.
+  // Line numbers are usually requested in ascending order, so count incrementally.
   let line = 1;
   let counted = 0;
   const lineOf = (value: unknown): number | undefined => {
@@ -52,7 +52,7 @@ export function parseFirstEdn(text: string): unknown {
   return skip(cursor) ? read(cursor) : null;
 }
 
-/** The result of a value that `#_` discards. */
+/** The sentinel that `read` returns for a value discarded with `#_`. */
 const discarded: unique symbol = Symbol('nothing');
 
 function read(cursor: Cursor): unknown {

@@ -5,9 +5,10 @@ import { canonical } from '../values.js';
 const types: ReadonlySet<unknown> = new Set(['invoke', 'ok', 'fail', 'info']);
 
 /**
- * Converts a parsed value to an event: an object with its fields, or `[process, type, f, value]`.
+ * Converts a parsed value to an event. The value is either an object with the event's fields, or `[process, type, f,
+ * value]`.
  *
- * @throws HistoryError `syntax` if it is not an event
+ * @throws HistoryError `syntax` if the value is not an event
  */
 export function parseEvent(input: unknown, line: number | undefined): HistoryEvent {
   const fields = Array.isArray(input) ? tuple(input) : input;
@@ -51,7 +52,8 @@ function invalidEvent(reason: string, input: unknown, line: number | undefined):
 /**
  * Extracts the key from values of the form `[key, value]`, as written by Jepsen's independent-key tests.
  *
- * @param independent undefined to detect the form: in it, even the invocation of a read has a value, `[key, nil]`
+ * @param independent whether values have this form. If undefined, the form is detected from read invocations, whose
+ * value is then `[key, nil]`
  * @throws HistoryError `syntax` if an invocation has another form
  */
 export function withKeys(
@@ -80,9 +82,9 @@ function extractKey(event: HistoryEvent): HistoryEvent {
     // Some tests write `[key, old, new]` for `[key, [old, new]]`.
     return { ...event, key, value: rest.length === 1 ? rest[0] : rest };
   }
-  // A failure may have its reason instead of the value.
+  // A `fail` or `info` event may carry an error instead of the value.
   if (type === 'fail' || type === 'info') return event;
-  const message = 'with independent objects, each value must be [key value]';
+  const message = 'in an independent-key history, each value must be [key value]';
   throw new HistoryError('syntax', message, { line });
 }
 

@@ -16,7 +16,7 @@ export interface HistoryText {
   readonly format: 'json' | 'edn' | 'log';
   /** Whether values were read as `[key, value]`. */
   readonly isIndependent: boolean;
-  /** The number of lines of a Jepsen log that are not events. */
+  /** The number of non-event lines in a Jepsen log. */
   readonly otherLines: number;
 }
 
@@ -53,7 +53,7 @@ function parseAnyFormat(text: string): {
   return { format: 'edn', events };
 }
 
-/** Finds the events: the values themselves, a list of them, or the `history` of a whole test. */
+/** Finds the events in an EDN document: the top-level values, a single top-level list, or a Jepsen test's `history`. */
 function eventsIn(values: readonly unknown[]): readonly unknown[] {
   const [only] = values;
   if (values.length !== 1 || typeof only !== 'object' || only === null) return values;
@@ -63,8 +63,8 @@ function eventsIn(values: readonly unknown[]): readonly unknown[] {
   return isList ? only : values;
 }
 
-/** The process, the event type, the operation, and its value or an error. A logger may have added any prefix. */
-const printedEvent = /(?:^|[\s:\]])(:?[\w-]+)\s+:(invoke|ok|fail|info)\s+:?([^\s,:]+)(?:\s+(.*))?$/;
+/** Matches a logged event after any logger prefix. Captures the process, event type, operation, and value or error. */
+const loggedEvent = /(?:^|[\s:\]])(:?[\w-]+)\s+:(invoke|ok|fail|info)\s+:?([^\s,:]+)(?:\s+(.*))?$/;
 
 /** Whether the text is Jepsen's log output, in which events are mixed with other lines. */
 function isLog(text: string): boolean {
@@ -85,7 +85,7 @@ function readLog(text: string): {
   const events: HistoryEvent[] = [];
   let otherLines = 0;
   for (const [index, line] of text.split('\n').entries()) {
-    const match = printedEvent.exec(line.trimEnd());
+    const match = loggedEvent.exec(line.trimEnd());
     if (match === null) {
       if (line.trim() !== '') otherLines++;
       continue;
@@ -126,12 +126,12 @@ function readJson(text: string): HistoryEvent[] {
   const whole = parse(text);
   if (whole === undefined) return isJsonLines(text) ? readLines(text) : readFragments(text);
   const { value } = whole;
-  const isNamed = typeof value === 'object' && value !== null && 'history' in value;
-  const list = isNamed ? value.history : value;
+  const hasHistoryField = typeof value === 'object' && value !== null && 'history' in value;
+  const list = hasHistoryField ? value.history : value;
   if (!Array.isArray(list) || !list.every((event) => typeof event === 'object'))
     return [parseEvent(value, 1)];
   const lines = Array.from(
-    splitFragments(text, isNamed ? text.search(/"history"\s*:\s*\[/) + 9 : 0),
+    splitFragments(text, hasHistoryField ? text.search(/"history"\s*:\s*\[/) + 9 : 0),
     ({ line }) => line,
   );
   return list.map((event, index) => parseEvent(event, lines[index]));
@@ -139,21 +139,21 @@ function readJson(text: string): HistoryEvent[] {
 
 function isJsonLines(text: string): boolean {
   const first = text.split('\n').find((line) => !comment.test(line)) ?? '';
-  return parse(withoutComma(first)) !== undefined;
+  return parse(stripTrailingComma(first)) !== undefined;
 }
 
 function readLines(text: string): HistoryEvent[] {
   const events: HistoryEvent[] = [];
   for (const [index, line] of text.split('\n').entries()) {
     if (comment.test(line)) continue;
-    const parsed = parse(withoutComma(line));
+    const parsed = parse(stripTrailingComma(line));
     if (parsed === undefined) throw notJson(line, index + 1);
     events.push(parseEvent(parsed.value, index + 1));
   }
   return events;
 }
 
-function withoutComma(line: string): string {
+function stripTrailingComma(line: string): string {
   return line.replace(/,\s*$/, '');
 }
 
@@ -172,23 +172,23 @@ interface Fragment {
   readonly line: number;
 }
 
-/** The top-level objects and arrays in the input, or the elements of the array around them. */
+/** The top-level objects and arrays in the input, or its elements if the input is one enclosing array. */
 function* splitFragments(text: string, from: number): Generator<Fragment> {
-  const marks = /"(?:[^"\\\n]|\\.)*"|[[\]{}\n]/g;
-  marks.lastIndex = from;
+  const tokens = /"(?:[^"\\\n]|\\.)*"|[[\]{}\n]/g;
+  tokens.lastIndex = from;
   let line = text.slice(0, from).split('\n').length;
   let depth = 0;
   let start = { at: from, line };
   let outerDepth = 0;
-  for (let match = marks.exec(text); match !== null; match = marks.exec(text)) {
-    const { 0: mark, index } = match;
-    if (mark === '\n') line++;
-    else if (mark === '{' || mark === '[') {
+  for (let match = tokens.exec(text); match !== null; match = tokens.exec(text)) {
+    const { 0: token, index } = match;
+    if (token === '\n') line++;
+    else if (token === '{' || token === '[') {
       if (depth === 0) start = { at: index, line };
-      if (depth === 0 && mark === '[' && /^\s*[[{]/.test(text.slice(index + 1, index + 100))) outerDepth++;
+      if (depth === 0 && token === '[' && /^\s*[[{]/.test(text.slice(index + 1, index + 100))) outerDepth++;
       else depth++;
-    } else if (mark === ']' && depth === 0) outerDepth--;
-    else if ((mark === '}' || mark === ']') && depth > 0) {
+    } else if (token === ']' && depth === 0) outerDepth--;
+    else if ((token === '}' || token === ']') && depth > 0) {
       depth--;
       if (depth === 0) yield { source: text.slice(start.at, index + 1), line: start.line };
     }
@@ -206,7 +206,8 @@ function notJson(text: string, line: number): HistoryError {
 }
 
 /**
- * Integers that a JavaScript number cannot represent become strings, because rounding would make different ones equal.
+ * Parses JSON, or returns undefined if it is invalid. Unsafe integers become strings, because rounding could make
+ * distinct integers equal.
  */
 function parse(text: string): { readonly value: unknown } | undefined {
   const exact = /\d{16}/.test(text)

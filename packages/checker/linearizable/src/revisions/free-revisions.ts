@@ -5,8 +5,8 @@ import { inCompletionOrder, type Span } from '../search/schedule.js';
 import { canonical } from '../values.js';
 
 /**
- * A change of unknown revision that a linearization needs. Its revision must be greater than `after` and at most
- * `upTo`.
+ * The possible revisions of a write whose outcome is unknown, but which a linearization needs: greater than `after` and
+ * at most `upTo`.
  */
 export interface RevisionWindow {
   readonly after: number;
@@ -14,9 +14,10 @@ export interface RevisionWindow {
 }
 
 /**
- * Bounds the revision of each change of unknown outcome by its neighbours on the same parts in a linearization.
+ * Computes the revision window of each write of unknown outcome. The bounds come from the operations that precede and
+ * follow it in the linearization and access the same parts of the state (such as keys).
  *
- * @param placed the changes, in order
+ * @param placed the writes of unknown outcome, in linearization order
  */
 export function revisionWindows(
   spans: readonly Span[],
@@ -63,7 +64,7 @@ export function revisionWindows(
   return windows.toReversed();
 }
 
-/** The parts for which the time of an operation matters. */
+/** The parts of the state that constrain an operation's linearization point. */
 function constrainedParts(
   { f, arguments: args, answer: result }: Operation,
   model: Model,
@@ -74,7 +75,7 @@ function constrainedParts(
     name,
     projections: model.on?.(name, f, args, result).operations ?? [],
   }));
-  // If it has conditions, its effect on one part depends on the others.
+  // If the operation is conditional, its effect on one part depends on the others.
   if (parts.some(({ projections }) => projections.length !== 1)) return names;
   // Its reads are unconstrained, because their results are unknown.
   const isRead = ({ projections }: (typeof parts)[number]): boolean =>
@@ -83,10 +84,10 @@ function constrainedParts(
 }
 
 /**
- * Assigns each change a distinct free revision, earliest deadline first. This finds an assignment if there is any.
+ * Assigns each window a distinct free revision, earliest deadline first, which finds an assignment whenever one exists.
  *
- * @param usedRevisions the revisions that are not free
- * @returns a set of changes that cannot all get a revision; empty if all can
+ * @param usedRevisions the revisions created by operations of known outcome; all others are free
+ * @returns a set of windows that cannot all get a revision; empty if the assignment succeeds
  */
 export function findOversubscribed<Item extends RevisionWindow>(
   windows: readonly Item[],
@@ -115,7 +116,10 @@ export function findOversubscribed<Item extends RevisionWindow>(
   return [];
 }
 
-/** A state, and for each part the number of free revisions that had passed when an operation last accessed it. */
+/**
+ * A model state, and for each part the number of free revisions up to its last access. A revision is free if no
+ * operation of known outcome created it.
+ */
 export interface StateWithGaps {
   readonly state: unknown;
   readonly freeCounts: ReadonlyMap<string, number>;

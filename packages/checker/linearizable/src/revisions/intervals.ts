@@ -4,11 +4,11 @@ import type { Span } from '../search/schedule.js';
 import { withFreeRevisions } from './free-revisions.js';
 import { type Conflict, findContradiction } from './observations.js';
 
-/** The interval in which each operation takes effect, and the model to check them with. */
+/** The interval in which each operation takes effect, and the model to check the operations against. */
 export interface Timing {
   readonly spans: readonly Span[];
   readonly model: Model;
-  /** If revisions determine the intervals: the revisions created by operations of known outcome. */
+  /** The revisions created by operations of known outcome. Undefined if the intervals are based on real time. */
   readonly usedRevisions: ReadonlySet<number> | undefined;
 }
 
@@ -18,9 +18,8 @@ interface RevisionedOperation {
 }
 
 /**
- * Determines when each operation takes effect: between its invocation and completion or, more precisely, at its
- * revision if all results have one. With revisions, objects can be checked independently, and few operations are
- * concurrent.
+ * Determines when each operation takes effect: at its revision if all results report one, and otherwise between its
+ * invocation and completion. With revisions, objects can be checked independently, and few operations are concurrent.
  *
  * @returns the first two operations whose revisions conflict, if there are any
  */
@@ -49,8 +48,8 @@ export function assignIntervals(operations: readonly Operation[], model: Model):
 }
 
 /**
- * Finds two changes with the same revision, or a result that attributes a change to a revision that did not touch that
- * part.
+ * Finds two changes with the same revision, or a result that reports that a key changed at a revision whose operation
+ * did not access that key.
  */
 function findRevisionConflict(
   completed: readonly RevisionedOperation[],
@@ -92,7 +91,7 @@ function findDisagreement(
   return findContradiction(observations);
 }
 
-/** Revision n is created at time 2n, and lasts until the next one. */
+/** Computes intervals in logical time: revision n is created at time 2n, and read at time 2n + 1. */
 function spansByRevision(revisioned: readonly RevisionedOperation[]): readonly Span[] | Conflict {
   const completions = revisioned
     .filter(({ operation }) => operation.answer !== undefined)
@@ -106,7 +105,7 @@ function spansByRevision(revisioned: readonly RevisionedOperation[]): readonly S
       const span = spanOf(end.operation, end.revision);
       if (latest === undefined || span.from > latest.from) latest = span;
     }
-    // An operation comes after all that completed before it was invoked.
+    // An operation comes after all operations that completed before it was invoked.
     const span =
       operation.answer === undefined
         ? { operation, from: latest === undefined ? -Infinity : latest.from + 0.5, to: Infinity }

@@ -21,7 +21,7 @@ interface KeyResult {
   readonly placed: readonly PlacedOperation[];
 }
 
-/** The number of free revisions that are tried for one operation. */
+/** The maximum number of unused revisions that are tried for one operation. */
 const maxAttempts = 12;
 
 /**
@@ -29,8 +29,8 @@ const maxAttempts = 12;
  * not to have happened until a result requires it. It is then placed at an unused revision that is consistent with all
  * of its keys.
  *
- * @returns the operations of unknown outcome that the linearization needs, in order; undefined if this heuristic finds
- * none, which does not prove that there is none
+ * @returns the operations of unknown outcome that the linearization needs, in order; undefined if this heuristic fails,
+ * which does not prove that the history is non-linearizable
  */
 export function findLinearizationPoints(
   { subhistories, originals }: Partition,
@@ -55,7 +55,7 @@ export function findLinearizationPoints(
           projections: new Map<string, Operation>(),
         };
         unplaced.set(operation, entry);
-        // It has conditions on other keys, so its effect on this key cannot be determined here.
+        // The operation has conditions on other keys, so its effect on this key cannot be determined here.
         if (entry.projections.has(key)) return undefined;
         entry.projections.set(key, span.operation);
       }
@@ -128,7 +128,7 @@ function earliestViolation(
   return first;
 }
 
-/** A key whose check is inconclusive counts as violated from the start. */
+/** Checks one key's history. An inconclusive check counts as a violation at time `-Infinity`. */
 function checkKey(spans: readonly Span[], model: Model, budget: Budget): KeyResult {
   const outcome = linearize(spans, model, budget);
   if (outcome.type === 'linearizable') return { spans, violationTime: Infinity, placed: outcome.placed };

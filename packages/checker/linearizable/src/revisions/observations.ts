@@ -14,8 +14,8 @@ export interface SourcedObservation extends Observation {
 }
 
 /**
- * A revision has one state, so all results must agree on it, even if the operation that created it is unknown. A result
- * that reports when a part was last changed also determines its state since then.
+ * Checks that all results agree on the state at each revision, even if the operation that created the revision is
+ * unknown. A result that reports a key's mod revision also determines the key's state from that revision on.
  *
  * @returns the first two operations that contradict each other, or the same one twice if it contradicts itself
  */
@@ -42,7 +42,7 @@ function inOrder(a: Operation, b: Operation): Conflict {
   return a.returned < b.returned ? { earlier: a, later: b } : { earlier: b, later: a };
 }
 
-/** Each change has a distinct revision, and increments the version. */
+/** Whether an observation is self-consistent, given that each write has its own revision and increments the version. */
 function isPossible({ revision, observed }: Observation): boolean {
   if (observed === undefined) return true;
   const { created = 1, changed = revision, version } = observed;
@@ -66,9 +66,9 @@ function mergeObserved(
   return all;
 }
 
-/** Whether a part can reach this state by at least one change. */
+/** Whether one or more writes can take a key from the earlier observation to the state `after`. */
 function canBecome({ observed: before, revision }: Observation, after: ObservedState | undefined): boolean {
-  // It was recreated, or its create revision is unknown.
+  // The key was deleted or recreated, or its create revision is unknown.
   if (after?.created === undefined || after.created > revision) return true;
   if (before === undefined) return false;
   const isSameKey = before.created === undefined || before.created === after.created;

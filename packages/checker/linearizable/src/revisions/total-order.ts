@@ -20,7 +20,7 @@ export function mergeObjects(objects: readonly (readonly Span[])[]): MergedObjec
   const originals = new Map<Operation, Operation>();
   const spans = objects.flat().map((span): Span => {
     const { operation, from } = span;
-    // The operations that preceded it may be on other objects.
+    // Record a lower bound on this operation's revision, because its predecessors may be on other objects.
     const after = operation.answer === undefined ? Math.max(0, Math.floor(from / 2)) : 0;
     const wrapped = { ...operation, arguments: [after, operation.arguments] };
     originals.set(wrapped, operation);

@@ -34,27 +34,28 @@ type Outcome =
 /** An operation of unknown outcome that takes effect in a linearization. */
 export interface PlacedOperation {
   readonly span: Span;
-  /** It takes effect before the operation that completes at this time. */
+  /** The operation is linearized before the one that completes at this time. */
   readonly before: number;
 }
 
-/** No linearization allows the result of this operation. */
+/** A failed search: no linearization allows the result of `operation`. */
 export interface StuckResult {
   readonly type: 'stuck';
   readonly operation: Operation;
-  /** The states that the object can be in just before it, and all states that the search has reached. */
+  /** The possible states of the object just before `operation`. */
   readonly states: readonly unknown[];
+  /** All states that the search has reached. */
   readonly reachedStates: readonly unknown[];
 }
 
 /** A state of the object, with the operations that have taken effect but not completed. */
 interface Configuration {
   readonly state: number;
-  /** The slots of those operations, as a multiset id. */
+  /** The slots (see `PendingOperation`) of the linearized pending operations, as a multiset id. */
   readonly linearized: number;
-  /** The kinds of the operations of unknown outcome that have taken effect, as a multiset id. */
+  /** The linearized operations of unknown outcome, as the id of a multiset of `OperationKind` ids. */
   readonly used: number;
-  /** Those operations of unknown outcome as a linked list, latest first. */
+  /** The operations in `used` as a linked list, latest first. */
   readonly placed: PlacedList | undefined;
   /**
    * The next alternative to try. -1: an operation that is ranked earlier. 0: the completing operation. n > 0: the nth
@@ -69,12 +70,12 @@ interface PlacedList extends PlacedOperation {
   readonly rest: PlacedList | undefined;
 }
 
-/** The configurations before one completion. */
+/** One level of the search: the configurations just before an operation completes. */
 interface Level {
   readonly completion: Completion;
   /** For each state and `linearized`, the minimal multisets of used operations: none contains another. */
   readonly seen: Map<number, readonly number[]>;
-  /** The operations that can take effect first, computed on demand. */
+  /** The operations that can take effect before the completing one, computed on demand. */
   candidates: readonly Candidates[] | undefined;
   /**
    * Configurations to expand, bucketed so that those with few used operations and few tried alternatives come first.
@@ -83,13 +84,13 @@ interface Level {
   size: number;
 }
 
-/** Exceeds the number of slot sets of any history that fits in memory. */
+/** An upper bound on `linearized` ids for any history that fits in memory. It is used to pack the keys of `seen`. */
 const maxSlotSets = 2 ** 26;
 
 /**
  * Lowe's just-in-time linearization: the search proceeds from completion to completion, and linearizes other operations
- * only when one needs them. A configuration that has used a subset of another's unknown outcomes subsumes it, so only
- * the minimal ones are kept, and they are tried first.
+ * only when the completing operation needs them. A configuration subsumes an otherwise equal one that has linearized a
+ * superset of its operations of unknown outcome, so only minimal configurations are kept, and they are tried first.
  *
  * The search is depth-first with backtracking, because most histories are linearizable in many ways.
  *
@@ -109,7 +110,7 @@ export function linearize(
 function search(levels: Levels, budget: Budget, initialStates: readonly unknown[]): Outcome {
   for (const start of initialStates) {
     if (levels.addInitial(start)) return { type: 'linearizable', placed: [] };
-    // Minimization can pass thousands of initial states.
+    // Counterexample minimization can pass thousands of initial states.
     if (initialStates.length > 1 && budget.isExpired()) return { type: 'unknown', reason: 'time' };
   }
   let depth = 0;
@@ -210,19 +211,19 @@ class Levels {
     const kinds = new Set<number>();
     const successors: Successor[] = [];
     for (const { kind, slot } of pending) {
-      // Of several equal operations, it suffices to try the one that completes first.
+      // Among identical operations, it suffices to try the one that completes first.
       if (kinds.has(kind) || this.#slots.has(linearized, slot)) continue;
       kinds.add(kind);
       const next = this.#states.step(state, kind);
       if (next >= 0)
         successors.push({ state: next, linearized: this.#slots.with(linearized, slot), used, placed });
     }
-    // The last one added is expanded first, so add last those that enable the completing operation.
-    const isNeeded = this.#states.step(state, completingKind) < 0;
-    const isGoal = (successor: Successor): boolean =>
-      isNeeded && this.#states.step(successor.state, completingKind) >= 0;
-    for (const successor of successors) if (!isGoal(successor)) this.#add(depth, successor);
-    for (const successor of successors) if (isGoal(successor)) this.#add(depth, successor);
+    // Expansion is LIFO, so successors that enable the completing operation are added last.
+    const isCompletionDisabled = this.#states.step(state, completingKind) < 0;
+    const enablesCompletion = (successor: Successor): boolean =>
+      isCompletionDisabled && this.#states.step(successor.state, completingKind) >= 0;
+    for (const successor of successors) if (!enablesCompletion(successor)) this.#add(depth, successor);
+    for (const successor of successors) if (enablesCompletion(successor)) this.#add(depth, successor);
     for (const { kind, count, spans } of unknown) {
       const usedCount = this.#used.count(used, kind);
       if (usedCount === count) continue;

@@ -20,7 +20,9 @@ export interface Completion extends PendingOperation {
 }
 
 export interface PendingOperation {
+  /** The id of its `OperationKind`: the interned name, arguments and result. */
   readonly kind: number;
+  /** A small index that is unique among pending operations, and is reused after the operation completes. */
   readonly slot: number;
   /** The time of its completion. */
   readonly completesAt: number;
@@ -30,6 +32,7 @@ export interface PendingOperation {
   readonly parts: readonly string[] | undefined;
 }
 
+/** Identical operations of unknown outcome. */
 export interface UnknownGroup {
   readonly kind: number;
   /** The number of operations of this kind that have been invoked. */
@@ -88,12 +91,13 @@ function addUnknown(
   return [...unknown.filter((group) => group !== existing), { kind, count: spans.length, spans, parts }];
 }
 
-/** Operations that can take effect before another. */
+/** Operations that can be linearized before the completing operation. */
 export type Candidates = Pick<Completion, 'pending' | 'unknown'>;
 
 /**
- * Groups the operations that can affect the completing one by distance: first those that share a part with it, then
- * those that share a part with these, and so on. The rest commute with it, so they can take effect after it.
+ * Groups the operations that can affect the completing one by distance: first those that access the same part of the
+ * state (such as a key), then those that share a part with the first group, and so on. The rest commute with the
+ * completing operation, so they can take effect after it.
  */
 export function candidatesByDistance({ parts, pending, unknown }: Completion): readonly Candidates[] {
   if (parts === undefined) return [{ pending, unknown }];

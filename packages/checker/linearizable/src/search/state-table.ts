@@ -57,7 +57,7 @@ export class StateTable {
     return id;
   }
 
-  /** The other states that an operation can lead to. There can be several if its result is unknown. */
+  /** The successors of `state` under an operation, excluding `state`. There can be several if the result is unknown. */
   outcomes(state: number, kind: number): readonly number[] {
     const key = `${state} ${kind}`;
     let successors = this.#outcomes.get(key);
@@ -73,7 +73,8 @@ export class StateTable {
   }
 
   /**
-   * The memory used by states, in search configurations. One configuration is about the size of 100 characters of state.
+   * The memory used by states, in units of search configurations. One configuration takes about as much memory as 100
+   * characters of serialized state.
    */
   get memoryUsage(): number {
     return this.#characters / 100;
