@@ -70,7 +70,7 @@ describe('synod simulate', { timeout: 120_000 }, () => {
     expect(status).toBe(1);
     expect(stdout).toContain('conforms: ');
     expect(stderr).toMatch(
-      /^synod: states: \d+\.\d % covered \(\d+ of 3,921\), below the threshold of 95 %\.\n$/u,
+      /^synod: states: \d+\.\d% covered \(\d+ of 3,921\), below the threshold of 95%\.\n$/u,
     );
     expect((await synod([...args, '--min-states', '2'])).status).toBe(0);
   });

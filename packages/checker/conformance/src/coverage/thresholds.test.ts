@@ -9,9 +9,9 @@ function report(taken: number, total: number, perhaps = 0) {
 describe('thresholds', () => {
   it('are reported with exact counts, in the order actions, steps, states', () => {
     expect(missedThresholds(report(14_071, 22_994), { states: 62, steps: 95, actions: 100 })).toEqual([
-      'actions: 75 % covered (3 of 4), below the threshold of 100 %.',
-      'steps: 61.1 % covered (14,071 of 22,994), below the threshold of 95 %.',
-      'states: 61.1 % covered (14,071 of 22,994), below the threshold of 62 %.',
+      'actions: 75% covered (3 of 4), below the threshold of 100%.',
+      'steps: 61.1% covered (14,071 of 22,994), below the threshold of 95%.',
+      'states: 61.1% covered (14,071 of 22,994), below the threshold of 62%.',
     ]);
   });
 
@@ -42,7 +42,7 @@ describe('thresholds', () => {
 
   it('are missed if the graph has nothing to cover', () => {
     expect(missedThresholds(report(0, 0), { steps: 1 })).toEqual([
-      'steps: the graph has none, but the threshold is 1 %.',
+      'steps: the graph has none, but the threshold is 1%.',
     ]);
   });
 
@@ -53,8 +53,8 @@ describe('thresholds', () => {
   });
 
   it('are reported with rates rounded down', () => {
-    expect(rateText({ total: 1_000_000, taken: 949_999, perhaps: 0 })).toBe('94.9 %');
-    expect(rateText({ total: 3, taken: 3, perhaps: 0 })).toBe('100 %');
-    expect(rateText({ total: 2, taken: 1, perhaps: 0 })).toBe('50 %');
+    expect(rateText({ total: 1_000_000, taken: 949_999, perhaps: 0 })).toBe('94.9%');
+    expect(rateText({ total: 3, taken: 3, perhaps: 0 })).toBe('100%');
+    expect(rateText({ total: 2, taken: 1, perhaps: 0 })).toBe('50%');
   });
 });

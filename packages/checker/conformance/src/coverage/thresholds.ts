@@ -25,9 +25,9 @@ export function missedThresholds(
     }
     const { total, taken } = report[kind];
     if (total === 0 && threshold > 0)
-      return `${kind}: the graph has none, but the threshold is ${threshold} %.`;
+      return `${kind}: the graph has none, but the threshold is ${threshold}%.`;
     if (meetsThreshold(report[kind], threshold)) return [];
-    return `${kind}: ${rateText(report[kind])} covered (${thousands(taken)} of ${thousands(total)}), below the threshold of ${threshold} %.`;
+    return `${kind}: ${rateText(report[kind])} covered (${thousands(taken)} of ${thousands(total)}), below the threshold of ${threshold}%.`;
   });
 }
 
@@ -43,9 +43,9 @@ function toFraction(percent: number): readonly [bigint, bigint] {
   return [BigInt(integer + fraction), 10n ** BigInt(fraction.length - Number(exponent))];
 }
 
-/** Formats a coverage rate, rounded down: `61.2 %`. */
+/** Formats a coverage rate, rounded down: `61.2%`. */
 export function rateText({ total, taken }: CoverageCount): string {
-  if (total === 0) return '0 %';
+  if (total === 0) return '0%';
   const tenths = Math.floor((taken * 1000) / total);
-  return `${tenths % 10 === 0 ? tenths / 10 : (tenths / 10).toFixed(1)} %`;
+  return `${tenths % 10 === 0 ? tenths / 10 : (tenths / 10).toFixed(1)}%`;
 }

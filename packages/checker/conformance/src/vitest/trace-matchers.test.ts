@@ -142,11 +142,11 @@ describe('toCover', () => {
     const message = failure(() => expect([all[0] as TraceInput]).toCover(model, { steps: 95 }));
     expect(message.split('\n')).toEqual([
       'the trace does not cover enough of Counter in TypeScript',
-      '  steps: 57.1 % covered (4 of 7), below the threshold of 95 %.',
+      '  steps: 57.1% covered (4 of 7), below the threshold of 95%.',
       '',
-      'actions: 1 of 1 (100 %)',
-      'transitions: 4 of 7 (57.1 %)',
-      'states: 5 of 5 (100 %)',
+      'actions: 1 of 1 (100%)',
+      'transitions: 4 of 7 (57.1%)',
+      'states: 5 of 5 (100%)',
       '',
       'shortest behaviour to an uncovered transition of each action:',
       '  Add(2)',

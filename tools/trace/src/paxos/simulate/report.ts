@@ -160,7 +160,7 @@ function clusterText({ acceptors, proposers, learners, quorums, learning }: Clus
 }
 
 function coveredText(count: CoverageReport['states']): string {
-  return `${thousands(count.taken)} of ${thousands(count.total)} (${percentText(count)} %)`;
+  return `${thousands(count.taken)} of ${thousands(count.total)} (${percentText(count)}%)`;
 }
 
 /** Formats the runs' coverage of the model's graph. */
