@@ -53,7 +53,10 @@ export function describeOpen(obligation: Obligation): Diagnosis {
 const describeViolation = ({ subject: { name }, error: cause }: Violation): string =>
   cause ? `${name} cannot be evaluated` : `${name} is violated`;
 
-/** In a model, a constant set consists of model values. In a proof it may contain a string that the specification uses. */
+/**
+ * Suggests an ASSUME that excludes a literal from a constant set. In a TLC model such a set consists of model values,
+ * but in a proof it may contain a string or a number that the specification uses.
+ */
 function overlapHint({ scenario, goal }: Obligation): string {
   let hint = '';
   walk([goal, ...scenario.path.guards, ...scenario.hypotheses], (term) => {
@@ -74,7 +77,7 @@ function overlapHint({ scenario, goal }: Obligation): string {
   return hint;
 }
 
-/** Describes a counterexample. If it starts in an arbitrary state, a search decides whether a violation is reachable. */
+/** Describes a counterexample. For a counterexample to induction, model checking tests whether a violation is reachable. */
 export function describeRefutation(source: Source, claim: Claim, refutation: Refutation): Diagnosis {
   const { theory } = source;
   const { obligation, now, next, error } = refutation;
@@ -193,7 +196,7 @@ function findViolation(
       [...after.values, ...refutation.constants],
     );
   let violation: Violation | undefined;
-  /** The state that is being evaluated, for the trace of an evaluation error. */
+  /** The state being evaluated. If the evaluation fails, the error trace ends in this state. */
   let current: VisitedState | undefined;
   try {
     const outcome = exploreModel(

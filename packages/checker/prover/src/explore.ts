@@ -1,12 +1,12 @@
 import { compileModel, type Modules } from '@synod/compiler';
 import type { Config, TlaValue } from '@synod/tla';
 
-/** A reachable state, with the step by which a breadth-first search found it. */
+/** A reachable state, with its incoming transition in a breadth-first search. */
 export interface VisitedState {
   readonly values: readonly TlaValue[];
   readonly action: string | undefined;
   readonly parent: VisitedState | undefined;
-  /** False if the state has been visited before, by another step. */
+  /** False if the state was already reached by another transition. */
   readonly isNew: boolean;
 }
 

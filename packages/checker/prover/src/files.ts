@@ -56,7 +56,7 @@ export async function loadHints(module: string): Promise<Hints> {
   const text = await read(file, 'the recorded strategies');
   try {
     const { version, strategies } = JSON.parse(text) as { version?: unknown; strategies: object };
-    // Hints only save time, so those of a later format are ignored.
+    // Hints only save time, so a file in a newer format is ignored.
     if (typeof version === 'number' && version > 1) return new Map();
     return new Map(Object.entries(strategies).map(([goal, hint]) => [goal, String(hint)]));
   } catch (cause) {

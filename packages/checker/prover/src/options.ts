@@ -9,21 +9,21 @@ export interface ProveOptions {
   readonly invariants?: readonly string[] | undefined;
   /** The specification that `invariants` refers to. Default: `Spec`, or else the first definition whose name ends in `Spec`, or else `Init` and `Next`. */
   readonly specification?: string | undefined;
-  /** Proves only these theorems. The others are then not available as lemmas. */
+  /** Proves only these theorems. The other theorems are then not available as lemmas. */
   readonly theorems?: readonly string[] | undefined;
-  /** Tries to strengthen an invariant that is not inductive. This explores the model of the cfg file. */
+  /** Tries to strengthen an invariant that is not inductive. Inference samples the reachable states of the model in the cfg file. */
   readonly infer?: boolean | undefined;
   /** The cfg file for `infer`. Default: `NAME.cfg` next to `NAME.tla`. */
   readonly cfg?: string | URL | undefined;
   /** Directories or jar files to search for modules that are not next to the specification. */
   readonly libraries?: readonly (string | URL)[] | undefined;
-  /** How many times all strategies are tried on an obligation, from 1 to 5. Each round has four times the resources. Default: 2. */
+  /** How many times all strategies are tried on an obligation, from 1 to 5. Each round quadruples the solver's resource limit. Default: 2. */
   readonly rounds?: number | undefined;
   /** Writes the strategies that succeeded to `NAME.proof.json` next to `NAME.tla`. Later runs try them first. */
   readonly record?: boolean | undefined;
   /** Stops the solver after this time. The remaining theorems are `unknown`. Default: no limit. */
   readonly timeoutMs?: number | undefined;
-  /** Stops the solver in the same way. */
+  /** Stops the solver when aborted. The remaining theorems are `unknown`. */
   readonly signal?: AbortSignal | undefined;
   /** Called before each attempt to prove a goal. */
   readonly onProgress?: ((progress: ProofProgress) => void) | undefined;
@@ -33,7 +33,7 @@ export interface ProveOptions {
 
 export interface ProofProgress {
   readonly theorem: string;
-  /** The number of proved goals, and of all goals, in the current part of its proof. */
+  /** The number of goals proved so far, out of `total`, in the current part of the theorem's proof. */
   readonly done: number;
   readonly total: number;
 }

@@ -3,8 +3,8 @@ import type { Encoding } from './encoding.js';
 import { type Generator, opaqueSort, type Scalar, scalar, type Value } from './value.js';
 
 /**
- * A term that determines a value: values with the same description are equal. Its symbols are only markers, and it never
- * reaches the solver.
+ * A term that describes the structure of a value: values with the same structural term are equal. The term's symbols are
+ * only markers, and it is never sent to the solver.
  */
 export function structuralTerm(encoding: Encoding, value: Value): Term {
   const marker = (label: string, terms: readonly Term[]): Term =>
@@ -49,7 +49,10 @@ export function structuralTerm(encoding: Encoding, value: Value): Term {
   }
 }
 
-/** A name for a value as a function of its free variables. Values that differ only in those variables share it, unless `variant` differs. */
+/**
+ * Abstracts a value as an uninterpreted function of its free variables, and returns the function's name and arguments.
+ * Values that are equal up to renaming of those variables get the same name, unless `variant` differs.
+ */
 export function abstractionOf(
   encoding: Encoding,
   prefix: string,
@@ -63,7 +66,7 @@ export function abstractionOf(
 }
 
 /**
- * Applies an uninterpreted function to any values. This is sound, because a proof must hold for every interpretation
+ * Applies an uninterpreted function to arbitrary values. This is sound, because a proof must hold for every interpretation
  * of the function, including the actual operation.
  */
 export function uninterpreted(

@@ -133,7 +133,10 @@ const numericOperators: Readonly<Record<string, (encoding: Encoding, a: Term, b:
   },
 };
 
-/** A remainder by a variable is nonlinear. Indices in a ring only move to a neighbour, so those cases are encoded linearly. */
+/**
+ * `a % b` is nonlinear if `b` is not a literal. Specifications mostly use it to increment or decrement a ring index, so
+ * the cases with `-b <= a <= b` are encoded linearly.
+ */
 function remainder(a: Term, b: Term): Term {
   const general = arithmetic('mod', a, b);
   if (typeof b === 'number') return general;
@@ -153,8 +156,8 @@ export function evaluateBuiltin(
   const { name, arguments: operands } = formula;
   if (isUniverse(formula))
     return setOfSort(encoding, opaqueSort, () => true, { ...infinite, has: () => true });
-  const count = compareSmallCardinality(encoding, formula, evaluate);
-  if (count !== undefined) return boolean(count);
+  const comparison = compareSmallCardinality(encoding, formula, evaluate);
+  if (comparison !== undefined) return boolean(comparison);
   const [compare, calculate, operate] = [
     lookUpOwn(comparisons, name),
     lookUpOwn(numericOperators, name),

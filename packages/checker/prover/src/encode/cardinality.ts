@@ -32,7 +32,7 @@ interface Family {
   readonly parameters: readonly Variable[];
   readonly size: Term;
   readonly isFinite: Term;
-  /** Equal for families whose elements can be compared. */
+  /** Two families have the same key if their elements can be compared. */
   readonly elementKey: string;
   readonly element: readonly Variable[];
   /** Whether `element` is in the set. */
@@ -42,7 +42,7 @@ interface Family {
 
 const families = new WeakMap<Encoding, Family[]>();
 
-/** Requires a set to be finite. A constant set is assumed to be, as it is in every model. */
+/** Requires a set to be finite. A constant set is assumed to be finite, as it is in every TLC model. */
 export function requireFinite(encoding: Encoding, set: SetValue): void {
   const constant = set.constant ?? (encoding.tracksFiniteness ? undefined : set.superset?.constant);
   // An ASSUME could make a set of numbers or strings infinite.
@@ -52,7 +52,7 @@ export function requireFinite(encoding: Encoding, set: SetValue): void {
   encoding.require(set.isFinite(), 'the set is finite');
 }
 
-/** Whether a set has at most `count` elements, without arithmetic. */
+/** Whether a set has at most `count` elements, encoded without arithmetic. */
 export function hasAtMost(
   encoding: Encoding,
   set: SetValue,
@@ -70,7 +70,7 @@ export function hasAtMost(
   );
 }
 
-/** The cardinality of a finite set. It is constrained only by the axioms in this file, which suffice for majorities. */
+/** The cardinality of a finite set. It is constrained only by the axioms in this file, which suffice for majority quorums. */
 export function cardinality(encoding: Encoding, set: SetValue): Term {
   if (set.size !== undefined) return set.size((part) => cardinality(encoding, part));
   const { name, isNew, args } = abstractionOf(encoding, 'size', set);
@@ -91,7 +91,7 @@ export function cardinality(encoding: Encoding, set: SetValue): Term {
     const copy = rename(other, family.element);
     const term = forall(
       [...parameters, ...copy.parameters],
-      and(comparison(family, copy), comparison(copy, family), overlap(family, copy)),
+      and(inclusionAxioms(family, copy), inclusionAxioms(copy, family), pigeonholeAxiom(family, copy)),
     );
     encoding.addAxiom({ owners: [name, other.owner], term, inFiniteModel: () => true });
   }
@@ -107,7 +107,7 @@ function describeFamily(
   const [only, second] = shapes;
   const { variables, value } = only && !second ? genericValue(encoding, only) : genericBox(encoding, shapes);
   const superset = set.superset && ifClosed(encoding, set.superset);
-  const [bound, isDefined] = encoding.isolated(
+  const [supersetInfo, isDefined] = encoding.isolated(
     () =>
       superset && {
         key: setKey(encoding, superset),
@@ -121,11 +121,11 @@ function describeFamily(
     elementKey: shapeKey(encoding, shapes),
     element: variables,
     contains: isGenerated(encoding, value, set),
-    superset: isDefined === true ? bound : undefined,
+    superset: isDefined === true ? supersetInfo : undefined,
   };
 }
 
-/** A copy of a family with new parameters, whose `contains` is about the given element. */
+/** Copies a family with fresh parameters, and substitutes `element` for its element variables. */
 function rename(family: Family, element: readonly Variable[]): Family {
   const parameters = family.parameters.map(copyVariable);
   const values = bindings([...family.parameters, ...family.element], [...parameters, ...element]);
@@ -144,15 +144,15 @@ function basicAxioms({ size, isFinite, element, contains, superset }: Family): T
   );
 }
 
-/** A subset is no larger, a proper subset is smaller, and one additional element adds at most one. */
-function comparison(a: Family, b: Family): Term {
+/** For a finite `b`: |a| <= |b| if `a` is a subset, |a| < |b| if a proper subset, and |a| <= |b| + 1 if |a \ b| <= 1. */
+function inclusionAxioms(a: Family, b: Family): Term {
   const { element } = a;
   const onlyInA = and(a.contains, not(b.contains));
   const second = element.map(copyVariable);
-  const isOther = not(allOf(element.map((variable, index) => equals(variable, second[index] as Term))));
-  const hasTwoMore = exists(
+  const areDistinct = not(allOf(element.map((variable, index) => equals(variable, second[index] as Term))));
+  const hasTwoOnlyInA = exists(
     [...element, ...second],
-    and(onlyInA, substitute(onlyInA, bindings(element, second)), isOther),
+    and(onlyInA, substitute(onlyInA, bindings(element, second)), areDistinct),
   );
   const isSmaller = and(
     atMost(a.size, b.size),
@@ -160,12 +160,12 @@ function comparison(a: Family, b: Family): Term {
   );
   return implies(
     b.isFinite,
-    and(or(exists(element, onlyInA), isSmaller), or(hasTwoMore, atMost(a.size, add(b.size, 1)))),
+    and(or(exists(element, onlyInA), isSmaller), or(hasTwoOnlyInA, atMost(a.size, add(b.size, 1)))),
   );
 }
 
 /** Two subsets of a finite set intersect if their sizes add up to more than its size. */
-function overlap(a: Family, b: Family): Term {
+function pigeonholeAxiom(a: Family, b: Family): Term {
   const { superset } = a;
   if (superset === undefined || superset.key !== b.superset?.key) return true;
   const intersect = exists(a.element, and(a.contains, b.contains));

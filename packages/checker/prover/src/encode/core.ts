@@ -152,8 +152,8 @@ function choiceOfSets(encoding: Encoding, condition: Term, a: SetValue, b: SetVa
   };
 }
 
-// Tags come first, because records with different tags may have fields that cannot be compared.
-const isTag = ([, field]: readonly [string, Value]): number =>
+// Tag fields (string literals) are compared first, because records with different tags may have fields that cannot be compared.
+const tagRank = ([, field]: readonly [string, Value]): number =>
   Number(field.kind === 'scalar' && is('literal', field.term));
 
 export function equal(encoding: Encoding, a: Value, b: Value): Term {
@@ -168,7 +168,7 @@ export function equal(encoding: Encoding, a: Value, b: Value): Term {
   if (isAtom(b)) return equalToAtom(encoding, b, a);
   if (a.kind === 'set' && b.kind === 'set') return and(isSubset(encoding, a, b), isSubset(encoding, b, a));
   if (a.kind === 'record' && b.kind === 'record') {
-    const fields = [...a.fields].sort((x, y) => isTag(y) - isTag(x) || (x[0] < y[0] ? -1 : 1));
+    const fields = [...a.fields].sort((x, y) => tagRank(y) - tagRank(x) || (x[0] < y[0] ? -1 : 1));
     return (
       haveSameFields(a, b) &&
       conjoin(encoding, fields, ([name, field]) => equal(encoding, field, b.fields.get(name) as Value))
@@ -192,7 +192,7 @@ function haveSameBox(a: Value, b: Value): boolean {
   return 'box' in a && 'box' in b && a.box.sort === b.box.sort && same(a.box.index, b.box.index);
 }
 
-/** An atom may be any value, so its equality with a value of another type is uninterpreted. */
+/** An atom (a value of unknown structure) may be any value, so its equality with a value of another type is uninterpreted. */
 function equalToAtom(encoding: Encoding, atom: Scalar, other: Value): Term {
   if (isAtom(other)) encoding.merge(atom.sort, other.sort);
   if (atom.sort === opaqueSort && other.kind === 'set')
@@ -200,6 +200,7 @@ function equalToAtom(encoding: Encoding, atom: Scalar, other: Value): Term {
   return uninterpreted(encoding, mixedEquality, [atom, other], 'Bool');
 }
 
+/** The name of the uninterpreted predicate for equality between an atom and a value of another type. */
 export const mixedEquality = 'equals$';
 
 /** Builds a set from its generators, and derives the other operations unless they are given. */
@@ -258,8 +259,8 @@ export function member(encoding: Encoding, value: Value, set: SetValue): Term {
 }
 
 /**
- * Membership according to the generators. Where a set is undefined, `has` may disagree with them, so an axiom, which
- * must hold even there, uses this.
+ * Membership according to the set's generators. Axioms use this instead of `has`, because they must hold even where the
+ * set is undefined, and there `has` may disagree with the generators.
  */
 export function isGenerated(encoding: Encoding, value: Value, set: SetValue): Term {
   return some(encoding, set, (element) => equal(encoding, element, value));
@@ -303,7 +304,7 @@ export function interval(encoding: Encoding, from: Term, to: Term): SetValue {
   });
 }
 
-/** In TLA+ every value is a set, but nothing is known about the elements of this one. */
+/** Treats an atom as a set with unknown elements. In TLA+ every value is a set. */
 function opaqueSet(encoding: Encoding, atom: Value): SetValue {
   const has = (value: Value): Term => uninterpreted(encoding, 'in$', [value, atom], 'Bool');
   return setOfSort(encoding, opaqueSort, (term) => has(scalar(opaqueSort, term)), { has });

@@ -31,12 +31,12 @@ export class UnsupportedError extends Error {
   }
 }
 
-/** What has been inferred about a module's constants from how they are used. All of its proofs share it. */
+/** What has been inferred about a module's constants from how they are used. Shared by all proofs in the module. */
 export interface ConstantUses {
   readonly sets: Set<string>;
-  /** Assumed to be integers, or sets of integers, although no ASSUME says so. */
+  /** Constants that are assumed to be integers, or sets of integers, although no ASSUME says so. */
   readonly integers: Set<string>;
-  /** Assumed to be finite, because their cardinality is used. */
+  /** Constants that are assumed to be finite, because their cardinality is used. */
   readonly finite: Set<string>;
 }
 
@@ -54,7 +54,7 @@ export function withEncoding<Result>(uses: ConstantUses, encode: (encoding: Enco
   }
 }
 
-/** A condition under which a partial operation has a value. The translation is faithful only if it holds. */
+/** A well-definedness condition of a partial operation. The translation is faithful only if the condition holds. */
 export interface Condition {
   readonly term: Term;
   /** Implies `term`. It omits most of the context, so it is much smaller, and usually still provable. */
@@ -63,15 +63,18 @@ export interface Condition {
   readonly span: Span | undefined;
 }
 
-/** A fact about auxiliary symbols. A query includes it if it uses all of the owners' symbols. */
+/** A fact about auxiliary symbols. It is added to every query that mentions a symbol of each of its `owners`. */
 interface Axiom {
   readonly owners: readonly string[];
   readonly term: Term;
-  /** A stronger fact for the search for finite models. */
+  /** Replaces `term` during finite model finding. */
   readonly inFiniteModel?: (domains: Domains) => Term;
 }
 
-/** The symbols of a value are named after their owner, followed by a path: `msgs{0}.votes[]`. */
+/**
+ * The owner of a symbol: the name of the value that the symbol helps to represent. A symbol's name is its owner followed
+ * by a path, so the owner of `msgs{0}.votes[]` is `msgs`.
+ */
 export const ownerOf = ({ name }: SmtSymbol): string => name.split(/[.|[{#]/, 1)[0] as string;
 
 /** The symbols, axioms and well-definedness conditions that symbolic evaluation produces. */
@@ -130,7 +133,7 @@ export class Encoding {
     );
   }
 
-  /** A name for auxiliary symbols. It is the same for the same key, and new if there is no key. */
+  /** An owner name for auxiliary symbols. The same key gives the same name. Without a key, the name is fresh. */
   owner(
     prefix: string,
     key: string = `new ${this.#owners.size}`,
@@ -189,13 +192,13 @@ export class Encoding {
     this.#conditions.push({ term, stronger, description, span: this.span });
   }
 
-  /** Returns the result of an evaluation with its well-definedness conditions. If it throws, they are discarded. */
+  /** Returns the result of an evaluation with its well-definedness conditions. They are discarded if `evaluate` throws. */
   collect<Result>(evaluate: () => Result): readonly [Result, readonly Condition[]] {
     const conditions: Condition[] = [];
     return [this.#withConditions(conditions, evaluate), conditions];
   }
 
-  /** Evaluates outside all quantifiers and guards. Returns the result, and the condition under which it is meaningful. */
+  /** Evaluates outside all quantifiers and guards. Returns the result, and its well-definedness condition. */
   isolated<Result>(evaluate: () => Result): readonly [Result, Term] {
     const context = this.#context.splice(0);
     try {

@@ -26,7 +26,7 @@ interface Closure {
   readonly locals: Locals;
 }
 
-/** The `@` of an EXCEPT, which was evaluated in one of the two states. */
+/** The value of `@` in an EXCEPT, and whether it was evaluated in the next state. */
 interface OldValue {
   readonly old: Value;
   readonly isPrimed: boolean;
@@ -99,14 +99,14 @@ export class Evaluator {
   }
 
   predicate(formula: Formula, scope: Scope): Term {
-    return this.#at(formula, () => asBoolean(this.encoding, this.value(formula, scope)));
+    return this.#withSpan(formula, () => asBoolean(this.encoding, this.value(formula, scope)));
   }
 
   set(formula: Formula, scope: Scope): SetValue {
-    return this.#at(formula, () => asSet(this.encoding, this.value(formula, scope)));
+    return this.#withSpan(formula, () => asSet(this.encoding, this.value(formula, scope)));
   }
 
-  /** Binds the name or the tuple pattern of a bound to an element. */
+  /** Binds the variable or tuple pattern of a quantifier bound (`x \in S`, `<<x, y>> \in S`) to an element. */
   bind(scope: Scope, { locals, tuple: isPattern }: FormulaBound, element: Value): Scope {
     if (isPattern)
       this.encoding.require(
@@ -156,7 +156,7 @@ export class Evaluator {
     return [argument, { ...scope, locals }];
   }
 
-  #at<Result>({ span }: Formula, evaluate: () => Result): Result {
+  #withSpan<Result>({ span }: Formula, evaluate: () => Result): Result {
     const outer = this.encoding.span;
     this.encoding.span = span;
     try {

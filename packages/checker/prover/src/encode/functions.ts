@@ -26,8 +26,8 @@ import {
 } from './value.js';
 
 /**
- * Applies an operation on functions. On an atom it is uninterpreted, except that the placeholder of a union, such as
- * `None`, must not reach it.
+ * Applies a function operation to each case of a value. On an atom (a value of unknown structure) the operation is
+ * uninterpreted. On a sentinel in a union, such as `None`, it is undefined.
  */
 function mapFunctionCases(
   encoding: Encoding,
@@ -110,7 +110,7 @@ export function update(
   );
 }
 
-/** A value as one function. A union of functions is merged, and anything else is undefined. */
+/** Converts a value to a function. A union of functions is merged into one. For a non-function, the result is undefined. */
 export function requireFunction(encoding: Encoding, value: Value): FunctionValue {
   const result = mapFunctionCases(
     encoding,

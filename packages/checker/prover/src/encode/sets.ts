@@ -67,7 +67,7 @@ function finiteIf(encoding: Encoding, sufficient: Term, set: SetValue): Term {
   return sufficient === true || or(sufficient, unknownFiniteness(encoding, set));
 }
 
-/** The union of the sets that the elements are mapped to. */
+/** `UNION {image(x) : x \in set}` */
 export function flatMap(encoding: Encoding, set: SetValue, image: (element: Value) => SetValue): SetValue {
   const result = makeSet(encoding, {
     generators: () =>
@@ -180,7 +180,7 @@ export function recordSet(
   return result;
 }
 
-/** A set of sets or of functions, which is defined by a test. A quantifier over it ranges over boxes. */
+/** A set of sets or of functions, defined by a membership predicate. A quantifier over it ranges over `Box` indices. */
 function higherOrderSet(
   encoding: Encoding,
   { shapes, has }: Pick<SetValue, 'shapes' | 'has'>,
@@ -250,7 +250,7 @@ export function sequenceSet(encoding: Encoding, range: SetValue): SetValue {
   return higherOrderSet(encoding, { shapes, has }, () => false);
 }
 
-/** The set of the n for which a function's domain is `1..n`. It has at most one element. */
+/** `{n \in Nat : DOMAIN f = 1..n}`, which has at most one element. */
 export function lengthsOf(
   encoding: Encoding,
   f: FunctionValue,
@@ -265,7 +265,7 @@ export function lengthsOf(
 const isFlat = (shape: Shape): boolean =>
   shape.kind === 'scalar' || (shape.kind === 'record' && [...shape.fields.values()].every(isFlat));
 
-/** CHOOSE: a Skolem function of the set's free variables, with an axiom that it is an element if there is one. */
+/** CHOOSE: a Skolem function of the set's free variables, with an axiom that its value is in the set unless the set is empty. */
 export function choose(encoding: Encoding, set: SetValue, description: string): Value {
   encoding.require(
     some(encoding, set, () => true),
@@ -275,7 +275,8 @@ export function choose(encoding: Encoding, set: SetValue, description: string): 
   const { name, isNew, args } = abstractionOf(encoding, 'choose', set, shapeKey(encoding, shapes));
   const value = symbolic(encoding, shapes, name, args);
   if (isNew) {
-    // The axiom must be satisfiable even where the set is undefined, so its premise is an element that `value` can equal.
+    // The axiom must be satisfiable even where the set is undefined, so its premise is that the set has an element
+    // that `value` can represent.
     const [statement, isDefined] = encoding.isolated(() =>
       implies(
         some(encoding, set, (element, guard) =>

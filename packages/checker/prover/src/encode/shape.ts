@@ -64,7 +64,7 @@ export function functionShape(encoding: Encoding, domain: SetValue, range: reado
   return { kind: 'function', domain: fixed, keys: joinShapes(encoding, domain.shapes()), range };
 }
 
-/** A shape outlives the quantifiers around it, so it can only refer to a set that has no free variables. */
+/** Returns the set if it has no free variables. A shape may refer only to such sets, because it escapes quantifier scope. */
 export function ifClosed(encoding: Encoding, set: SetValue): SetValue | undefined {
   return freeIn(encoding.unchecked(() => structuralTerm(encoding, set))).length === 0 ? set : undefined;
 }
@@ -132,7 +132,7 @@ type RecordShape = Extract<Shape, { kind: 'record' }>;
 const tagOf = (shape: Shape | undefined): string | undefined =>
   shape?.kind === 'scalar' ? shape.text : undefined;
 
-/** Records that differ in a string, such as the type of a message, are not merged: each gets its own relation. */
+/** Records with different string tags, such as message types, are not merged: each gets its own relation. */
 function joinRecords(encoding: Encoding, a: RecordShape, b: RecordShape): Shape | undefined {
   if (!haveSameFields(a, b)) return undefined;
   const differsInTag = [...a.fields].some(([name, field]) => {

@@ -73,7 +73,7 @@ function symbolicOfShape(encoding: Encoding, shape: Shape, name: string, args: r
     return { kind: 'record', isTuple: shape.isTuple, fields };
   }
   if (shape.kind === 'set') return symbolicSet(encoding, shape, name, args);
-  // Each layout of the argument has its own symbols, which represent the corresponding part of the actual function.
+  // Arguments with different record structures (layouts) get separate symbols, each for one part of the function's domain.
   const at = (argument: Value): Value =>
     mapCases(encoding, argument, (key) => {
       const { layout, leaves } = flatten(encoding, [key]);
@@ -85,7 +85,7 @@ function symbolicOfShape(encoding: Encoding, shape: Shape, name: string, args: r
   return { kind: 'function', domain, at };
 }
 
-/** A set is one relation for each shape of its elements, and thus one for each type of message. */
+/** Encodes a set as one relation per element shape. A set of messages thus has one relation per message type. */
 function symbolicSet(
   encoding: Encoding,
   { elements, superset }: Extract<Shape, { kind: 'set' }>,
@@ -109,8 +109,8 @@ function symbolicSet(
 export type GenericValue = Omit<Generator, 'guard'>;
 
 /**
- * A value of a shape as a row of new variables. A set or a function in it is a box: an index in an uninterpreted sort,
- * which is meant to range over all values of that shape.
+ * A value of the given shape, built from fresh variables. Each set or function in the value is represented by a box: an
+ * index in an uninterpreted sort, which is meant to range over all sets or functions of that shape.
  *
  * @param path names the sorts of the boxes. Without it, equal shapes share a sort.
  */
@@ -151,7 +151,7 @@ export function genericBox(encoding: Encoding, shapes: readonly Shape[], path?: 
   return { variables: [variable], value: unbox(variable) };
 }
 
-/** States that the boxes of a sort are all subsets of their superset. Only the search for finite models needs this axiom. */
+/** States that the boxes of a sort represent exactly the subsets of their superset. Only finite model finding needs this. */
 function comprehension(encoding: Encoding, sort: Sort, unbox: (index: Term) => Value): Term {
   const [i, j] = [newVariable('box', sort), newVariable('box', sort)];
   const [a, b] = [unbox(i) as SetValue, unbox(j) as SetValue];

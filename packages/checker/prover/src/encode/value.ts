@@ -1,8 +1,8 @@
 import type { Sort, Term, Variable } from '../smt/term.js';
 
 /**
- * A TLA+ value during symbolic evaluation. Sets, functions and records exist only here: the solver sees scalars and
- * relations.
+ * A TLA+ value during symbolic evaluation. Sets, functions and records exist only in the evaluator: the solver sees
+ * scalars and relations.
  */
 export type Value = Scalar | RecordValue | SetValue | FunctionValue | UnionValue | Undefined;
 
@@ -21,7 +21,7 @@ export interface RecordValue {
   readonly fields: ReadonlyMap<string, Value>;
 }
 
-/** The elements `{value : variables such that guard}`. */
+/** A set comprehension: yields `value` for every assignment to `variables` that satisfies `guard`. */
 export interface Generator {
   readonly variables: readonly Variable[];
   readonly guard: Term;
@@ -30,7 +30,7 @@ export interface Generator {
 
 export interface SetValue {
   readonly kind: 'set';
-  /** Together they yield all elements. Each call uses new variables. */
+  /** The set is the union of these generators. Each call uses fresh variables. */
   readonly generators: () => readonly Generator[];
   readonly has: (value: Value) => Term;
   /** Every element has one of these shapes. */
@@ -55,7 +55,7 @@ export interface FunctionValue {
   readonly box?: Box;
 }
 
-/** The index of a set or a function in an uninterpreted sort. Values with the same box are equal. */
+/** A first-order handle for a set or a function: an index in an uninterpreted sort. Values with the same box are equal. */
 export interface Box {
   readonly sort: Sort;
   readonly index: Term;
@@ -67,12 +67,12 @@ export interface UnionValue {
   readonly cases: readonly (readonly [guard: Term, value: Value])[];
 }
 
-/** The result of a failed operation. A well-definedness condition states that it is never needed. */
+/** The result of a failed operation. A well-definedness condition ensures that this value is never used. */
 export interface Undefined {
   readonly kind: 'undefined';
 }
 
-/** The structure of a value, which determines the symbols that represent it. A list of shapes is their union. */
+/** The structure of a value, which determines the symbols that represent it. A list of shapes denotes a union type. */
 export type Shape =
   | { readonly kind: 'scalar'; readonly sort: Sort; readonly text?: string | undefined }
   | { readonly kind: 'record'; readonly isTuple: boolean; readonly fields: ReadonlyMap<string, Shape> }

@@ -87,7 +87,7 @@ async function evaluateAtom(
   }
 }
 
-/** The minimal disjunctions of literals that are true in every row. */
+/** The minimal disjunctions of literals that are true in every row of the atoms' truth table. */
 function validClauses(columns: ReadonlyMap<string, string>): readonly (readonly string[])[] {
   const texts = [...columns.values()];
   const rows = new Set(Array.from(texts[0] ?? '', (_, row) => texts.map((column) => column[row]).join('')));
@@ -105,7 +105,8 @@ function validClauses(columns: ReadonlyMap<string, string>): readonly (readonly 
     if (clause.length === length) {
       const isMinimal = (): boolean =>
         clause.every(
-          (left) => clause.reduce((sum, other) => (other === left ? sum : sum | other.rows), 0n) !== all,
+          (omitted) =>
+            clause.reduce((sum, other) => (other === omitted ? sum : sum | other.rows), 0n) !== all,
         );
       if (covered === all && isMinimal()) valid.push(clause);
     } else if (covered !== all) {
@@ -131,7 +132,10 @@ function entriesOf(value: TlaValue): readonly (readonly [TlaValue, TlaValue])[] 
   return isTuple(value) ? value.map((item, index) => [index + 1, item]) : Object.entries(value);
 }
 
-/** Two variables for the set that the state mentions most often, and one for the next. */
+/**
+ * Chooses the quantified variables: two over one constant set that occurs in the states, and one over a second, disjoint
+ * set. Sets that are the domain of a state variable are preferred.
+ */
 async function bindersFor(theory: Theory, { constants, states }: Sample): Promise<readonly Binder[]> {
   const sets = new Map<string, TlaValue | undefined>(
     theory.constants.map(({ name }, index) => [name, constants[index]]),
@@ -195,7 +199,7 @@ function atomsFor(
     theory.constants.flatMap(({ name }, index) =>
       key(constants[index] as TlaValue) === key(value) ? [name] : [],
     );
-  /** The ways to write a value without mentioning a particular element of a quantified set. */
+  /** The TLA+ expressions for a value, with each element of a quantified set replaced by a bound variable. */
   const patterns = (value: TlaValue): readonly string[] => {
     const bound = binders.filter(({ elements }) => elements.has(key(value))).map(({ name }) => name);
     if (bound.length > 0) return bound;

@@ -8,7 +8,7 @@ import { scriptOf } from '../smt/script.js';
 import type { Solver } from '../smt/solver.js';
 import { anyOf, implies, keyOf, newVariable, not, type Term } from '../smt/term.js';
 
-/** A formula that may be part of an inductive invariant, in the state before a step and at the end of each branch. */
+/** A candidate conjunct of the inductive invariant, encoded in the pre-state and in the post-state of each branch. */
 interface Candidate {
   readonly before: Term;
   readonly after: readonly Term[];
@@ -23,7 +23,7 @@ export interface HoudiniProblem {
   readonly goalCount: number;
 }
 
-/** Well-definedness is ignored here, because the result is proved again from its text. */
+/** Well-definedness is ignored here, because the inferred invariant is proved again from scratch. */
 export function encodeHoudini(
   background: Background,
   system: System,
@@ -60,7 +60,7 @@ export function encodeHoudini(
   };
 }
 
-/** The indices of a small set of candidates that makes the goals inductive. Undefined if the candidates contain none. */
+/** The indices of a small set of candidates that makes the goals inductive. Undefined if no such set is found. */
 export async function houdini(
   problem: HoudiniProblem,
   solver: Solver,
@@ -89,24 +89,27 @@ export async function houdini(
   return survivors.slice(goalCount).map((index) => index - goalCount);
 }
 
-/** Removes the candidates that some step violates, until none does. Undefined if that removes a goal. */
+/** Removes candidates that some step violates, until a fixpoint is reached. Undefined if a goal would be removed. */
 async function maximalInductiveSubset(
   problem: HoudiniProblem,
   start: readonly number[],
   solver: Solver,
 ): Promise<readonly number[] | undefined> {
   let survivors = start;
-  for (let branch = 0, stable = 0; stable < problem.branches.length; ) {
+  for (let branch = 0, unchangedCount = 0; unchangedCount < problem.branches.length; ) {
     const violated = await violatedBy(problem, branch, survivors, solver);
     if (violated === undefined || violated.some((index) => index < problem.goalCount)) return undefined;
     survivors = survivors.filter((index) => !violated.includes(index));
-    stable = violated.length === 0 ? stable + 1 : 0;
+    unchangedCount = violated.length === 0 ? unchangedCount + 1 : 0;
     if (violated.length === 0) branch = (branch + 1) % problem.branches.length;
   }
   return survivors;
 }
 
-/** Some candidates that one step of a branch violates: none if it preserves them all, and undefined if that is unknown. */
+/**
+ * The candidates that are violated in one counterexample for a branch. Empty if the branch preserves all candidates, and
+ * undefined if the solver cannot decide.
+ */
 async function violatedBy(
   { background, provedInvariants, branches, candidates }: HoudiniProblem,
   branch: number,

@@ -5,13 +5,13 @@ import { isBuiltin, isConstantLevel, unfold } from './conjuncts.js';
 
 /** The safety part of a specification, `Init /\ [][Next]_vars`. */
 export interface System {
-  /** The cfg entries that select it (`SPECIFICATION …` or `INIT … NEXT …`). Undefined if it has no such names. */
+  /** The cfg entries that select this system (`SPECIFICATION …` or `INIT … NEXT …`). Undefined if its formulas are unnamed. */
   readonly cfg: string | undefined;
   /** Constant formulas that are assumed in addition to the ASSUMEs. */
   readonly premises: readonly Formula[];
   readonly init: readonly Formula[];
   readonly next: Formula;
-  /** Identifies the conjuncts. What is proved for a system holds for every system that has at least the same ones. */
+  /** Compared by identity. A property proved for one system holds for every system with a superset of its conjuncts. */
   readonly conjuncts: ReadonlySet<Formula>;
 }
 
@@ -32,7 +32,7 @@ export type Claim =
       readonly system: System;
       readonly safety: Safety;
       readonly hasLiveness: boolean;
-      /** The instances whose actions or specifications the conclusion uses. */
+      /** The module instances (`INSTANCE`) whose actions or specifications the conclusion uses. */
       readonly refined: readonly number[];
     }
   | { readonly kind: 'liveness' };
@@ -121,8 +121,8 @@ function systemOf(theory: Theory, premises: readonly Formula[], theorem: Formula
         : [body];
   };
   const init = initial.filter((formula) => !isConstant(formula));
-  const specification = onlyName(premises.filter((premise) => !isConstant(premise)));
-  const [initName, nextName] = [onlyName(init), onlyName([step.action])];
+  const specification = soleDefinitionName(premises.filter((premise) => !isConstant(premise)));
+  const [initName, nextName] = [soleDefinitionName(init), soleDefinitionName([step.action])];
   return {
     cfg: specification
       ? `SPECIFICATION ${specification}`
@@ -134,8 +134,8 @@ function systemOf(theory: Theory, premises: readonly Formula[], theorem: Formula
   };
 }
 
-/** The name of the definition, if the list consists of one that a cfg file can refer to. */
-function onlyName([first, second]: readonly Formula[]): string | undefined {
+/** If the list is a single reference to a definition that a cfg file can name, returns the definition's name. */
+function soleDefinitionName([first, second]: readonly Formula[]): string | undefined {
   const name =
     first?.op === 'call' && first.arguments.length === 0 && second === undefined ? first.definition.name : '';
   return /^\w+$/.test(name) ? name : undefined;

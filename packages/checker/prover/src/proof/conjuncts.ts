@@ -10,7 +10,7 @@ export interface Conjunct {
 }
 
 /** Whether a formula names a definition that has no parameters and can be expanded. */
-function isName(formula: Formula): formula is Formula<'call'> & { arguments: [] } {
+function isExpandable(formula: Formula): formula is Formula<'call'> & { arguments: [] } {
   if (formula.op !== 'call' || formula.arguments.length > 0) return false;
   return !contains(
     formula.definition.body,
@@ -20,7 +20,7 @@ function isName(formula: Formula): formula is Formula<'call'> & { arguments: [] 
 
 /** Expands a definition without parameters. */
 export function unfold(formula: Formula): Formula {
-  return isName(formula) ? unfold(formula.definition.body) : formula;
+  return isExpandable(formula) ? unfold(formula.definition.body) : formula;
 }
 
 export function isBuiltin(
@@ -37,7 +37,7 @@ const conjunctsOfDefinition = new WeakMap<object, readonly Conjunct[]>();
 export function splitConjuncts(formula: Formula, name: string): readonly Conjunct[] {
   const splitInside = (inner: Formula, wrap: (part: Formula) => Formula): readonly Conjunct[] =>
     splitConjuncts(inner, name).map((conjunct) => ({ ...conjunct, formula: wrap(conjunct.formula) }));
-  if (isName(formula)) {
+  if (isExpandable(formula)) {
     const { definition } = formula;
     const conjuncts =
       conjunctsOfDefinition.get(definition) ?? splitConjuncts(definition.body, definition.name);
@@ -58,7 +58,7 @@ export function splitConjuncts(formula: Formula, name: string): readonly Conjunc
   return splitInside(conclusion, (part) => builtin('=>', [premise, part], formula.span));
 }
 
-/** The conjuncts of several formulas, without those that occur twice. */
+/** The conjuncts of several formulas, with duplicates removed. */
 export function distinctConjuncts(formulas: readonly Formula[], name: string): readonly Conjunct[] {
   const all = formulas.flatMap((formula) => splitConjuncts(formula, name));
   return all.filter(({ formula }, index) => all.findIndex((other) => other.formula === formula) === index);

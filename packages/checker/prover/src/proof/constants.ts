@@ -14,7 +14,7 @@ export interface Fact extends Conjunct {
   readonly conditions: readonly Condition[];
 }
 
-/** The constants as arbitrary values, and what is assumed about them. */
+/** The background theory of a proof: symbolic values for the constants, and the assumptions about them. */
 export interface Background {
   readonly evaluator: Evaluator;
   readonly constants: readonly Value[];
@@ -24,7 +24,7 @@ export interface Background {
   readonly warnings: readonly string[];
 }
 
-/** Marks the names of the symbols that represent constants. */
+/** The name prefix of the symbols that represent constants. */
 export const constantPrefix = 'constant ';
 
 /** @param premises further constant formulas that are assumed */
@@ -43,7 +43,7 @@ export function encodeConstants(
       values.set(position, encodeConstant(evaluator, position, conjuncts));
     }
     const value = values.get(position);
-    // A fact that types a constant in terms of itself is skipped.
+    // Throwing here skips a fact that defines a constant's type in terms of the constant itself.
     if (value === undefined) throw new UnassignedError(index, false);
     return value;
   };
@@ -92,7 +92,7 @@ function encodeConstant(evaluator: Evaluator, position: number, facts: readonly 
   };
 }
 
-/** The assumptions that were added to the module's own, as TLA+. */
+/** The assumptions that the prover added to the module's ASSUMEs, as TLA+ formulas. */
 export function implicitAssumptions({ sets, integers, finite }: ConstantUses): readonly string[] {
   return [
     ...[...integers].map((name) => `${name} ${sets.has(name) ? '\\subseteq' : '\\in'} Int`),

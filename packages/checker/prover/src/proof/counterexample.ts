@@ -17,7 +17,7 @@ import type { Obligation } from './obligation.js';
 import { NotRepresentableError, reify } from './reify.js';
 import { findSmallModel, type ModelSize } from './small-models.js';
 
-/** Values for which an obligation fails, according to the explicit evaluator. */
+/** Values for which an obligation fails, according to the concrete (non-symbolic) evaluator. */
 export interface Refutation {
   readonly obligation: Obligation;
   readonly constants: readonly TlaValue[];
@@ -31,7 +31,7 @@ export interface Refutation {
 type Values = Pick<Refutation, 'constants' | 'now' | 'next'>;
 type IntegerRange = Parameters<Theory['evaluate']>[3];
 
-/** Searches finite instances for a counterexample. One that the explicit evaluator does not confirm is discarded. */
+/** Searches finite instances for a counterexample. A candidate is discarded unless the concrete evaluator confirms it. */
 export async function findRefutation(
   background: Background,
   obligation: Obligation,
@@ -61,7 +61,8 @@ export async function findRefutation(
         ) ?? [];
       const integers = model.domains('Int') as readonly number[];
       const exact = confirm(theory, obligation, values, failed, undefined);
-      // The evaluator cannot enumerate Nat. It then checks a range, and the solver checks that the other integers do not affect the result.
+      // The evaluator cannot enumerate Nat. In that case it checks a finite range of integers, and the solver checks that
+      // the integers outside the range do not affect the result.
       const bounded =
         exact === 'cannot evaluate' &&
         confirm(theory, obligation, values, failed, [integers[0] ?? 0, Math.min(integers.at(-1) ?? 0, 20)]);
@@ -74,7 +75,10 @@ export async function findRefutation(
   return undefined;
 }
 
-/** A constant operator is evaluated as a finite function, but has a value outside that function's domain too. */
+/**
+ * Whether a condition is the domain check of a constant operator. Such an operator is evaluated as a finite function,
+ * but it is also defined outside that function's domain, so a failed check is not a real error.
+ */
 function isOperatorDomain({ constants }: Theory, span: Condition['span']): boolean {
   return constants.some((constant) => constant.arity > 0 && constant.span === span);
 }
@@ -86,10 +90,10 @@ function valuesIn(
 ): Values {
   return encoding.unchecked(() => {
     // A model value that is a constant's value, and is in no constant set, is named after that constant.
-    const plain = constants.map((value) => reify(value, model));
+    const constantValues = constants.map((value) => reify(value, model));
     const names = new Map<string, string>();
-    plain.forEach((value, index) => {
-      const isElement = plain.some(
+    constantValues.forEach((value, index) => {
+      const isElement = constantValues.some(
         (other) => other instanceof TlaSet && [...other].some((element) => key(element) === key(value)),
       );
       if (typeof value === 'symbol' && !isElement)
@@ -118,13 +122,13 @@ function confirm(
     ...constants,
   ];
   const evaluate = (formula: Formula): TlaValue => theory.evaluate(formula, state(now), state(next), range);
-  let isSubject = false;
+  let isEvaluatingSubject = false;
   try {
     for (const premise of obligation.scenario.premises) {
-      isSubject = premise === obligation.subject.formula;
+      isEvaluatingSubject = premise === obligation.subject.formula;
       if (evaluate(premise) !== true) return 'spurious';
     }
-    isSubject = true;
+    isEvaluatingSubject = true;
     const value = evaluate(obligation.subject.formula);
     return obligation.kind === 'holds' && value === false
       ? { obligation, ...values, error: undefined }
@@ -132,13 +136,18 @@ function confirm(
   } catch (error) {
     if (!(error instanceof SynodError)) throw error;
     const isPredicted =
-      isSubject && error instanceof EvaluationError && failed.some((condition) => isAt(error, condition));
+      isEvaluatingSubject &&
+      error instanceof EvaluationError &&
+      failed.some((condition) => isErrorAtCondition(error, condition));
     return isPredicted ? { obligation, ...values, error } : 'cannot evaluate';
   }
 }
 
 /** Whether the evaluator failed in the expression for which the model violates a condition. */
-function isAt({ place: { file, line = 0, column = 0 } }: EvaluationError, { span }: Condition): boolean {
+function isErrorAtCondition(
+  { place: { file, line = 0, column = 0 } }: EvaluationError,
+  { span }: Condition,
+): boolean {
   if (span === undefined || span.file !== file) return false;
   const isAfterStart = line > span.line || (line === span.line && column >= span.column);
   return isAfterStart && (line < span.endLine || (line === span.endLine && column < span.endColumn));

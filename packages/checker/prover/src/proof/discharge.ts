@@ -18,7 +18,7 @@ export interface DischargeOptions {
   readonly solver: Solver;
   /** The name of the proof, which prefixes the goal names in hints. */
   readonly name: string;
-  /** The number of rounds through the strategies. Each has a new seed and a higher resource limit. */
+  /** The number of rounds through the strategies. Each round has a new seed and a higher resource limit. */
   readonly rounds: number;
   readonly hints: ReadonlyMap<string, string>;
   /** Receives the hints for this proof, if it succeeds. */
@@ -35,6 +35,7 @@ interface Goal {
   readonly satisfiableQueries: Set<string>;
 }
 
+/** The solver's resource limit in a round. */
 const effortOf = (round: number): number => 1.5 * 4 ** round;
 
 /**

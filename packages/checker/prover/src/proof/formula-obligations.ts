@@ -25,7 +25,7 @@ import { typeVariables } from './typing.js';
 
 /**
  * The obligations for a formula without temporal operators, which must hold in every state or pair of states. A variable
- * that no premise types is an arbitrary value.
+ * whose type is not given by a premise has an arbitrary value.
  */
 export function formulaObligations(
   background: Background,
@@ -71,7 +71,7 @@ function scenarioOf({ background, theorem }: Context, path: Path): Scenario {
   };
 }
 
-/** Turns outer quantifiers and premises into hypotheses, because a premise may type or assign a variable. */
+/** Turns outer quantifiers and premises into hypotheses, because a premise may give a variable its type or value. */
 function visit(context: Context, original: Formula, path: Path, locals: Locals): readonly Obligation[] {
   const { background, theorem } = context;
   const { evaluator } = background;
@@ -99,7 +99,8 @@ function visit(context: Context, original: Formula, path: Path, locals: Locals):
       ),
     ];
   }
-  if (!isBuiltin(formula, '=>')) return conclude(context, original, scenarioOf(context, path), locals);
+  if (!isBuiltin(formula, '=>'))
+    return conclusionObligations(context, original, scenarioOf(context, path), locals);
   const [premise, conclusion] = formula.arguments;
   const facts = distinctConjuncts([premise], theorem.name);
   const typed = { ...path, now: typeVariables(evaluator, facts, scope) };
@@ -114,7 +115,7 @@ function visit(context: Context, original: Formula, path: Path, locals: Locals):
   ];
 }
 
-function conclude(
+function conclusionObligations(
   { background, theorem, lemmas }: Context,
   conclusion: Formula,
   scenario: Scenario,
@@ -140,7 +141,7 @@ function hasPremise(original: Formula): boolean {
     : isBuiltin(formula, '=>');
 }
 
-/** The conjuncts of a formula, also under a prime. */
+/** Splits a formula into conjuncts, and distributes primes over conjunctions. */
 function splitPrimed(formula: Formula, name: string): readonly Conjunct[] {
   return splitConjuncts(formula, name).flatMap((conjunct) => {
     const { formula: part } = conjunct;

@@ -18,7 +18,7 @@ const maxLemmas = 6;
  * Instantiates proved formulas in a state of a scenario, the most recent first. They may have been proved for untyped
  * variables, so the well-definedness of an instance has to be proved before it is used.
  *
- * @param facts what is known about that state. Premises that are among them are omitted.
+ * @param facts the known facts about `state`. A lemma's premises are dropped if they are among these facts.
  */
 export function instantiateLemmas(
   background: Background,

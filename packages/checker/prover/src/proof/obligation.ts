@@ -8,7 +8,7 @@ import type { Path } from './paths.js';
 
 /** A symbolic state or step, with its assumptions and hypotheses. */
 export interface Scenario {
-  /** `state` is any state that satisfies the hypotheses, and `step` is a step from such a state. */
+  /** `state` is an arbitrary state that satisfies the hypotheses, and `step` is a step from such a state. */
   readonly kind: 'constants' | 'initial' | 'state' | 'step';
   readonly path: Path;
   readonly assumptions: readonly Term[];
@@ -19,10 +19,13 @@ export interface Scenario {
 
 /** A first-order formula to prove. */
 export interface Obligation {
-  /** `definednessObligations` states well-definedness, and `shape` that a variable without a type invariant keeps its inferred type. */
+  /**
+   * `holds`: the subject is true. `defined`: the subject is well defined. `shape`: a variable without a type invariant
+   * keeps its inferred type.
+   */
   readonly kind: 'holds' | 'defined' | 'shape';
   readonly scenario: Scenario;
-  /** In a counterexample its formula is FALSE, or has no value. */
+  /** The conjunct to prove. In a counterexample, it is FALSE or cannot be evaluated. */
   readonly subject: Conjunct;
   readonly goal: Term;
   readonly conditions?: readonly Condition[];
@@ -32,11 +35,11 @@ export interface Obligation {
   readonly inductionHypothesis?: Term | undefined;
   /** Facts that only some strategies use: conjuncts that were already proved for the next state. */
   readonly earlier?: readonly Term[];
-  /** Instances of earlier theorems, which also only some strategies use. */
+  /** Instances of earlier theorems. Only some strategies use them. */
   readonly lemmas?: readonly Lemma[];
 }
 
-/** An instance of a proved formula. It can be used if its well-definedness is proved, which `condition` states. */
+/** An instance of a proved formula. It can be used once `condition`, its well-definedness obligation, is proved. */
 export interface Lemma {
   readonly name: string;
   readonly term: Term;

@@ -15,14 +15,14 @@ import { primed } from './conjuncts.js';
  * typed next state instead would silently exclude the steps that break the type invariant.
  */
 export interface Path {
-  /** The innermost definition that is not part of a conjunction, such as `Phase2b`. */
+  /** The action name, such as `Phase2b`: the last definition that was expanded before the first conjunction. */
   readonly label: string;
   readonly isLabelFinal: boolean;
   /** The free variables of the guards are the witnesses of `\E`. */
   readonly guards: readonly Term[];
   readonly now: State;
   readonly next: State;
-  /** The variables that were read or left without being assigned, and may therefore have any value. */
+  /** The variables that were read before assignment or never assigned, and may therefore have any value. */
   readonly unassigned: readonly string[];
 }
 
@@ -48,12 +48,12 @@ export class PathFinder {
     this.#evaluator = evaluator;
   }
 
-  /** The continuations of the paths through a formula. Together they cover every way in which it can be true. */
+  /** Extends each path by each branch of a formula. The results cover every way in which the formula can be true. */
   extend(paths: readonly Path[], formula: Formula, locals: Locals = new Map()): readonly Path[] {
     return this.#extendAll(paths, formula, { locals, isPrimed: false });
   }
 
-  /** Gives an arbitrary value to every variable that is still unassigned in one of the states. */
+  /** Gives an arbitrary value to every variable that is still unassigned in the current state, or in the next if `isPrimed`. */
   complete(path: Path, isPrimed: boolean): Path {
     return this.#evaluator.theory.variables.reduce(
       (result, _, index) =>
@@ -71,7 +71,7 @@ export class PathFinder {
     return result;
   }
 
-  /** Evaluates on a path. The conditions are kept only if the evaluation succeeds. */
+  /** Evaluates on a path. The well-definedness conditions are kept only if the evaluation succeeds. */
   #evaluateOn<Result>(path: Path, pathScope: PathScope, evaluate: (scope: Scope) => Result): Result {
     const { encoding } = this.#evaluator;
     const scope = { ...pathScope, now: path.now, next: path.next };

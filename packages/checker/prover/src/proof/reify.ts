@@ -11,7 +11,7 @@ const maxElements = 1000;
 /**
  * The TLA+ value that a symbolic value has in a model.
  *
- * @param names the names of model values that differ from those of the model's elements
+ * @param names renames model values: maps the name of an element in the SMT model to the name to use
  */
 export function reify(
   root: Value,

@@ -28,7 +28,7 @@ export interface SafetyGoals {
   /** Invariants that have already been proved. */
   readonly provedInvariants: readonly Formula[];
   readonly lemmas: readonly ProvedFormula[];
-  /** Invariants to prove by induction, together. */
+  /** Invariants to prove by mutual induction. */
   readonly inductive?: readonly Formula[];
   /** Invariants to derive from the others, without induction. */
   readonly implied?: readonly Formula[];
@@ -46,10 +46,10 @@ interface Context {
   readonly provedCount: number;
   /** The invariant in the state before a step. */
   readonly before: readonly Fact[];
-  /** Its well-definedness conditions, which `hypothesisObligations` covers. */
+  /** The keys of the invariant's well-definedness conditions, which `hypothesisObligations` covers. */
   readonly knownConditions: ReadonlySet<string>;
   readonly state: Scenario;
-  /** The lemmas in that state. */
+  /** The lemmas, instantiated in `state`. */
   readonly lemmas: readonly Lemma[];
 }
 
@@ -187,8 +187,8 @@ function initialObligations(context: Context, path: Path): readonly Obligation[]
 }
 
 /**
- * Each conjunct of the invariant must be well defined in every state that satisfies the ones before it. Its
- * well-definedness in the next state is not enough: an untyped value there permits every operation.
+ * Each conjunct of the invariant must be well defined in every state that satisfies the preceding conjuncts.
+ * Well-definedness in the next state is not enough, because every operation is defined on an untyped value there.
  */
 function hypothesisObligations({
   background,
@@ -289,7 +289,7 @@ function stepGoals({ steps = [] }: SafetyGoals): readonly Conjunct[] {
   }));
 }
 
-/** A stuttering step of the system must be allowed too. */
+/** Each action property must also allow the system's stuttering steps. */
 function stutteringObligations({
   background,
   goals,
@@ -302,7 +302,7 @@ function stutteringObligations({
     kind: 'step',
     path: { ...state.path, label: 'stuttering', next: now },
   };
-  // With the subscript first, the action is usually not evaluated at all.
+  // `[A]_v` is reordered to `UNCHANGED v \/ A`, so that `A` usually need not be evaluated.
   const reversed = stepGoals(goals).map((goal) =>
     goal.formula.op === 'or'
       ? { ...goal, formula: { ...goal.formula, items: goal.formula.items.toReversed() } }

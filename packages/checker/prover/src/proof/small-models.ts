@@ -66,7 +66,7 @@ function domainsFor(
   return (sort) => {
     const cached = domainsBySort.get(sort);
     if (cached !== undefined) return cached;
-    // Constants such as None need elements of their own.
+    // Each scalar constant, such as None, needs an additional domain element.
     const constantCount = constants.filter((value) => value.kind === 'scalar' && value.sort === sort).length;
     const count = sort.startsWith(sharedBoxSort)
       ? 2 ** elements
@@ -94,13 +94,13 @@ function withFiniteAxioms(
   const all = [...evaluator.encoding.axiomsFor(terms, domains), ...terms];
   const symbols = new Set<SmtSymbol>();
   walk(all, (term) => is('apply', term) && symbols.add(term.symbol));
-  const fixed = [...symbols].flatMap((symbol) => {
+  const finiteModelAxioms = [...symbols].flatMap((symbol) => {
     const isFiniteness = symbol.name.endsWith('#finite') || ownerOf(symbol) === 'finite$';
     if (!isFiniteness && ownerOf(symbol) !== mixedEquality) return [];
     const variables = symbol.parameters.map((sort) => newVariable('x', sort));
     return [forall(variables, isFiniteness ? apply(symbol, variables) : not(apply(symbol, variables)))];
   });
-  return [...all, ...fixed];
+  return [...all, ...finiteModelAxioms];
 }
 
 /** Searches for a model of one size. */
