@@ -55,7 +55,10 @@ export function splitSpecification(
   };
 }
 
-/** A constant definition that is FALSE leaves no behaviours, so every check would pass vacuously. TLC also reports it as an error. */
+/**
+ * Makes a constant conjunct fail if it is FALSE, as TLC does. Otherwise the specification would have no behaviours, and
+ * every check would pass vacuously.
+ */
 function failIfConstantFalse(
   conjunct: Formula,
   specification: string,
@@ -116,7 +119,7 @@ export function splitProperty(
       const { span } = closed;
       const [action, unchanged] = formula.of.op === 'or' ? formula.of.items : [];
       if (action === undefined || unchanged?.op !== 'unchanged') always.push(closed);
-      // The unchanged part may differ for each element.
+      // Under `\A`, the subscript may depend on the bound variable, so `[A]_v` is not split.
       else if (isQuantified) steps.push({ action: closed, unchanged: constant(false, span), span, within });
       else steps.push({ action: wrap(action), unchanged: wrap(unchanged), span, within });
     }
@@ -125,7 +128,7 @@ export function splitProperty(
   return { name, span: root.span, initial, always, steps, temporal };
 }
 
-/** Wraps one conjunct of a LET's body in the definitions that it uses. The others may have a higher level than the conjunct. */
+/** Wraps one conjunct of a LET's body in the definitions that it uses. Unused ones are dropped, because they may have a higher level. */
 function withUsedDefinitions(formula: Formula<'let'>, body: Formula): Formula {
   const used = reachable(definitionsIn(body));
   const definitions = formula.definitions.filter((definition) => used.has(definition));

@@ -70,8 +70,8 @@ function standardTokens(standardModule: string): readonly string[] {
 }
 
 /**
- * The names, numbers and keywords of a module, except MODULE, which TLC does not intern. Operators such as `\in` and
- * strings are skipped.
+ * The names, numbers and keywords of a module, except MODULE, which TLC does not intern. Strings, and operators such
+ * as `\in`, are skipped.
  */
 function moduleTokens(module: Module): readonly string[] {
   const tokens = matches(module, /"(?:[^"\\]|\\.)*"|\\(?:[a-z]+|EE?|AA?)\b|[A-Za-z0-9_]+/g);

@@ -67,6 +67,7 @@ export interface Theory {
     readonly name: string;
     readonly arity: number;
     readonly span: Span;
+    /** False for a constant that replaces a CHOOSE. */
     readonly isDeclared: boolean;
   }[];
   /** The ASSUMEs and AXIOMs, including those of extended modules. Grows with `constants`. */
@@ -76,7 +77,7 @@ export interface Theory {
   /** The names of the definitions without parameters, in source order. */
   readonly definitions: readonly string[];
   readonly analysis: StaticAnalysis;
-  /** The ASSUMEs of an INSTANCE of this module, after substitution. `instance` is a number from `enters` of a call. */
+  /** The ASSUMEs of an INSTANCE of this module, after substitution. `instance` is an index from a `call` node's `enters` list. */
   assumptionsOf(instance: number): readonly Theorem[];
   /** Lowers TLA+ text in the scope of the root module. @throws InputError if it is invalid or not supported */
   parse(text: string): Promise<Formula>;
@@ -84,7 +85,7 @@ export interface Theory {
   /** The components of a tuple of variables, such as the subscript of `[Next]_vars`. */
   components(formula: Formula): readonly Formula[];
   /**
-   * Evaluates a formula with the explicit evaluator. A state lists the variables, and then the constants.
+   * Evaluates a formula with the explicit-state evaluator. A state lists the variables, and then the constants.
    *
    * @param integerRange replaces the infinite sets `Nat` and `Int` with their elements in this range
    * @throws EvaluationError if the formula has no value
@@ -178,7 +179,7 @@ interface ConstantTable {
   readonly offset: number;
   readonly constants: Theory['constants'][number][];
   readonly assumptions: Formula[];
-  /** The constant for `CHOOSE v : v \notin S`, by the definition of S. */
+  /** The constant for each `CHOOSE v : v \notin S`, keyed by the definition of S. */
   readonly nonMemberConstants: Map<Definition | Formula, Formula>;
 }
 
@@ -195,7 +196,7 @@ function declareConstant(
   return { ...newDefinition(lowering, name, body), parameters, inner: false };
 }
 
-/** Extends `lowerExpression` with the constructs that have no set to enumerate. */
+/** Extends `lowerExpression` with unbounded quantifiers and unbounded CHOOSE. */
 function lowerUnbounded(expression: Expression, env: Environment, table: ConstantTable): Formula {
   const { span } = expression;
   const { lowering } = env;
@@ -246,7 +247,7 @@ function quantify(
   return { op, bounds: [{ locals, tuple: false, set: set ?? universe(span), span }], body, span };
 }
 
-/** `ASSUME NEW x \in S, P PROVE Q` as `\A x \in S : P => Q`, which is equivalent unless it is temporal. */
+/** Lowers `ASSUME NEW x \in S, P PROVE Q` to `\A x \in S : P => Q`, which is equivalent for non-temporal formulas. */
 function lowerSequent(
   { assumptions: [first, ...assumptions], goal }: Sequent,
   span: Span,
@@ -274,7 +275,7 @@ function instanceAssumptions(instance: number, root: Scope, lowering: Lowering):
           liftDefinition(newSyntaxDefinition(name ?? 'ASSUME', body), owner),
           lowering,
         );
-        // An assumption of `I(x) == INSTANCE M` is claimed for every x.
+        // An assumption of `I(x) == INSTANCE M` must hold for every x.
         const locals = definition.parameters.map((parameter) => newLocal(lowering, parameter.name));
         const use = call(
           definition,

@@ -20,12 +20,12 @@ export function readsTlcGet(formula: Formula, key: string): boolean {
   return contains(formula, (part) => isGet(part, [key]));
 }
 
-/** @throws InputError `tla-level` if the cfg file replaces a constant with a counter of the search, which is not constant */
+/** @throws InputError `tla-level` if the cfg file replaces a constant with an operator that reads a search counter */
 export function rejectChangingConstants(lowered: Lowered, modules: Modules, config: Config): void {
   const declared = declaredBy(modules.get(lowered.name), modules);
   for (const { constant, operator, place } of config.substitutions) {
     if (!declared.includes(constant)) continue;
-    // The definition now has both names, and is listed under the one that was declared first.
+    // After substitution, both names refer to one definition, which is listed under the name that was declared first.
     const body = bodyNamed(operator, lowered) ?? bodyNamed(constant, lowered);
     const read = body && unavoidableGet(body, counters, lowered.lowering.facts);
     if (read === undefined) continue;
@@ -43,7 +43,7 @@ export function rejectChangingConstants(lowered: Lowered, modules: Modules, conf
 export function rejectUnavailableStatistics(lowered: Lowered, { postconditions = [] }: Config): void {
   const { facts: analysis } = lowered.lowering;
   for (const { name, temporal } of lowered.properties) {
-    // A property that reads the queue is checked during the search.
+    // A property that reads `TLCGet("queue")` is checked during the search.
     if (temporal.some((part) => readsTlcGet(part, 'queue'))) continue;
     for (const part of temporal) {
       const read = unavoidableGet(part, [...counters, 'level', 'duration', 'stats'], analysis, true);
@@ -61,7 +61,7 @@ export function rejectUnavailableStatistics(lowered: Lowered, { postconditions =
   }
 }
 
-/** The body of a definition without parameters. If it is not supported, that is reported where it is used. */
+/** The body of a definition without parameters. Undefined if lowering fails; the error is reported where the definition is used. */
 function bodyNamed(name: string, { operators }: Lowered): Formula | undefined {
   const operator = operators.get(name);
   try {

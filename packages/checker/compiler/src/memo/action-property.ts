@@ -10,7 +10,7 @@ type StepTest = StepPredicate['holds'];
 
 /** A value on which an action property depends: an expression in the current state, the next state, or both. */
 interface Term {
-  /** Its index, if the term is a variable. */
+  /** The variable's index, if the term is a variable. */
   readonly variable?: number;
   readonly value: StateFunction<ConcreteValue>;
   readonly reads: ReadSet;
@@ -23,7 +23,7 @@ type TermValues = readonly (ConcreteValue | undefined)[];
 /** An action property as a function of its terms. These property names also appear in the code generator. */
 export interface ActionOverTerms {
   readonly terms: readonly Term[];
-  /** Evaluates the action, given the values of the terms that are not variables. Absent if all of them are. */
+  /** Evaluates the action, given the values of the terms that are not variables. Absent if every term is a variable. */
   readonly holds?: (...operands: [...Parameters<StepTest>, now: TermValues, next: TermValues]) => boolean;
 }
 
@@ -32,7 +32,7 @@ const failedTerm = 1;
 
 /**
  * Memoizes an action property by the values of its terms. Terms are evaluated before the guards that protect them, so
- * if one fails, the original formula is evaluated.
+ * if a term fails to evaluate, the original formula is evaluated.
  */
 export function memoizeActionProperty(
   { terms, holds }: ActionOverTerms,
@@ -40,7 +40,7 @@ export function memoizeActionProperty(
   memoizer: Memoizer,
   withTable: WithTable,
 ): StepTest {
-  const { encoders, valueOf } = numberTerms(terms, memoizer, withTable);
+  const { encoders, valueOf } = createTermEncoders(terms, memoizer, withTable);
   const [now, next] = (['now', 'next'] as const).map((state) =>
     [...terms.keys()].filter((index) => terms[index]?.[state]),
   ) as [number[], number[]];
@@ -55,7 +55,7 @@ export function memoizeActionProperty(
     (ConcreteValue | undefined)[],
     (ConcreteValue | undefined)[],
   ];
-  /** Reads the values of the terms that are not variables from the key. @returns false if one has failed */
+  /** Decodes the values of the non-variable terms from the key. @returns false if a term failed to evaluate */
   const readKey = (
     indices: readonly number[],
     offset: number,
@@ -94,7 +94,7 @@ export function memoizeActionProperty(
 }
 
 /** For each term, a function that identifies its value in a state by a number. A variable that fills one word is identified by that word. */
-function numberTerms(
+function createTermEncoders(
   terms: readonly Term[],
   memoizer: Memoizer,
   withTable: WithTable,

@@ -12,7 +12,7 @@ export interface GeneratedAtom {
   readonly enabled?: StepPredicate['holds'];
   /** Whether it is false on a stuttering step, and cannot fail there. */
   readonly excludesStuttering?: boolean;
-  /** Splits `enabled`, or else the state predicate `holds`, into disjuncts. Absent if it cannot be memoized. */
+  /** Splits `enabled` (if absent, the state predicate `holds`) into disjuncts. Absent if the atom cannot be memoized. */
   readonly disjuncts?: (add: (holds: Disjunct['holds'], reads: ReadSet) => void) => void;
 }
 
@@ -55,7 +55,7 @@ export function createAtoms(
  */
 const allFalse = 2 ** 30 - 1;
 
-/** Keeps the memory of the tables from growing with the number of states. */
+/** The size limit of each memo table, so that memory use does not grow with the number of states. */
 const maxEntries = 1 << 15;
 
 function memoizeDisjunction(
@@ -73,7 +73,7 @@ function memoizeDisjunction(
     }),
   );
   if (groups === undefined) return plain;
-  // A table that reads the whole state never has a hit, because each state is evaluated once.
+  // A table keyed by the whole state never has a hit, because each state is evaluated once.
   const limits = groups.map(({ table }) => (table.mask.every((bits) => bits === -1) ? 0 : maxEntries));
   const memoize = ({ items, table }: Group<Disjunct>, states: Int32Array, at: number): number => {
     const outcome = withTable(() => evaluate(items, memoizer.masked(table, states, at)));

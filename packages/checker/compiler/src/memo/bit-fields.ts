@@ -18,8 +18,10 @@ export type BitLayout = ReadonlyMap<number, BitField>;
 const maxWords = { set: 32, function: 8 };
 
 /**
- * The field for a set, or a function of this size, with this many distinct elements or values. Undefined if it would be
- * too large.
+ * The bit field for a variable with `distinct` different set elements or function values. Undefined if it would be too
+ * large.
+ *
+ * @param size the size of a function's domain, or 0 for a set
  */
 function fieldFor(size: number, distinct: number): BitField | undefined {
   if (size === 0) {
@@ -80,7 +82,7 @@ export function estimateBitLayout(
   return { bitLayout, values };
 }
 
-/** Whether a value is of the expected kind and, if it is a function, has the domain of the previous one. */
+/** Whether a value is of the expected kind and, if it is a function, has the same domain as `previous`. */
 function isPackable(
   value: ConcreteValue,
   kind: number,
@@ -90,7 +92,9 @@ function isPackable(
 }
 
 /**
- * Takes a few random walks with a fixed seed. @param visit is called for each generated state, which is in `successor`
+ * Takes a few random walks with a fixed seed.
+ *
+ * @param visit is called for each generated state, which is in `plain.successor`
  */
 function sampleStates(plain: Engine, visit: () => void): void {
   const random = randomNumbers(1);

@@ -71,7 +71,7 @@ interface CheckGroup extends Group<Check> {
   byParts: StateFunction<boolean> | undefined;
 }
 
-/** Beyond this size, several lookups in the small tables of a check's parts are faster than one lookup in its combined table. */
+/** Beyond this many entries, several lookups in the small tables of a check's parts are faster than one lookup in its combined table. */
 const maxUnsplitEntries = 4096;
 
 /** Registers predicates on every element of a set variable. */
@@ -83,7 +83,7 @@ interface Site {
   /** Maps a masked state to a row of `verified`. */
   readonly table: MemoTable;
   readonly predicates: (StateFunction<boolean> | undefined)[];
-  /** The bit set of the elements that have a predicate here. */
+  /** The bit set of the elements that have a predicate at this site. */
   readonly relevant: Int32Array;
   /** For each masked state, the bit set of the elements whose predicate is known to hold. */
   verified: Int32Array;
@@ -94,7 +94,7 @@ interface Site {
  * the elements that have not been verified yet are checked.
  */
 function memoizePredicate(
-  write: SplitChecks,
+  registerChecks: SplitChecks,
   memoizer: Memoizer,
   withTable: WithTable,
 ): StateFunction<boolean> {
@@ -105,7 +105,9 @@ function memoizePredicate(
     elementChecks.push(set === undefined ? () => false : memoizePerElement(set, tests, memoizer, withTable));
   };
   if (
-    !succeeds(() => write((test, reads, siteId, parts) => checks.push({ test, reads, siteId, parts }), each))
+    !succeeds(() =>
+      registerChecks((test, reads, siteId, parts) => checks.push({ test, reads, siteId, parts }), each),
+    )
   )
     return () => false;
   const groups = memoizer
@@ -121,13 +123,13 @@ function memoizePredicate(
       };
       group.byParts = withTable(() => memoizePredicate(split, memoizer, withTable));
     }
-    const row = table.isDisabled ? states : memoizer.masked(table, states, at);
-    const rowAt = table.isDisabled ? at : 0;
-    const verdict = withTable(() => items.every(({ test }) => isTrue(test, row, rowAt))) ? passes : fails;
+    const input = table.isDisabled ? states : memoizer.masked(table, states, at);
+    const inputAt = table.isDisabled ? at : 0;
+    const verdict = withTable(() => items.every(({ test }) => isTrue(test, input, inputAt))) ? passes : fails;
     if (!table.isDisabled) table.set(states, at, verdict);
     return verdict;
   };
-  // Consecutive states are mostly siblings, so a check that reads only unchanged words needs no lookup.
+  // Consecutive states are mostly successors of the same state, so a check that reads only unchanged words needs no lookup.
   const last = new Int32Array(memoizer.layout.width);
   let didLastPass = false;
   return (states, at) => {
@@ -158,7 +160,7 @@ const [passes, fails] = [1, 2];
 
 function memoizePerElement(
   set: PackedVariable,
-  write: Parameters<AddElementChecks>[1],
+  registerChecks: Parameters<AddElementChecks>[1],
   memoizer: Memoizer,
   withTable: WithTable,
 ): StateFunction<boolean> {
@@ -168,7 +170,7 @@ function memoizePerElement(
   let prepared = 0;
   let isComplete = true;
   const prepare = (index: number): void =>
-    write(elements[index] as ConcreteValue, (test, reads, siteId) => {
+    registerChecks(elements[index] as ConcreteValue, (test, reads, siteId) => {
       const existing = sites.get(siteId);
       if (existing !== undefined) memoizer.addReads(existing.table, reads);
       const site = existing ?? newSite(memoizer.createTable(reads), count);
@@ -232,7 +234,7 @@ function isTrue(test: StateFunction<boolean>, states: Int32Array, at: number): b
   return speculate(() => test(states, at)) === true;
 }
 
-/** Splitting a formula into checks evaluates its constant guards. If one fails, the checks are incomplete. */
+/** Splitting a formula into checks evaluates its constant guards. If a guard fails to evaluate, the checks are incomplete. */
 function succeeds(split: () => void): boolean {
   const done = speculate(() => {
     split();

@@ -25,7 +25,7 @@ export function evaluatesTo(formula: Formula, value: boolean, scope: StaticScope
   if (formula.op === 'and' || formula.op === 'or') {
     const { op, items } = formula;
     if (value === (op === 'and')) return { op: 'and', items: items.map(inner), span };
-    // One operand decides, if all before it have been evaluated too.
+    // One operand determines the result by short-circuiting. Stop at the first state-dependent operand, which may fail.
     const last = items.findIndex((item) => !isStatic(item));
     return { op: 'or', items: items.slice(0, last + 1).map(inner), span };
   }
@@ -66,7 +66,7 @@ export function differsFrom(
   return evaluatesTo({ op: 'and', items, span }, false, scope);
 }
 
-/** The guards at the start of a plan. Where they are FALSE, the plan evaluates nothing else. */
+/** The guards at the start of a plan. If they are FALSE, the plan evaluates nothing else. */
 export function guardOf(plan: Plan): Formula {
   const { span } = plan;
   switch (plan.step) {

@@ -13,7 +13,7 @@ import { MemoizedSuccessors } from './successors.js';
  * Creates the engine for a long search. Actions and checks are memoized by read set, and growing sets and functions are
  * bit-packed.
  *
- * @param plain the engine that has one word for each variable
+ * @param plain the unmemoized engine, which stores one word per variable
  * @param instantiate instantiates the program for a state layout
  * @param shared the result of `share` in another thread, to use the same state encoding
  */

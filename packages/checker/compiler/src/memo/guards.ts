@@ -2,13 +2,13 @@ import type { Memoizer, ReadSet } from './memoizer.js';
 import { type StateFunction, speculate } from './state-layout.js';
 import type { MemoTable } from './table.js';
 
-/** The leading conditions of an action, such as `pc[self] = "a"`. Where they are FALSE, the action evaluates nothing else. */
+/** The leading conditions of an action, such as `pc[self] = "a"`. If they are FALSE, the action evaluates nothing else. */
 export interface Guard {
   readonly holds: StateFunction<boolean>;
   readonly reads: ReadSet;
 }
 
-/** A result has one bit for each guard. The next bit is always set, because 0 marks a missing entry. */
+/** A table entry has one bit per guard. Bit `maxGuards` is always set, because 0 marks a missing entry. */
 const maxGuards = 30;
 
 /**
@@ -34,11 +34,11 @@ export class GuardTable {
   }
 
   #memoize(states: Int32Array, at: number): number {
-    const row = this.#memoizer.masked(this.table, states, at);
+    const maskedState = this.#memoizer.masked(this.table, states, at);
     let bits = 1 << maxGuards;
     // If a guard fails to evaluate, its action reports the error.
     for (const [index, { holds }] of this.guards.entries())
-      if (speculate(() => holds(row, 0)) !== false) bits |= 1 << index;
+      if (speculate(() => holds(maskedState, 0)) !== false) bits |= 1 << index;
     this.table.set(states, at, bits);
     return bits;
   }
@@ -53,7 +53,8 @@ export interface GuardFilter {
 /**
  * Creates the tables for the guards of all actions.
  *
- * @returns a function that finds the filter for the guards of the actions that share a memo table, if there is a useful one
+ * @returns a function that takes the guards and the memo table of a group of actions, and returns their filter, or
+ * undefined if no filter is useful
  */
 export function createGuardFilters(
   memoizer: Memoizer,
@@ -70,7 +71,7 @@ export function createGuardFilters(
   return (guards, actions) => {
     const table = filters.get(guards[0])?.guards;
     if (table === undefined || guards.some((guard) => filters.get(guard)?.guards !== table)) return undefined;
-    // The extra lookup pays off if it also serves other actions, or reads less than these do.
+    // The extra lookup pays off if the guard table also serves other actions, or has a smaller read set than these actions.
     const isUseful =
       table.guards.length > guards.length ||
       table.table.mask.some((bits, word) => bits !== actions.mask[word]);

@@ -94,19 +94,19 @@ export class Memoizer {
     for (const part of parts) {
       const isIgnored = part.variable !== variable || speculate(() => part.ignores(element));
       if (isIgnored === false) table.widen(words[index >> 5] as number, 1 << (index & 31));
-      // Whether evaluation reaches an element that makes it fail may depend on any other element.
+      // If the filter fails on this element, read the whole set: any other element may determine whether evaluation reaches it.
       if (isIgnored === undefined) for (const word of words) table.widen(word, -1);
     }
   }
 
   /** The state with everything outside the table's read set masked out. It is valid until the next call for that table. */
-  masked({ mask, row }: MemoTable, states: Int32Array, at: number): Int32Array {
+  masked({ mask, maskedState }: MemoTable, states: Int32Array, at: number): Int32Array {
     const { bits } = this.layout;
     for (let word = 0; word < mask.length; word++) {
       const read = mask[word] as number;
-      row[word] = read === 0 && bits[word] === 32 ? maskedWord : (states[at + word] as number) & read;
+      maskedState[word] = read === 0 && bits[word] === 32 ? maskedWord : (states[at + word] as number) & read;
     }
-    return row;
+    return maskedState;
   }
 
   /** Memoizes a function of the state by its read set. The function must return a positive number. */
@@ -137,7 +137,7 @@ export interface ReadSet {
   readonly applied: readonly { readonly variable: number; readonly argumentSet: () => Value }[];
 }
 
-/** More arguments than any packed function has. */
+/** Exceeds the domain size of any packed function. */
 const maxArguments = 1024;
 
 /** The fields of a function for a set of arguments; undefined unless all of them are in its domain. */
@@ -178,11 +178,11 @@ export function memoizeWords(
   values: readonly MemoizedValue[],
 ): (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void {
   const groups = memoizer.groupByReadSet(values.map((item, index) => ({ ...item, index })));
-  /** The words of each table entry, consecutively. Offset 0 is unused, because it marks a missing entry. */
+  /** The words of all table entries, stored consecutively. Offset 0 is unused, because it marks a missing entry. */
   const entryWords = [0];
   const evaluate = ({ items }: Group<MemoizedValue>, states: Int32Array, at: number): number[] =>
     items.map(({ word }) => word(states, at));
-  /** @returns the offset of the group's words in `found`, or 0 if they cannot be memoized */
+  /** @returns the offset of the group's words in `entryWords`, or 0 if they cannot be memoized */
   const add = (group: Group<MemoizedValue>, states: Int32Array, at: number): number => {
     const words = speculate(() => evaluate(group, memoizer.masked(group.table, states, at), 0));
     if (words === undefined) return 0;
@@ -205,7 +205,7 @@ export function memoizeWords(
   };
 }
 
-/** Operators are evaluated once in each state, so one that reads the whole state would never get a hit. */
+/** An operator is evaluated once per state, so a table keyed by the whole state would never have a hit. */
 function hasUnreadBits({ mask }: MemoTable, states: Int32Array, at: number): boolean {
   for (let word = 0; word < mask.length; word++)
     if (((states[at + word] as number) & ~(mask[word] as number)) !== 0) return true;

@@ -50,8 +50,8 @@ export function computeReadSet(
   if ('step' in node) reads.addPlan(node);
   else reads.add(node);
   const { whole, parts, applied } = reads;
-  const isPart = ({ variable }: { readonly variable: number }): boolean => !whole.has(variable);
-  return { whole, parts: parts.filter(isPart), applied: applied.filter(isPart) };
+  const isPartlyRead = ({ variable }: { readonly variable: number }): boolean => !whole.has(variable);
+  return { whole, parts: parts.filter(isPartlyRead), applied: applied.filter(isPartlyRead) };
 }
 
 /** Formulas whose value depends only on the values of their parts in the same state. */
@@ -93,7 +93,7 @@ const sequential: ReadonlySet<Plan['step']> = new Set<Plan['step']>([
   'incomplete',
 ]);
 
-/** Calls beyond this number are not inlined: they read every variable that they mention as a whole. */
+/** Calls beyond this number are not inlined: every variable that they mention counts as read in full. */
 const maxInlinedCalls = 1000;
 /** A filter is evaluated for at most this many combinations of the names that range over constant sets. */
 const maxFilterBindings = 1000;
@@ -131,7 +131,7 @@ class ReadSetBuilder implements SymbolicReadSet {
     if (formula.op === 'call') return this.#addCall(formula);
     if (['prime', 'unchanged', 'enabled'].includes(formula.op)) return this.#addMentioned(formula);
     if (!compositional.has(formula.op)) return this.#addEverything();
-    // A definition is read where it is called.
+    // The reads of a LET definition are added at its call sites.
     if (formula.op === 'let') return this.add(formula.body);
     if (formula.op === 'apply' && this.#addApplication(formula)) return;
     if (formula.op === 'builtin' && (this.#addMembership(formula) || this.#addDomain(formula))) return;
@@ -150,7 +150,7 @@ class ReadSetBuilder implements SymbolicReadSet {
     for (const index of this.#context.variables.keys()) this.whole.add(index);
   }
 
-  /** A primed variable counts too: an action may have assigned it its own unprimed value. */
+  /** Adds every variable that a formula mentions. `x'` counts as a read of x, because an action may have set `x' = x`. */
   #addMentioned(formula: Formula): void {
     const { now, next } = this.#context.lowering.facts.reads(formula);
     for (const index of [...now, ...next]) this.whole.add(index);
@@ -178,14 +178,14 @@ class ReadSetBuilder implements SymbolicReadSet {
     return this.#context.lowering.facts.isConstant(formula, this.#constants);
   }
 
-  /** An element of an element of a constant set ranges over the UNION of that set. */
+  /** Records the constant range of bound names. Given `s \in S` for a constant S, `x \in s` ranges over `UNION S`. */
   #addRange({ locals, tuple, set }: FormulaBound): void {
     const sets = set.op === 'local' ? this.#ranges.get(set.local) : undefined;
     const range = sets === undefined ? set : builtin('UNION', [sets], set.span);
     if (!tuple && this.#isConstant(range)) for (const local of locals) this.#ranges.set(local, range);
   }
 
-  /** Adds the set of a quantifier, which skips the elements for which its body evaluates to `skipped`. */
+  /** Adds the domain of a quantifier. Elements for which `body` evaluates to `skipped` do not count as read. */
   #addElements({ locals, tuple, set }: FormulaBound, body: Formula, skipped: boolean): void {
     const [element, second] = locals;
     if (!this.#isGrowing(set) || element === undefined || second !== undefined || tuple) return this.add(set);
@@ -254,7 +254,7 @@ interface Term {
 }
 
 /**
- * The read set of an action that is evaluated over given steps: it has the same result for two steps that agree on these terms. Many
+ * The terms that an action reads when it is checked on a step. It has the same result for two steps that agree on them. Many
  * concrete steps map to one abstract step, which is why a refinement is checked in terms of its mapping.
  *
  * @returns undefined if the action contains anything that the analysis does not understand
@@ -326,7 +326,7 @@ export function growingSets(plans: readonly Plan[]): ReadonlySet<number> {
   ];
   const all = plans.flatMap(assigned);
   const nonSets = new Set(all.flatMap(([variable, value]) => (isSet(value, variable) ? [] : [variable])));
-  const isAdded = ([variable, value]: readonly [number, Formula]): boolean =>
+  const isGrowingUpdate = ([variable, value]: readonly [number, Formula]): boolean =>
     !nonSets.has(variable) && value.op === 'builtin' && value.name === '\\cup';
-  return new Set(all.filter(isAdded).map(([variable]) => variable));
+  return new Set(all.filter(isGrowingUpdate).map(([variable]) => variable));
 }

@@ -9,7 +9,7 @@ it('two views of a table agree on every number while it grows', () => {
     Int32Array.of(i >> 1, 7, -1).slice(0, 2 + (i & 1)),
   );
   const numbers = (offset: number): readonly unknown[] =>
-    sequences.map((words, i) => tables[(i + offset) % 2]?.numberOf(words, words.length));
+    sequences.map((words, i) => tables[(i + offset) % 2]?.intern(words, words.length));
   const expected = sequences.map((_, i) => 3 + i);
   expect(numbers(0)).toEqual(expected);
   expect(numbers(1)).toEqual(expected);

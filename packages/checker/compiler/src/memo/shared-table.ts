@@ -31,14 +31,14 @@ class GrowableWords {
   }
 }
 
-/** The words of the header. `elements` is read far more often than the others change, so it has its own cache line. */
+/** The words of the header. `elements` is read very often, so it has its own cache line to avoid false sharing. */
 const header = { lock: 0, numbers: 1, entriesEnd: 2, slots: 3, elements: 32, end: 64 } as const;
 const spinsBeforeSleep = 200;
-/** Takes more than a minute. A worker that runs out of memory may be terminated while it holds the lock. */
+/** A timeout of over a minute, because a worker that runs out of memory may be terminated while it holds the lock. */
 const maxLockAttempts = 2_000_000;
 
 /**
- * Numbers sequences of words, so that equal sequences have the same number in all threads. It also holds one
+ * Interns sequences of words, so that equal sequences have the same number (id) in all threads. It also holds one
  * append-only list of elements. Writing takes a lock; reading does not, because nothing that is read ever changes.
  */
 export class SharedTable {
@@ -92,7 +92,7 @@ export class SharedTable {
     }
   }
 
-  /** The words that have this number. */
+  /** The word sequence that was interned under this number. */
   read(number: number): number[] {
     const at = this.#offsets.viewOf(number + 1)[number] as number;
     const length = this.#entries.viewOf(at + 1)[at] as number;
@@ -102,8 +102,8 @@ export class SharedTable {
     return words;
   }
 
-  /** The number of the first `length` words. @param reserved the number to assign if they are new */
-  numberOf(words: Int32Array, length: number, reserved: number = 0): number {
+  /** Interns the first `length` words, and returns their id. @param reserved the id to assign if the sequence is new */
+  intern(words: Int32Array, length: number, reserved: number = 0): number {
     const hash = hashOf(words, 0, length);
     const head = this.#header;
     this.#lock();

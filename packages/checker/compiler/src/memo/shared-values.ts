@@ -42,7 +42,7 @@ export class SharedValues {
 
   /**
    * @param onElement is called once for each element of a packed variable, in the same order in all threads
-   * @param memory the table of the main thread, in a worker
+   * @param memory in a worker, the memory of the main thread's table
    */
   constructor(onElement: (variable: number, element: ConcreteValue) => void, memory?: SharedTableMemory) {
     this.#onElement = onElement;
@@ -111,7 +111,7 @@ export class SharedValues {
     this.#localWords[number] = local;
   }
 
-  /** Looks a value up as its contents followed by its kind. The last word of a function's contents is its domain. */
+  /** Interns a value in the shared table. The key is its contents (for a function, ending with the domain), then its kind. */
   #publish(table: SharedTable, value: ConcreteValue, reserved?: number): number {
     const contents: number[] = [];
     if (!(value instanceof InternedValue)) contents.push(Number(value));
@@ -125,7 +125,7 @@ export class SharedValues {
     contents.push(value instanceof InternedValue ? value.kind : INTEGER);
     const words = (this.#scratch = ensureCapacity(this.#scratch, contents.length));
     for (let i = 0; i < contents.length; i++) words[i] = contents[i] as number;
-    return table.numberOf(words, contents.length, reserved);
+    return table.intern(words, contents.length, reserved);
   }
 
   #build(number: number): ConcreteValue {
@@ -148,4 +148,5 @@ export class SharedValues {
   }
 }
 
+/** The kind tag of an integer in the shared table. */
 const INTEGER = 10;

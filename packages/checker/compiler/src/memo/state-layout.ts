@@ -31,8 +31,8 @@ export class LayoutOverflow extends Error {
 }
 
 /**
- * Evaluates speculatively: the plain evaluator might do so later, on more of the state, or not at all. A failure
- * here is not reported: the caller falls back to plain evaluation, which fails again if the error is real.
+ * Evaluates speculatively: the plain evaluator might evaluate the same expression later, on the unmasked state, or never.
+ * A failure is therefore not reported: the caller falls back to plain evaluation, which fails again if the error is real.
  *
  * @returns undefined if evaluation fails
  */
@@ -50,9 +50,10 @@ export interface PackedVariable {
   readonly variable: number;
   /** The index of its first word in a state. */
   readonly firstWord: number;
+  /** The number of words that it occupies. */
   readonly count: number;
   /**
-   * The set elements or function values seen so far, by number. For a function, entry 0 is the domain, and the number 0
+   * The set elements or function values seen so far, indexed by id. For a function, entry 0 is the domain, and id 0
    * marks a masked value.
    */
   readonly elements: readonly ConcreteValue[];
@@ -60,8 +61,8 @@ export interface PackedVariable {
 
 /** A bit-packed set. */
 export interface PackedSet extends PackedVariable {
-  /** The number of an element. A new element is assigned the next number. */
-  readonly numberOf: (element: ConcreteValue) => number;
+  /** The id of an element, which is its bit index. A new element is assigned the next id. */
+  readonly intern: (element: ConcreteValue) => number;
 }
 
 /** A bit-packed function with a fixed domain. The value for each argument occupies a bit field. */
@@ -73,6 +74,7 @@ export interface PackedFunction extends PackedVariable {
 /** How a search encodes states: one word for an interned variable, and one or more for a bit-packed variable. */
 export interface StateLayout {
   readonly width: number;
+  /** The output buffer that `write` encodes a state into. */
   readonly out: Int32Array;
   readonly read: readonly StateFunction<ConcreteValue>[];
   readonly write: readonly ((value: ConcreteValue) => void)[];
@@ -99,7 +101,7 @@ interface Codec<Kind extends PackedVariable> {
  * Creates the encoders and decoders for a bit layout.
  *
  * @param bitLayout the fields of the bit-packed variables
- * @param onElement is called once for each new element of a packed set, with its number
+ * @param onElement is called once for each new element of a packed set, with its id
  * @param memory the shared values of another thread's search
  */
 export function createStateLayout(
@@ -145,12 +147,12 @@ export function createStateLayout(
   return { width: bits.length, out, read, write, wordOf, words, bits, sets, functions, sharedValues };
 }
 
-/** Numbers the elements of a packed variable as they appear, starting at `elements.length`. */
-function numbering(
+/** Assigns ids to the elements of a packed variable as they appear, starting at `elements.length`. */
+function createInterner(
   { variable, elements }: PackedVariable & { readonly elements: ConcreteValue[] },
   capacity: number,
   sharedValues: SharedValues,
-): { readonly add: (part: ConcreteValue) => number; readonly numberOf: (part: ConcreteValue) => number } {
+): { readonly add: (part: ConcreteValue) => number; readonly intern: (part: ConcreteValue) => number } {
   const numbers = new Map<ConcreteValue, number>();
   return {
     add: (part) => {
@@ -160,7 +162,7 @@ function numbering(
       numbers.set(part, number);
       return number;
     },
-    numberOf: (part) => {
+    intern: (part) => {
       const existing = numbers.get(part);
       if (existing !== undefined) return existing;
       sharedValues.publishElement(variable, part, () => numbers.has(part));
@@ -218,8 +220,8 @@ function packedSetCodec(
   onElement: Parameters<typeof createStateLayout>[2],
 ): Codec<PackedSet> {
   const { variable, firstWord, count, elements } = packed;
-  const { add, numberOf } = numbering(packed, 32 * count, sharedValues);
-  /** The numbers of the elements, sorted by element. */
+  const { add, intern } = createInterner(packed, 32 * count, sharedValues);
+  /** The element ids, sorted by element value. */
   const order: number[] = [];
   const decode: StateFunction<ConcreteValue> = (states, at) => {
     const items: ConcreteValue[] = [];
@@ -232,15 +234,15 @@ function packedSetCodec(
     if (!(value instanceof InternedValue) || value.kind !== SET)
       throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
     for (const element of value.items) {
-      const number = numberOf(element);
+      const number = intern(element);
       const word = firstWord + (number >> 5);
       out[word] = (out[word] as number) | (1 << (number & 31));
     }
   };
   return {
-    packed: { ...packed, numberOf },
+    packed: { ...packed, intern },
     onNewPart: (element) => {
-      // Incomparable elements are an error only in a state that has both, which an unpacked set detects.
+      // Two incomparable elements are an error only if one state has both. Unpack the set, so that this can be detected.
       const position = speculate(
         () => elements.filter((other) => compare(other, element, nowhere) < 0).length,
       );
@@ -261,7 +263,7 @@ function packedFunctionCodec(
   sharedValues: SharedValues,
 ): Codec<PackedFunction> {
   const { variable, firstWord, elements } = packed;
-  const { add, numberOf } = numbering(packed, 2 ** bits, sharedValues);
+  const { add, intern } = createInterner(packed, 2 ** bits, sharedValues);
   const fieldsPerWord = Math.floor(32 / bits);
   const mask = 2 ** bits - 1;
   const unread = valueOf(maskedWord);
@@ -287,8 +289,7 @@ function packedFunctionCodec(
     for (let i = 0; i < items.length; i++) {
       const part = items[i] as ConcreteValue;
       const word = firstWord + Math.floor(i / fieldsPerWord);
-      if (part !== unread)
-        out[word] = (out[word] as number) | (numberOf(part) << ((i % fieldsPerWord) * bits));
+      if (part !== unread) out[word] = (out[word] as number) | (intern(part) << ((i % fieldsPerWord) * bits));
     }
   };
   return {
@@ -300,7 +301,7 @@ function packedFunctionCodec(
         return [firstWord + Math.floor(index / fieldsPerWord), mask << ((index % fieldsPerWord) * bits)];
       },
     },
-    // The domain is stored without a number, because the same set may also occur as a value.
+    // The domain is stored without an id, because the same set may also occur as a value.
     onNewPart: (part) => void (elements.length === 0 ? elements.push(part) : add(part)),
     ...cachedCodec(packed, out, decode, encode),
   };

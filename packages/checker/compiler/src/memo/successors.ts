@@ -9,6 +9,7 @@ import { LayoutOverflow, speculate } from './state-layout.js';
 /** Generates the successors for one disjunct of the next-state relation, with some of its parameters fixed. */
 type Run = (states: Int32Array, at: number, emit: Emit) => void;
 
+/** One disjunct of the next-state relation, which is the unit of memoization. */
 export interface Leaf {
   readonly run: Run;
   readonly reads: ReadSet;
@@ -20,7 +21,7 @@ interface Group {
   readonly table: MemoTable;
   readonly segments: Segment[];
   readonly filter: GuardFilter | undefined;
-  /** The result of the lookup for the state that is being expanded. */
+  /** The offset of the successor list for the state that is being expanded, or a sentinel. */
   start: number;
 }
 
@@ -32,7 +33,7 @@ interface Segment {
   readonly runs: Run[];
 }
 
-/** Sentinel list offset: these successors are not memoized, and are evaluated in the whole state. */
+/** Sentinel list offset: these successors are not memoized, and are evaluated on the unmasked state. */
 const notMemoized = -1;
 /** Sentinel list offset: there are no successors, which is the most frequent case. */
 const noSuccessors = -2;
@@ -50,7 +51,7 @@ export class MemoizedSuccessors {
   readonly #segments: Segment[] = [];
   readonly #apply: Apply;
   /**
-   * The memoized successor lists. Each starts with the offsets of its segments' entries and of their end. An entry has
+   * The memoized successor lists. Each starts with one offset per segment, followed by its end offset. An entry has
    * a label, a multiplicity, and for each word a mask of the bits to keep and the bits to set.
    */
   #lists: Int32Array = new Int32Array(1 << 12);
@@ -108,7 +109,7 @@ export class MemoizedSuccessors {
     }
   }
 
-  /** Emits the memoized successors of a segment. @param segment the index that holds the offset of its entries */
+  /** Emits the memoized successors of a segment. @param segment the index in `#lists` of the offset of its entries */
   #replay(segment: number, states: Int32Array, at: number, emit: Emit): void {
     const lists = this.#lists;
     const end = lists[segment + 1] as number;
@@ -119,13 +120,13 @@ export class MemoizedSuccessors {
     }
   }
 
-  /** Evaluates a group on the masked state, and memoizes its successors. @returns the start of their list */
+  /** Evaluates a group on the masked state, and memoizes its successors. @returns the list offset, or a sentinel */
   #memoize({ table, segments }: Group, states: Int32Array, at: number): number {
-    const row = this.#memoizer.masked(table, states, at);
+    const maskedState = this.#memoizer.masked(table, states, at);
     // A successor with a new element may widen the mask.
-    for (let i = 0; i < row.length; i++) this.#mask[i] = table.mask[i] as number;
+    for (let i = 0; i < maskedState.length; i++) this.#mask[i] = table.mask[i] as number;
     const end = this.#end;
-    const start = speculate(() => this.#appendList(segments, row)) ?? notMemoized;
+    const start = speculate(() => this.#appendList(segments, maskedState)) ?? notMemoized;
     if (start < 0) this.#end = end;
     table.set(states, at, start);
     // Once all tables are disabled, the unpacked layout is faster.
@@ -138,21 +139,21 @@ export class MemoizedSuccessors {
     return start;
   }
 
-  /** Appends the list of the successors of a masked state. @returns its start */
-  #appendList(segments: readonly Segment[], row: Int32Array): number {
+  /** Appends the list of the successors of a masked state. @returns its offset, or `noSuccessors` */
+  #appendList(segments: readonly Segment[], maskedState: Int32Array): number {
     const start = this.#end;
     this.#end += segments.length + 1;
     this.#lists = ensureCapacity(this.#lists, this.#end);
     for (const { index, runs } of segments) {
       this.#firstEntry = this.#end;
       this.#lists[start + index] = this.#end;
-      for (const run of runs) run(row, 0, this.#appendEntry);
+      for (const run of runs) run(maskedState, 0, this.#appendEntry);
     }
     this.#lists[start + segments.length] = this.#end;
     return this.#end === this.#lists[start] ? noSuccessors : start;
   }
 
-  /** Appends an entry for the emitted state, or counts it in the previous entry if that is the same. */
+  /** Appends an entry for the emitted state, or increments the multiplicity of an identical previous entry. */
   readonly #appendEntry: Emit = (label) => {
     const { width, bits, out } = this.#memoizer.layout;
     const entry = this.#end;
@@ -189,7 +190,7 @@ function unchangedBits(word: number, bits: number, mask: number): number {
 /** Writes a successor by applying a memoized entry to a state. */
 type Apply = (lists: Int32Array, from: number, states: Int32Array, at: number) => void;
 
-/** Unrolled for the number of words, which halves the time. */
+/** Generates an `Apply` with the loop over the words unrolled, which halves its running time. */
 function compileApply(out: Int32Array): Apply {
   const lines = Array.from(
     out,

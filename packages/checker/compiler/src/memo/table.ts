@@ -13,12 +13,12 @@ export class MemoTable {
   /** The words with a non-zero mask, as a bit set of their indices modulo 32. */
   words = 0;
   /** A buffer for a masked state. */
-  readonly row: Int32Array;
+  readonly maskedState: Int32Array;
   size = 0;
   #lookups = 0;
   /** Set once most lookups miss, so that memoizing costs more than it saves. */
   isDisabled = false;
-  /** The index and the mask of each word of the key. Zeros pad it to at least `shortKey` words. */
+  /** The index and the mask of each word of the key. Zeros pad it to at least `maxShortKeyWords` words. */
   readonly #fields: Int32Array;
   #keyWidth = 0;
   /**
@@ -30,7 +30,7 @@ export class MemoTable {
   /** The mask starts empty, and grows with `widen`. @param width the number of words in a state */
   constructor(width: number) {
     this.mask = new Int32Array(width);
-    this.row = new Int32Array(width);
+    this.maskedState = new Int32Array(width);
     this.#fields = new Int32Array(2 * Math.max(width, maxShortKeyWords));
   }
 
@@ -102,7 +102,7 @@ export class MemoTable {
     }
   }
 
-  /** @param width the number of words in a key. Those that are new are 0 in all existing entries. */
+  /** @param width the number of words in a key. Added words are 0 in all existing entries. */
   #rebuild(count: number, width: number): void {
     const old = this.#slots;
     const oldWidth = this.#keyWidth;

@@ -14,7 +14,7 @@ export function unsupportedAt(construct: string, span: Span): InputError {
  * Runs a recursive pass over the syntax, and converts a stack overflow to an input error. A long chain of operators
  * counts as nesting too.
  *
- * @param location what is being processed, or a function that returns it after the failure
+ * @param location the source location being processed, or a function that returns it after the failure
  * @throws InputError `tla-too-large` if the input is nested too deeply
  */
 export function catchStackOverflow<T>(location: Place | (() => Place), work: () => T): T {

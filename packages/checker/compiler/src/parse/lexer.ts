@@ -45,8 +45,8 @@ const types: ReadonlyMap<string, string> = new Map([
   ...[...operators].map(([spelling, { name }]) => [spelling, name] as const),
 ]);
 
-/** The types of the remaining tokens other than names, by their first character. */
-const kinds: ReadonlyMap<string | undefined, string> = new Map(
+/** The types of tokens that are not keywords, symbols or names. */
+const typesByFirstCharacter: ReadonlyMap<string | undefined, string> = new Map(
   spellingsIn('string ", step <, number \\, rule -, ==== ='),
 );
 
@@ -107,7 +107,10 @@ export function tokenize(text: string, file: string): Source {
     } else if (whitespace !== undefined) {
       if ((whitespace.match(lineEnd) ?? []).length > 1) comments = [];
     } else {
-      const type = types.get(lexeme) ?? kinds.get(lexeme[0]) ?? (/^[\d.]+$/.test(lexeme) ? 'number' : 'name');
+      const type =
+        types.get(lexeme) ??
+        typesByFirstCharacter.get(lexeme[0]) ??
+        (/^[\d.]+$/.test(lexeme) ? 'number' : 'name');
       if (type === 'MODULE' && tokens.at(-1)?.type === 'rule') depth += 1;
       add(type, lexeme);
       if (type === '====' && --depth === 0) break;

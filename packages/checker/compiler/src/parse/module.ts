@@ -102,7 +102,7 @@ function parseLocatedName(cursor: TokenCursor): Module['needs'][number] {
   return { name: cursor.name(), span: cursor.span(first) };
 }
 
-/** Parses a unit, without its comments. Returns undefined for one that is not kept, such as USE or RECURSIVE. */
+/** Parses a unit, without its comments. Returns undefined for a unit that the syntax tree omits, such as USE or RECURSIVE. */
 function parseUnit(
   cursor: TokenCursor,
 ): Constants | Variables | Statement | Instance | Definition | undefined {

@@ -4,7 +4,7 @@ export interface Operator {
   readonly form: 'prefix' | 'infix' | 'postfix';
   readonly low: number;
   readonly high: number;
-  /** Whether `a op b op c` may be written. */
+  /** Whether `a op b op c` is valid without parentheses. */
   readonly associative: boolean;
 }
 

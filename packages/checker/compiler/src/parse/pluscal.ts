@@ -78,7 +78,7 @@ function isInconsistent(algorithm: string, translation: string): boolean {
   const plain = algorithm.replaceAll(/\bfair\s*\+|:\s*[+-]/g, ' : ');
   const macros = [...plain.matchAll(macroPattern)];
   const body = plain.replaceAll(macroPattern, ' ');
-  // Macros are expanded once for each use, which may be never.
+  // Macros are expanded once for each use, so an unused macro does not appear in the translation.
   const repeatable = countTokens(
     [...macros, ...body.matchAll(repeatablePattern)].map(([part]) => part).join(';'),
   );
@@ -88,7 +88,7 @@ function isInconsistent(algorithm: string, translation: string): boolean {
   const identifiers = body.match(/\b[A-Za-z]\w*\b(?!\s*:(?!=))/g) ?? [];
   return (
     [...inAlgorithm].some(([token, count]) => (inTranslation.get(token) ?? 0) < count) ||
-    // Labels and messages are strings too.
+    // Ignore extra strings, because the translator generates them for labels and messages.
     [...inTranslation].some(
       ([token, count]) =>
         count > (inAlgorithm.get(token) ?? 0) && !repeatable.has(token) && !token.startsWith('"'),

@@ -55,7 +55,7 @@ export function parseProof(cursor: TokenCursor, outerLevel = -1): void {
   }
 }
 
-/** The level of the next token if it is a step: `1`, `*` or `+` in `<1>a`. */
+/** The level of the next token if it is a proof step: `1` for `<1>a`, `*` for `<*>`, `+` for `<+>`. */
 function stepLevel(cursor: TokenCursor): string | undefined {
   return cursor.peekType() === 'step' ? /^<(.+?)>/.exec(cursor.peek().text)?.[1] : undefined;
 }

@@ -80,7 +80,7 @@ type Form =
   | { type: 'if'; condition: Expression; consequent: Expression; alternative: Expression }
   | { type: 'case'; arms: readonly Arm[]; other: Expression | undefined }
   /**
-   * `instances` has those of `LET I == INSTANCE M IN …`. Their names carry their location, as in `I 12:5`, here and at
+   * `instances` lists each `LET I == INSTANCE M IN …`. Its name includes its location, as in `I 12:5`, here and at
    * each use.
    */
   | { type: 'let'; definitions: readonly Definition[]; instances?: readonly Instance[]; body: Expression }
@@ -219,7 +219,7 @@ export interface Module {
   readonly units: readonly Unit[];
   /** The RECURSIVE declarations, at the top level and in LETs. */
   readonly recursive: readonly (Parameter & LocatedName)[];
-  /** The modules that it names in any EXTENDS or INSTANCE, excluding its nested modules. */
+  /** Its dependencies: the modules named in any EXTENDS or INSTANCE, excluding its nested modules. */
   readonly needs: readonly LocatedName[];
   /** Its nested modules, each with the number of units that precede it. */
   readonly nested: readonly { readonly module: Module; readonly before: number }[];

@@ -5,8 +5,8 @@ import { expandUnchanged } from '../ir/substitute.js';
 import type { Lowering } from '../lower/environment.js';
 
 /**
- * The possible effects of a formula during successor generation: the variables that it may assign, and `branches` if it may be TRUE in
- * several ways that each generate a state, because it contains `\/` or `\E` or is unknown.
+ * The possible effects of a formula during successor generation: the variables that it may assign, and `branches` if it may
+ * generate several successors, because it contains `\/` or `\E`, or depends on a parameter whose argument is unknown.
  */
 export type Effects = ReadonlySet<Effect>;
 type Effect = number | 'branches';
@@ -18,8 +18,9 @@ const noEffects: Effects = new Set();
 const branching: Effects = new Set(['branches']);
 
 /**
- * Returns a function that computes the effects of formulas, cached for definitions. @param primed whether the next
- * state is assigned
+ * Returns a function that computes the effects of formulas, cached per definition.
+ *
+ * @param primed whether primed variables are assigned, as in an action, or unprimed ones, as in Init
  */
 export function createEffectAnalysis(lowering: Lowering, primed: boolean): (formula: Formula) => Effects {
   const { facts: analysis } = lowering;

@@ -111,7 +111,7 @@ function setMinimizer(
 
 /** Writes the image of a packed set to its words in `image`, by moving its bits. */
 function setPermuter(
-  { firstWord, count, elements, numberOf }: PackedSet,
+  { firstWord, count, elements, intern }: PackedSet,
   image: Int32Array,
 ): (renaming: Renaming, states: Int32Array, at: number) => void {
   /** For each renaming and element: one more than the number of the element's image, or 0 if it is not known yet. */
@@ -122,8 +122,7 @@ function setPermuter(
     for (let i = 0; i < count; i++) {
       for (let bits = states[at + firstWord + i] as number; bits !== 0; bits &= bits - 1) {
         const element = 32 * i + 31 - Math.clz32(bits & -bits);
-        const moved =
-          (table[element] ||= 1 + numberOf(renaming.apply(elements[element] as ConcreteValue))) - 1;
+        const moved = (table[element] ||= 1 + intern(renaming.apply(elements[element] as ConcreteValue))) - 1;
         image[firstWord + (moved >> 5)] = (image[firstWord + (moved >> 5)] as number) | (1 << (moved & 31));
       }
     }
