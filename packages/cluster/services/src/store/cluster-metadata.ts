@@ -6,23 +6,24 @@ export interface Alarm {
   readonly alarm: AlarmType;
 }
 
-/** A member that was added or moved through the etcd API. */
+/** A member that was added, or whose peer URLs were updated, through the etcd API. */
 export interface MemberNote {
   readonly id: number;
   /** Absent until its node has joined. */
   readonly name?: string | undefined;
-  /** The URLs at which it is expected. Absent once it is there. */
+  /** The member's new peer URLs. Absent once the member is running at them. */
   readonly peerURLs?: readonly string[] | undefined;
   readonly isLearner?: boolean | undefined;
 }
 
 /**
- * The cluster metadata that etcd has and the log does not. It is stored in the store's notes:
+ * Cluster metadata that the etcd API needs and the replicated log does not track. It is kept in the store's notes
+ * (replicated entries outside the key space):
  *
  * - `url NAME`: a member's client URL
  * - `member ID`: a `MemberNote` as JSON
  * - `learner ID`: the name and URL of a learner that has started
- * - `alarm TYPE ID`: empty; the alarm is raised
+ * - `alarm TYPE ID`: an empty note, present while the alarm is raised
  */
 export class ClusterMetadata {
   readonly revision: number;

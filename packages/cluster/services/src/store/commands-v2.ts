@@ -48,7 +48,7 @@ export type FilteredRange = Omit<RangeQuery, 'type'> & RevisionBounds & { readon
 export type AnyRange = RangeQuery | FilteredRange;
 
 export type CommandV2 =
-  /** With `large`, the response may have 60 MiB instead of 8. All members stall while they build it. */
+  /** With `large`, the response limit is 60 MiB instead of 8 MiB. All members stall while they build it. */
   | (Exclude<OperationV2, AnyRange> & { readonly large?: boolean | undefined })
   | Extract<StoreCommand, { type: 'compact' }>
   /**
@@ -57,8 +57,8 @@ export type CommandV2 =
    */
   | (Extract<StoreCommand, { type: 'quota' }> & { readonly mode?: 'managed' | 'auto' | undefined })
   /**
-   * Grants a detached lease. It ends with `revoke`, or after `ttl` milliseconds without `renew`. Its id is a nonzero
-   * signed 64-bit integer in decimal.
+   * Grants a detached lease: as in etcd, it is not tied to a client session. It ends with `revoke`, or after `ttl`
+   * milliseconds without `renew`. Its id is a nonzero signed 64-bit integer in decimal.
    */
   | { readonly type: 'grant'; readonly id: string; readonly ttl: number }
   | { readonly type: 'renew' | 'revoke'; readonly id: string }
@@ -75,7 +75,7 @@ export type ResultV2<Kv = KeyValue> =
 export type QueryV2 =
   | StoreQuery
   | FilteredRange
-  /** It must be read-only. */
+  /** A transaction in a query must be read-only. */
   | TransactionV2
   /** The TTL of a detached lease, and optionally its keys. */
   | { readonly type: 'grant'; readonly id: string; readonly keys?: boolean | undefined }
@@ -105,7 +105,7 @@ export interface RetentionReply {
   readonly revision: number;
   /** Compacting at this revision leaves at most `keepBytes` of history, or only the latest revision. */
   readonly oldest: number;
-  /** The history limit that the state machine enforces, and the one that an operator has set. */
+  /** The history limit that the state machine enforces. `fixedLimit` is the limit that an operator has set, if any. */
   readonly limit: number;
   readonly fixedLimit: number | undefined;
   readonly settings: StoreSettings;
@@ -117,6 +117,6 @@ export type ReplyV2 =
   | WatchReplyV2
   | Extract<StoreResult, { readonly type: 'txn' }>
   | DetachedLeaseReply
-  /** The ids of all detached leases, the first to expire first. */
+  /** The ids of all detached leases, in order of expiry. */
   | { readonly revision: number; readonly grants: readonly string[] }
   | { readonly revision: number; readonly notes: readonly (readonly [name: string, text: string])[] };

@@ -12,13 +12,13 @@ export interface KeyValue {
   readonly version: number;
   /** The session that the key is attached to; 0 if it has no lease. */
   readonly lease: number;
-  /** The id of its lease, if that is a detached lease (see `grant`). */
+  /** The lease id, if the key has a detached lease: an etcd-style lease that is not tied to a session (see `grant`). */
   readonly leaseId?: string;
 }
 
 /**
  * A single key, or the keys from `key` up to but excluding `rangeEnd`. As in etcd, a `rangeEnd` of one zero byte means
- * no upper bound, an empty one means the single key, and keys are never empty. `prefixEnd` computes the end for a
+ * no upper bound, an empty one selects only `key`, and keys are never empty. `prefixEnd` computes the end for a
  * prefix.
  */
 export interface KeyRange {
@@ -40,7 +40,7 @@ export type Operation =
 
 /**
  * A transaction's condition on a key, or on every key of a range. For a missing key, the revisions, version and lease
- * are 0, and every comparison of the value is false.
+ * are 0, and every value comparison is false.
  */
 export interface Comparison extends KeyRange {
   readonly target: 'value' | 'version' | 'create' | 'mod' | 'lease';
@@ -155,7 +155,7 @@ export type StoreReply =
 /** The size of a store, and its limits. */
 export interface StoreSize {
   readonly revision: number;
-  /** The oldest revision at which a watch can start. After a restore, reads also reach the earlier revisions of the backup. */
+  /** The oldest revision at which a watch can start. After a restore, the backup's earlier revisions are still readable. */
   readonly compacted: number;
   /** The size of all live keys and values, plus 200 bytes per key. `quota` is its limit. */
   readonly bytes: number;
@@ -168,7 +168,7 @@ export interface StoreSize {
   readonly settings?: Omit<StoreSettings, 'quotaBytes' | 'historyBytes'>;
 }
 
-/** Cluster-wide settings. A member applies one when it starts with a value that differs from its previous configuration. */
+/** Cluster-wide settings. At startup, a member applies those that have changed since its previous configuration. */
 export interface StoreSettings {
   /** The maximum size of all keys and values, plus 200 bytes per key (default 1 GiB). */
   readonly quotaBytes?: number | undefined;

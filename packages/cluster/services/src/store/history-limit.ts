@@ -6,7 +6,10 @@ import type { State } from './state.js';
 /** The value of `historyQuota` while the leader or the clients compact the history, and the state machine does not. */
 export const noHistoryLimit: number = Number.MAX_SAFE_INTEGER;
 
-/** Whether automatic retention also uses this limit. If an operator chooses it, a note has to record that. */
+/**
+ * Whether automatic retention also uses this limit. If an operator sets such a limit, a `note` command must record it,
+ * because the value alone does not show who set it.
+ */
 export function isManagedLimit(bytes: number): boolean {
   return bytes === defaultSettings.historyBytes || bytes === noHistoryLimit;
 }
@@ -28,7 +31,7 @@ export function effectiveHistoryLimit(state: State): number {
     : historyQuota;
 }
 
-/** @param keepBytes the bytes of history for which the reply names the oldest revision */
+/** @param keepBytes how much history to keep: `oldest` in the reply is the compaction revision that leaves this much */
 export function queryRetention(state: State, keepBytes: number): RetentionReply {
   const { history, revision, compacted, historyQuota, settings } = state;
   return {

@@ -1,4 +1,4 @@
-import type { BlockTotals, Block as Items } from './index-block.js';
+import type { BlockTotals, Block as IndexBlock } from './index-block.js';
 import { keyOf } from './items.js';
 import { deleteItem, getItem, type KeyIndex } from './key-index.js';
 import { freeCell } from './slabs.js';
@@ -9,13 +9,13 @@ import { freeCell } from './slabs.js';
  */
 export class History {
   blocks: Block[] = [];
-  /** The first change in the blocks, the first that is not compacted, and the next to be added. */
+  /** Change indexes: `first` is the first in `blocks`, `start` the first uncompacted, and `end` the next to be added. */
   first = 0;
   start = 0;
   end = 0;
   /** The first change whose memory is not freed. */
   freed = 0;
-  /** The total bytes that all changes have retained, and the part of it that has been compacted. */
+  /** The cumulative size of all changes ever added, and of those that have been compacted. */
   totalBytes = 0;
   compactedBytes = 0;
   /** Reads in progress on this member. Changes from their position on are not freed, even if they are compacted. */
@@ -59,7 +59,7 @@ export function addChange(
 }
 
 /** Records a bulk deletion. */
-export function addDeletions(history: History, revision: number, deleted: readonly Items[]): void {
+export function addDeletions(history: History, revision: number, deleted: readonly IndexBlock[]): void {
   let remaining = 0;
   for (const { totals, length } of deleted) {
     history.totalBytes += bytesOfDeletions(totals, length);
@@ -88,7 +88,7 @@ export function addDeletions(history: History, revision: number, deleted: readon
   }
 }
 
-/** The bytes that deletions retain: for each, the key and the deleted item, with an overhead of 200 bytes for both. */
+/** The history size of deletions. Each counts its key and the deleted item, with 200 bytes of overhead apiece. */
 export function bytesOfDeletions({ keys, values }: BlockTotals, count: number): number {
   return 2 * keys + values + 400 * count;
 }
@@ -116,7 +116,7 @@ export function historyBytes({ totalBytes, compactedBytes }: History): number {
   return totalBytes - compactedBytes;
 }
 
-/** The bytes that a revision and all later ones retain. @param index the first change of that revision */
+/** The history size of a revision and all later ones. @param index the first change of that revision */
 export function bytesFrom(history: History, index: number): number {
   return (
     history.totalBytes -
@@ -129,7 +129,7 @@ export function changeFrom(history: History, revision: number): number {
   return firstWhere(history, (index) => revisionOf(history, index) >= revision);
 }
 
-/** The first change after a revision that is either not compacted or pinned. */
+/** The first change after a revision. The search includes compacted changes that are not freed yet, such as pinned ones. */
 export function changeAfter(history: History, revision: number): number {
   return firstWhere(
     { start: history.freed, end: history.end },
@@ -142,7 +142,7 @@ export function bytesUpTo(history: History, revision: number): number {
   return history.totalBytes - bytesFrom(history, changeFrom(history, revision + 1));
 }
 
-/** The oldest revision from which on the changes retain at most `bytes`. */
+/** The oldest revision at which compacting leaves at most `bytes` of history. */
 export function revisionWithin(history: History, bytes: number): number {
   const index = firstWhere(
     history,
@@ -180,7 +180,7 @@ export function firstNeeded({ start, pins }: History): number {
   return first;
 }
 
-/** Frees the memory of compacted changes incrementally. Its progress is not observable, so members may differ in it. */
+/** Frees the memory of compacted changes incrementally. Progress is not observable, so it may differ between members. */
 export function freeCompacted(history: History, tombstones: KeyIndex, maxChanges: number): void {
   const { slabs } = tombstones;
   const end = Math.min(firstNeeded(history), history.freed + maxChanges);

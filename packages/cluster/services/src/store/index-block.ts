@@ -1,6 +1,6 @@
-import { compareKey, keyLength, keyOf, numberOf, type SlabBuffers, valueLength } from './items.js';
+import { compareKey, keyLength, keyOf, numericField, type SlabBuffers, valueLength } from './items.js';
 
-/** Totals over items: the bytes of their keys and of their values, and the number that have a lease. */
+/** Totals for a block: key bytes, value bytes, and the number of items with a lease. */
 export interface BlockTotals {
   readonly keys: number;
   readonly values: number;
@@ -11,8 +11,8 @@ export interface BlockTotals {
 export interface Block {
   readonly refs: Uint32Array;
   /**
-   * The common prefix of all keys. `heads` has the next four bytes of each, which decide most comparisons without
-   * reading the item.
+   * The common prefix of all keys. `heads` holds the next four bytes of each key, which decide most comparisons
+   * without reading the item.
    */
   prefix: string;
   readonly heads: Uint32Array;
@@ -21,7 +21,7 @@ export interface Block {
   length: number;
   totals: BlockTotals;
   /**
-   * The index's generation when the block was created. If that is no longer current, a snapshot may share the block.
+   * The index's generation when the block was created. If the generation has advanced since, a snapshot may share the block.
    */
   readonly generation: number;
 }
@@ -220,7 +220,7 @@ function computeTotals(buffers: SlabBuffers, { refs }: Block, low: number, high:
     const ref = refs[i] as number;
     keys += keyLength(buffers, ref);
     values += valueLength(buffers, ref);
-    if (numberOf(buffers, ref, 'lease') !== 0) leased += 1;
+    if (numericField(buffers, ref, 'lease') !== 0) leased += 1;
   }
   return { keys, values, leased };
 }

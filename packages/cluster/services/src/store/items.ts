@@ -1,9 +1,9 @@
-import type { Span } from './keys.js';
+import type { KeyInterval } from './keys.js';
 import { allocateCell, type Slabs, slabOf, startOf } from './slabs.js';
 
 /**
  * One version of a key. Items are immutable, are stored in slabs, and are identified by a ref (see `Slabs`). The ref 0
- * means no item; a deletion has none.
+ * means no item. A deletion does not create an item.
  */
 export interface Item {
   readonly key: string;
@@ -12,7 +12,7 @@ export interface Item {
   readonly mod: number;
   readonly version: number;
   readonly lease: number;
-  /** The id of its lease, if that is a detached lease. */
+  /** The lease id, if the key has a detached lease (one that is not tied to a client session). */
   readonly leaseId?: string | undefined;
 }
 
@@ -21,8 +21,9 @@ export type SlabBuffers = readonly Buffer[];
 
 /**
  * An item starts with a link to the key's previous version: its ref, and the revision that deleted it, if any. The rest
- * is the stored form, which snapshots use too: a kind byte, the lengths of key and value, four numbers, the key and the
- * value. If the highest bit of the kind is set, the 8-byte id of a detached lease follows.
+ * is the stored form, which snapshots use too: a kind byte, the key and value lengths, the four fields of
+ * `numberOffsets`, the key and the value. If the highest bit of the kind is set, the 8-byte id of a detached lease
+ * follows.
  */
 const linkBytes = 10;
 const numberOffsets = { create: 9, mod: 15, version: 21, lease: 27 } as const;
@@ -98,7 +99,7 @@ export function readStored(bytes: Buffer, start: number): Item {
 }
 
 /** The size of an item's stored form. */
-export function lengthAt(buffers: SlabBuffers, ref: number): number {
+export function storedLengthAt(buffers: SlabBuffers, ref: number): number {
   const id = hasLeaseId(buffers[slabOf(ref)] as Buffer, startOf(ref) + linkBytes) ? leaseIdBytes : 0;
   return headerBytes + keyLength(buffers, ref) + valueLength(buffers, ref) + id;
 }
@@ -106,11 +107,11 @@ export function lengthAt(buffers: SlabBuffers, ref: number): number {
 /** Copies the stored form of an item into a snapshot buffer. */
 export function copyStored(buffers: SlabBuffers, ref: number, kind: number, to: Buffer, start: number): void {
   const from = startOf(ref) + linkBytes;
-  (buffers[slabOf(ref)] as Buffer).copy(to, start, from, from + lengthAt(buffers, ref));
+  (buffers[slabOf(ref)] as Buffer).copy(to, start, from, from + storedLengthAt(buffers, ref));
   to[start] = (to[start] as number) | kind;
 }
 
-export function numberOf(buffers: SlabBuffers, ref: number, name: keyof typeof numberOffsets): number {
+export function numericField(buffers: SlabBuffers, ref: number, name: keyof typeof numberOffsets): number {
   return (buffers[slabOf(ref)] as Buffer).readUIntBE(
     startOf(ref) + linkBytes + numberOffsets[name],
     numberBytes,
@@ -141,7 +142,7 @@ export function keyBytesOf(buffers: SlabBuffers, ref: number): Buffer {
   return (buffers[slabOf(ref)] as Buffer).subarray(start, start + keyLength(buffers, ref));
 }
 
-/** A view of an item's value, valid for as long as that of its key. */
+/** A view of an item's value in its slab. It is overwritten once the item is freed. */
 export function valueBytesOf(buffers: SlabBuffers, ref: number): Buffer {
   const start = startOf(ref) + linkBytes + headerBytes + keyLength(buffers, ref);
   return (buffers[slabOf(ref)] as Buffer).subarray(start, start + valueLength(buffers, ref));
@@ -174,19 +175,21 @@ export function compareKey(buffers: SlabBuffers, ref: number, key: string): numb
   return length - key.length;
 }
 
-export function isItemWithin(buffers: SlabBuffers, ref: number, { from, to }: Span): boolean {
+export function isItemWithin(buffers: SlabBuffers, ref: number, { from, to }: KeyInterval): boolean {
   const order = compareKey(buffers, ref, from);
   return to === undefined ? order === 0 : order >= 0 && compareKey(buffers, ref, to) < 0;
 }
 
 /**
- * Follows the version chain. @param deletedAt the revision that deleted the item, or 0 @returns the key's item at a
- * revision, or 0
+ * Follows the version chain back to a revision.
+ *
+ * @param deletedAt the revision that deleted the item, or 0
+ * @returns the key's item at `revision`, or 0
  */
 export function itemAt(buffers: SlabBuffers, ref: number, deletedAt: number, revision: number): number {
   let [current, currentDeletedAt] = [ref, deletedAt];
   while (current !== 0 && (currentDeletedAt === 0 || revision < currentDeletedAt)) {
-    if (numberOf(buffers, current, 'mod') <= revision) return current;
+    if (numericField(buffers, current, 'mod') <= revision) return current;
     const bytes = buffers[slabOf(current)] as Buffer;
     const start = startOf(current);
     currentDeletedAt = bytes.readUIntBE(start + 4, numberBytes);

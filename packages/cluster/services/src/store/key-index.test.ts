@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { blockCapacity } from './index-block.js';
-import { addItem, keyOf, numberOf } from './items.js';
+import { addItem, keyOf, numericField } from './items.js';
 import {
   addBlocks,
   countItems,
@@ -23,7 +23,7 @@ const itemOf = (key: string, mod: number): number =>
   addItem(slabs, { key, value: '', create: 1, mod, version: 1, lease: mod % 2 }, 0, 0);
 
 const textOf = (ref: number, buffers: readonly Buffer[] = slabs.buffers): string =>
-  `${keyOf(buffers, ref)} ${numberOf(buffers, ref, 'mod')}`;
+  `${keyOf(buffers, ref)} ${numericField(buffers, ref, 'mod')}`;
 
 const keysIn = (keyIndex: KeyIndex, from: string, to: string, isDescending: boolean): string[] => {
   const keys: string[] = [];
@@ -37,10 +37,10 @@ it.each<[string, (i: number) => number]>([
   ['in descending order', (i) => 5000 - i],
   ['in scattered order', (i) => (i * 1867) % 5000],
   ['in the middle', (i) => (i % 2 === 0 ? i : 5000 - i)],
-])('keeps 1,200 items sorted that are inserted %s', (_, numberOf) => {
+])('keeps 1,200 items sorted that are inserted %s', (_, numericField) => {
   const keyIndex = createKeyIndex(slabs);
   const expected = new Map<string, number>();
-  const keys = Array.from({ length: 1200 }, (_, i) => String(numberOf(i)).padStart(4, '0'));
+  const keys = Array.from({ length: 1200 }, (_, i) => String(numericField(i)).padStart(4, '0'));
   const lost: string[] = [];
   const copies: [readonly Uint32Array[], readonly Buffer[], string[]][] = [];
   const inOrder = (): string[] => [...expected.values()].map((ref) => textOf(ref)).sort();
@@ -85,7 +85,7 @@ it.each<[string, (i: number) => number]>([
   expect([keyIndex.size, keyIndex.blocks.length]).toEqual([0, 0]);
 });
 
-it('moves a span of whole blocks in between existing items', () => {
+it('moves an interval of whole blocks in between existing items', () => {
   const [live, tombstones] = [createKeyIndex(slabs), createKeyIndex(slabs)];
   const keys = Array.from({ length: 5 * blockCapacity }, (_, i) => `k${String(i).padStart(4, '0')}`);
   const [first, last] = [keys[3] as string, keys[4 * blockCapacity] as string];

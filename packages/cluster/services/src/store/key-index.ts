@@ -12,18 +12,18 @@ import {
   sliceBlock,
   type Tombstones,
 } from './index-block.js';
-import { compareKey, keyOf, numberOf } from './items.js';
-import type { Span } from './keys.js';
+import { compareKey, keyOf, numericField } from './items.js';
+import type { KeyInterval } from './keys.js';
 import type { Slabs } from './slabs.js';
 
 /**
- * The refs of items in key order, in blocks of a few hundred. A lookup takes two binary searches, and a span is counted
+ * The refs of items in key order, in blocks of a few hundred. A lookup takes two binary searches, and an interval is counted
  * or removed in whole blocks.
  */
 export interface KeyIndex {
   readonly slabs: Slabs;
   blocks: Block[];
-  /** For each block, a lower bound: greater than all keys of earlier blocks, and not greater than its own. */
+  /** For each block, a lower bound: greater than all keys of earlier blocks, and not greater than its own first key. */
   lowerBounds: string[];
   size: number;
   /** Incremented for each snapshot. A block of an older generation is copied before it is changed. */
@@ -76,7 +76,7 @@ export function deleteItem(keyIndex: KeyIndex, key: string): void {
   if (keyIndex.blocks[block]?.length === 0) removeBlocks(keyIndex, block, 1);
 }
 
-export function countItems(keyIndex: KeyIndex, { from, to }: Span): number {
+export function countItems(keyIndex: KeyIndex, { from, to }: KeyInterval): number {
   if (to === undefined) return getItem(keyIndex, from) === 0 ? 0 : 1;
   if (from >= to) return 0;
   const first = positionOf(keyIndex, from);
@@ -87,19 +87,19 @@ export function countItems(keyIndex: KeyIndex, { from, to }: Span): number {
   return count;
 }
 
-/** Calls `visit` for the items of a span in ascending or descending order, until it returns false. */
+/** Calls `visit` for the items of an interval in ascending or descending order, until it returns false. */
 export function visitItems(
   keyIndex: KeyIndex,
-  span: Span,
+  interval: KeyInterval,
   visit: (ref: number, deleteRevision: number) => boolean,
   isDescending = false,
 ): void {
-  if (span.to === undefined) {
-    const ref = getItem(keyIndex, span.from);
-    if (ref !== 0) visit(ref, deletionRevision(keyIndex, span.from));
+  if (interval.to === undefined) {
+    const ref = getItem(keyIndex, interval.from);
+    if (ref !== 0) visit(ref, deletionRevision(keyIndex, interval.from));
     return;
   }
-  for (const { block, low, high } of partsOf(keyIndex, span, isDescending)) {
+  for (const { block, low, high } of partsOf(keyIndex, interval, isDescending)) {
     const { refs, deletedAt } = keyIndex.blocks[block] as Block;
     for (let i = 0; i < high - low; i += 1) {
       const offset = isDescending ? high - 1 - i : low + i;
@@ -114,11 +114,11 @@ export function snapshotItems(keyIndex: KeyIndex): readonly Uint32Array[] {
   return keyIndex.blocks.map(({ refs, length }) => refs.subarray(0, length));
 }
 
-/** Removes all items of a span. @returns them in blocks, which must not be modified */
-export function removeItems(keyIndex: KeyIndex, span: Span): readonly Block[] {
+/** Removes all items of an interval. @returns the removed items in blocks, which must not be modified */
+export function removeItems(keyIndex: KeyIndex, interval: KeyInterval): readonly Block[] {
   const removed: Block[] = [];
   let [first, wholeBlocks] = [0, 0];
-  for (const { block: index, low, high } of partsOf(keyIndex, span)) {
+  for (const { block: index, low, high } of partsOf(keyIndex, interval)) {
     const block = keyIndex.blocks[index] as Block;
     if (high - low === block.length) {
       removed.push(block);
@@ -134,10 +134,10 @@ export function removeItems(keyIndex: KeyIndex, span: Span): readonly Block[] {
   return removed;
 }
 
-/** Removes all items that are attached to a lease. @returns them in blocks, which must not be modified */
+/** Removes all items that are attached to a lease. @returns the removed items in blocks, which must not be modified */
 export function removeLeased(keyIndex: KeyIndex, lease: number): readonly Block[] {
   const { slabs, generation } = keyIndex;
-  const isAttached = (ref: number): boolean => numberOf(slabs.buffers, ref, 'lease') === lease;
+  const isAttached = (ref: number): boolean => numericField(slabs.buffers, ref, 'lease') === lease;
   const removed: Block[] = [];
   const remaining = { blocks: [] as Block[], lowerBounds: [] as string[] };
   for (const [index, block] of keyIndex.blocks.entries()) {
@@ -163,8 +163,8 @@ export function addBlocks(keyIndex: KeyIndex, blocks: readonly Block[], deleteRe
   if (first === undefined || last === undefined) return;
   const { buffers } = keyIndex.slabs;
   const lastKey = keyOf(buffers, last.refs[last.length - 1] as number);
-  const span = { from: keyOf(buffers, first.refs[0] as number), to: `${lastKey}\0` };
-  const overlapCount = countItems(keyIndex, span);
+  const interval = { from: keyOf(buffers, first.refs[0] as number), to: `${lastKey}\0` };
+  const overlapCount = countItems(keyIndex, interval);
   if (overlapCount === 0) {
     insertBlocks(keyIndex, blocks, deleteRevision);
   } else if (blocks.length > 1) {
@@ -178,10 +178,10 @@ export function addBlocks(keyIndex: KeyIndex, blocks: readonly Block[], deleteRe
     const existing: Tombstones = { refs: [], deletedAt: [] };
     visitItems(
       keyIndex,
-      span,
+      interval,
       (ref, revision) => existing.refs.push(ref) + existing.deletedAt.push(revision) > 0,
     );
-    removeItems(keyIndex, span);
+    removeItems(keyIndex, interval);
     insertBlocks(keyIndex, packBlocks(buffers, mergeTombstones(buffers, first, deleteRevision, existing)));
   }
 }
@@ -223,10 +223,10 @@ function insertBlocks(keyIndex: KeyIndex, blocks: readonly Block[], deleteRevisi
   ];
 }
 
-/** The parts of blocks that a span covers, in ascending or descending order. */
+/** The parts of blocks that an interval covers, in ascending or descending order. */
 function* partsOf(
   keyIndex: KeyIndex,
-  { from, to = `${from}\0` }: Span,
+  { from, to = `${from}\0` }: KeyInterval,
   isDescending = false,
 ): Generator<{ readonly block: number; readonly low: number; readonly high: number }> {
   if (from >= to || keyIndex.size === 0) return;
@@ -284,7 +284,7 @@ function insertItem(
   keyIndex.size += 1;
 }
 
-/** Moves the items from a position on into a new block. */
+/** Moves the items at and after `offset` into a new block. */
 function splitBlock(keyIndex: KeyIndex, index: number, offset: number): void {
   const { buffers } = keyIndex.slabs;
   const block = writableBlock(keyIndex, index);

@@ -12,22 +12,22 @@ export function fromBinaryString(text: string): Bytes {
   return Buffer.from(text, 'latin1');
 }
 
-/** The keys from `from` up to but excluding `to`. Without `to`, the single key `from`. */
-export interface Span {
+/** The half-open key range [`from`, `to`), in binary strings. Without `to`, the single key `from`. */
+export interface KeyInterval {
   readonly from: string;
   readonly to?: string;
 }
 
 /** Greater than every key, because no byte has this value. */
-const afterAll = '\u0100';
+const maxKeySentinel = '\u0100';
 
 /** Converts etcd's key and range end. A `rangeEnd` of one zero byte means no upper bound. */
-export function toSpan(key: string, rangeEnd: string): Span {
+export function toInterval(key: string, rangeEnd: string): KeyInterval {
   if (rangeEnd === '') return { from: key };
-  return { from: key, to: rangeEnd === '\0' ? afterAll : rangeEnd };
+  return { from: key, to: rangeEnd === '\0' ? maxKeySentinel : rangeEnd };
 }
 
-export function isWithin({ from, to }: Span, key: string): boolean {
+export function isWithin({ from, to }: KeyInterval, key: string): boolean {
   return to === undefined ? key === from : from <= key && key < to;
 }
 

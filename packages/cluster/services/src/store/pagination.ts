@@ -6,7 +6,7 @@ import type { AnyRange } from './commands-v2.js';
 /** Runs one range query. */
 export type ReadRange<Kv> = (query: AnyRange) => Promise<RangeReply<Kv>>;
 
-/** Uses the `filtered-range` type only if the range has bounds, so that earlier versions can serve the others. */
+/** Uses the `filtered-range` type only if the range has bounds, so that earlier versions can serve unfiltered ranges. */
 export function withBounds(range: RangeQuery & RevisionBounds): AnyRange {
   const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = range;
   const hasBounds = minModRevision || maxModRevision || minCreateRevision || maxCreateRevision;
@@ -16,7 +16,7 @@ export function withBounds(range: RangeQuery & RevisionBounds): AnyRange {
 /** The initial page size. It shrinks if a page exceeds the response limit. */
 const maxPageKeys = 1000;
 
-/** Iterates over a range page by page, in key order. All pages are read at the revision of the first. */
+/** Iterates over a range page by page, in key order. All pages are read at the revision of the first page. */
 export async function* paginate<Kv extends KeyValue>(
   read: ReadRange<Kv>,
   range: AnyRange,

@@ -5,18 +5,18 @@ import { maxTtlMs } from '../protocol/entry.js';
 import { CommandRejectedError } from '../protocol/errors.js';
 import type { RangeQuery, StoreSettings } from './commands.js';
 import type { CommandV2, ComparisonV2 } from './commands-v2.js';
-import { isWithin, type Span } from './keys.js';
+import { isWithin, type KeyInterval } from './keys.js';
 import {
   badRequest,
   type Fields,
   parseBoolean,
   parseBytes,
   parseEnum,
+  parseInterval,
   parseKey,
   parseLeaseId,
   parseObject,
   parseSigned,
-  parseSpan,
   parseString,
   parseUnsigned,
 } from './parse-fields.js';
@@ -32,13 +32,16 @@ export type Put = Parsed<Extract<CommandV2, { type: 'put' }>> & {
   readonly key: string;
   readonly value: string | undefined;
 };
-export type Delete = Parsed<Extract<CommandV2, { type: 'delete' }>> & { readonly span: Span };
+export type Delete = Parsed<Extract<CommandV2, { type: 'delete' }>> & { readonly interval: KeyInterval };
 /** A revision of 0 means the latest, and a limit of 0 means no limit. */
-export type Range = Parsed<RangeQuery> & { readonly span: Span; readonly bounds: readonly Bound[] };
+export type Range = Parsed<RangeQuery> & {
+  readonly interval: KeyInterval;
+  readonly bounds: readonly Bound[];
+};
 export type Operation = Put | Delete | Range | Transaction;
 /** A `bigint` is the id of a detached lease. */
 export type Condition = Parsed<ComparisonV2> & {
-  readonly span: Span;
+  readonly interval: KeyInterval;
   readonly value: string | number | bigint;
 };
 
@@ -59,7 +62,7 @@ export interface Transaction {
 export type Request = Operation | Exclude<CommandV2, { type: Operation['type'] }>;
 
 /**
- * Limits for nested transactions. MessagePack cannot encode much deeper ones, and more operations would stall the
+ * Limits for nested transactions. MessagePack cannot encode much deeper nesting, and more operations would stall the
  * member.
  */
 const maxTxnDepth = 32;
@@ -69,7 +72,7 @@ const v2Commands: ReadonlySet<unknown> = new Set(['grant', 'renew', 'revoke', 'n
 
 /**
  * Whether a command uses anything that earlier versions do not support. Every such feature is encoded so that they
- * reject the command. The exception is `large`, which they ignore, and then reject the response as too large.
+ * reject the command. The exception is `large`, which they ignore; they then reject the response as too large.
  */
 export function usesV2Features(input: unknown, depth = 0): boolean {
   const { type, value, lease, large, compare, success, failure } = Object(input) as Fields;
@@ -90,14 +93,14 @@ function isV2Condition(condition: unknown): boolean {
 /**
  * Parses and validates untrusted input. An invalid command is rejected as a whole, before anything has changed.
  *
- * @param isLegacy parses like earlier versions, which some members may run, or ran when the command was logged
+ * @param isLegacy whether to parse as earlier versions do, because a member may run one or did when the command was logged
  * @throws CommandRejectedError
  */
 export function parseCommand(input: unknown, settings: StoreSettings, isLegacy = false): Request {
   const { maxRequestBytes = defaultSettings.maxRequestBytes, maxTxnOps = defaultSettings.maxTxnOps } =
     settings;
   const request = parseRequest(parseObject(input, 'The command'), isLegacy, maxTxnOps);
-  // A low limit must not block the note that raises it.
+  // A low limit must not block the `note` command that raises the limit.
   const limit = request.type === 'note' ? defaultSettings.maxRequestBytes : maxRequestBytes;
   if (requestBytes(request) <= limit) return request;
   throw new CommandRejectedError('too-large', `a request may have ${limit} bytes: send less at a time.`);
@@ -185,38 +188,38 @@ function parseTransaction(
 }
 
 /**
- * Returns the keys that operations may put, and the spans that they may delete.
+ * Returns the keys that operations may put, and the intervals that they may delete.
  *
  * @throws CommandRejectedError if one execution may write a key twice, because a revision cannot order two writes of a key
  */
 function collectWrites(operations: readonly Operation[]): {
   readonly put: Set<string>;
-  readonly deleted: Span[];
+  readonly deleted: KeyInterval[];
 } {
   const put = new Set<string>();
   // Single keys are looked up in a set: comparing all pairs is too slow for thousands of operations.
   const deletedKeys = new Set<string>();
-  const deletedRanges: Span[] = [];
+  const deletedRanges: KeyInterval[] = [];
   const isDeleted = (key: string): boolean =>
-    deletedKeys.has(key) || deletedRanges.some((span) => isWithin(span, key));
-  const hasPut = (span: Span): boolean =>
-    span.to === undefined ? put.has(span.from) : [...put].some((key) => isWithin(span, key));
+    deletedKeys.has(key) || deletedRanges.some((interval) => isWithin(interval, key));
+  const hasPut = (interval: KeyInterval): boolean =>
+    interval.to === undefined ? put.has(interval.from) : [...put].some((key) => isWithin(interval, key));
   for (const operation of operations) {
     const keys = operation.type === 'put' ? [operation.key] : [];
-    const spans = operation.type === 'delete' ? [operation.span] : [];
+    const intervals = operation.type === 'delete' ? [operation.interval] : [];
     // Only one of its two branches runs.
     for (const branch of operation.type === 'txn' ? [operation.success, operation.failure] : []) {
       const inner = collectWrites(branch);
       for (const key of inner.put) keys.push(key);
-      for (const span of inner.deleted) spans.push(span);
+      for (const interval of inner.deleted) intervals.push(interval);
     }
-    const isDuplicate = keys.some((key) => put.has(key) || isDeleted(key)) || spans.some(hasPut);
+    const isDuplicate = keys.some((key) => put.has(key) || isDeleted(key)) || intervals.some(hasPut);
     if (isDuplicate)
       throw new CommandRejectedError('duplicate-key', 'a transaction may write each key once.');
     for (const key of keys) put.add(key);
-    for (const span of spans) {
-      if (span.to === undefined) deletedKeys.add(span.from);
-      else deletedRanges.push(span);
+    for (const interval of intervals) {
+      if (interval.to === undefined) deletedKeys.add(interval.from);
+      else deletedRanges.push(interval);
     }
   }
   return { put, deleted: [...Array.from(deletedKeys, (from) => ({ from })), ...deletedRanges] };
@@ -240,7 +243,7 @@ function parseOperation(fields: Fields, path: string, nesting: Nesting): Operati
     };
   }
   if (type === 'delete')
-    return { type, span: parseSpan(fields, path), prevKv: parseBoolean(fields, 'prevKv', path) };
+    return { type, interval: parseInterval(fields, path), prevKv: parseBoolean(fields, 'prevKv', path) };
   if (type === 'range' || (type === 'filtered-range' && !isLegacy)) return parseRange(fields, path);
   if (type === 'txn' && (depth === 0 || !isLegacy)) return parseTransaction(fields, path, nesting);
   throw badRequest(
@@ -259,7 +262,7 @@ const boundNames = [
 export function parseRange(fields: Fields, path = ''): Range {
   return {
     type: 'range',
-    span: parseSpan(fields, path),
+    interval: parseInterval(fields, path),
     revision: parseUnsigned(fields, 'revision', path),
     limit: parseUnsigned(fields, 'limit', path),
     keysOnly: parseBoolean(fields, 'keysOnly', path),
@@ -283,23 +286,27 @@ function parseCondition(input: unknown, path: string, isLegacy: boolean): Condit
     ['value', 'version', 'create', 'mod', 'lease'] as const,
     `${path}.target`,
   );
-  const span = parseSpan(fields, `${path}.`);
+  const interval = parseInterval(fields, `${path}.`);
   const result = parseEnum(fields['result'], ['=', '!=', '<', '>'] as const, `${path}.result`);
   if (target === 'lease' && typeof fields['value'] === 'string' && !isLegacy)
     return {
-      span,
+      interval,
       target,
       result,
       value: fields['value'] === '0' ? 0n : BigInt(parseLeaseId(fields, 'value', `${path}.`)),
     };
   const read = target === 'value' ? parseBytes : isLegacy ? parseUnsigned : parseSigned;
-  return { span, target, result, value: read(fields, 'value', `${path}.`) };
+  return { interval, target, result, value: read(fields, 'value', `${path}.`) };
 }
 
 function requestBytes(request: Request): number {
   if (request.type === 'txn') {
     const { compare, success, failure } = request;
-    const operands = compare.flatMap(({ span, value }) => [span.from, span.to ?? '', String(value)]);
+    const operands = compare.flatMap(({ interval, value }) => [
+      interval.from,
+      interval.to ?? '',
+      String(value),
+    ]);
     return [...success, ...failure].reduce(
       (sum, entry) => sum + requestBytes(entry),
       operands.join('').length,
@@ -307,5 +314,5 @@ function requestBytes(request: Request): number {
   }
   if (request.type === 'put') return request.key.length + (request.value?.length ?? 0);
   if (request.type === 'note') return request.name.length + (request.text?.length ?? 0);
-  return 'span' in request ? request.span.from.length + (request.span.to?.length ?? 0) : 0;
+  return 'interval' in request ? request.interval.from.length + (request.interval.to?.length ?? 0) : 0;
 }

@@ -3,11 +3,11 @@
 
 import { randomBytes } from 'node:crypto';
 import { CommandRejectedError } from '../protocol/errors.js';
-import { type Span, toBinaryString, toSpan } from './keys.js';
+import { type KeyInterval, toBinaryString, toInterval } from './keys.js';
 
 /**
- * A part of a request as a client sent it, so its fields may be anything. In this file, `path` locates it for error
- * messages.
+ * A part of a request as a client sent it, so its fields may be anything. In this file, `path` is its position in the
+ * request, for error messages.
  */
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -16,8 +16,8 @@ export function parseObject(input: unknown, name: string): Fields {
   throw badRequest(name, 'is no object');
 }
 
-export function parseSpan(fields: Fields, path = ''): Span {
-  return toSpan(
+export function parseInterval(fields: Fields, path = ''): KeyInterval {
+  return toInterval(
     parseKey(fields, path),
     fields['rangeEnd'] == null ? '' : parseBytes(fields, 'rangeEnd', path),
   );

@@ -10,7 +10,7 @@ import {
   keyBytesOf,
   keyOf,
   leaseIdOf,
-  numberOf,
+  numericField,
   type SlabBuffers,
   sizeAt,
   sizeOf,
@@ -19,7 +19,7 @@ import {
   valueOf,
 } from './items.js';
 import { countItems, visitItems } from './key-index.js';
-import { fromBinaryString, type Span } from './keys.js';
+import { fromBinaryString, type KeyInterval } from './keys.js';
 import type { Range } from './parse-command.js';
 import type { State } from './state.js';
 
@@ -56,13 +56,13 @@ export function checkReadable(state: State, requested: number): void {
   );
 }
 
-/** The bytes that a response may still take. A larger response would block the member for too long. */
+/** The remaining size budget of a response. A larger response would block the member for too long. */
 export interface ResultBudget {
   remainingBytes: number;
   readonly totalBytes: number;
 }
 
-/** @param isLarge for a write, whose response cannot be paginated */
+/** @param isLarge raises the limit for a write, whose response cannot be paginated */
 export function createResultBudget(isLarge = false): ResultBudget {
   const bytes = (isLarge ? 60 : 8) * 1024 * 1024;
   return { remainingBytes: bytes, totalBytes: bytes };
@@ -82,7 +82,7 @@ export function chargeBudget(budget: ResultBudget, size: number): void {
   );
 }
 
-/** Reads a range whose revision was already checked. @param now the current revision as the caller sees it */
+/** Reads a range whose revision was already checked. @param currentRevision the current revision as the caller sees it */
 export function queryRange(
   state: State,
   range: Range,
@@ -133,7 +133,7 @@ function firstItems(
 /** The first items of a range in key order, at the current or an older revision. */
 export function itemsAt(
   { live, tombstones, slabs }: State,
-  { span, bounds }: Pick<Range, 'span' | 'bounds'>,
+  { interval, bounds }: Pick<Range, 'interval' | 'bounds'>,
   revision: number | undefined,
   maxItems: number,
   descending = false,
@@ -147,7 +147,7 @@ export function itemsAt(
   };
   visitItems(
     live,
-    span,
+    interval,
     (ref, deletedAt) => {
       add(ref, deletedAt);
       return items.length < maxItems;
@@ -155,10 +155,11 @@ export function itemsAt(
     descending,
   );
   const { length } = items;
-  if (revision === undefined || (span.to === undefined && length > 0)) return items;
-  // Keys that existed then may have been deleted since. Those beyond the last item found cannot be among the first.
+  if (revision === undefined || (interval.to === undefined && length > 0)) return items;
+  // Keys that existed at that revision may have been deleted since. Skip those past the last item: `maxItems` excludes them.
   const last = length < maxItems ? undefined : keyOf(buffers, items.at(-1) as number);
-  const rest = last === undefined ? span : descending ? { ...span, from: last } : { ...span, to: last };
+  const rest =
+    last === undefined ? interval : descending ? { ...interval, from: last } : { ...interval, to: last };
   visitItems(tombstones, rest, (ref, deletedAt) => {
     add(ref, deletedAt);
     return true;
@@ -168,7 +169,9 @@ export function itemsAt(
 }
 
 function isWithinBounds(buffers: SlabBuffers, item: number, bounds: Range['bounds']): boolean {
-  return bounds.every(({ field, sign, revision }) => sign * (numberOf(buffers, item, field) - revision) >= 0);
+  return bounds.every(
+    ({ field, sign, revision }) => sign * (numericField(buffers, item, field) - revision) >= 0,
+  );
 }
 
 /**
@@ -177,22 +180,27 @@ function isWithinBounds(buffers: SlabBuffers, item: number, bounds: Range['bound
  */
 function countAt(state: State, range: Range, revision: number | undefined): number {
   const { live, tombstones, history } = state;
-  const { span } = range;
-  const liveCount = countItems(live, span);
+  const { interval } = range;
+  const liveCount = countItems(live, interval);
   if (revision === undefined) return liveCount;
   const start = changeFrom(history, revision + 1);
-  const candidates = liveCount + countItems(tombstones, span);
+  const candidates = liveCount + countItems(tombstones, interval);
   if (candidates < history.end - start)
-    return itemsAt(state, { span, bounds: [] }, revision, candidates).length;
-  return liveCount + keysRemovedBy(state, span, start, history.end);
+    return itemsAt(state, { interval, bounds: [] }, revision, candidates).length;
+  return liveCount + netKeysRemoved(state, interval, start, history.end);
 }
 
-/** The number of keys in a span that a part of the history deleted, minus the number that it created. */
-export function keysRemovedBy({ history, slabs }: State, span: Span, start: number, end: number): number {
+/** The number of keys in an interval that a part of the history deleted, minus the number that it created. */
+export function netKeysRemoved(
+  { history, slabs }: State,
+  interval: KeyInterval,
+  start: number,
+  end: number,
+): number {
   let count = 0;
   for (let i = start; i < end; i += 1) {
     const [item, before] = [changedItem(history, i), itemBefore(history, i)];
-    if ((item === 0) === (before === 0) || !isItemWithin(slabs.buffers, item || before, span)) continue;
+    if ((item === 0) === (before === 0) || !isItemWithin(slabs.buffers, item || before, interval)) continue;
     count += item === 0 ? 1 : -1;
   }
   return count;
@@ -208,7 +216,7 @@ function orderOf(
   if (sort === 'key') return (a, b) => sign * byKey(a, b);
   if (sort === 'value')
     return (a, b) => sign * compare(valueOf(buffers, a), valueOf(buffers, b)) || byKey(a, b);
-  return (a, b) => sign * (numberOf(buffers, a, sort) - numberOf(buffers, b, sort)) || byKey(a, b);
+  return (a, b) => sign * (numericField(buffers, a, sort) - numericField(buffers, b, sort)) || byKey(a, b);
 }
 
 export function compare<T extends string | number | bigint>(a: T, b: T): number {
@@ -242,10 +250,10 @@ function withMetadata(buffers: SlabBuffers, ref: number, key: Uint8Array, value:
   const kv = {
     key,
     value,
-    createRevision: numberOf(buffers, ref, 'create'),
-    modRevision: numberOf(buffers, ref, 'mod'),
-    version: numberOf(buffers, ref, 'version'),
-    lease: numberOf(buffers, ref, 'lease'),
+    createRevision: numericField(buffers, ref, 'create'),
+    modRevision: numericField(buffers, ref, 'mod'),
+    version: numericField(buffers, ref, 'version'),
+    lease: numericField(buffers, ref, 'lease'),
   };
   return leaseId === undefined ? kv : { ...kv, leaseId };
 }

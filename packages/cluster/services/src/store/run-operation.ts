@@ -5,7 +5,7 @@ import { CommandRejectedError } from '../protocol/errors.js';
 import type { CommandContext } from '../state/application.js';
 import type { KeyValue, StoreResult } from './commands.js';
 import { historyBytes } from './history.js';
-import { type Item, leaseIdOf, numberOf, type SlabBuffers, sizeAt, sizeOf, valueOf } from './items.js';
+import { type Item, leaseIdOf, numericField, type SlabBuffers, sizeAt, sizeOf, valueOf } from './items.js';
 import { countItems, getItem, visitItems } from './key-index.js';
 import type { Condition, Delete, Operation, Put, Range, Transaction } from './parse-command.js';
 import {
@@ -16,7 +16,7 @@ import {
   type ResultBudget,
   readKeyValue,
 } from './range.js';
-import { deleteSpan, putItem, type State } from './state.js';
+import { deleteInterval, putItem, type State } from './state.js';
 
 /** A planned operation: the branches of its transactions are chosen, and the values of its puts are resolved. */
 type Step =
@@ -97,7 +97,7 @@ function plan(state: State, operation: Operation, cost: PlanCost, isNested = fal
       return operation;
     case 'delete':
       if (operation.prevKv)
-        visitItems(live, operation.span, (ref) => {
+        visitItems(live, operation.interval, (ref) => {
           chargeBudget(cost.budget, sizeAt(slabs.buffers, ref));
           return true;
         });
@@ -122,7 +122,7 @@ function countVisits(
       ? [child]
       : [],
   );
-  for (const { span } of [...conditions, ...scans]) cost.visits += countItems(live, span);
+  for (const { interval } of [...conditions, ...scans]) cost.visits += countItems(live, interval);
   if (cost.visits <= maxVisits) return;
   throw new CommandRejectedError(
     'too-much-work',
@@ -138,7 +138,7 @@ function planPut({ live, slabs: { buffers }, detachedLeases }: State, put: Put, 
       'key-not-found',
       'a key that does not exist can keep neither its value nor its lease.',
     );
-  const requestedLease = put.lease === 'keep' ? numberOf(buffers, old, 'lease') : put.lease;
+  const requestedLease = put.lease === 'keep' ? numericField(buffers, old, 'lease') : put.lease;
   const lease =
     typeof requestedLease === 'string' ? detachedLeases.get(requestedLease)?.session : requestedLease;
   if (lease === undefined || (lease !== 0 && !cost.isOpen(lease))) throw leaseNotFound(requestedLease);
@@ -150,7 +150,7 @@ function planPut({ live, slabs: { buffers }, detachedLeases }: State, put: Put, 
   return step;
 }
 
-/** The revision that changes get, and the store's revision as the next step sees it. */
+/** `writeRevision` is assigned to all changes. `revision` is the store's revision as the next step sees it. */
 interface Execution {
   readonly writeRevision: number;
   revision: number;
@@ -171,10 +171,10 @@ function execute(state: State, step: Step, run: Execution): StoreResult {
       return step.prevKv && old !== 0 ? { ...result, prevKv: readKeyValue(buffers, old) } : result;
     }
     case 'delete': {
-      const { span, prevKv } = step;
+      const { interval, prevKv } = step;
       const prevKvs: KeyValue[] = [];
-      if (prevKv) visitItems(state.live, span, (ref) => prevKvs.push(readKeyValue(buffers, ref)) > 0);
-      const deleted = deleteSpan(state, run.writeRevision, span);
+      if (prevKv) visitItems(state.live, interval, (ref) => prevKvs.push(readKeyValue(buffers, ref)) > 0);
+      const deleted = deleteInterval(state, run.writeRevision, interval);
       if (deleted > 0) run.revision = run.writeRevision;
       const result = { type: 'delete', revision: run.revision, deleted } as const;
       return prevKv ? { ...result, prevKvs } : result;
@@ -186,10 +186,10 @@ function execute(state: State, step: Step, run: Execution): StoreResult {
 
 /** A condition on a range holds if it holds for all its keys. */
 function holds(state: State, condition: Condition): boolean {
-  const { span, target, value } = condition;
+  const { interval, target, value } = condition;
   let seen = 0;
   let matching = 0;
-  visitItems(state.live, span, (ref) => {
+  visitItems(state.live, interval, (ref) => {
     seen += 1;
     if (satisfiesCondition(targetOf(state.slabs.buffers, ref, condition), condition)) matching += 1;
     return matching === seen;
@@ -202,7 +202,7 @@ function holds(state: State, condition: Condition): boolean {
 
 function targetOf(buffers: SlabBuffers, ref: number, { target, value }: Condition): Condition['value'] {
   if (target === 'value') return valueOf(buffers, ref);
-  const number = numberOf(buffers, ref, target);
+  const number = numericField(buffers, ref, target);
   return typeof value === 'bigint' ? BigInt(leaseIdOf(buffers, ref) ?? number) : number;
 }
 

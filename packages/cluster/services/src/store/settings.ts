@@ -4,7 +4,7 @@ export type SettingName = keyof StoreSettings;
 
 export const defaultSettings: { readonly [Name in SettingName]: NonNullable<StoreSettings[Name]> } = {
   quotaBytes: 1024 ** 3,
-  /** Without a fixed limit, this much history is kept whatever its age and however full the store is. */
+  /** Without a fixed limit, this much history is kept regardless of its age and of how full the store is. */
   historyBytes: 64 * 1024 ** 2,
   historyRetentionSeconds: 600,
   autoCompaction: true,
@@ -34,7 +34,7 @@ export function settingProblem(name: SettingName, value: unknown): string | unde
   return isValid ? undefined : `an integer from ${min} to ${max}`;
 }
 
-/** Settings are stored in notes, which earlier versions replicate unchanged. */
+/** Settings are stored in notes (metadata outside the key space), which earlier versions replicate unchanged. */
 export function settingNoteName(name: SettingName): string {
   return `setting ${name}`;
 }

@@ -21,7 +21,7 @@ export interface Slabs {
   readonly deferredFrees: number[][];
 }
 
-/** The cells that were freed while snapshots may still read them. */
+/** Cells that were freed but cannot be reused yet, because snapshots may still read them. */
 interface Pin {
   readers: number;
   readonly cells: number[];
@@ -38,7 +38,7 @@ interface Slab {
   generation: number;
 }
 
-/** The size of a slab. A cell above a quarter of it gets a dedicated slab. */
+/** The size of a slab. A cell larger than a quarter of this size gets a dedicated slab. */
 const slabBytes = 65_536;
 const maxSharedCellBytes = slabBytes / 4;
 
@@ -67,7 +67,7 @@ export function createSlabs(): Slabs {
   };
 }
 
-/** The number of a cell's slab, and the cell's offset in it. */
+/** Decode a ref into its slab number and its byte offset in that slab. */
 export const slabOf = (ref: number): number => ref >>> 12;
 export const startOf = (ref: number): number => (ref & 0xfff) << 4;
 
@@ -141,8 +141,8 @@ export function snapshotBuffers(slabs: Slabs): readonly Buffer[] {
 }
 
 /**
- * A view for a long-running reader. Freed cells are not reused until it calls `release`, so it costs as much memory as
- * is overwritten meanwhile. With `snapshotBuffers`, scattered writes would soon duplicate every slab.
+ * A view for a long-running reader. Freed cells are not reused until the reader calls `release`, so the memory cost is
+ * the amount of data overwritten meanwhile. With `snapshotBuffers`, scattered writes would soon duplicate every slab.
  */
 export function pinBuffers(slabs: Slabs): {
   readonly buffers: readonly Buffer[];

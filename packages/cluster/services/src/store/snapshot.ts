@@ -8,17 +8,17 @@ import {
   type Item,
   keyOf,
   kindAt,
-  lengthAt,
-  numberOf,
+  numericField,
   readStored,
   type SlabBuffers,
   storedLength,
+  storedLengthAt,
   writeStored,
 } from './items.js';
 import { snapshotItems } from './key-index.js';
 import { hasGatedSettings, settingsIn } from './settings.js';
 import { pinBuffers } from './slabs.js';
-import { addDetachedLease, changeItem, deleteSpan, loadItem, State } from './state.js';
+import { addDetachedLease, changeItem, deleteInterval, loadItem, State } from './state.js';
 
 /**
  * The snapshot format of the store: blocks, each preceded by its 4-byte length. The first block is this header, encoded
@@ -31,7 +31,7 @@ interface SnapshotHeader {
   readonly compacted: number;
   readonly quota: number;
   readonly historyQuota: number;
-  /** The detached leases and the notes. Both are omitted if empty, because members of different versions compare their snapshots. */
+  /** The detached leases and the notes. Both are omitted if empty, so that snapshots match those of earlier versions, with which they are compared. */
   readonly grants?: readonly (readonly [id: string, session: number, ttl: number])[];
   readonly notes?: readonly (readonly [name: string, text: string])[];
 }
@@ -64,8 +64,8 @@ function timeSlicer(): () => Promise<void> {
 export type SnapshotChunks = AsyncGenerator<Uint8Array, void, unknown>;
 
 /**
- * Snapshots the current state. Commands may continue while the chunks are read, because they come from an immutable
- * view.
+ * Snapshots the current state. Commands may continue while the chunks are read, because the chunks come from an
+ * immutable view.
  */
 export function takeSnapshot(state: State): SnapshotChunks {
   const { revision, compacted, quota, historyQuota, detachedLeases, notes } = state;
@@ -125,14 +125,14 @@ function* writeAll({ compacted, live, history, buffers }: StateView, to: Block):
   // The cost of skipping an item, as a number of bytes written.
   const skipCost = 20;
   const write = (kind: Kind, ref: number): number => {
-    const length = lengthAt(buffers, ref);
+    const length = storedLengthAt(buffers, ref);
     ensureCapacity(to, length);
     copyStored(buffers, ref, kind, to.bytes, to.end);
     to.end += length;
     return length;
   };
   const writeIfCompacted = (ref: number): number =>
-    ref !== 0 && numberOf(buffers, ref, 'mod') < compacted ? write(kinds.key, ref) : skipCost;
+    ref !== 0 && numericField(buffers, ref, 'mod') < compacted ? write(kinds.key, ref) : skipCost;
   const writeChange = (i: number): number => {
     const ref = changedItem(history, i);
     if (ref !== 0) return write(kinds.put, ref);
@@ -153,7 +153,7 @@ function* writeAll({ compacted, live, history, buffers }: StateView, to: Block):
     { from: start, to: end, write: (i) => writeIfCompacted(itemBefore(history, i)) },
     { from: start, to: end, write: writeChange },
   ];
-  // Yielding after each item would create as much garbage as the items have bytes.
+  // Yielding after each item would allocate about as much garbage as the size of the items themselves.
   let work = 0;
   for (const list of lists) {
     for (let i = list.from; i < list.to; i += 1) {
@@ -249,7 +249,7 @@ function readItems(state: State, bytes: Buffer, onChange: (revision: number) => 
     const item = readStored(bytes, offset);
     if (kind === kinds.key) loadItem(state, item);
     else if (kind === kinds.put) changeItem(state, item);
-    else deleteSpan(state, item.mod, { from: item.key });
+    else deleteInterval(state, item.mod, { from: item.key });
     if (kind !== kinds.key) onChange(item.mod);
     offset += storedLength(item);
   }

@@ -40,7 +40,7 @@ export function store(): StateMachine<StoreCommand, StoreResult, StoreQuery, Sto
   return storeV2() as ReturnType<typeof store>;
 }
 
-/** A query for the `State` itself, to read it in steps. A symbol cannot arrive over the network. */
+/** A query that returns the `State` itself, for incremental reads. It is a symbol, so remote clients cannot send it. */
 export const stateQuery: unique symbol = Symbol('state');
 
 /** The number of compacted changes whose memory is freed in one turn of the event loop. */
@@ -104,7 +104,7 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
     renumber(offset, cause) {
       state.revision += offset;
       state.restoredAt = state.revision;
-      // A forced restart is replayed from the log, and must give the same state as in earlier versions, which compacted here.
+      // A forced recovery is replayed from the log, and must give the same state as in earlier versions, which compacted here.
       if (cause === 'force') compact(state, state.revision);
       // The notes describe the members of the old cluster.
       state.notes.clear();
@@ -215,8 +215,8 @@ const maxNotesLength = 1_048_576;
 /**
  * Executes a parsed command. It rejects the command before it changes anything.
  *
- * @throws CommandRejectedError, which is a result: members of different versions compare their results, so its message must never
- * change
+ * @throws CommandRejectedError, whose message must never change: a rejection is a command result, and members of
+ * different versions compare their results
  */
 function runCommand(state: State, request: Request, context: CommandContext, isLarge: boolean): ResultV2 {
   const { index, isOpen, sessions } = context;

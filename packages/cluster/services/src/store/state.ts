@@ -10,7 +10,7 @@ import {
   revisionWithin,
 } from './history.js';
 import { type Block, blockCapacity } from './index-block.js';
-import { addItem, type Item, keyLength, keyOf, numberOf, sizeAt, sizeOf, valueLength } from './items.js';
+import { addItem, type Item, keyLength, keyOf, numericField, sizeAt, sizeOf, valueLength } from './items.js';
 import {
   addBlocks,
   countItems,
@@ -24,7 +24,7 @@ import {
   setItem,
   visitItems,
 } from './key-index.js';
-import type { Span } from './keys.js';
+import type { KeyInterval } from './keys.js';
 import { defaultSettings } from './settings.js';
 import { createSlabs, type Slabs } from './slabs.js';
 
@@ -35,8 +35,8 @@ export class State {
   /** The oldest readable revision; 0 if the store was never compacted. */
   compacted = 0;
   /**
-   * The revision to which the last restore jumped, or 0. Snapshots do not store it, because members of different versions
-   * compare them: it is recovered from the gap in the history.
+   * The revision to which the last restore jumped, or 0. Snapshots do not store it, because they must be identical across
+   * versions. It is recovered from the gap in the history.
    */
   restoredAt = 0;
   quota: number = defaultSettings.quotaBytes;
@@ -62,7 +62,7 @@ export class State {
   notes: Map<string, string> = new Map();
 }
 
-/** A detached lease. A detached session tracks its TTL. */
+/** An etcd-style lease, which is not tied to a client's session. A dedicated session tracks its TTL. */
 export interface DetachedLease {
   readonly session: number;
   readonly ttl: number;
@@ -73,7 +73,7 @@ export function addDetachedLease(state: State, id: string, lease: DetachedLease)
   state.detachedLeaseIds.set(lease.session, id);
 }
 
-/** Removes a lease of either kind, and deletes its keys in a new revision. */
+/** Removes a session lease or a detached lease, and deletes its keys in a new revision. */
 export function endLease(state: State, session: number): void {
   state.detachedLeases.delete(state.detachedLeaseIds.get(session) ?? '');
   state.detachedLeaseIds.delete(session);
@@ -85,8 +85,8 @@ export function putItem(state: State, mod: number, put: Pick<Item, 'key' | 'valu
   const { key, value, lease } = put;
   const { buffers } = state.slabs;
   const old = getItem(state.live, key);
-  const create = old === 0 ? mod : numberOf(buffers, old, 'create');
-  const version = old === 0 ? 1 : numberOf(buffers, old, 'version') + 1;
+  const create = old === 0 ? mod : numericField(buffers, old, 'create');
+  const version = old === 0 ? 1 : numericField(buffers, old, 'version') + 1;
   changeItem(state, { key, value, create, mod, version, lease, leaseId: state.detachedLeaseIds.get(lease) });
   return old;
 }
@@ -102,7 +102,7 @@ export function changeItem(state: State, item: Item): void {
   setItem(live, key, ref);
   const size = old === 0 ? 0 : sizeAt(slabs.buffers, old);
   state.bytes += sizeOf(item) - size;
-  moveLease(state, key, old === 0 ? 0 : numberOf(slabs.buffers, old, 'lease'), lease);
+  moveLease(state, key, old === 0 ? 0 : numericField(slabs.buffers, old, 'lease'), lease);
   addChange(history, mod, ref, old, 50 + size);
 }
 
@@ -113,27 +113,27 @@ export function loadItem(state: State, item: Item): void {
   moveLease(state, item.key, 0, item.lease);
 }
 
-/** Deletes all keys of a span at a revision. @returns their number */
-export function deleteSpan(state: State, revision: number, span: Span): number {
+/** Deletes all keys of an interval at a revision. @returns the number of deleted keys */
+export function deleteInterval(state: State, revision: number, interval: KeyInterval): number {
   const { live } = state;
-  const count = countItems(live, span);
-  if (count > blockCapacity) deleteMany(state, revision, removeItems(live, span));
+  const count = countItems(live, interval);
+  if (count > blockCapacity) deleteMany(state, revision, removeItems(live, interval));
   else {
     const refs: number[] = [];
-    visitItems(live, span, (ref) => refs.push(ref) > 0);
+    visitItems(live, interval, (ref) => refs.push(ref) > 0);
     for (const ref of refs) deleteOne(state, revision, ref);
   }
   return count;
 }
 
-/** Deletes the keys of a lease at a revision. @returns their number */
+/** Deletes the keys of a lease at a revision. @returns the number of deleted keys */
 function deleteLeased(state: State, revision: number, lease: number): number {
   const { live, keysByLease } = state;
   const keys = keysByLease.get(lease) ?? new Set();
   const { size } = keys;
   // Scanning an item is far cheaper than deleting one individually, so scan the whole index for a large lease.
   if (size > blockCapacity && size > live.size / 64) deleteMany(state, revision, removeLeased(live, lease));
-  else for (const key of [...keys].sort()) deleteSpan(state, revision, { from: key });
+  else for (const key of [...keys].sort()) deleteInterval(state, revision, { from: key });
   return size;
 }
 
@@ -144,12 +144,12 @@ function deleteOne(state: State, revision: number, ref: number): void {
   deleteItem(live, key);
   setItem(tombstones, key, ref, revision);
   state.bytes -= sizeAt(buffers, ref);
-  moveLease(state, key, numberOf(buffers, ref, 'lease'), 0);
+  moveLease(state, key, numericField(buffers, ref, 'lease'), 0);
   const totals = { keys: keyLength(buffers, ref), values: valueLength(buffers, ref), leased: 0 };
   addChange(history, revision, 0, ref, bytesOfDeletions(totals, 1));
 }
 
-/** Deletes items that were already removed from the live index. A million take a few milliseconds. */
+/** Deletes items that were already removed from the live index. A million items take a few milliseconds. */
 function deleteMany(state: State, revision: number, deleted: readonly Block[]): void {
   for (const { totals, length } of deleted) state.bytes -= totals.keys + totals.values + 200 * length;
   detachFromLeases(
@@ -166,7 +166,7 @@ function detachFromLeases(state: State, deleted: readonly Block[]): void {
   const deletedPerLease = new Map<number, number>();
   const visit = (onItem: (ref: number, lease: number) => void): void => {
     for (const { refs, length } of deleted)
-      for (const ref of refs.subarray(0, length)) onItem(ref, numberOf(slabs.buffers, ref, 'lease'));
+      for (const ref of refs.subarray(0, length)) onItem(ref, numericField(slabs.buffers, ref, 'lease'));
   };
   visit((_, lease) => deletedPerLease.set(lease, (deletedPerLease.get(lease) ?? 0) + 1));
   deletedPerLease.delete(0);
@@ -198,7 +198,7 @@ export function compact(state: State, revision: number): void {
   compactHistory(state.history, revision);
 }
 
-/** The oldest revision at which a watch can start. Changes that the old cluster made after its backup are unknown. */
+/** The oldest revision at which a watch can start. After a restore, any changes made since the backup are unknown. */
 export function oldestWatchable({ compacted, restoredAt }: State): number {
   return Math.max(compacted, restoredAt);
 }

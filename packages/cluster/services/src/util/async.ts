@@ -67,7 +67,7 @@ const maxBackoffMs = 500;
 /**
  * Sleeps with exponential backoff and jitter, so that many clients do not retry at the same moment.
  *
- * @param keepsProcessAlive whether the timer keeps the process alive. Most callers already have a timeout that does
+ * @param keepsProcessAlive whether the timer keeps the process alive. Most callers already have a timeout that does so
  */
 export function backoffWithJitter(attempt: number, keepsProcessAlive = false): Promise<void> {
   return new Promise((resolve) => {

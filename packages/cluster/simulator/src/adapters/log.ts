@@ -137,6 +137,7 @@ export function startWorld(model: LogModel, open: typeof openReplica): World {
 function phase1a({ model, leaders, network }: World, bal: number): boolean {
   const leader = leaders[bal];
   if (leader === undefined) return false;
+  // `consent` is the message type of a pre-vote response.
   const preVote = { type: 'consent', yes: true, maxBal: -1, executed: 0 } as const;
   const preVotes = model.acceptors.map((id) => received(id, preVote));
   if ([...network.values()].some(({ message }) => message.type === '1a' && message.bal === bal)) return true;
@@ -146,8 +147,8 @@ function phase1a({ model, leaders, network }: World, bal: number): boolean {
 }
 
 /**
- * Phase1b or Phase2b: delivers a message to an acceptor. The acceptor's new state is kept even if it takes no step, to
- * check that it has not changed. A repeated vote is a stuttering step, for which the acceptor reports no action.
+ * Phase1b or Phase2b: delivers a message to an acceptor. The acceptor's new state is kept even if it takes no step, so
+ * that the test can check that it has not changed. A repeated vote is a stuttering step, for which the acceptor reports no action.
  */
 function deliverToAcceptor(
   { acceptors, network }: World,
@@ -166,8 +167,8 @@ function deliverToAcceptor(
 }
 
 /**
- * Phase2a: tries every subset of the promises. The leader first re-proposes all values that they constrain. If there
- * are none, a client submits the command.
+ * Phase2a: tries every subset of the promises (1b). The leader first re-proposes the values that those promises force.
+ * If there are none, a client submits the command.
  */
 function phase2a({ model, leaders, network }: World, bal: number, slot: number, val: string): boolean {
   const leader = leaders[bal];

@@ -1,7 +1,7 @@
 // The state machine builds a command's whole result on the heap of every member, and cannot pause. So a write that also returns
 // many keys is proposed without its reads, and the member that serves the call reads them from the history afterwards.
 import type { OperationV2 } from '../../store/commands-v2.js';
-import type { Span } from '../../store/keys.js';
+import type { KeyInterval } from '../../store/keys.js';
 import { parseRange, type Range } from '../../store/parse-command.js';
 import type { Outgoing } from '../wire/schema.js';
 import type { RangeReader } from './large-reads.js';
@@ -44,7 +44,7 @@ export async function addReads(
   reader: RangeReader,
   operation: OperationV2,
   response: Response,
-  written: Span[] = [],
+  written: KeyInterval[] = [],
 ): Promise<Response> {
   const {
     response_txn: txn,
@@ -68,7 +68,7 @@ export async function addReads(
   }
   if (deletion?.deleted === 0) return response;
   const { kvs } = operation.prevKv === true ? await reader.read(keys, revision - 1, written) : {};
-  written.push(keys.span);
+  written.push(keys.interval);
   if (deletion !== undefined) return { response_delete_range: { ...deletion, prev_kvs: kvs } };
   const [previous] = kvs ?? [];
   return { response_put: { ...put, prev_kv: previous } };

@@ -1,6 +1,6 @@
 import type { KeyValue } from '../../store/commands.js';
 import { bytesUpTo } from '../../store/history.js';
-import { isWithin, type Span } from '../../store/keys.js';
+import { isWithin, type KeyInterval } from '../../store/keys.js';
 import type { Range } from '../../store/parse-command.js';
 import { viewKeyValue } from '../../store/range.js';
 import type { State } from '../../store/state.js';
@@ -88,16 +88,18 @@ export class RangeReader {
   async read(
     range: Range,
     revision: number,
-    written: readonly Span[] = [],
+    written: readonly KeyInterval[] = [],
   ): Promise<Outgoing<'RangeResponse'>> {
     const { refs, count, more } = await this.select(range, revision, written);
     return { kvs: lazyList(refs, (ref) => toEtcdKeyValue(this.item(ref, range.keysOnly))), more, count };
   }
 
-  select(range: Range, revision: number, written: readonly Span[] = []): Promise<Selection> {
-    const { span } = range;
+  select(range: Range, revision: number, written: readonly KeyInterval[] = []): Promise<Selection> {
+    const { interval } = range;
     const segments =
-      range.revision === 0 ? segmentsOf(span, revision, written) : [{ span, revision: range.revision }];
+      range.revision === 0
+        ? segmentsOf(interval, revision, written)
+        : [{ interval, revision: range.revision }];
     return runForCall(this.#call, selectKeys(this.#pin.state, range, segments));
   }
 
@@ -117,18 +119,22 @@ function* totalSelectionBytes(state: State, ranges: readonly Range[]): YieldingT
 }
 
 /** A transaction writes each key at most once, so an already written key is read at the next revision. */
-function segmentsOf(span: Span, revision: number, written: readonly Span[]): readonly Segment[] {
-  const { from: start, to: end } = span;
+function segmentsOf(
+  interval: KeyInterval,
+  revision: number,
+  written: readonly KeyInterval[],
+): readonly Segment[] {
+  const { from: start, to: end } = interval;
   if (end === undefined)
     return [
-      { span, revision: written.some((changed) => isWithin(changed, start)) ? revision + 1 : revision },
+      { interval, revision: written.some((changed) => isWithin(changed, start)) ? revision + 1 : revision },
     ];
   const segments: Segment[] = [];
   let cursor = start;
   const addUntil = (boundary: string, segmentRevision: number): void => {
     const to = boundary < end ? boundary : end;
     if (cursor >= to) return;
-    segments.push({ span: { from: cursor, to }, revision: segmentRevision });
+    segments.push({ interval: { from: cursor, to }, revision: segmentRevision });
     cursor = to;
   };
   for (const { from, to = `${from}\0` } of written.toSorted((a, b) => (a.from < b.from ? -1 : 1))) {

@@ -1,16 +1,16 @@
 import { changeAfter } from '../../store/history.js';
-import { compareValues, keyOf, numberOf } from '../../store/items.js';
+import { compareValues, keyOf, numericField } from '../../store/items.js';
 import { countItems, type KeyIndex, visitItems } from '../../store/key-index.js';
-import type { Span } from '../../store/keys.js';
+import type { KeyInterval } from '../../store/keys.js';
 import type { Range } from '../../store/parse-command.js';
-import { itemsAt, keysRemovedBy } from '../../store/range.js';
+import { itemsAt, netKeysRemoved } from '../../store/range.js';
 import type { State } from '../../store/state.js';
 import type { YieldingTask } from '../../util/time-slices.js';
 import { sortIncrementally } from './merge-sort.js';
 
 /** A part of a range, and the pinned revision at which it is read. */
 export interface Segment {
-  readonly span: Span;
+  readonly interval: KeyInterval;
   readonly revision: number;
 }
 
@@ -25,8 +25,8 @@ export interface Selection {
 const keysPerStep = 1000;
 
 /** An upper bound on the number of keys in a key range, at any revision that is still in memory. */
-function countCandidates({ live, tombstones }: State, span: Span): number {
-  return countItems(live, span) + countItems(tombstones, span);
+function countCandidates({ live, tombstones }: State, interval: KeyInterval): number {
+  return countItems(live, interval) + countItems(tombstones, interval);
 }
 
 /** The capacity of a query's result array. A query that sorts truncates the array to `limit` whenever it fills up. */
@@ -38,7 +38,9 @@ function capacityFor({ limit, sort, countOnly }: Range, count: number): number {
 /** The memory that `selectKeys` needs. Sorting takes a second array. */
 export function selectionBytes(state: State, range: Range): number {
   const arrayCount = range.sort === 'key' ? 1 : 2;
-  return arrayCount * Uint32Array.BYTES_PER_ELEMENT * capacityFor(range, countCandidates(state, range.span));
+  return (
+    arrayCount * Uint32Array.BYTES_PER_ELEMENT * capacityFor(range, countCandidates(state, range.interval))
+  );
 }
 
 /**
@@ -85,23 +87,23 @@ function orderOf(
   const sign = descending ? -1 : 1;
   if (sort === 'key') return undefined;
   if (sort === 'value') return (a, b) => sign * compareValues(buffers, a, b);
-  return (a, b) => sign * (numberOf(buffers, a, sort) - numberOf(buffers, b, sort));
+  return (a, b) => sign * (numericField(buffers, a, sort) - numericField(buffers, b, sort));
 }
 
 /** The items that pass the range's filters, in key order. */
 function* pagesIn(state: State, range: Range, segments: readonly Segment[]): Generator<readonly number[]> {
   const descending = range.descending && range.sort === 'key';
-  for (const { span, revision } of descending ? segments.toReversed() : segments)
-    for (const window of windowsOf(state, span, descending))
-      yield itemsAt(state, { span: window, bounds: range.bounds }, revision, Infinity, descending);
+  for (const { interval, revision } of descending ? segments.toReversed() : segments)
+    for (const window of windowsOf(state, interval, descending))
+      yield itemsAt(state, { interval: window, bounds: range.bounds }, revision, Infinity, descending);
 }
 
 /**
  * Splits a key range into windows that can be scanned without yielding. Each window is computed lazily, because keys are
  * created and deleted during the scan.
  */
-function* windowsOf(state: State, span: Span, descending = false): Generator<Span> {
-  for (let rest = span; ; ) {
+function* windowsOf(state: State, interval: KeyInterval, descending = false): Generator<KeyInterval> {
+  for (let rest = interval; ; ) {
     const boundaries = [state.live, state.tombstones]
       .flatMap((items) => stepBoundary(items, rest, descending))
       .sort();
@@ -117,30 +119,30 @@ function* windowsOf(state: State, span: Span, descending = false): Generator<Spa
 }
 
 /** The key at which the next window ends, or an empty array if the range has fewer than `keysPerStep` keys. */
-function stepBoundary(items: KeyIndex, span: Span, descending: boolean): readonly string[] {
+function stepBoundary(items: KeyIndex, interval: KeyInterval, descending: boolean): readonly string[] {
   let [seen, last] = [0, 0];
   const visit = (ref: number): boolean => {
     last = ref;
     seen += 1;
     return seen < keysPerStep;
   };
-  visitItems(items, span, visit, descending);
+  visitItems(items, interval, visit, descending);
   return seen < keysPerStep ? [] : [keyOf(items.slabs.buffers, last)];
 }
 
 /** Counts a segment's keys by scanning either the keys or the changes since the segment's revision, whichever is cheaper. */
-function* countKeys(state: State, { span, revision }: Segment): YieldingTask<number> {
+function* countKeys(state: State, { interval, revision }: Segment): YieldingTask<number> {
   const [start, end] = [changeAfter(state.history, revision), state.history.end];
   let count = 0;
-  if (countCandidates(state, span) < end - start)
-    for (const window of windowsOf(state, span)) {
-      count += itemsAt(state, { span: window, bounds: [] }, revision, Infinity).length;
+  if (countCandidates(state, interval) < end - start)
+    for (const window of windowsOf(state, interval)) {
+      count += itemsAt(state, { interval: window, bounds: [] }, revision, Infinity).length;
       yield;
     }
   else {
-    count = countItems(state.live, span);
+    count = countItems(state.live, interval);
     for (let i = start; i < end; i += keysPerStep) {
-      count += keysRemovedBy(state, span, i, Math.min(end, i + keysPerStep));
+      count += netKeysRemoved(state, interval, i, Math.min(end, i + keysPerStep));
       yield;
     }
   }

@@ -17,10 +17,10 @@ export function hasFewKeys(
 ): boolean {
   let [keys, visits] = [0, 0];
   for (const range of ranges) {
-    if (range.span.to === undefined) continue;
+    if (range.interval.to === undefined) continue;
     const isHistorical = range.revision !== 0 && range.revision < revision;
-    const deleted = isHistorical ? countItems(tombstones, range.span) : 0;
-    const candidates = countItems(live, range.span) + deleted;
+    const deleted = isHistorical ? countItems(tombstones, range.interval) : 0;
+    const candidates = countItems(live, range.interval) + deleted;
     if (isHistorical)
       visits += deleted + Math.min(candidates, history.end - changeAfter(history, range.revision));
     if (!range.countOnly) keys += Math.min(candidates, range.limit || Infinity);

@@ -21,11 +21,11 @@ export interface MemberReport {
   readonly id?: string;
   readonly status?: ServiceStatus;
   /**
-   * The size of the store, if the application is one. It comes from a linearizable read, so the member can reach a
-   * quorum.
+   * The size of the store, if the member runs the key-value store. It comes from a linearizable read, so its presence
+   * shows that the member can reach a quorum.
    */
   readonly store?: StoreSize;
-  /** Why the member is unreachable or cannot serve requests. If absent, it has just completed a linearizable read. */
+  /** Why the member is unreachable or cannot serve requests. If absent, the member has just completed a linearizable read. */
   readonly problem?: string;
 }
 

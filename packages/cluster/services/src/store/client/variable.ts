@@ -6,9 +6,9 @@ export interface Variable {
   get(): Promise<string | undefined>;
   set(value: string): Promise<void>;
   /**
-   * Sets the variable if it has the expected value. Undefined means that it is unset.
+   * Sets the variable if it has the expected value. An `expected` of undefined requires the variable to be unset.
    *
-   * @returns whether it was set
+   * @returns whether the new value was written
    */
   compareAndSet(expected: string | undefined, value: string): Promise<boolean>;
   /**

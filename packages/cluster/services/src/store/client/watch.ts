@@ -31,7 +31,7 @@ const optionKinds: OptionKinds<WatchOptions> = {
 };
 
 /**
- * Iterates over the changes of keys. After a lost connection, it resumes on another member after the last revision
+ * Iterates over changes to the given keys. After a lost connection, it resumes on another member after the last revision
  * received.
  */
 export function watch(
@@ -47,7 +47,7 @@ export function watch(
   if (typeof startRevision !== 'number') startRevision.catch(() => undefined);
   const cursor = { next: 0 };
   const query = (): StoreQuery => ({ type: 'watch', ...range, revision: cursor.next, prevKv });
-  // Subscribe now too, which binds the watch to this cluster: its revisions are meaningless in a later one.
+  // Subscribe now too, which binds the watch to this cluster: its revisions are meaningless after a restore or forced recovery.
   return changesFrom(service, service.subscribe(query, signal), cursor, startRevision, options);
 }
 

@@ -3,7 +3,7 @@ import { type AlarmType, alarmTypes, type ServiceStatus } from '../../protocol/s
 import type { Service } from '../../server/service.js';
 import { ClusterMetadata } from '../cluster-metadata.js';
 
-/** How often alarms are checked for logging. A status request checks them too. */
+/** How often alarms are polled, so that changes are logged. A status request checks them too. */
 const intervalMs = 500;
 
 const effects: Readonly<Record<AlarmType, string>> = {

@@ -58,14 +58,14 @@ export interface SettingsView {
   readonly effective: StoreSettings;
 }
 
-/** The note in which a member records the configuration that it last applied. */
-export function recordNoteName(id: string): string {
+/** The name of the note (a replicated metadata entry) in which a member records the configuration that it last applied. */
+export function appliedConfigNoteName(id: string): string {
   return `configured ${id}`;
 }
 
 function readRecord(notes: SettingsView['notes'], id: string): StoreSettings | undefined {
   try {
-    return readSettings(JSON.parse(notes.get(recordNoteName(id)) ?? '') as StoreSettings);
+    return readSettings(JSON.parse(notes.get(appliedConfigNoteName(id)) ?? '') as StoreSettings);
   } catch {
     // There is no record, or a client has overwritten it.
     return undefined;
@@ -87,7 +87,7 @@ export function editedSettings(configured: StoreSettings, view: SettingsView): r
     if (value === previous || value === effective[name]) return false;
     // A removed setting is reset by the last member that had it, unless it was overridden meanwhile.
     if (value === undefined) return effective[name] === previous && !isShared(previous);
-    // A new member with a copy of the others' file has not edited anything.
+    // A new member with a copy of its peers' configuration file has not edited anything.
     return record !== undefined || !isShared(value);
   });
 }
@@ -96,7 +96,7 @@ export function editedSettings(configured: StoreSettings, view: SettingsView): r
 export function settingsCommands(configured: StoreSettings, view: SettingsView): readonly CommandV2[] {
   const commands = editedSettings(configured, view).flatMap((name) => commandsFor(name, configured));
   const text = Object.keys(configured).length === 0 ? undefined : JSON.stringify(configured);
-  const name = recordNoteName(view.id);
+  const name = appliedConfigNoteName(view.id);
   return view.notes.get(name) === text ? commands : [...commands, { type: 'note', name, text }];
 }
 
@@ -114,6 +114,6 @@ function commandsFor(name: SettingName, configured: StoreSettings): readonly Com
     name: settingNoteName(name),
     text: String(configured[name] ?? defaultSettings[name]),
   } as const;
-  // A fixed history limit would still compact.
+  // Disabling `autoCompaction` also lifts the history limit, which would otherwise still trigger compactions.
   return configured[name] === false ? [note, { ...automatic, history: noHistoryLimit }] : [note];
 }

@@ -15,13 +15,13 @@ export interface RetentionView {
   readonly status: Pick<ServiceStatus, 'role' | 'ledger' | 'short' | 'space'>;
 }
 
-/** The history that is kept whatever its age and however full the store is. */
+/** The amount of history that is kept regardless of its age and of how full the store is. */
 const baseHistoryBytes = defaultSettings.historyBytes;
 
 /** Memory and disk space that are not available for data. */
 const reserveBytes = 512 * 1024 ** 2;
 
-/** The number of samples that cover the retention period, and so of compactions by age within it. */
+/** The number of revision samples per retention period, and therefore of age-based compactions per period. */
 const samplesPerPeriod = 20;
 
 /**
@@ -55,7 +55,7 @@ export class HistoryRetention {
     const { limit, fixedLimit, settings } = view.retention();
     const isManaged =
       limit === noHistoryLimit && fixedLimit === undefined && settings.autoCompaction !== false;
-    // An earlier version does not compact when it leads, so any member restores the limit when one comes back.
+    // A leader on an earlier version does not compact, so any member restores the limit if such a version rejoins.
     if (formatVersion === settingsVersion - 1 && isManaged)
       return { type: 'quota', history: baseHistoryBytes, mode: 'managed' };
     if (role !== 'leading') return undefined;
@@ -69,7 +69,7 @@ export class HistoryRetention {
     return revision > Math.max(1, view.size.compacted) ? { type: 'compact', revision } : undefined;
   }
 
-  /** The state machine enforces `baseHistoryBytes` exactly. The limit is lifted while there is space for clearly more. */
+  /** The state machine enforces `baseHistoryBytes` exactly. The limit is lifted while significantly more space is available. */
   #managedLimit(view: RetentionView): number {
     const { limit, settings } = view.retention();
     if (settings.autoCompaction === false) return noHistoryLimit;

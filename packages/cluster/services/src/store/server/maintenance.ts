@@ -7,9 +7,9 @@ import type { StoreSettings, StoreSize } from '../commands.js';
 import type { CommandV2, RetentionReply } from '../commands-v2.js';
 import { gatedSettings, hasGatedSettings, settingNames } from '../settings.js';
 import {
+  appliedConfigNoteName,
   editedSettings,
   effectiveSettings,
-  recordNoteName,
   type SettingsView,
   settingsCommands,
 } from './configured-settings.js';
@@ -19,13 +19,13 @@ import { HistoryRetention, type RetentionView, settingsVersion } from './history
 const intervalMs = 50;
 const idleIntervalMs = 1000;
 
-/** How long clients wait for the member's settings once there is a leader. Members announce their versions every second. */
+/** How long requests wait for the settings to be applied once there is a leader. Members announce their versions every second. */
 const maxStartupDelayMs = 2500;
 
 /**
  * Applies a member's settings to the replicated state, and manages the history.
  *
- * @returns the service for clients, whose first requests wait for the settings
+ * @returns the service for clients, whose first requests wait until the settings are applied
  */
 export function maintainStore(
   service: Service,
@@ -115,7 +115,7 @@ class Maintenance {
       const command = this.#retention.next(this.#view(this.#service.status()));
       if (command === undefined) return;
       yield command;
-      // Under load there is always more to compact: the next step samples the clock first.
+      // Under load there is always more to compact, so stop here and let the next step take a new revision sample.
       if (command.type === 'compact') return;
     }
   }
@@ -123,9 +123,10 @@ class Maintenance {
   async #configure(status: ServiceStatus): Promise<void> {
     const { machine } = this.#service;
     const configured = this.#configured;
-    // Without settings, there is work only if some were removed. Check each time: the record may appear while the log
-    // is replayed.
-    if (Object.keys(configured).length === 0 && !this.#notes().has(recordNoteName(status.member))) return;
+    // With no settings configured, there is work only if some were removed. Check on every step, because the note with
+    // this member's last applied configuration may appear during log replay.
+    if (Object.keys(configured).length === 0 && !this.#notes().has(appliedConfigNoteName(status.member)))
+      return;
     if (this.#upToDateSince === undefined) await this.#service.readBarrier();
     this.#upToDateSince ??= performance.now();
     const view = this.#settingsView(status);

@@ -2,7 +2,7 @@ import { CommandRejectedError } from '../../protocol/errors.js';
 import { changeFrom } from '../history.js';
 import { itemAt, keyOf } from '../items.js';
 import { getItem } from '../key-index.js';
-import { parseBoolean, parseObject, parseSpan, parseUnsigned } from '../parse-fields.js';
+import { parseBoolean, parseInterval, parseObject, parseUnsigned } from '../parse-fields.js';
 import { checkRevision } from '../range.js';
 import { oldestWatchable, type State } from '../state.js';
 import {
@@ -25,8 +25,8 @@ import {
 } from './watcher.js';
 
 /**
- * The watchers of a store. None has a queue: one that falls behind is dropped, and resubscribes at its next revision,
- * which the history still has.
+ * The watchers of a store. Events are not queued per watcher: a watcher that falls behind is dropped, and
+ * resubscribes at its next revision, which is still in the history.
  */
 export interface WatchRegistry {
   /**
@@ -88,8 +88,8 @@ export function createWatchRegistry(): WatchRegistry {
  */
 type SyncedWatchers = Map<string | undefined, Set<Watcher>>;
 
-function watchedKey({ span }: Watcher): string | undefined {
-  return span.to === undefined ? span.from : undefined;
+function watchedKey({ interval }: Watcher): string | undefined {
+  return interval.to === undefined ? interval.from : undefined;
 }
 
 function remove(synced: SyncedWatchers, watcher: Watcher): void {
@@ -108,7 +108,7 @@ function notifyOne(synced: SyncedWatchers, state: State, watcher: Watcher, chang
   if (!sendChanges(state.slabs.buffers, watcher, state.revision, changes)) remove(synced, watcher);
 }
 
-/** Delivers the changes from this position in the history on. They all belong to one revision. */
+/** Delivers the changes from history index `start` onward. They all belong to one revision. */
 function notifyAll(synced: SyncedWatchers, state: State, start: number): void {
   const { history, slabs } = state;
   const changes = Array.from({ length: history.end - start }, (_, i) => changeAt(history, start + i));
@@ -167,7 +167,7 @@ function parseWatcher(state: State, query: unknown, send: Watcher['send'], end: 
     throw new CommandRejectedError('bad-request', 'only queries of type "watch" support subscriptions.');
   const revision = parseUnsigned(fields, 'revision', '');
   const [prevKv, inProcess] = [parseBoolean(fields, 'prevKv', ''), parseBoolean(fields, 'inProcess', '')];
-  const watcher = { span: parseSpan(fields), prevKv, inProcess, send, end };
+  const watcher = { interval: parseInterval(fields), prevKv, inProcess, send, end };
   // As in etcd, a watch may start at a future revision.
   if (revision <= state.revision) checkRevision(state, revision);
   if (revision !== 0 && revision < state.restoredAt) {

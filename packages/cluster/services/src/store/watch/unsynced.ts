@@ -47,7 +47,7 @@ export interface PendingChange {
 /** The maximum number of changes that are delivered synchronously. */
 export const maxSyncChanges = 1000;
 
-/** The maximum size of those changes, including previous values, which some watchers request. */
+/** The maximum size of the changes that are delivered synchronously, including previous values, which some watchers request. */
 const maxSyncBytes = 4_194_304;
 
 /** The number of changes to process before yielding. */
@@ -140,9 +140,9 @@ function* nextReply(
   from: number,
   cache: ReplyCache,
 ): Generator<string, NextReply> {
-  const { span, prevKv, inProcess = false } = watcher;
+  const { interval, prevKv, inProcess = false } = watcher;
   // The revision is part of the key, because positions change their meaning when a snapshot replaces the state.
-  const cacheKey = JSON.stringify([from, revisionOf(history, from), span, prevKv, inProcess]);
+  const cacheKey = JSON.stringify([from, revisionOf(history, from), interval, prevKv, inProcess]);
   if (cache.latest?.cacheKey === cacheKey) return cache.latest;
   const changes: Change[] = [];
   let revision = 0;
@@ -222,7 +222,7 @@ function* encodeReply(
     )
       for (const item of changes[index] ?? []) size += item === 0 ? 0 : sizeAt(buffers, item);
     const list = encodeData(eventsFrom(from, index));
-    // Strip the array header, which has one byte or three.
+    // Strip the array header, which is one or three bytes long.
     const part = list.subarray(index - from < 16 ? 1 : 3);
     parts.push(part);
     bytes += part.length;

@@ -1,15 +1,15 @@
 import type { Bytes, KeyValue, StoreEvent } from '../commands.js';
 import type { WatchReplyV2 } from '../commands-v2.js';
 import { changedItem, changeFrom, type History, itemBefore, revisionOf } from '../history.js';
-import { isItemWithin, keyOf, numberOf, type SlabBuffers } from '../items.js';
+import { isItemWithin, keyOf, numericField, type SlabBuffers } from '../items.js';
 import { deletionRevision, getItem } from '../key-index.js';
-import { fromBinaryString, type Span } from '../keys.js';
+import { fromBinaryString, type KeyInterval } from '../keys.js';
 import { readKeyValue } from '../range.js';
 import type { State } from '../state.js';
 
 /** A subscription to the changes of a key range. */
 export interface Watcher {
-  readonly span: Span;
+  readonly interval: KeyInterval;
   /** The first revision to deliver. */
   from: number;
   readonly prevKv: boolean;
@@ -28,8 +28,8 @@ export function changeAt(history: History, index: number): Change {
   return [changedItem(history, index), itemBefore(history, index)];
 }
 
-export function isWatched(buffers: SlabBuffers, { span }: Watcher, [item, previous]: Change): boolean {
-  return isItemWithin(buffers, item || previous, span);
+export function isWatched(buffers: SlabBuffers, { interval }: Watcher, [item, previous]: Change): boolean {
+  return isItemWithin(buffers, item || previous, interval);
 }
 
 /**
@@ -77,15 +77,15 @@ function deletionOf(key: Bytes, modRevision: number): KeyValue {
 /** The revision that last changed or deleted a key; 0 if there is none, or the deletion was compacted. */
 export function lastChangeOf({ live, tombstones, slabs }: State, key: string): number {
   const item = getItem(live, key);
-  if (item !== 0) return numberOf(slabs.buffers, item, 'mod');
+  if (item !== 0) return numericField(slabs.buffers, item, 'mod');
   return getItem(tombstones, key) === 0 ? 0 : deletionRevision(tombstones, key);
 }
 
 /** The first position in the history that may hold a change that the watcher has not received. */
-export function firstMissedChange(state: State, { span, from }: Watcher): number {
+export function firstMissedChange(state: State, { interval, from }: Watcher): number {
   const { history } = state;
   // Most single-key watchers have missed nothing, however much else was written.
-  if (span.to === undefined && lastChangeOf(state, span.from) < from) return history.end;
+  if (interval.to === undefined && lastChangeOf(state, interval.from) < from) return history.end;
   return changeFrom(history, from);
 }
 
