@@ -61,7 +61,7 @@ describe('a corrupt export gives a one-line error', () => {
       });
       expectOneLine(
         await synod(['--project', project, 'check', 'MCPaxosTiny']),
-        /expected the export of MCPaxosTiny, got that of MCPaxosOne/,
+        /expected the export of MCPaxosTiny, but found the export of MCPaxosOne/,
       );
     });
   });

@@ -65,8 +65,8 @@ async function print(report: Report): Promise<void> {
     console.log((await import('./trace-text.js')).withTraces(report, wrapToTerminal(summaryText(report))));
   }
   if (flags.html !== undefined) {
-    const { writeExploredPage } = await import('../page/exploration.js');
-    writeExploredPage(flags.html, report.source, result, trace, summaryText(report));
+    const { writeExplorationReport } = await import('../page/exploration.js');
+    writeExplorationReport(flags.html, report.source, result, trace, summaryText(report));
   }
   if (result.verdict === 'inconclusive' && result.error !== undefined)
     console.error(`synod: ${formatError(result.error)}`);

@@ -1,7 +1,7 @@
 import type { StateGraph } from '@synod/spec';
 import { InputError, key, parseState, parseValue } from '@synod/tla';
 
-/** Returns the index in `order` of the state that `selector` names, by number or as the first with the given values. */
+/** Returns a state's index in `order`. `selector` is a state number, or variable values (the first match is used). */
 export function findState(graph: StateGraph, order: Int32Array, selector: string): number {
   if (/^\d+$/.test(selector.trim())) {
     const index = Number(selector);

@@ -19,7 +19,7 @@ export interface HistoryResult {
   readonly file: string;
   readonly history: HistoryText;
   readonly model: string;
-  /** `initial` means that the verdict depends on the initial value, which the user did not specify. */
+  /** The type `initial` means that the verdict depends on the initial value, which the user did not specify. */
   readonly verdict: Verdict | { readonly type: 'initial' };
 }
 
@@ -48,7 +48,7 @@ export function checkHistoryFile(
     if (verdict.type === 'not-linearizable' && initial === undefined && mayStartAtZero(model, history)) {
       // Many tests initialize the value to 0 without recording that write.
       const fromZero = modelFor(history.events, { name, initial: 0 });
-      // Both checks share the timeout. If minimizing the counterexample used it up, allow up to 2 s more.
+      // Both checks share the timeout. The second gets up to 2 s even if minimizing the counterexample used it all.
       const remainingSeconds = Math.max((deadline - Date.now()) / 1000, Math.min(seconds, 2));
       const zeroVerdict = checkLinearizability(history.events, fromZero, {
         seconds: remainingSeconds,

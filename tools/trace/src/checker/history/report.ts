@@ -32,7 +32,7 @@ export function resultToJson(result: HistoryResult): object {
  * @returns the operation's invocation, or undefined if there is none
  */
 export function findOutOfOrder(events: readonly HistoryEvent[]): HistoryEvent | undefined {
-  /** Pending invocations, each with the latest invocation time of the operations that completed before it. */
+  /** Pending invocations by process. `minTime` is the latest invocation time among the operations already completed. */
   const pending = new Map<
     HistoryEvent['process'],
     { readonly invocationEvent: HistoryEvent; readonly minTime: number }

@@ -127,7 +127,7 @@ const spec = join(import.meta.dirname, 'Tickets.tla');
 test('the program conforms to Tickets.tla', () => assertConforms(spec, adapter));
 `;
 
-/** `run.mjs` runs the program. Its late payment is what exposes the suggested bug. */
+/** `run.mjs`: a sample scenario. It includes a late payment, which exposes the bug that users are invited to add. */
 export const run: string = String.raw`// Runs a sample scenario and records it in trace.ndjson, one event per line.
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -16,9 +16,9 @@ export function hasSynod(folder: string): boolean {
 }
 
 /**
- * Returns the `npm install` argument, valid at the repository root, for the synod dependency of a project.
+ * Returns the `npm install` argument that installs a project's synod dependency when run at the repository root.
  *
- * @returns '' if no package.json lists synod, or it points to a path that exists only on this machine
+ * @returns '' if no package.json lists synod, or the dependency is a path that exists only on this machine
  */
 export function findInstallSource(folder: string, root: string): string {
   for (const directory of selfAndAncestors(folder)) {
@@ -74,7 +74,7 @@ function selfAndAncestors(folder: string): readonly string[] {
   return parent === folder ? [folder] : [folder, ...selfAndAncestors(parent)];
 }
 
-/** Converts a path to forward slashes, as workflows and URLs need on Windows too. */
+/** Converts a path to forward slashes, which workflows and URLs require even on Windows. */
 export function posix(path: string): string {
   return path.split(sep).join('/');
 }

@@ -18,7 +18,10 @@ import type { ResultCache, Side } from '@synod/conformance/internal';
 import type { ModelEntry, Project } from '@synod/models/internal';
 import { cacheDirectory } from '@synod/tlc';
 
-/** A source of a state graph that depends only on files and on this program. The TypeScript model is always rerun. */
+/**
+ * A side of a state graph comparison whose result can be cached: TLC's export (`expected`) or the compiled specification
+ * (`compiled`). Both depend only on files and on this program. The TypeScript specification (`actual`) is always rerun.
+ */
 export type CacheableSide = Exclude<Side, 'actual'>;
 
 /** Above this total size, the least recently used entries are evicted. */
@@ -28,7 +31,7 @@ const maxCacheBytes = 200_000_000;
 const digestBytes = 32;
 
 /**
- * Returns the cache file for the exploration result of one side of a model. Its name is a digest of every input: the
+ * Returns the cache file for a model's exploration result on one side. Its name is a digest of every input: the
  * export or the specifications, this program's code, and the query.
  *
  * @returns undefined if an input cannot be read; the error is reported when the side is explored
@@ -81,7 +84,7 @@ function entryPath(name: string, inputs: Hash): string | undefined {
   }
 }
 
-/** The packages that read exports, compile specifications and pack the results. */
+/** The packages that read exports, compile specifications and serialize the results. */
 const packages = ['tla', 'spec', 'conformance', 'compiler', 'models', 'trace'];
 
 let cachedProgramDigest: string | undefined;
@@ -90,7 +93,7 @@ let cachedProgramDigest: string | undefined;
 function programDigest(): string {
   if (cachedProgramDigest !== undefined) return cachedProgramDigest;
   const hash = createHash('sha256').update(process.version);
-  // The manifest has the dependency versions.
+  // package.json lists the dependency versions.
   hash.update(readFileSync(fileURLToPath(new URL('../../../package.json', import.meta.url))));
   const folder = dirname(fileURLToPath(new URL('../../main.js', import.meta.url)));
   const { resolve } = createRequire(import.meta.url);

@@ -4,8 +4,8 @@ import { type Project, transcribedModules, transcriptionOf } from '@synod/models
 import type { Comparison } from '@synod/specrefs';
 
 /**
- * Compares a project's TLA+ specifications with the packages that transcribe them. Reported paths are relative to the
- * working directory.
+ * Compares a project's TLA+ specifications with their transcriptions (line-by-line translations to TypeScript).
+ * Reported paths are relative to the working directory.
  *
  * @throws InputError if a file cannot be read
  */
@@ -21,7 +21,7 @@ function packageFolder(module: string): string {
   return dirname(dirname(fileURLToPath(transcriptionOf(module).url)));
 }
 
-/** Returns a path relative to the working directory if it is inside it, and otherwise unchanged. */
+/** Makes a path relative to the working directory. Paths outside that directory are returned unchanged. */
 export function displayPath(path: string): string {
   const relativePath = relative(process.cwd(), path);
   return relativePath.startsWith('..') || isAbsolute(relativePath) ? path : relativePath;

@@ -13,7 +13,7 @@ import type { ExplainedDivergence } from '@synod/conformance/text';
 import { type Model, type Project, transcriptionOf } from '@synod/models/internal';
 import { findModules } from '@synod/tla/node';
 
-/** Finds the conjuncts that decide each divergence of a model. */
+/** Explains each divergence in a bundled model by finding the conjuncts responsible for it. */
 export async function explainBundled(
   project: Project,
   { entry, transcription, constants }: Model,
@@ -38,14 +38,14 @@ function loadModulesOnce(project: Project, module: string): Promise<Modules> {
   return modules;
 }
 
-/** Creates an evaluator for a module, with those model constants that the module declares. */
+/** Creates an evaluator for a module. Model constants that the module does not declare are ignored. */
 function createEvaluator(modules: Modules, module: string, model: Pick<Model, 'constants'>): Evaluator {
   const { constantNames } = transcriptionOf(module).specification;
   const constants = Object.entries(model.constants).filter(([name]) => constantNames.includes(name));
   return evaluator(modules, module, Object.fromEntries(constants));
 }
 
-/** Returns a factory that explains the guards of a bundled module for any constants. */
+/** Returns a factory that takes constants and a state space, and creates a guard explainer for a bundled module. */
 export async function guardsFor(
   project: Project,
   module: string,

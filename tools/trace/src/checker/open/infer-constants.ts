@@ -1,10 +1,10 @@
 import type { Trace } from '@synod/conformance/internal';
 import { InputError, type Json } from '@synod/tla';
 
-/** The values that a trace of Consensus, Voting or Paxos mentions, by the constant that they belong to. */
+/** The values that a trace of Consensus, Voting or Paxos mentions, grouped by constant set. */
 export type MentionedValues = { readonly [constant in 'Acceptor' | 'Ballot' | 'Value']: Set<Json> };
 
-const formals: { readonly [action: string]: readonly string[] } = {
+const formalParameters: { readonly [action: string]: readonly string[] } = {
   Phase1a: ['b'],
   Phase1b: ['a'],
   Phase2a: ['b', 'v'],
@@ -40,9 +40,10 @@ export function findMentions(trace: Trace): MentionedValues {
     }
   };
   for (const [name, { json }] of trace.header.init) observe(name, json);
+  // For a long trace, `log.said` holds the distinct event payloads.
   for (const { action = '', parameters, state, derived } of trace.log?.said ?? trace.events) {
     for (const [name, { json }] of parameters?.values.entries() ?? [])
-      add(typeof name === 'string' ? name : (formals[action]?.[name] ?? ''), json);
+      add(typeof name === 'string' ? name : (formalParameters[action]?.[name] ?? ''), json);
     for (const [name, { json }] of [...state, ...derived]) observe(name.replace(/^.*!/, ''), json);
   }
   return mentions;
@@ -72,7 +73,7 @@ const maxAcceptors = 11;
  * Infers the constants that a trace's header omits. `Acceptor` is never inferred: an acceptor that logged nothing still
  * counts towards the size of a majority, so a guess could accept a quorum that is too small.
  *
- * @throws InputError with the header to use, if a constant cannot be inferred
+ * @throws InputError if a constant cannot be inferred; the message suggests what to add to the header
  */
 export function inferConstants(
   trace: Trace,
@@ -89,7 +90,7 @@ export function inferConstants(
   const isSmall = acceptors.length > 0 && acceptors.length <= maxAcceptors;
   const candidates: { readonly [name: string]: Json | undefined } = {
     None: none,
-    // If no value is logged, any single one allows the same steps.
+    // If the trace logs no value, a single arbitrary value is enough.
     Value: values.some((value) => typeof value === 'object')
       ? undefined
       : values.length > 0
@@ -101,7 +102,7 @@ export function inferConstants(
     (name) => candidates[name] === undefined && !(name === 'Quorum' && missing.includes('Acceptor')),
   );
   if (unknown.length === 0) return new Map(missing.map((name) => [name, candidates[name] as Json]));
-  // A key of a JSON object is a string even if the acceptor is a number, so prefer the first spelling.
+  // A numeric acceptor may appear both as 1 and, in a JSON object key, as "1". Keep the form that was seen first.
   const loggedAcceptors = [...mentions.Acceptor].filter(
     (name, i, all) => all.findIndex((other) => isSameName(other, name)) === i,
   );
@@ -124,7 +125,7 @@ function subsets(items: readonly Json[], size: number): readonly (readonly Json[
 }
 
 /** Lists inferred constants for the report. */
-export function inferredText(inferred: ReadonlyMap<string, Json>): string {
+export function inferredConstantsText(inferred: ReadonlyMap<string, Json>): string {
   const texts = Array.from(inferred, ([name, json]) => {
     if (name === 'Quorum') return 'Quorum = the majorities of Acceptor';
     return `${name} = ${elements(json).length > 8 ? `the ${elements(json).length} logged values` : JSON.stringify(json)}`;

@@ -120,7 +120,7 @@ export function cfgOf({ cfg, config }: Pick<SpecificationOptions, 'cfg' | 'confi
 }
 
 /**
- * Rejects conflicting specification options, and options that need a missing `--graph` or `--spec`.
+ * Rejects conflicting specification options, and options given without the `--graph` or `--spec` that they require.
  *
  * @throws InputError
  */
@@ -143,8 +143,8 @@ export function rejectOptions(message: string): never {
 }
 
 /**
- * Returns the named models or, without names, those that match `isDefault`. Models that only `synod explore` can handle
- * are excluded.
+ * Returns the named models or, without names, those that match `isDefault`. Models marked `explored` are excluded,
+ * because only `synod explore` can handle their size.
  *
  * @throws InputError if a name is unknown (suggesting the closest one) or a model is too large
  */

@@ -5,7 +5,8 @@ import { InputError } from '@synod/tla';
 import { compareTranscriptions, displayPath } from './compare-transcriptions.js';
 
 /**
- * Adds what changed to a `stale-export` error, if known. The transcription's comments quote the module's earlier text.
+ * Adds a description of the module's change to a `stale-export` error, if possible. The module's earlier text is taken
+ * from the comments in its TypeScript transcription, which quote it.
  */
 export async function explainStaleExport(
   error: InputError,

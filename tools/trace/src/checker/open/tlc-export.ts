@@ -113,6 +113,6 @@ async function openExportSource(
   entry: ModelEntry,
 ): Promise<TlcExportSource> {
   if (manifest.model === entry.name && manifest.module === entry.module) return exportSource(folder);
-  const message = `expected the export of ${entry.name}, got that of ${manifest.model} (a model of ${manifest.module}); replace it, or run "synod export ${entry.name}"`;
+  const message = `expected the export of ${entry.name}, but found the export of ${manifest.model} (a model of ${manifest.module}); replace it, or run "synod export ${entry.name}"`;
   throw new InputError('other-model', message, { file: join(folder, 'manifest.json') });
 }

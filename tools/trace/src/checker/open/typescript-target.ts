@@ -13,14 +13,15 @@ import { type Model, type Project, transcriptionOf } from '@synod/models/interna
 import { type Constants, instantiate } from '@synod/spec';
 import { InputError, interval, key, TlaSet, type TlaValue } from '@synod/tla';
 import { guardsFor } from './explain-bundled.js';
-import { findMentions, inferConstants, inferredText } from './infer-constants.js';
+import { findMentions, inferConstants, inferredConstantsText } from './infer-constants.js';
 
 /** Limits the cost of the pairwise check that the set of ballots is downward closed. */
 const maxBallots = 5000;
 
 /**
- * Creates a validation target from the TypeScript specification. Constants come from each trace's header, or else from
- * the model, or are inferred. Ballots range up to the largest integer in the trace, unless the header or `--ballots` bounds them.
+ * Creates a validation target from the TypeScript specification. Each constant is taken from the trace's header, or else
+ * from the model; any others are inferred. Ballots range up to the largest integer in the trace, unless the header or
+ * `--ballots` bounds them.
  *
  * @param model supplies default constants; undefined if the traces declare all of them
  */
@@ -35,7 +36,7 @@ export async function typeScriptTarget(
   const createGuards = await guardsFor(project, module);
   const validateWith = (trace: Trace, constants: Constants, options: SearchOptions): ModelValidation => {
     const space = modelSpace(instantiate(specification, constants));
-    // Ballots are widened to fit the trace, so they are not a bound here.
+    // The ballot range is extended to fit the trace, so `Ballot` is not reported as one of the model's bounds.
     const { Ballot: _, ...bounds } = constants;
     const target = { space, guards: createGuards(constants, space), constants: bounds };
     return validateAgainstSpace(trace, target, options, (name, value) =>
@@ -59,7 +60,7 @@ export async function typeScriptTarget(
         : { ...constants, Ballot: ballotRange(maxBallot, trace) };
     const result = { ...validateWith(trace, withBallots(bound), options), ballots: bound };
     if (result.validation.outcome.conforms) return result;
-    // Declared ballots are intentional, so widen them only to a ballot that the trace itself mentions.
+    // A ballot range in the header is deliberate, so extend it only up to the highest ballot in the trace.
     const widened = declared === undefined ? Math.max(bound, maxSeen) + 1 : maxSeen;
     if (widened <= bound) return result;
     const { validation } = validateWith(trace, withBallots(widened), options);
@@ -78,7 +79,10 @@ export async function typeScriptTarget(
       const inferred = missing.length === 0 ? undefined : inferConstants(trace, missing, module);
       if (inferred === undefined) return validateWithBallots(trace, options, {});
       const constants = headerConstants({ header: { ...trace.header, constants: inferred } }, constantNames);
-      return { ...validateWithBallots(trace, options, constants), assumptions: [inferredText(inferred)] };
+      return {
+        ...validateWithBallots(trace, options, constants),
+        assumptions: [inferredConstantsText(inferred)],
+      };
     },
   };
 }
@@ -125,7 +129,7 @@ function ballotBoundReason(
   return `the trace cannot continue at ${location} with ballots 0..${bound}, but it can with 0..${widened}; ${advice}`;
 }
 
-/** If values or acceptors are numbers too, only the positions that hold ballots are examined. */
+/** Returns an upper bound on a trace's ballots. If values or acceptors are numeric too, only ballot fields count. */
 function maxMentionedBallot(trace: Trace, { Acceptor, Value }: Constants): number {
   const hasNumbers = [Acceptor, Value].some(
     (set) => set instanceof TlaSet && set.elements.some((element) => typeof element === 'number'),
@@ -136,7 +140,7 @@ function maxMentionedBallot(trace: Trace, { Acceptor, Value }: Constants): numbe
 /** Returns the largest integer in a trace, at least 0. It is an upper bound on the ballots that the trace mentions. */
 function maxInteger(trace: Trace): number {
   let maxSeen = maxInPatterns(trace.header.init.values());
-  // A long trace stores each distinct event payload once.
+  // For a long trace, `log.said` holds the distinct event payloads.
   for (const { parameters, state, derived } of trace.log?.said ?? trace.events) {
     const patterns = [...(parameters?.values.values() ?? []), ...state.values(), ...derived.values()];
     maxSeen = Math.max(maxSeen, maxInPatterns(patterns));

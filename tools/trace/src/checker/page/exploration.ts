@@ -10,7 +10,7 @@ import { decodeText, key } from '@synod/tla';
  *
  * @param outcome the result of model checking, as text
  */
-export function writeExploredPage(
+export function writeExplorationReport(
   file: string,
   { modules, root, cfg }: CheckRun['source'],
   result: CheckResult,
@@ -61,7 +61,7 @@ function headlineOf({ kind, name }: NonNullable<CheckResult['violation']>): stri
   }
 }
 
-/** Returns the source of a specification and its cfg file, without the standard modules that the page includes. */
+/** Returns the source of a specification and its cfg file, except for the standard modules, which the page already has. */
 function modelSource(modules: Modules, root: string, cfg: string): ModelSource {
   const userModules = [...modules.values()].filter(({ isBuiltIn }) => isBuiltIn !== true);
   const files = Object.fromEntries(userModules.map(({ name, lines }) => [`${name}.tla`, lines.join('\n')]));

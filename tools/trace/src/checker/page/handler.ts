@@ -27,7 +27,7 @@ export function pageCommand(args: readonly string[], { out }: PageOptions): 0 {
   return 0;
 }
 
-/** Returns the page's initial content: a built-in story or model, or files together with their dependencies. */
+/** Returns the page's initial content: a story (narrated scenario), a bundled model, or files and their dependencies. */
 export function contentOf(args: readonly string[]): PageContent {
   const [first] = args;
   if (first === undefined) return {};
@@ -55,7 +55,7 @@ export function contentOf(args: readonly string[]): PageContent {
   return { files: Array.from(texts, ([file, text]) => ({ name: basename(file), text })) };
 }
 
-/** Finds the sibling modules that a module mentions, because the page has no file system access. */
+/** Finds the sibling modules that a module mentions. They must be embedded, because the page cannot read files. */
 function siblingDependencies(file: string, text: string): readonly string[] {
   const identifiers = new Set(text.match(/\w+/g));
   return readdirSync(dirname(file))

@@ -5,8 +5,8 @@ import { decodeText, InputError } from '@synod/tla';
 /** The size limit for rereading a log to show its diverging line. */
 const maxLogBytes = 100_000_000;
 
-/** Adds the diverging line of each mapped log, as the program wrote it, to the results for the HTML report. */
-export function withLoggedLines(results: readonly ValidatedTrace[]): readonly ValidatedTrace[] {
+/** For application logs read with `--map`, adds the original text of the diverging line to the HTML report's results. */
+export function withOriginalLogLines(results: readonly ValidatedTrace[]): readonly ValidatedTrace[] {
   return results.map((result) => withLoggedLine(result, readLog));
 }
 

@@ -10,7 +10,7 @@ interface BundledModule {
   readonly open?: readonly OpenTheorem[];
 }
 
-/** The modules that `synod prove` proves without an argument. Each comes after the one that it refines. */
+/** The modules that `synod prove` proves by default. Each module is listed after the module that it refines. */
 export const bundledModules: readonly BundledModule[] = [
   { module: 'Consensus' },
   { module: 'Voting' },

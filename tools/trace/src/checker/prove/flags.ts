@@ -11,7 +11,7 @@ export interface ProveFlags {
   readonly library?: readonly string[];
   readonly rounds?: number;
   readonly record?: boolean;
-  /** In seconds, for all modules together. */
+  /** The total time limit for all modules, in seconds. */
   readonly timeout?: number;
   readonly json?: boolean;
   readonly color: boolean;

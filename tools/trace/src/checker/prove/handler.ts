@@ -6,7 +6,7 @@ import { onceSigint, prestartSigintWatcher } from '../explore/sigint.js';
 import { bundledModules, type OpenTheorem } from './bundled.js';
 import { type ProveFlags, toOptions } from './flags.js';
 import { reportJson } from './json.js';
-import { countsText, type ModuleReport, openRow, type Row, toReport } from './report.js';
+import { countsText, type ModuleReport, openTheoremRow, type Row, toReport } from './report.js';
 import { findingsText, rowText } from './text.js';
 
 interface Target {
@@ -54,7 +54,7 @@ function bundledTargets({ specs }: Project): readonly Target[] {
   }));
 }
 
-/** Proves one module, and prints each row as soon as it is known. */
+/** Proves one module, and prints each theorem's result as soon as it is known. */
 async function proveModule(
   { file, theorems, open = [] }: Target,
   options: ProveOptions,
@@ -76,7 +76,7 @@ async function proveModule(
   const result = await prove(file, { ...options, theorems, onProgress, onResult }).finally(() =>
     progress.done(),
   );
-  for (const theorem of open) onResult(openRow(theorem));
+  for (const theorem of open) onResult(openTheoremRow(theorem));
   for (const warning of result.warnings) print(`  ${paint.yellow('warning:')} ${warning}`);
   for (const text of findingsText(rows, paint)) print(`\n${text}`);
   if (rows.length > 0) print('');

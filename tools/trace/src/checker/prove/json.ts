@@ -21,7 +21,7 @@ export function reportJson({ exitCode, verdict, message, modules }: Report): str
   });
 }
 
-/** All commands use the same verdict for an inconclusive result. */
+/** In JSON output, all commands report an inconclusive result as `could not tell`. */
 const verdictJson = (verdict: ProofResult['verdict']): string =>
   verdict === 'unknown' ? 'could not tell' : verdict;
 

@@ -15,7 +15,7 @@ export interface Report extends Pick<ProofResult, 'verdict' | 'message'> {
   readonly modules: readonly ModuleReport[];
 }
 
-export function openRow(theorem: OpenTheorem): Row {
+export function openTheoremRow(theorem: OpenTheorem): Row {
   return { ...theorem, outcome: 'not attempted', hasLiveness: false, using: [], assuming: [], seconds: 0 };
 }
 

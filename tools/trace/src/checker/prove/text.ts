@@ -8,7 +8,7 @@ import type { Row } from './report.js';
 const partlyProved = 'proved (safety part)';
 const timeWidth = 7;
 
-/** A theorem's row, followed by what its proof depends on, or why it has none. */
+/** Formats a theorem's result, followed by the dependencies of its proof or the reason why it was not proved. */
 export function rowText(row: Row, paint: Colours): string {
   const { outcome, name, statement, using, assuming } = row;
   const label = outcome === 'proved' && row.hasLiveness ? partlyProved : outcome;
@@ -37,7 +37,7 @@ export function rowText(row: Row, paint: Colours): string {
   ].join('\n');
 }
 
-/** The counterexamples and the inferred invariants of a module, which follow its rows. */
+/** Formats a module's counterexamples and inferred invariants, which are printed after the theorem results. */
 export function findingsText(rows: readonly Row[], paint: Colours): readonly string[] {
   const inferred = rows.filter((row) => row.outcome === 'proved' && (row.inferred?.length ?? 0) > 0);
   return [
@@ -73,7 +73,10 @@ function counterexampleLines(row: Row, counterexample: Counterexample, paint: Co
   ];
 }
 
-/** The prover tries definitions whose names end in `Inv`, so the pasted text needs no theorem of its own. */
+/**
+ * Formats an inferred invariant as a definition to paste into the module. It needs no theorem, because the prover
+ * automatically tries definitions whose names end in `Inv`.
+ */
 function inferredLines(
   { name, statement, inferred = [] }: Row,
   definition: string,

@@ -29,7 +29,7 @@ export type EngineChoice =
   | {
       readonly engine: 'tlc';
       readonly model: TlcModel;
-      /** A target for another engine that can explain a divergence, if there is one. */
+      /** If available, a target with which another engine can explain a divergence found by TLC. */
       readonly target: Target | undefined;
     };
 
@@ -43,7 +43,7 @@ export function createTargetChooser(
     getOrCreate(targets, name, open);
   const { graph, spec, engine } = options;
   return async (trace) => {
-    // Replicated log runs are separated and validated before this point.
+    // Traces that the window engine supports are validated elsewhere and never reach this function.
     if (engine === 'window')
       throw new InputError('options', '--engine window supports only complete runs of ReplicatedLog');
     if ((graph ?? spec) !== undefined) {
@@ -100,9 +100,9 @@ export function createTargetChooser(
 }
 
 /**
- * Returns the module of a trace that names no model.
+ * Returns the module named in the header of a trace that specifies no model.
  *
- * @throws InputError unless it is a bundled specification and the `model` engine was requested
+ * @throws InputError unless the module is bundled and the `model` engine was requested
  */
 async function bundledModuleOf({ header }: Trace, engine: ValidateOptions['engine']): Promise<string> {
   const error = noSpecificationError('given for this trace', header.place.file);
@@ -113,7 +113,7 @@ async function bundledModuleOf({ header }: Trace, engine: ValidateOptions['engin
   throw new InputError(error.code, message, error.place);
 }
 
-/** Marks a compiled specification as such in its display name. */
+/** Appends ", compiled" to the display name of a compiled specification. */
 function withDisplayName(target: Target, engine: EngineChoice['engine']): Target {
   return engine === 'spec' ? { ...target, name: `${target.name}, compiled` } : target;
 }

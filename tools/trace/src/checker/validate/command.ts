@@ -23,6 +23,7 @@ export interface ValidateOptions {
   readonly variables?: string;
   /** A mapping file that converts application log lines to events. */
   readonly map?: string;
+  /** Treat all files as parts of a single execution. */
   readonly together?: boolean;
   readonly follow?: boolean;
   /** Ignore cached data for a bundled model. */

@@ -1,7 +1,7 @@
 import type { CoveredRange } from '@synod/conformance';
 import { counted, thousands } from '@synod/tla';
 
-/** Formats the range that one configuration's traces cover, and the assumptions that validation made. */
+/** Formats the slot range covered by the traces of one membership configuration, and the validation's assumptions. */
 export function coveredRangeText(covered: CoveredRange): string {
   const { configuration, members, slots, trusted, checked, assumedEvents, gaps } = covered;
   const range = slots === undefined ? 'no slot' : `slots ${thousands(slots.from)} to ${thousands(slots.to)}`;

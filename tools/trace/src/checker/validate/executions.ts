@@ -109,7 +109,7 @@ export async function* eachExecution(
   yield 'error' in joined ? withAdvice(joined, files.length > 1) : { ...joined, files: parts };
 }
 
-/** A process usually takes only some of the actions, so a rule is unused only if it matches in none of the logs. */
+/** Warns about mapping rules that match in none of the logs. A single process usually performs only some actions. */
 function withUnusedRules(trace: Trace, mapping: Mapping | undefined, used: ReadonlySet<string>): Trace {
   const unused = mapping?.rules.filter(({ ignore, title }) => !ignore && !used.has(title)) ?? [];
   if (unused.length === 0) return trace;
@@ -117,7 +117,7 @@ function withUnusedRules(trace: Trace, mapping: Mapping | undefined, used: Reado
   return { ...trace, warnings: [...trace.warnings, warning] };
 }
 
-/** Adds the remedy that the command line offers for a file without events. */
+/** Appends command-line advice to the error for a file in which no events were recognized. */
 function withAdvice(result: ReadResult, isOneOfSeveral: boolean): ReadResult {
   if (!('error' in result)) return result;
   const { code, message, place } = result.error;
@@ -142,7 +142,7 @@ function isNonTrace(
   );
 }
 
-/** Streams a trace, or a mapped application log, while it is being written. */
+/** Streams a trace, or an application log converted by the mapping, while it is being written. */
 export async function openTraceStream(map: string | undefined, source: TraceSource): Promise<TraceStream> {
   const { streamMappedLog, streamTrace } = await import('@synod/conformance/internal');
   if (map === undefined) return streamTrace(source);
@@ -186,7 +186,7 @@ export interface SkippedFile {
 
 /** Trace files, partitioned by the engine that validates them. */
 export interface PartitionedTraces {
-  /** The files of each replicated log run. Each membership configuration is one run, ordered by its number. */
+  /** The files of each replicated log run. There is one run per membership configuration, in ascending order. */
   readonly runs: readonly (readonly string[])[];
   /** All other traces. */
   readonly files: readonly string[];
@@ -195,10 +195,10 @@ export interface PartitionedTraces {
 }
 
 /**
- * Separates out runs of the replicated log. They need no model, because the window engine validates them unless the
- * options select something else. Only the start of each file is read.
+ * Separates the traces of the replicated log from all others. They need no model, because the window engine validates
+ * them unless the options select another engine or specification. Only the start of each file is read.
  *
- * @param ambiguousFiles files that may not be traces
+ * @param ambiguousFiles files that might not be traces
  */
 export async function separateReplicatedLogRuns(
   files: readonly string[],

@@ -46,7 +46,7 @@ export async function followCommand(
     progress.done();
     clearTimeout(timer);
     stop.abort();
-    // The writer may still hold it open.
+    // The writing process may still hold standard input open.
     if (file === '-') process.stdin.destroy();
     process.removeListener('SIGINT', interrupt);
     process.removeListener('SIGTERM', interrupt);
@@ -132,7 +132,10 @@ function inconclusiveIfIncomplete(report: Report, reason: string | undefined): R
     : report;
 }
 
-/** Reading stops at a rejected event, so a corrupt line with a higher number must belong to an earlier file. */
+/**
+ * Labels skipped lines that date from before a log rotation. Reading stops at the rejected event, so a corrupt line with
+ * a higher line number must belong to an earlier file.
+ */
 function markRotatedLines(
   { place: { line = 0 } }: TraceEvent,
   skippedLines: readonly SkippedLines[],

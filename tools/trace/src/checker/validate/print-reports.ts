@@ -16,7 +16,7 @@ import { skippedFilesText, skippedLinesText } from './trace-files.js';
  * Prints the validation results and writes the requested report files.
  *
  * @param skipped files in input directories that were not validated
- * @param viewerTraces the reports with their states, where available, for the HTML report
+ * @param viewerTraces data for the HTML report: each trace's report and, where available, its states
  * @returns the exit code
  */
 export async function printReports(
@@ -62,8 +62,8 @@ export async function printReports(
       (report) =>
         viewerTraces.find((trace) => trace.report === report) ?? toValidatedTrace(report, undefined),
     );
-    const { withLoggedLines } = await import('../page/logged-lines.js');
-    const pageResults = options.map === undefined ? results : withLoggedLines(results);
+    const { withOriginalLogLines } = await import('../page/logged-lines.js');
+    const pageResults = options.map === undefined ? results : withOriginalLogLines(results);
     await writeReportFile(options.html, pageText({ judged: pageResults }));
   }
   return exitCode(reports, skipped, strict);
@@ -110,13 +110,13 @@ export function reportText(reports: readonly TraceReport[], colours: Colours): s
   return [...divergences, ...ranges, reportTable(printable, colours)].join('\n\n');
 }
 
-/** Returns an execution's warnings for standard error, whatever the verdict: the parts that could not be compared. */
+/** Returns an execution's warnings about values that could not be compared. They are printed for every verdict. */
 export function warningLines(report: TraceReport): readonly string[] {
   const { warnings, files } = escapeInvisible({ warnings: report.warnings, files: report.files });
   return warnings.map((warning) => withLocation(warning, files));
 }
 
-/** Returns the reason for an inconclusive verdict, for standard error, or undefined for other verdicts. */
+/** Formats the reason for an inconclusive verdict as an error message. Returns undefined for other verdicts. */
 export function reasonLine(report: TraceReport): string | undefined {
   if (report.verdict !== 'could not tell') return undefined;
   const { reason, files } = escapeInvisible({ reason: report.reason, files: report.files });

@@ -6,12 +6,12 @@ export interface RotatedLog {
   readonly warning?: string;
 }
 
-/** A file that a rotation has renamed. */
+/** An older log file, renamed by log rotation. */
 interface Archive {
   readonly file: string;
   /** The name before the rotation. */
   readonly current: string;
-  /** The suffix of `app.log.2`. */
+  /** The numeric suffix, such as 2 in `app.log.2`. */
   readonly index?: number;
   readonly date?: string;
 }
@@ -46,7 +46,10 @@ export function groupRotatedLogs(files: readonly string[]): readonly RotatedLog[
     });
 }
 
-/** @param isExplicit whether the current file was named last, which a wildcard does not do for numbered archives */
+/**
+ * @param isExplicit whether the current file was listed after its archives. A shell glob lists it before numbered
+ * archives, so the user must have chosen this order.
+ */
 function orderRotatedLog(current: string, archives: readonly Archive[], isExplicit: boolean): RotatedLog {
   const indices = new Set(archives.flatMap(({ index }) => index ?? []));
   const afterGap = [...indices].find((index) => index > 1 && !indices.has(index - 1));

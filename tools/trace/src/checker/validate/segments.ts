@@ -67,7 +67,7 @@ function isDirectory(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
-/** A directory may be empty, or deleted, while its members run. */
+/** Lists trace files. An empty or deleted directory is not an error, because the cluster may still be running. */
 function listFiles(path: string): readonly string[] {
   try {
     return traceFiles([path]).files;

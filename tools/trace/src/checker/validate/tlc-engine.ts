@@ -28,7 +28,7 @@ import { type Execution } from './executions.js';
 export interface TlcCase {
   readonly execution: Execution;
   readonly model: TlcModel;
-  /** A target for another engine that can explain a divergence, if there is one. */
+  /** If available, a target with which another engine can explain a divergence found by TLC. */
   readonly target: Target | undefined;
 }
 

@@ -8,9 +8,9 @@ import type { ReadResult, SkippedFile } from './executions.js';
 export interface TraceFiles {
   /** The files to read, in argument order. */
   readonly files: readonly string[];
-  /** The subset of `files` found in directories whose extension is ambiguous. Their content determines whether they are traces. */
+  /** The `files` that were found in a directory and have an ambiguous extension. They might not be traces. */
   readonly ambiguousFiles: ReadonlySet<string>;
-  /** Files in directories whose names are not trace names. */
+  /** Files that were found in a directory and do not have a trace extension. */
   readonly skipped: readonly string[];
 }
 
@@ -23,7 +23,7 @@ const [traceExtension, ambiguousExtension] = [
 /** Metadata files of operating systems and tools, which are ignored silently. */
 const ignoredFiles = /^(?:\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.git(?:ignore|keep|attributes)?)$/i;
 
-/** Tool directories. They are reported as skipped and are not traversed. */
+/** Hidden directories and node_modules. They are reported as skipped and are not traversed. */
 const toolDirectories = /^(?:\..+|node_modules)$/;
 
 /** A directory with more files than this was probably given by mistake. */
@@ -131,7 +131,7 @@ export function skippedByName({ skipped }: TraceFiles): readonly SkippedFile[] {
   return skipped.map((file) => ({ file, reason: 'not a trace file name' }));
 }
 
-/** Separates executions from files that turned out not to be traces. If no file is a trace, each remains an error. */
+/** Separates executions from files that turned out not to be traces. If none is a trace, all are reported as errors. */
 export function separateNonTraces(results: readonly ReadResult[]): {
   readonly executions: readonly ReadResult[];
   readonly skipped: readonly SkippedFile[];

@@ -15,10 +15,10 @@ export function backupCommand(file: string, options: StoreOptions): Promise<0> {
       'cannot write a backup to standard output, because a truncated backup would go unnoticed. Specify a file name.';
     throw new InputError('options', message);
   }
-  return withMembers(options, (addresses, channel) =>
+  return withMembers(options, (addresses, clientOptions) =>
     untilInterrupted<0>(async (signal) => {
       const { backUp } = await import('@synod/services');
-      const backup = await backUp(addresses, file, { ...channel, signal });
+      const backup = await backUp(addresses, file, { ...clientOptions, signal });
       const { cluster, member, index, bytes } = backup;
       const text = `backed up ${cluster} at index ${thousands(index)} to ${file}: ${thousands(bytes)} bytes from ${member}`;
       return printResult(options.json, 0, backup, text);

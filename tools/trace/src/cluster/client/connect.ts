@@ -72,7 +72,7 @@ export function withStore<T>(options: StoreOptions, action: (store: StoreClient)
   });
 }
 
-/** Flags take precedence over the configuration file, and the file over the environment variable. */
+/** Flags take precedence over the configuration file, which takes precedence over SYNOD_ENDPOINTS. */
 async function resolveTarget({ endpoints, config, ...files }: StoreOptions): Promise<Target> {
   const tls = tlsFilesFrom(files);
   const list = endpoints ?? (config === undefined ? process.env['SYNOD_ENDPOINTS'] : undefined);

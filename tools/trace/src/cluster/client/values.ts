@@ -32,7 +32,7 @@ export function formatBytes(bytes: Buffer, isBase64?: boolean): string {
   return /\p{Cc}/u.test(text) ? JSON.stringify(text) : text;
 }
 
-/** Parses a non-negative integer argument. @param name what the error message calls it */
+/** Parses a non-negative integer argument. `name` identifies the argument in the error message. */
 export function parseInteger(text: string, name: string): number {
   if (/^\d{1,15}$/.test(text)) return Number(text);
   throw new InputError('options', `invalid ${name} "${text}": expected a non-negative integer.`);
@@ -48,7 +48,7 @@ export function readTransaction(text: string, file: string): Transaction {
     }) as Transaction;
   } catch (cause) {
     if (cause instanceof InputError) throw new InputError(cause.code, cause.message, location);
-    // Throws an error with the line number and the cause.
+    // Parse again with parseJson, whose error gives the line number and the reason.
     parseJson(text, location);
     throw cause;
   }
