@@ -43,7 +43,7 @@ export async function actionTexts(workspace) {
   );
 }
 
-/** Pairs each line of the specification with the code that quotes it. Code without a quote joins the previous row. */
+/** Pairs each specification line with the code whose trailing comment quotes it. Code without such a comment joins the previous row. */
 function alignRows(spec, code, descriptions) {
   const rows = [{ description: '', tla: [spec[0]], typeScript: [] }];
   let next = 1;

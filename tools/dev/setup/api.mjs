@@ -1,5 +1,5 @@
 // `pnpm api` writes a report of each entry point's declarations to its package's `api/` directory, so that a change to the
-// API shows in a review. It also updates the fields of the root package.json that follow from the packages.
+// API is visible in code review. It also updates the fields of the root package.json that are derived from the packages.
 // With --check it writes nothing, and exits with 1 if a report is out of date.
 import {
   existsSync,
@@ -39,7 +39,7 @@ function check() {
   try {
     const problems = reports().flatMap((entry) => [
       ...writeReport(entry, folder),
-      ...difference(join(entry.folder, 'api', `${entry.report}.api.md`), folder),
+      ...describeDifference(join(entry.folder, 'api', `${entry.report}.api.md`), folder),
     ]);
     const stale = staleReports().map(
       (file) => `${file} does not belong to any entry point; run "npm run api" to delete it`,
@@ -56,7 +56,7 @@ function printErrors(messages) {
 }
 
 /** Describes the first line in which a committed report differs from the new one. */
-function difference(file, folder) {
+function describeDifference(file, folder) {
   const committed = lines(join(root, file));
   const generated = lines(join(folder, basename(file)));
   const mismatch = generated.findIndex((line, index) => line !== committed[index]);
@@ -70,7 +70,7 @@ function lines(path) {
   return existsSync(path) ? readFileSync(path, 'utf8').split('\n') : [];
 }
 
-/** The entry points with the names of their reports: `synod/tla/node` has tla-node.api.md. */
+/** The entry points with the names of their reports: the report for `synod/tla/node` is tla-node.api.md. */
 function reports() {
   return entryPoints(root).map(({ name, folder, types }) => ({
     folder,
@@ -124,7 +124,7 @@ function configuration({ folder, declarations, report }, outputFolder) {
       projectFolder,
       mainEntryPointFilePath: declarations,
       newlineKind: 'lf',
-      // API Extractor brings TypeScript 6, which may not know every option in tsconfig.base.json.
+      // API Extractor bundles TypeScript 6, which may not support every option in tsconfig.base.json.
       compiler: { overrideTsconfig: { compilerOptions: options } },
       apiReport: {
         enabled: true,

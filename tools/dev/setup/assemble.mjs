@@ -19,7 +19,7 @@ import { isAssembled, markAssembled } from './stamps.mjs';
 /** Writes dist/ from the build output, unless it is up to date. */
 export async function assemble(root) {
   if (isAssembled(root)) return;
-  // Reports refer to source lines of the specifications in TypeScript, so these keep their source maps.
+  // Conformance reports cite source lines of the TypeScript specifications, so those packages keep their source maps.
   const registry = pathToFileURL(join(root, 'packages/models/dist/transcriptions.js')).href;
   const packagesWithMaps = new Set((await import(registry)).transcribedPackages);
   const packages = publishedPackages(root);
@@ -29,8 +29,8 @@ export async function assemble(root) {
   for (const { folder, manifest } of packages) {
     const name = basename(folder);
     const hasSourceMaps = packagesWithMaps.has(name);
-    const types = typesOf(join(root, folder), manifest);
-    for (const file of filesOf(join(root, folder, 'dist'), hasSourceMaps)) {
+    const types = reachableDeclarations(join(root, folder), manifest);
+    for (const file of publishedFiles(join(root, folder, 'dist'), hasSourceMaps)) {
       if (file.endsWith('.d.ts') && !types.has(join(root, folder, 'dist', file))) continue;
       const from = join(root, folder, 'dist', file);
       const to = join(staged, name, 'dist', file);
@@ -66,7 +66,7 @@ function replace(folder, staged) {
   for (const leftover of [old, staged]) rmSync(leftover, { recursive: true, force: true });
 }
 
-function filesOf(folder, hasSourceMaps) {
+function publishedFiles(folder, hasSourceMaps) {
   if (!existsSync(folder)) throw new Error(`${folder} has not been built`);
   const excluded = hasSourceMaps ? /\.tsbuildinfo$|\.d\.ts\.map$/ : /\.tsbuildinfo$|\.map$/;
   return readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -74,8 +74,8 @@ function filesOf(folder, hasSourceMaps) {
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll('\\', '/'));
 }
 
-/** The declaration files reachable from a package's entry points. The other two thirds cannot be imported. */
-function typesOf(folder, { exports }) {
+/** The declaration files reachable from a package's entry points. The rest (about two thirds) cannot be imported. */
+function reachableDeclarations(folder, { exports }) {
   const reachable = new Set(
     Object.values(exports).flatMap(({ types }) => (types ? [join(folder, types)] : [])),
   );
@@ -111,7 +111,7 @@ function rewriteImports(text, up, manifests) {
   const imported = /(\bfrom\s*|\bimport\s*\(?\s*|\bresolve\(\s*)(["'`])(@synod\/[^/"'`]+)(\/[^"'`]+)?\2/g;
   return text
     .replace(imported, (_, before, quote, name, inner = '') => {
-      const file = targetOf(manifests.get(name), inner);
+      const file = resolveExport(manifests.get(name), inner);
       return `${before}${quote}${up}${name.slice('@synod/'.length)}/${file}${quote}`;
     })
     .replaceAll('@synod/', 'synod/');
@@ -120,7 +120,7 @@ function rewriteImports(text, up, manifests) {
 /**
  * Resolves an import to a file of the package. A package name computed at run time resolves to the main entry point.
  */
-function targetOf(manifest, inner) {
+function resolveExport(manifest, inner) {
   if (inner === '/package.json') return 'package.json';
   const target =
     manifest === undefined && inner === '' ? './dist/index.js' : manifest?.exports[`.${inner}`]?.default;

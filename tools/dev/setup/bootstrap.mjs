@@ -1,4 +1,4 @@
-// Installs and builds a clone that has nothing but Node and npm. Each step is skipped when it is up to date.
+// Installs dependencies and builds a fresh clone, using only Node and npm. Each step is skipped when it is up to date.
 // Plain JavaScript without dependencies, because it runs before any are installed.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
@@ -22,7 +22,7 @@ export function install(scope) {
   // npm may have created node_modules first, as it does when it installs from a git URL.
   options.push('--config.confirmModulesPurge=false');
   if (scope === 'cli') options.push('--filter', '@synod/trace...');
-  // Without this file, pnpm restores the links that npm has removed.
+  // Deleting this file makes pnpm restore the links that npm has removed.
   rmSync(join(root, 'node_modules/.pnpm/lock.yaml'), { force: true });
   runQuietly('the installation', 'npm', [...pnpm, 'install', ...options]);
   markInstalled(root);
@@ -32,7 +32,7 @@ export function install(scope) {
  * Installs Z3 for `synod prove`, unless the whole workspace is installed. Z3 is too large for the `cli` scope, and pnpm cannot
  * add a single dependency to a filtered installation, so it gets a folder of its own.
  *
- * @returns the environment variables with which the prover finds it
+ * @returns the environment variables that let the prover find Z3
  */
 export function installSolver() {
   if (existsSync(join(root, 'node_modules/z3-solver'))) return {};
@@ -62,11 +62,11 @@ export function build(scope) {
 }
 
 /**
- * The build for users, who install none of the development tools. It takes a quarter of the CPU time of a first Turborepo build,
+ * Builds the CLI without the development tools, which users do not install. This takes a quarter of the CPU time of a first Turborepo build,
  * because it starts the compiler only twice and skips most type checking.
  */
 function buildCli() {
-  // Users edit the specifications in TypeScript, so these are type-checked.
+  // The TypeScript specifications are type-checked, because users edit them.
   runQuietly('the build', 'tsc', ['-b', 'packages/paxos']);
   runQuietly('the build', 'tsc', ['-b', '--noCheck', 'tools/trace']);
   for (const script of buildScripts) runQuietly('the build', process.execPath, [script]);

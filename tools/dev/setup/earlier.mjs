@@ -5,7 +5,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** The last commit without membership changes. */
+/** The last commit before support for membership changes was added. */
 const defaultCommit = 'fd42889e';
 
 const git = (...args) => execFileSync('git', args, { stdio: ['ignore', 'ignore', 'inherit'] });

@@ -1,4 +1,4 @@
-// `node tools/dev/setup/faults.mjs [text]` injects each bug of faults.json, or those whose file name contains the text,
+// `node tools/dev/setup/faults.mjs [text]` injects each bug listed in faults.json, or only those whose file path contains the text,
 // into a copy of the clone and runs the quick tests. Exit code 0: every bug is detected. 1: a bug survives. 2:
 // inconclusive.
 import { spawnSync } from 'node:child_process';
@@ -18,7 +18,7 @@ function main() {
   const folder = mkdtempSync(join(tmpdir(), 'synod-faults-'));
   try {
     copyClone(folder);
-    // Tests that fail without a bug prove nothing.
+    // The tests must pass on the unmodified code, or a failure would not show that a bug was detected.
     const failing = run(folder, [...new Set(faults.map(({ test }) => test))]);
     if (failing !== 0)
       return fail('the tests failed or did not run on the unmodified code; run "npm test" first');

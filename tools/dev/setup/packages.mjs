@@ -65,7 +65,7 @@ export function entryPoints(root) {
 export const externalDependencies = (dependencies = {}) =>
   Object.fromEntries(Object.entries(dependencies).filter(([name]) => !name.startsWith('@synod/')));
 
-/** The fields of the root package.json that follow from the packages, because `synod` contains them all. */
+/** The fields of the root package.json that are derived from the published packages, all of which `synod` bundles. */
 export function rootManifest(root) {
   const manifests = publishedPackages(root).map(({ manifest }) => manifest);
   const exported = entryPoints(root).map(({ name, folder, types, module }) => {

@@ -1,6 +1,6 @@
-// Halves the CPU time of a short TLC run, of which the long tests make many. It points JAVA_HOME at a `java` wrapper
-// that loads TLC's classes from an archive and uses only the fast JIT tier. If that cannot be created, the tests use
-// plain `java`.
+// Halves the CPU time of the many short TLC runs in the long tests. It points JAVA_HOME at a `java` wrapper that
+// loads TLC's classes from a class data sharing (CDS) archive and uses only the C1 JIT compiler. If the wrapper cannot
+// be created, the tests use plain `java`.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';

@@ -10,7 +10,7 @@ import { removeStaleOutputs } from './stale-outputs.mjs';
 const cli = 'tools/trace/dist/bundle/main.js';
 
 const tasks = {
-  /** Prepares for a direct call of Turborepo. */
+  /** Prepares the workspace for running Turborepo directly. */
   install() {
     install('workspace');
     removeStaleOutputs(root);
@@ -41,10 +41,10 @@ function needsSolver(args) {
   return command === 'prove' && !args.includes('--help') && !args.includes('-h');
 }
 
-/** The limit includes at least one model of every specification in TypeScript. MCVoting is larger, but it is Voting's main model. */
+/** Whether `conform` checks a model by default. The state limit admits at least one model of every TypeScript specification. MCVoting exceeds the limit, but is Voting's main model. */
 const isQuick = ({ name, distinct, byName }) => name === 'MCVoting' || (distinct <= 4000 && !byName);
 
-/** Runs `synod check` on the named models; without names, on the small ones, or with `--all` on every committed one. */
+/** Runs `synod check` on the named models. The default is the small models; `--all` selects every model with a committed TLC export. */
 async function conform(args) {
   build('cli');
   const { models } = JSON.parse(readFileSync(join(root, 'specs/models.json'), 'utf8'));

@@ -1,4 +1,4 @@
-// Property-based tests use a fixed seed, so that only a change can make them fail. SYNOD_SEED sets another: a number,
+// Property-based tests use a fixed seed, so that only a code change can make them fail. SYNOD_SEED overrides it: a number,
 // or "new" for a random seed, which fast-check prints on failure. SYNOD_RUNS=20 runs each property twenty times as
 // often, as `pnpm trials` does.
 import { configureGlobal, readConfigureGlobal } from 'fast-check';

@@ -1,5 +1,5 @@
-// The compiler never deletes the output of a renamed source, and Turborepo would cache it and `npm pack` ship it. The compiler
-// also trusts its build info when an output is missing, or when a source was restored with an old mtime.
+// The compiler never deletes the output of a renamed source file, so Turborepo would cache it and `npm pack` would ship it.
+// The compiler also trusts its .tsbuildinfo even if an output is missing or a source was restored with an old mtime.
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageFolders } from './packages.mjs';

@@ -15,7 +15,7 @@ export function isInstalled(root, scope) {
   // `npm install` in the clone removes the links to the tools, but not pnpm's records.
   if (!existsSync(join(root, 'node_modules', scope === 'cli' ? 'typescript' : 'turbo'))) return false;
   const lockfile = read(join(root, 'pnpm-lock.yaml'));
-  // pnpm keeps a copy of the lockfile that lists what it has installed, however it was invoked.
+  // pnpm keeps a copy of the lockfile that lists the installed packages, regardless of how pnpm was invoked.
   if (read(join(root, 'node_modules/.pnpm/lock.yaml')) === lockfile) return true;
   return scope === 'cli' && read(stampFile(root, 'installed')) === installFingerprint(root);
 }
@@ -39,7 +39,7 @@ export const isAssembled = (root) =>
 
 export const markAssembled = (root) => writeStamp(root, 'assembled', buildFingerprint(root));
 
-/** Covers everything that `npm pack` includes: the built files through their sources, and the `files` of package.json. */
+/** Hashes everything that `npm pack` includes: the sources of the built files, and the `files` of package.json. */
 export function tarballFingerprint(root) {
   const { files } = JSON.parse(read(join(root, 'package.json')));
   const readmes = ['.', ...packageFolders(root)].map((folder) => join(folder, 'README.md'));
@@ -62,7 +62,7 @@ const installFingerprint = (root) =>
 
 const buildFingerprint = (root) => `${sourceFingerprint(root)} ${outputFingerprint(root)}`;
 
-/** Covers the inputs in turbo.json. A false positive costs one run of Turborepo that hits its cache. */
+/** Hashes the build inputs listed in turbo.json. A spurious change costs only one fully cached Turborepo run. */
 function sourceFingerprint(root) {
   const inPackages = packageFolders(root).flatMap((folder) =>
     readdirSync(join(root, folder))

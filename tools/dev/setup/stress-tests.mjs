@@ -1,5 +1,5 @@
 // `pnpm trials` runs the stress tests, which are too long for CI. Each run draws new seeds, and each test prints the command
-// that repeats it. Exit code 1 if a test fails, 2 if one is inconclusive or was skipped.
+// that reproduces it. Exit code 1 if a test fails, 2 if one is inconclusive or was skipped.
 import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { dirname, resolve } from 'node:path';
@@ -14,7 +14,7 @@ const usage = `npm run trials [-- [--list] [--seed N] [name...]]
   --list    list the tests and their commands without running them
   --seed    base seed for all randomized tests (default: random)`;
 
-/** Randomized tests get their seed on the command line, so that the command alone repeats them. */
+/** Randomized tests get their seed on the command line, so that the command alone reproduces a run. */
 const testCommands = (seed) => {
   const synod = './synod';
   const interop = 'node tools/dev/bench/dist/interop/main.js';
@@ -22,9 +22,9 @@ const testCommands = (seed) => {
     ['faults', 'node tools/dev/setup/faults.mjs'],
     ['properties', `SYNOD_SEED=${seed} SYNOD_RUNS=20 npm run test:all`],
     ['simulate', `${synod} simulate --seeds ${seed}..${seed + 9_999}`],
-    ['simulate a log', `${synod} simulate --log --seeds ${seed}..${seed + 9_999}`],
+    ['simulate the replicated log', `${synod} simulate --log --seeds ${seed}..${seed + 9_999}`],
     [
-      'simulate in a model',
+      'simulate with model coverage',
       `${synod} simulate --model MCPaxosTiny --coverage --min-states 95 --seeds ${seed}..${seed + 49_999}`,
     ],
     ['cluster', `${synod} cluster --rounds 200 --decision-timeout 30 --seed ${seed}`],
@@ -44,14 +44,14 @@ const testCommands = (seed) => {
       'drive Python',
       `${synod} drive --model MCPaxosTiny -- python3 -B examples/python-paxos/driven.py --restart`,
     ],
-    ['mutants of the transcriptions', `${synod} mutants`],
-    ['mutants of the protocol', `${synod} mutants --protocol`],
+    ['specification mutants', `${synod} mutants`],
+    ['protocol mutants', `${synod} mutants --protocol`],
     [
-      'TLC and the compiler',
+      'compiler vs. TLC',
       `SYNOD_DIFFERENTIAL=1500 SYNOD_DIFFERENTIAL_SEED=${seed} npx vitest run --mode all packages/checker/compiler/test/differential packages/checker/explorer/test/differential`,
     ],
     [
-      'TLC and the engines',
+      'validation engines vs. TLC',
       `SYNOD_AGREE=1000 SYNOD_AGREE_SEED=${seed} npx vitest run --mode all tools/trace/test/checker/engines-agree`,
     ],
     ['explore MCPaxosFive', `${synod} explore MCPaxosFive`],

@@ -9,7 +9,7 @@ export default class SummaryReporter {
         if (state in counts) counts[state]++;
       }
     }
-    // On exit, so that it follows the summaries of the other reporters.
+    // Print on exit, so that this line follows the summaries of the other reporters.
     process.on('exit', () => {
       const skipped = counts.skipped > 0 ? `, ${counts.skipped} skipped` : '';
       process.stdout.write(`${counts.passed} passed, ${counts.failed} failed${skipped}\n`);

@@ -60,8 +60,8 @@ export class BundledContent {
   }
 
   /**
-   * Picks the specification for a set of opened files: a module among them, or else the one that the trace's header
-   * or the mapping names.
+   * Picks the specification for a set of opened files: an opened TLA+ module if there is one, or else the
+   * specification named in the trace header or the log mapping.
    *
    * @throws Error if the files do not determine a specification
    */

@@ -13,13 +13,13 @@ import { currentMachine, type Machine, machineText } from './output/machine.js';
 import { replaceTable } from './output/performance-page.js';
 import { logProgress } from './output/progress.js';
 import { resultMarkdown, resultTable } from './output/tables.js';
-import { createRows } from './rows/definitions.js';
+import { createBenchmarks } from './rows/definitions.js';
 import {
   alternate,
+  type BenchmarkResult,
   type Group,
   groups,
-  type RowResult,
-  summarizeRow,
+  summarizeBenchmark,
   type VariantResult,
 } from './rows/row.js';
 import { servicesCommand } from './services/command.js';
@@ -82,12 +82,12 @@ try {
 async function bench({ only, runs, large, json, write }: Options): Promise<number> {
   const tlc = await findTlc({ log: logProgress });
   const results = await withTempDir(tmpdir(), async (scratch, signal) => {
-    const measured: RowResult[] = [];
-    for (const row of await createRows(only, { root, scratch, tlc }, large)) {
+    const measured: BenchmarkResult[] = [];
+    for (const benchmark of await createBenchmarks(only, { root, scratch, tlc }, large)) {
       const onRun = (variant: string, run: number): void =>
-        logProgress(`${row.task}: ${variant}, run ${run}`);
-      const { runs: subjectRuns, baselineRuns } = await alternate(row, runs, onRun, signal);
-      measured.push(summarizeRow(row, subjectRuns, baselineRuns));
+        logProgress(`${benchmark.task}: ${variant}, run ${run}`);
+      const { runs: subjectRuns, baselineRuns } = await alternate(benchmark, runs, onRun, signal);
+      measured.push(summarizeBenchmark(benchmark, subjectRuns, baselineRuns));
     }
     return measured;
   });
@@ -102,16 +102,16 @@ async function bench({ only, runs, large, json, write }: Options): Promise<numbe
 }
 
 /** Formats the results as JSON: times in seconds, memory in bytes, and the goals. */
-function resultJson(machine: Machine, results: readonly RowResult[]): string {
-  const rows = results.map(({ row, subject, baseline, ratio, met }) => ({
-    id: row.id,
-    group: row.group,
-    task: row.task,
-    amount: row.amount,
+function resultJson(machine: Machine, results: readonly BenchmarkResult[]): string {
+  const rows = results.map(({ benchmark, subject, baseline, ratio, met }) => ({
+    id: benchmark.id,
+    group: benchmark.group,
+    task: benchmark.task,
+    amount: benchmark.amount,
     subject: variantJson(subject),
     baseline: baseline && variantJson(baseline),
     ratio,
-    goal: row.goal,
+    goal: benchmark.goal,
     met,
   }));
   return `${JSON.stringify({ format: 'synod-bench', version: 2, machine, rows }, undefined, 2)}\n`;

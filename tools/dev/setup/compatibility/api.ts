@@ -1,4 +1,4 @@
-// A structural description of the public TypeScript API. Type names are only labels in it, and parameter names are absent.
+// A structural description of the public TypeScript API. Type names serve only as labels, and parameter names are omitted.
 
 /**
  * A type. A string is a primitive (`number`), a string literal (`'put'`), a reference into `Api.types` (`#Options`), or `*` for a
@@ -13,6 +13,7 @@ export interface ObjectShape {
   readonly constructors?: readonly Signature[];
   /** The name of a type that Synod does not declare, such as `Promise`. Only its type arguments are described. */
   readonly external?: string;
+  /** The type arguments of an external type. */
   readonly of?: readonly Shape[];
 }
 

@@ -99,11 +99,11 @@ export async function freeAddresses<Name extends string>(...names: Name[]): Prom
   return Object.fromEntries(addresses);
 }
 
-/** Polls until a condition holds. The deadline only ends a hang. */
+/** Polls until a condition holds. The long timeout only guards against hangs. */
 export async function until(description: string, condition: () => boolean | Promise<boolean>): Promise<void> {
   const deadline = Date.now() + 120_000;
   while (!(await condition())) {
     if (Date.now() > deadline) throw new Error(`timed out waiting for ${description}`);
-    await new Promise((wake) => setTimeout(wake, 20));
+    await new Promise((done) => setTimeout(done, 20));
   }
 }

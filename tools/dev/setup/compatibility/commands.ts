@@ -1,11 +1,11 @@
-// The commands of the CLI, with their options and arguments, including those that the help hides.
+// The commands of the CLI, with their options and arguments, including hidden ones.
 import type * as Trace from '@synod/trace';
 import { importPackage } from './clone.js';
 import { type Names, sortedSet } from './releases.js';
 
 type Command = ReturnType<typeof Trace.program>;
 
-/** Describes each command, under its full name and its aliases, by what it accepts. */
+/** Lists the options and arguments that each command accepts, keyed by its full name and by each alias. */
 export async function readCommands(root: string): Promise<Names> {
   const { program } = await importPackage(root, 'trace');
   const visit = (command: Command, prefix: string): readonly (readonly [string, readonly string[]])[] =>

@@ -1,7 +1,7 @@
 // Finds the changes to the API that break a program written against a release.
 import { type Api, alternatives, type ObjectShape, type Shape, type Signature } from './api.js';
 
-/** Whether the program receives a value or supplies it. For an exported type, the direction is unknown. */
+/** Whether a user's program receives a value (`output`) or supplies it (`input`). For an exported type, the direction is unknown. */
 type Direction = 'output' | 'input' | 'declared';
 
 const reversed = { output: 'input', input: 'output', declared: 'declared' } as const;

@@ -5,7 +5,7 @@ import ts from 'typescript6';
 import { publishedPackages } from '../packages.mjs';
 import { type Names, sortedSet } from './releases.js';
 
-/** The exported error classes whose constructor takes a code first. Codes are grouped by class, so they can move between files. */
+/** The exported error classes whose constructor takes a code as its first argument. Codes are grouped by class, so they can move between files. */
 const errorClasses = [
   'CodecError',
   'CommandRejectedError',
@@ -19,13 +19,13 @@ const errorClasses = [
   'SynodError',
 ];
 
-/** The names under which the releases record a class that has been renamed. */
+/** Maps each renamed class to its old name, which the release records use. */
 const recordedNames: Readonly<Record<string, string>> = { CommandRejectedError: 'Refusal' };
 
 /** The group of codes that are returned in a `code` property rather than thrown. */
-const property = 'property code';
+const propertyGroup = 'property code';
 
-/** An expression that supplies a code of a group. `element` is set if it is a table or a tuple that holds the code. */
+/** An expression that yields an error code, and the code's group. If the expression is a lookup table or a tuple, `element` says which entry holds the code. */
 type Origin = readonly [group: string, expression: ts.Node, element?: number | 'any' | undefined];
 
 interface SourceFile {
@@ -102,7 +102,7 @@ function descendants(node: ts.Node, nodes: ts.Node[] = []): readonly ts.Node[] {
   return nodes;
 }
 
-/** A `code` property is an error code if the same object has a message or a type. Elsewhere it may be program text. */
+/** A `code` property is an error code if the same object has a message or a type. Otherwise it may hold source code. */
 function codeProperty(node: ts.Node): readonly Origin[] {
   if (!ts.isObjectLiteralExpression(node)) return [];
   const code = node.properties.find((member) => nameOf(member) === 'code');
@@ -111,7 +111,7 @@ function codeProperty(node: ts.Node): readonly Origin[] {
     !node.properties.some((member) => ['message', 'detail', 'type'].includes(nameOf(member)))
   )
     return [];
-  return [[property, ts.isPropertyAssignment(code) ? code.initializer : code.name]];
+  return [[propertyGroup, ts.isPropertyAssignment(code) ? code.initializer : code.name]];
 }
 
 const nameOf = (node: ts.Node | undefined): string =>

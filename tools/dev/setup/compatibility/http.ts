@@ -17,12 +17,12 @@ const gatewayRoutes = [
   ...['status', 'authenticate'].map((name) => `auth/${name}`),
 ].map((route) => `/v3/${route}`);
 
-/** Returns the routes of a member's `http` address that respond. */
+/** Returns the routes that a member serves on its `http` address. */
 export function memberRoutes(address: string): Promise<readonly string[]> {
   return getRoutes(address, ['/health', '/ready', '/metrics']);
 }
 
-/** Returns the routes of a member's `etcd` address that respond. */
+/** Returns the routes that a member serves on its `etcd` address. */
 export async function etcdRoutes(address: string): Promise<readonly string[]> {
   // A malformed body shows that a route exists without running it.
   const exists = async (path: string): Promise<boolean> => {
@@ -53,7 +53,7 @@ export async function getRoutes(address: string, paths: readonly string[]): Prom
 }
 
 /** The labels whose values do not depend on the run. */
-const enumerated = new Set(['reason', 'action']);
+const stableLabels = new Set(['reason', 'action']);
 
 /** Returns the type of each metric, and the label names of each series. */
 export async function scrapeMetrics(address: string): Promise<readonly string[]> {
@@ -61,7 +61,7 @@ export async function scrapeMetrics(address: string): Promise<readonly string[]>
   const types = [...text.matchAll(/^# TYPE (\w+) (\w+)$/gm)].map(([, name, type]) => `${name}: ${type}`);
   const series = [...text.matchAll(/^(\w+)\{(.*)\} /gm)].flatMap(([, name, labels = '']) =>
     [...labels.matchAll(/(\w+)="[^"]*"/g)].map(
-      ([pair, label = '']) => `${name}{${enumerated.has(label) ? pair : label}}`,
+      ([pair, label = '']) => `${name}{${stableLabels.has(label) ? pair : label}}`,
     ),
   );
   return sortedSet([...types, ...series]);

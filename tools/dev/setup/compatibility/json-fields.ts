@@ -4,7 +4,7 @@ import { runCommand, withScratch } from './clone.js';
 import { type Names, readSample, sortedSet } from './releases.js';
 import { nodeSample, unpack } from './stored-data.js';
 
-/** Cheap command lines. `traces/` is in the clone, `inputs/` is beside this file, and `stored/` holds samples of stored data. */
+/** Fast commands that need no cluster. `traces/` is in the clone, `inputs/` is beside this file, and `stored/` holds samples of stored data. */
 export const standaloneCases: readonly string[] = [
   'check MCPaxosOne',
   'specrefs',
@@ -47,7 +47,7 @@ export function readStandaloneFields(root: string): Promise<Names> {
   });
 }
 
-/** Runs a command with `--json`, and returns the path and type of each field that it prints, such as `.models[].name: string`. For `verdict` and `type`, the value counts too. */
+/** Runs a command with `--json`, and returns the path and type of each field that it prints, such as `.models[].name: string`. For `verdict` and `type`, the value is recorded instead of the type. */
 export async function printedFields(root: string, args: readonly string[]): Promise<readonly string[]> {
   const { exitCode, stdout } = await runCommand(root, [...args, '--json']);
   if (stdout.trim() === '') throw new Error(`synod ${args.join(' ')} printed nothing; exit code ${exitCode}`);

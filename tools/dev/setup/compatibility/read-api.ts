@@ -46,7 +46,7 @@ export function readApi(root: string): Api {
 
 function exportsOf(reader: Reader, module: ts.Symbol): readonly (readonly [string, Shape])[] {
   const { checker } = reader;
-  // The module's type has only the exports that exist at run time, so it excludes a class under `export type`.
+  // The module's type has only the exports that exist at run time, so it excludes a class exported with `export type`.
   const values = checker.getPropertiesOfType(checker.getTypeOfSymbol(module)).map((symbol) => {
     const type = checker.getTypeOfSymbol(symbol);
     // The value of a string constant, such as a help text, may change.
@@ -70,7 +70,7 @@ function describe(reader: Reader, type: ts.Type): Shape {
     inProgress.set(type, label);
     return `#${label}`;
   }
-  // A generic type can instantiate itself without end, as in `map<U>(…): List<U>`.
+  // A generic type can instantiate itself recursively without bound, as in `map<U>(…): List<U>`.
   const origin = originOf(type);
   if (origin !== undefined && [...inProgress.keys()].filter((outer) => originOf(outer) === origin).length > 2)
     return '*';
@@ -90,7 +90,7 @@ function describe(reader: Reader, type: ts.Type): Shape {
   return shape;
 }
 
-/** The declaration that a generic type of Synod instantiates. */
+/** The generic declaration that a type instantiates, or undefined if Synod does not declare it. */
 function originOf(type: ts.Type): ts.Symbol | undefined {
   const symbol = type.aliasSymbol ?? type.getSymbol();
   return symbol === undefined || isExternal(symbol) ? undefined : symbol;

@@ -1,4 +1,4 @@
-// Records a release from a built clone of it; see docs/compatibility.md.
+// Records the public interfaces and data formats of a release, from a built clone; see docs/compatibility.md.
 //
 //   npx tsx tools/dev/setup/compatibility/record.ts COMMIT [DIR]
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -27,7 +27,7 @@ const files: Readonly<Record<string, readonly [read: (root: string) => unknown, 
 function format(value: unknown, levels: number, indent = ''): string {
   if (levels === 0 || typeof value !== 'object' || Array.isArray(value)) return JSON.stringify(value);
   const lines = Object.entries(value ?? {}).map(([key, inner]) => {
-    // The exports of the API are grouped once more, by entry point.
+    // The exports of the API have an extra nesting level, for the entry point.
     const innerLevels = indent === '' && key === 'exports' ? levels : levels - 1;
     return `${indent} ${JSON.stringify(key)}: ${format(inner, innerLevels, `${indent} `)}`;
   });

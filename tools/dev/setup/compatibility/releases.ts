@@ -1,4 +1,4 @@
-// The records of releases: releases/COMMIT/ holds what that release offered, and samples of the data that it wrote.
+// Release records: releases/COMMIT/ holds the public interfaces of that release, and samples of the data that it wrote.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 

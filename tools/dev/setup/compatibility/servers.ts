@@ -1,4 +1,4 @@
-// Runs a store and a single-decree node, and observes their commands' JSON, their metrics and their HTTP routes.
+// Runs a store and a single-decree Paxos node, and records their metrics, their HTTP routes and the JSON output of CLI commands.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
@@ -22,7 +22,7 @@ interface Observer extends Scratch {
   readonly record: Record<keyof ServerRecord, Record<string, readonly string[]>>;
 }
 
-/** These run in order, on an empty store in which a client holds the lock `shop` and another waits for it. */
+/** These commands run in order, on a new store in which a client holds the lock `shop` and another waits for it. */
 const clientCases = [
   'kv put pears 12',
   'kv put pears 11',
@@ -117,7 +117,7 @@ async function observeStore(observer: Observer): Promise<void> {
   for (const line of clientCases) await run(observer, line, ...client);
   await store.close();
 
-  await until('the disk to be measured', () => a1.status().space !== undefined);
+  await until('the first disk space measurement', () => a1.status().space !== undefined);
   await runUntilSuccess(observer, 'status', ...client);
   await runUntilSuccess(observer, 'member list', ...client);
   record.routes['serve: http'] = await memberRoutes(addresses.http);

@@ -6,7 +6,7 @@ import type { KeyValue, RangeReply, StoreClient, StoreMember, StoreSize } from '
 import { freeAddresses, importPackage, type Scratch, until, withScratch } from './clone.js';
 import { readSample } from './releases.js';
 
-/** The content of files in base64, by relative path. */
+/** Base64-encoded file contents, keyed by relative path. */
 export type Files = Readonly<Record<string, string>>;
 
 export interface MemberSample {
@@ -42,7 +42,7 @@ function pack(folder: string): Files {
   return Object.fromEntries(files.map((name) => [name, readFileSync(join(folder, name), 'base64')]));
 }
 
-/** The data directory of a single-decree node. */
+/** The data directory of a single-decree Paxos node. */
 export const nodeSample = (): Files => ({ ledger: readSample('661145b/ledger.base64') });
 
 /** Sessions and leases must not expire while a test reads them. */
@@ -71,7 +71,7 @@ export function writeMemberSample(root: string): Promise<MemberSample> {
     await post(etcd, 'maintenance/alarm', { action: 'ACTIVATE', memberID: '7', alarm: 'NOSPACE' });
     await backUp([a1], join(folder, 'shop.backup'));
 
-    // The member still runs, so this is what a crash would leave, with the sessions open.
+    // The member is still running, so the copy looks like a data directory after a crash, with sessions still open.
     const files = pack(folder);
     const sample = { files, ...(await readMemberSample(root, files)) };
     deepStrictEqual(sample.member, await readContent(member));

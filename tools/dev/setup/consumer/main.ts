@@ -1,4 +1,4 @@
-// A user's program that imports the packages from their tarballs and uses each once.
+// A sample consumer that imports the packages from their tarballs and uses each once.
 
 import { writeFile } from 'node:fs/promises';
 import { checkModel } from '@synod/explorer';
@@ -66,7 +66,7 @@ async function explorer(): Promise<string> {
   return `${violation?.kind} ${violation?.name}, ${stats.states} states, ${stats.workers} workers`;
 }
 
-/** Starts the solver's process, which the package finds by its own URL. */
+/** Starts the solver's process, whose script the package locates relative to its module URL. */
 async function prover(): Promise<string> {
   const theorem = 'THEOREM \\A n \\in Nat : n + n >= n';
   await writeFile('Sum.tla', `---- MODULE Sum ----\nEXTENDS Naturals\n${theorem}\n====`);

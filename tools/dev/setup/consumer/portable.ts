@@ -1,4 +1,4 @@
-// A user's program that imports the packages that do not need Node. It is compiled without Node's types.
+// A sample consumer that imports the packages that do not need Node. It is compiled without Node's types.
 import { compileModel, evaluator, exploreEngine, loadModules } from '@synod/compiler';
 import { check, readTlcExport, type Verdict } from '@synod/conformance';
 import { Consensus } from '@synod/consensus';
@@ -68,7 +68,7 @@ export async function compiler(): Promise<string> {
   return `${conjuncts.join(', ')}; ${distinct} states of ${generated} generated`;
 }
 
-/** The same specification in TypeScript, compared with a correct export and with a wrong one. */
+/** Checks the TypeScript version of `Flip` against a correct TLC state graph and an incorrect one. */
 export async function conformance(): Promise<string> {
   const correct = await compare(step(1, 2) + step(2, 1));
   const wrong = await compare(step(1, 2) + step(2, 2));

@@ -3,7 +3,7 @@ import type { BallotBoard, BoardVote } from '../state/ballot-board.js';
 
 /** The CSS class that gives a value its colour. */
 export function colourClass(value: string, values: readonly string[]): string {
-  // The simpler algorithms use the values red and blue. If red is the only value, do not draw it in blue.
+  // The example algorithms in specs/study use the values red and blue. If red is the only value, do not draw it in blue.
   if (value === 'red' && values.length === 1) return 'value-1';
   const index = values.indexOf(value);
   return `value-${(index < 0 ? values.length : index) % 3}`;
@@ -19,7 +19,8 @@ export function ValueMark(props: { value: string; values: readonly string[]; rin
   );
 }
 
-interface BoardProps {
+interface DiagramProps {
+  /** The promises and votes to draw. */
   readonly board: BallotBoard;
   /** All values of the run, so that each keeps its colour. */
   readonly values: readonly string[];
@@ -34,8 +35,8 @@ const maxColumns = 6;
 
 const ascending = (numbers: Iterable<number>): number[] => [...new Set(numbers)].toSorted((a, b) => a - b);
 
-/** The ballots to draw: all of them if they fit, and otherwise the last ones in use. */
-function ballotColumns({ board, ballots, illegalVote }: BoardProps): readonly number[] {
+/** The ballots to draw: all of them if they fit, and otherwise the highest ones in use. */
+function ballotColumns({ board, ballots, illegalVote }: DiagramProps): readonly number[] {
   if (ballots <= maxColumns && (illegalVote?.ballot ?? 0) < ballots)
     return Array.from({ length: ballots }, (_, ballot) => ballot);
   const usedBallots = ascending([...board.started, ...board.promised.values()]).filter(
@@ -46,10 +47,10 @@ function ballotColumns({ board, ballots, illegalVote }: BoardProps): readonly nu
   );
 }
 
-type TrackProps = BoardProps & { readonly columns: readonly number[] };
+type TrackProps = DiagramProps & { readonly columns: readonly number[] };
 
-/** One row per acceptor and one column per ballot. A promise closes all ballots to its left. */
-export function BoardPicture(props: BoardProps): JSX.Element {
+/** Draws a grid with one row per acceptor and one column per ballot. A promise excludes all lower ballots, to its left. */
+export function BallotDiagram(props: DiagramProps): JSX.Element {
   const { board } = props;
   const columns = ballotColumns(props);
   return (
@@ -57,7 +58,7 @@ export function BoardPicture(props: BoardProps): JSX.Element {
       class="board"
       style={`--columns: ${Math.max(columns.length, 1)}`}
       role="img"
-      aria-label={describeBoard(board)}
+      aria-label={describeDiagram(board)}
     >
       <BallotHeader {...props} columns={columns} />
       {board.acceptors.map((acceptor) => (
@@ -120,7 +121,7 @@ function AcceptorTrack(props: TrackProps & { readonly acceptor: string }): JSX.E
   );
 }
 
-export function BoardLegend(): JSX.Element {
+export function BallotLegend(): JSX.Element {
   return (
     <p class="legend">
       <span>
@@ -142,8 +143,8 @@ export function BoardLegend(): JSX.Element {
   );
 }
 
-/** Describes the board for screen readers. */
-function describeBoard({ acceptors, promised, votes, chosen }: BallotBoard): string {
+/** Describes the diagram for screen readers. */
+function describeDiagram({ acceptors, promised, votes, chosen }: BallotBoard): string {
   const rows = acceptors.map((acceptor) => {
     const promise = promised.get(acceptor) ?? -1;
     const acceptorVotes = votes.filter((vote) => vote.acceptor === acceptor);

@@ -46,7 +46,7 @@ interface StepperProps {
   readonly goTo: (position: number) => void;
 }
 
-/** Buttons that step through a run. The arrow keys click them. */
+/** Buttons that step through a run. The arrow keys also activate them. */
 export function Stepper(props: StepperProps): JSX.Element {
   const { position, lastPosition, label = `${position} of ${lastPosition}`, goTo } = props;
   return (

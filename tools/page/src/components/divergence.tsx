@@ -22,9 +22,11 @@ interface DivergenceProps {
   readonly report: TraceReport;
   readonly divergence: DivergenceReport;
   readonly rows: readonly RunRow[];
-  /** The index of the row whose promise the diverging step breaks. */
+  /** The index in `rows` of the step that made the promise that the diverging step violates. */
   readonly promiseRow: number | undefined;
+  /** For a mapped log, the diverging line as the program wrote it. */
   readonly loggedLine: string | undefined;
+  /** The indexes in `rows` of the steps that last changed a value that the diverging step depends on. */
   readonly causes: readonly number[];
   readonly goTo: (position: number) => void;
 }

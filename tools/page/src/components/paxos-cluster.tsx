@@ -4,7 +4,7 @@ import { Fragment, type JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageSelector, messageText, type Simulation } from '../simulation/paxos.js';
 import { type BallotBoard, toBallotBoard } from '../state/ballot-board.js';
-import { BoardLegend, BoardPicture, colourClass, ValueMark } from './board.js';
+import { BallotDiagram, BallotLegend, colourClass, ValueMark } from './board.js';
 
 interface StageProps {
   readonly cluster: Cluster;
@@ -67,8 +67,8 @@ export function ClusterStage({ cluster, simulation, applyMove, isLesson = false 
         {...{ cluster, sides, stage }}
         togglePartition={(acceptor) => setPartitioned(toggled(partitioned, acceptor))}
       />
-      {board !== undefined && <BoardPicture {...{ board, ballots, values }} />}
-      <BoardLegend />
+      {board !== undefined && <BallotDiagram {...{ board, ballots, values }} />}
+      <BallotLegend />
       {otherMessages.length > 0 && (
         <div class="message-list">
           <h3>Other messages in flight</h3>

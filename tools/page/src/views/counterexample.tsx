@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { BoardLegend, BoardPicture } from '../components/board.js';
+import { BallotDiagram, BallotLegend } from '../components/board.js';
 import { ConditionLine, Panel, Stepper, ViewHeader } from '../components/common.js';
 import { RunList, type RunRow } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
@@ -66,8 +66,8 @@ export function CounterexampleView({
             <Panel title={`State ${index + 1}`} aside={source.root}>
               {board !== undefined && (
                 <>
-                  <BoardPicture board={board} {...boardExtent(states)} />
-                  <BoardLegend />
+                  <BallotDiagram board={board} {...boardExtent(states)} />
+                  <BallotLegend />
                 </>
               )}
               <StateTables state={state} before={states[position - 2]} />

@@ -2,7 +2,7 @@ import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { BundledContent } from '../bundled-files.js';
-import { BoardLegend, BoardPicture, ValueMark } from '../components/board.js';
+import { BallotDiagram, BallotLegend, ValueMark } from '../components/board.js';
 import { ConditionLine, ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
 import { GroupedIndex } from '../components/grouped-index.js';
 import { DisabledSteps, NextSteps } from '../components/next-steps.js';
@@ -138,8 +138,8 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
         ))}
         {board !== undefined && (
           <Panel title="Current state">
-            <BoardPicture {...{ board, values, ballots }} />
-            <BoardLegend />
+            <BallotDiagram {...{ board, values, ballots }} />
+            <BallotLegend />
           </Panel>
         )}
         <Panel title={board === undefined ? 'Current state' : 'Variables'} aside={openedModel?.name}>

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { BoardLegend, BoardPicture } from '../components/board.js';
+import { BallotDiagram, BallotLegend } from '../components/board.js';
 import { ConditionLine, Stepper } from '../components/common.js';
 import { explainDivergence, falseConjuncts, stateAfter, traceRows } from '../describe/trace.js';
 import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
@@ -58,14 +58,14 @@ export function StartView({ result }: { result: ValidatedTrace }): JSX.Element {
           <Stepper position={position} lastPosition={allowed + 1} goTo={setPosition} />
         </figcaption>
         {board !== undefined && (
-          <BoardPicture
+          <BallotDiagram
             board={board}
             values={values}
             ballots={ballots}
             illegalVote={isAtDivergence ? explanation?.illegalVote : undefined}
           />
         )}
-        <BoardLegend />
+        <BallotLegend />
         {condition !== undefined && (
           <div class={isAtDivergence ? '' : 'invisible'}>
             <ConditionLine condition={condition} />

@@ -3,7 +3,7 @@ import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { BundledContent } from '../bundled-files.js';
-import { BoardLegend, BoardPicture } from '../components/board.js';
+import { BallotDiagram, BallotLegend } from '../components/board.js';
 import { ConditionLine, ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
 import { DivergencePanels } from '../components/divergence.js';
 import { maxUnscrolledRows, RunList, type RunRow } from '../components/run-list.js';
@@ -261,11 +261,11 @@ function CurrentState({ result, position, explanation, rows, values, ballots }: 
     <div class="current">
       {board !== undefined && (
         <Panel title={isAtDivergence ? 'State at the divergence' : title}>
-          <BoardPicture
+          <BallotDiagram
             {...{ board, values, ballots }}
             illegalVote={isAtDivergence ? explanation?.illegalVote : undefined}
           />
-          <BoardLegend />
+          <BallotLegend />
         </Panel>
       )}
       {conditions.length > 0 && (

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { TargetResults } from '../cluster/measure-targets.js';
 import { etcdApiRow, eventTable, loadHeadings, loadRow, outageSentence } from '../cluster/table.js';
-import { summarizeRow } from '../rows/row.js';
+import { summarizeBenchmark } from '../rows/row.js';
 import { serviceGoals } from '../services/command.js';
 import { failoverRows } from '../services/failover.js';
 import { snapshotTable } from '../services/snapshot.js';
@@ -19,7 +19,7 @@ const linesNotInPage = (markdown: string): readonly string[] =>
 test('writes the checker table in the layout of the page, and shows goals only in the terminal', () => {
   const command = { command: 'node', arguments: [], cwd: '.', expectedOutput: /./ };
   const runs = [1, 2].map((seconds) => ({ seconds, peakBytes: 1e8, output: '' }));
-  const row = {
+  const benchmark = {
     id: 'small-unchecked',
     group: 'explore',
     task: '3 ballots, no properties',
@@ -28,7 +28,7 @@ test('writes the checker table in the layout of the page, and shows goals only i
     amount: { unit: 'states', count: 100 },
     goal: { type: 'speedup', min: 15 },
   } as const;
-  const results = [summarizeRow(row, runs, runs)];
+  const results = [summarizeBenchmark(benchmark, runs, runs)];
   expect(linesNotInPage(resultMarkdown(results))).toEqual([]);
   expect(resultTable(results)).toMatch(/1\.00 +15 times faster +NOT MET$/);
 });

@@ -1,6 +1,6 @@
 import { thousands } from '@synod/tla';
 import Table from 'cli-table3';
-import type { Goal, Row, RowResult, VariantResult } from '../rows/row.js';
+import type { Benchmark, BenchmarkResult, Goal, VariantResult } from '../rows/row.js';
 
 export type Cells = readonly string[];
 
@@ -27,7 +27,7 @@ export interface ResultRow {
 export const verdict = (met: boolean): string => (met ? 'met' : 'NOT MET');
 
 /** Formats the results for the terminal, with one row per benchmark. */
-export function resultTable(results: readonly RowResult[]): string {
+export function resultTable(results: readonly BenchmarkResult[]): string {
   return tableWithGoals(headings, results.map(resultRow));
 }
 
@@ -60,7 +60,7 @@ export function plainTable(head: Cells, rows: readonly Cells[]): string {
 const line = (cells: Cells): string => `| ${cells.join(' | ')} |`;
 
 /** Formats the results for docs/performance.md. */
-export function resultMarkdown(results: readonly RowResult[]): string {
+export function resultMarkdown(results: readonly BenchmarkResult[]): string {
   return markdownTable(
     headings,
     results.map((result) => resultRow(result).cells),
@@ -71,19 +71,23 @@ export function markdownTable(head: Cells, rows: readonly Cells[]): string {
   return [head, head.map(() => '---'), ...rows].map(line).join('\n');
 }
 
-function resultRow({ row, subject, baseline, ratio, met }: RowResult): ResultRow {
+function resultRow({ benchmark, subject, baseline, ratio, met }: BenchmarkResult): ResultRow {
   const cells = [
-    row.task,
+    benchmark.task,
     subject.name,
     secondsText(subject),
     subject.peakBytes === undefined ? '' : `${thousands(Math.round(subject.peakBytes / 1e6))} MB`,
-    bytesText(row.amount, subject),
-    rateText(row.amount, subject),
+    bytesText(benchmark.amount, subject),
+    rateText(benchmark.amount, subject),
     baseline?.name ?? '',
     baseline === undefined ? '' : secondsText(baseline),
-    ratio === undefined ? '' : ratioText(row.goal?.type === 'slowdown' ? 1 / ratio : ratio),
+    ratio === undefined ? '' : ratioText(benchmark.goal?.type === 'slowdown' ? 1 / ratio : ratio),
   ];
-  return { cells, goal: row.goal === undefined ? '' : goalText(row.goal, row.amount?.unit), met };
+  return {
+    cells,
+    goal: benchmark.goal === undefined ? '' : goalText(benchmark.goal, benchmark.amount?.unit),
+    met,
+  };
 }
 
 /** The median, and the range if there were several runs. */
@@ -101,20 +105,20 @@ function ratioText(ratio: number): string {
   return ratio < 10 ? ratio.toFixed(2) : ratio.toFixed(1);
 }
 
-function rateText(amount: RowResult['row']['amount'], { seconds }: VariantResult): string {
+function rateText(amount: BenchmarkResult['benchmark']['amount'], { seconds }: VariantResult): string {
   if (amount === undefined) return '';
   return `${thousands(Math.round(amount.count / seconds.median))} ${amount.unit}`;
 }
 
 /** Peak RSS per state. It includes the memory that the process needs before it has any states. */
-function bytesText(amount: RowResult['row']['amount'], { peakBytes }: VariantResult): string {
+function bytesText(amount: BenchmarkResult['benchmark']['amount'], { peakBytes }: VariantResult): string {
   return amount?.unit !== 'states' || peakBytes === undefined
     ? ''
     : thousands(Math.round(peakBytes / amount.count));
 }
 
 /** Describes a goal. */
-function goalText(goal: Goal, unit: NonNullable<Row['amount']>['unit'] | undefined): string {
+function goalText(goal: Goal, unit: NonNullable<Benchmark['amount']>['unit'] | undefined): string {
   switch (goal.type) {
     case 'speedup': {
       const memory = goal.maxPeakBytes === undefined ? '' : `, under ${goal.maxPeakBytes / 1e9} GB`;

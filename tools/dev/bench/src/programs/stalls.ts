@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 const sampleIntervalMs = 5;
 
 /**
- * Prints a line for each event loop stall of this process: its start, its duration, and the thread's CPU time during
- * it, in milliseconds. The rest of a stall is spent waiting for a core, another thread or a file.
+ * Prints a line for each event loop stall of this process: its start time, its duration, and the CPU time that the thread
+ * used meanwhile, in milliseconds. The rest of a stall is spent waiting for a CPU core, another thread or file I/O.
  */
 export function reportStalls(): void {
   let [last, lastCpuMs] = [performance.now(), threadCpuMs()];
@@ -20,7 +20,7 @@ export function reportStalls(): void {
   }, sampleIntervalMs).unref();
 }
 
-/** Falls back to wall-clock time except on Linux, so that a whole stall counts as CPU time. */
+/** The main thread's CPU time on Linux. Elsewhere, returns wall-clock time, so a whole stall counts as CPU time. */
 function threadCpuMs(): number {
   try {
     return Number(readFileSync('/proc/self/schedstat', 'latin1').split(' ')[0]) / 1e6;

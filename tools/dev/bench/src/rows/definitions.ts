@@ -4,7 +4,7 @@ import { ndjsonText, openGraph } from '@synod/conformance';
 import { thousands } from '@synod/tla';
 import { type TraceDetail, writeLargeDot, writeLargeTrace } from '../inputs/large-inputs.js';
 import { type ModelFiles, type PaxosSize, type PropertySet, writePaxosModel } from '../inputs/paxos-model.js';
-import type { BenchContext, Goal, Group, Row, Variant } from './row.js';
+import type { BenchContext, Benchmark, Goal, Group, Variant } from './row.js';
 import {
   exploreVariant,
   type StateCounts,
@@ -14,26 +14,26 @@ import {
   transcriptionVariant,
 } from './variants.js';
 
-/** Creates the rows of the chosen groups, generating only the inputs that they need. */
-export async function createRows(
+/** Creates the benchmarks of the selected groups, generating only the inputs that they need. */
+export async function createBenchmarks(
   selected: readonly Group[],
   bench: BenchContext,
   withLarge: boolean,
-): Promise<readonly Row[]> {
-  const factories: Readonly<Record<Group, () => Promise<readonly Row[]>>> = {
-    explore: () => exploreRows(bench, withLarge),
-    check: () => Promise.resolve(checkRows(bench)),
-    read: () => readRows(bench),
-    validate: () => validateRows(bench),
-    growth: () => growthRows(bench, withLarge),
+): Promise<readonly Benchmark[]> {
+  const factories: Readonly<Record<Group, () => Promise<readonly Benchmark[]>>> = {
+    explore: () => exploreBenchmarks(bench, withLarge),
+    check: () => Promise.resolve(checkBenchmarks(bench)),
+    read: () => readBenchmarks(bench),
+    validate: () => validateBenchmarks(bench),
+    growth: () => growthBenchmarks(bench, withLarge),
   };
-  const rows: Row[] = [];
-  for (const group of selected) rows.push(...(await factories[group]()));
-  return rows;
+  const benchmarks: Benchmark[] = [];
+  for (const group of selected) benchmarks.push(...(await factories[group]()));
+  return benchmarks;
 }
 
 /** Benchmarks reading TLC's exports: streaming through all states, and loading whole graphs in each format. */
-async function readRows({ root, scratch }: BenchContext): Promise<readonly Row[]> {
+async function readBenchmarks({ root, scratch }: BenchContext): Promise<readonly Benchmark[]> {
   const traces = join(root, 'traces', 'tlc');
   const large = join(scratch, 'large.dot');
   const { states } = writeLargeDot(traces, large, 200_000_000);
@@ -41,26 +41,32 @@ async function readRows({ root, scratch }: BenchContext): Promise<readonly Row[]
   const { states: smallStates } = writeLargeDot(traces, small, 40_000_000);
   const ndjson = join(scratch, 'small.ndjson');
   await writeFile(ndjson, [...ndjsonText(await openGraph(small))].join(''));
-  const decoded = await readRow('dot', 'DOT, streaming decode', 'decode-dot', large, states);
+  const decoded = await readBenchmark('dot', 'DOT, streaming decode', 'decode-dot', large, states);
   return [
     { ...decoded, goal: { type: 'throughput', min: 100 } },
-    // A fifth of the input must need the same peak memory, because nothing is retained.
-    await readRow(
+    // Peak memory should be the same for an input one fifth the size, because streaming retains nothing.
+    await readBenchmark(
       'dot-small',
       'DOT (one fifth the size), streaming decode',
       'decode-dot',
       small,
       smallStates,
     ),
-    await readRow('dot-graph', 'DOT, full graph load', 'open-graph', large, states),
+    await readBenchmark('dot-graph', 'DOT, full graph load', 'open-graph', large, states),
     {
-      ...(await readRow('ndjson-graph', 'NDJSON, full graph load', 'open-graph', ndjson, smallStates)),
+      ...(await readBenchmark('ndjson-graph', 'NDJSON, full graph load', 'open-graph', ndjson, smallStates)),
       baseline: scriptVariant('JSON.parse of the lines', 'parse-json-lines', [ndjson], /^\d+ lines/m),
     },
   ];
 }
 
-async function readRow(id: string, task: string, script: string, file: string, states: number): Promise<Row> {
+async function readBenchmark(
+  id: string,
+  task: string,
+  script: string,
+  file: string,
+  states: number,
+): Promise<Benchmark> {
   return {
     id,
     group: 'read',
@@ -83,14 +89,14 @@ const sizes: readonly (PaxosSize & StateCounts)[] = [
 ];
 
 /**
- * Benchmarks how states and time grow with the number of ballots and acceptors.
+ * Measures how the state count and the run time grow with the number of ballots and acceptors.
  *
  * @param withLarge whether to include 4 ballots; only the `explore` group compares that size with TLC
  */
-async function growthRows(bench: BenchContext, withLarge: boolean): Promise<readonly Row[]> {
+async function growthBenchmarks(bench: BenchContext, withLarge: boolean): Promise<readonly Benchmark[]> {
   const selected = sizes.filter(({ ballots }) => withLarge || ballots < 4);
   return Promise.all(
-    selected.map(async (size): Promise<Row> => {
+    selected.map(async (size): Promise<Benchmark> => {
       const files = await writePaxosModel(join(bench.root, 'specs'), bench.scratch, size, 'none');
       return {
         id: `growth-${size.acceptors}-${size.ballots}`,
@@ -105,22 +111,22 @@ async function growthRows(bench: BenchContext, withLarge: boolean): Promise<read
 }
 
 /**
- * Benchmarks `synod check` of all committed models: with a cold cache, and with the cache that remains valid when only
- * the TypeScript has changed.
+ * Benchmarks `synod check` on all models with a committed TLC export: with a cold cache, and with a warm cache, as
+ * after a change to the TypeScript sources only.
  */
-function checkRows({ root }: BenchContext): readonly Row[] {
-  const checkRow = (id: string, task: string, ...options: readonly string[]): Row => ({
+function checkBenchmarks({ root }: BenchContext): readonly Benchmark[] {
+  const checkBenchmark = (id: string, task: string, ...options: readonly string[]): Benchmark => ({
     id,
     group: 'check',
     task: `synod check of all committed models, ${task}`,
     subject: { name: 'synod', command: synodCommand(root, ['check', ...options], ['conforms']) },
     goal: { type: 'duration', maxSeconds: 3 },
   });
-  return [checkRow('check', 'cold cache', '--fresh'), checkRow('check-warm', 'warm cache')];
+  return [checkBenchmark('check', 'cold cache', '--fresh'), checkBenchmark('check-warm', 'warm cache')];
 }
 
 /** Benchmarks trace validation of MCPaxosTiny, with every engine and with very long traces. */
-async function validateRows({ root, scratch }: BenchContext): Promise<readonly Row[]> {
+async function validateBenchmarks({ root, scratch }: BenchContext): Promise<readonly Benchmark[]> {
   const trace = async (events: number, detail: TraceDetail): Promise<string> => {
     const file = join(scratch, `${detail}-${events}.ndjson`);
     await writeLargeTrace(join(root, 'traces', 'tlc'), file, events, detail);
@@ -137,8 +143,8 @@ async function validateRows({ root, scratch }: BenchContext): Promise<readonly R
   const lengths = await Promise.all(
     [100, 1000, 5000].map(async (events) => ({ events, file: await trace(events, 'full') })),
   );
-  const rows = lengths.map(
-    ({ events, file }): Row => ({
+  const benchmarks = lengths.map(
+    ({ events, file }): Benchmark => ({
       id: `validate-${events}`,
       group: 'validate',
       task: `${thousands(events)} events, fully observed`,
@@ -148,8 +154,8 @@ async function validateRows({ root, scratch }: BenchContext): Promise<readonly R
       ...(events === 5000 ? { goal: { type: 'speedup', min: 30 } satisfies Goal } : {}),
     }),
   );
-  const engineRows = ['model', 'graph'].map(
-    (engine): Row => ({
+  const engineBenchmarks = ['model', 'graph'].map(
+    (engine): Benchmark => ({
       id: `validate-${engine}`,
       group: 'validate',
       task: '5,000 events, fully observed',
@@ -157,13 +163,17 @@ async function validateRows({ root, scratch }: BenchContext): Promise<readonly R
       amount: { unit: 'events', count: 5000 },
     }),
   );
-  return [...rows, ...engineRows, ...(await millionEventRows(trace, (file) => validation('spec', file)))];
+  return [
+    ...benchmarks,
+    ...engineBenchmarks,
+    ...(await millionEventBenchmarks(trace, (file) => validation('spec', file))),
+  ];
 }
 
-async function millionEventRows(
+async function millionEventBenchmarks(
   trace: (events: number, detail: TraceDetail) => Promise<string>,
   validation: (file: string) => Variant,
-): Promise<readonly Row[]> {
+): Promise<readonly Benchmark[]> {
   const [fullTrace, actionsTrace] = [await trace(1_000_000, 'full'), await trace(1_000_000, 'actions')];
   const amount = { unit: 'events', count: 1_000_000 } as const;
   return [
@@ -192,17 +202,17 @@ async function millionEventRows(
  *
  * @param withLarge whether to include 4 ballots, which takes TLC minutes
  */
-async function exploreRows(bench: BenchContext, withLarge: boolean): Promise<readonly Row[]> {
+async function exploreBenchmarks(bench: BenchContext, withLarge: boolean): Promise<readonly Benchmark[]> {
   const files = (size: PaxosSize, properties: PropertySet): Promise<ModelFiles> =>
     writePaxosModel(join(bench.root, 'specs'), bench.scratch, size, properties);
   const [unchecked, checked] = [
     await files(threeBallots, 'none'),
     await files(threeBallots, 'Inv and Voting'),
   ];
-  const exploration = (model: ModelFiles, counts: StateCounts): Row['subject'] =>
+  const exploration = (model: ModelFiles, counts: StateCounts): Benchmark['subject'] =>
     exploreVariant(bench, model, counts);
   const states = { unit: 'states', count: threeBallots.distinct } as const;
-  const rows: Row[] = [
+  const benchmarks: Benchmark[] = [
     {
       id: 'small-unchecked',
       group: 'explore',
@@ -231,14 +241,14 @@ async function exploreRows(bench: BenchContext, withLarge: boolean): Promise<rea
       goal: { type: 'speedup', min: 1 },
     },
   ];
-  return withLarge ? [...rows, ...(await largeRows(bench, files, exploration))] : rows;
+  return withLarge ? [...benchmarks, ...(await largeBenchmarks(bench, files, exploration))] : benchmarks;
 }
 
-async function largeRows(
+async function largeBenchmarks(
   bench: BenchContext,
   files: (size: PaxosSize, properties: PropertySet) => Promise<ModelFiles>,
-  exploration: (model: ModelFiles, counts: StateCounts) => Row['subject'],
-): Promise<readonly Row[]> {
+  exploration: (model: ModelFiles, counts: StateCounts) => Benchmark['subject'],
+): Promise<readonly Benchmark[]> {
   const unchecked = await files(fourBallots, 'none');
   const checked = await files(fourBallots, 'Inv, Voting and Consensus');
   const amount = { unit: 'states', count: fourBallots.distinct } as const;

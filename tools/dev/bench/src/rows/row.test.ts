@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Measurement } from '../measure/process.js';
-import type { Goal, Row, Variant } from './row.js';
-import { summarizeRow } from './row.js';
+import type { Benchmark, Goal, Variant } from './row.js';
+import { summarizeBenchmark } from './row.js';
 
 const variant = (name: string): Variant => ({
   name,
@@ -9,8 +9,8 @@ const variant = (name: string): Variant => ({
 });
 const runs = (...seconds: readonly number[]): Measurement[] =>
   seconds.map((duration) => ({ seconds: duration, peakBytes: duration * 1000, output: '' }));
-const row = (goal?: Goal): Row => ({
-  id: 'row',
+const benchmark = (goal?: Goal): Benchmark => ({
+  id: 'benchmark',
   group: 'explore',
   task: 'example',
   subject: variant('synod'),
@@ -18,11 +18,12 @@ const row = (goal?: Goal): Row => ({
   amount: { unit: 'states', count: 100 },
   ...(goal === undefined ? {} : { goal }),
 });
-const met = (goal: Goal): boolean | undefined => summarizeRow(row(goal), runs(2, 1, 3), runs(20, 10)).met;
+const met = (goal: Goal): boolean | undefined =>
+  summarizeBenchmark(benchmark(goal), runs(2, 1, 3), runs(20, 10)).met;
 
-describe('summarizeRow', () => {
+describe('summarizeBenchmark', () => {
   it('compares medians and keeps the highest peak', () => {
-    const { ratio, subject, baseline, met } = summarizeRow(row(), runs(2, 1, 3), runs(20, 10));
+    const { ratio, subject, baseline, met } = summarizeBenchmark(benchmark(), runs(2, 1, 3), runs(20, 10));
     expect([ratio, subject.seconds.median, baseline?.seconds.median]).toEqual([7.5, 2, 15]);
     expect([subject.peakBytes, met]).toEqual([3000, undefined]);
   });
@@ -33,8 +34,8 @@ describe('summarizeRow', () => {
     expect(met({ type: 'speedup', min: 1, maxPeakBytes: 3001 })).toBe(true);
     expect(met({ type: 'speedup', min: 1, maxPeakBytes: 3000 })).toBe(false);
     const unmeasured = runs(2).map((run) => ({ ...run, peakBytes: undefined }));
-    const bounded = row({ type: 'speedup', min: 1, maxPeakBytes: 3000 });
-    expect(summarizeRow(bounded, unmeasured, runs(20)).met).toBe(false);
+    const bounded = benchmark({ type: 'speedup', min: 1, maxPeakBytes: 3000 });
+    expect(summarizeBenchmark(bounded, unmeasured, runs(20)).met).toBe(false);
     expect(met({ type: 'slowdown', max: 0.14 })).toBe(true);
     expect(met({ type: 'slowdown', max: 0.13 })).toBe(false);
     expect(met({ type: 'duration', maxSeconds: 2.1 })).toBe(true);

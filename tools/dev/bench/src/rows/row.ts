@@ -6,19 +6,19 @@ import { type Summary, summarize } from '../measure/summary.js';
 export interface Variant {
   readonly name: string;
   readonly command: MeasuredCommand;
-  /** Overrides the number of runs, for a variant that takes minutes. */
+  /** Limits the number of runs, for a variant that takes minutes. */
   readonly maxRuns?: number;
 }
 
 /** A benchmark: a task, and the variants that are compared on it. */
-export interface Row {
+export interface Benchmark {
   readonly id: string;
   readonly group: Group;
   /** The description of the task. */
   readonly task: string;
   /** The program to measure. */
   readonly subject: Variant;
-  /** The program to compare with. The two are run alternately. */
+  /** The program to compare with. It is run alternately with `subject`. */
   readonly baseline?: Variant;
   /** The size of the task, from which throughput is computed. */
   readonly amount?: { readonly unit: 'states' | 'events' | 'MB'; readonly count: number };
@@ -44,14 +44,14 @@ export interface VariantResult {
   readonly peakBytes: number | undefined;
 }
 
-/** The measurements of a row. */
-export interface RowResult {
-  readonly row: Row;
+/** The measurements of a benchmark. */
+export interface BenchmarkResult {
+  readonly benchmark: Benchmark;
   readonly subject: VariantResult;
   readonly baseline: VariantResult | undefined;
   /** The baseline's time divided by the subject's. */
   readonly ratio: number | undefined;
-  /** Undefined if the row has no goal. */
+  /** Whether the goal is met; undefined if the benchmark has no goal. */
   readonly met: boolean | undefined;
 }
 
@@ -66,12 +66,12 @@ export interface BenchContext {
   readonly tlc: Pick<Tlc, 'jar' | 'java'>;
 }
 
-/** Summarizes the runs of a row and checks them against its goal. */
-export function summarizeRow(row: Row, runs: Runs, baselineRuns: Runs): RowResult {
-  const subject = summarizeVariant(row.subject, runs);
-  const baseline = row.baseline && summarizeVariant(row.baseline, baselineRuns);
+/** Summarizes the runs of a benchmark and checks them against its goal. */
+export function summarizeBenchmark(benchmark: Benchmark, runs: Runs, baselineRuns: Runs): BenchmarkResult {
+  const subject = summarizeVariant(benchmark.subject, runs);
+  const baseline = benchmark.baseline && summarizeVariant(benchmark.baseline, baselineRuns);
   const ratio = baseline && baseline.seconds.median / subject.seconds.median;
-  return { row, subject, baseline, ratio, met: isMet(row, subject, ratio) };
+  return { benchmark, subject, baseline, ratio, met: isMet(benchmark, subject, ratio) };
 }
 
 function summarizeVariant({ name }: Variant, runs: Runs): VariantResult {
@@ -84,7 +84,7 @@ function summarizeVariant({ name }: Variant, runs: Runs): VariantResult {
 }
 
 function isMet(
-  { goal, amount }: Row,
+  { goal, amount }: Benchmark,
   subject: VariantResult,
   ratio: number | undefined,
 ): boolean | undefined {
@@ -107,8 +107,8 @@ function isWithin(peakBytes: number | undefined, maxBytes: number | undefined): 
   return maxBytes === undefined || (peakBytes !== undefined && peakBytes < maxBytes);
 }
 
-/** The runs of both variants of a row. */
-interface Alternation {
+/** The runs of both variants of a benchmark. */
+interface AlternatingRuns {
   readonly runs: readonly Measurement[];
   readonly baselineRuns: readonly Measurement[];
 }
@@ -120,11 +120,11 @@ interface Alternation {
  * @param onRun called before each run
  */
 export async function alternate(
-  row: Row,
+  benchmark: Benchmark,
   runCount: number,
   onRun: (variant: string, run: number) => void,
   signal?: AbortSignal,
-): Promise<Alternation> {
+): Promise<AlternatingRuns> {
   const runs: Measurement[] = [];
   const baselineRuns: Measurement[] = [];
   const runOnce = async (
@@ -137,8 +137,8 @@ export async function alternate(
     results.push(await measure(variant.command, signal));
   };
   for (let run = 1; run <= runCount; run++) {
-    await runOnce(row.baseline, baselineRuns, run);
-    await runOnce(row.subject, runs, run);
+    await runOnce(benchmark.baseline, baselineRuns, run);
+    await runOnce(benchmark.subject, runs, run);
   }
   return { runs, baselineRuns };
 }

@@ -72,7 +72,7 @@ export function scriptVariant(
   };
 }
 
-/** Explores the TypeScript transcription directly, without the compiler. */
+/** Explores the TypeScript version of the specification directly, without the TLA+ compiler. */
 export function transcriptionVariant(
   { root }: BenchContext,
   model: string,

@@ -37,7 +37,7 @@ export interface FailoverPlan {
 /** The goals for the maximum write latency. */
 const maxLatencyGoalsMs = { stopped: 100, paused: 1000 };
 
-/** A write counts if it was pending at the fault or started within this time after it. */
+/** A write is attributed to a fault if it was pending when the fault was injected, or started within this window. */
 const windowMs = 500;
 /** The time that the cluster gets to settle before and after each fault. */
 const settleMs = 1500;
@@ -143,7 +143,7 @@ export function failoverText({ stopped, paused }: FailoverStats): GoalResult {
   };
 }
 
-/** The same latencies, as rows of the event table in docs/performance.md. */
+/** Formats the failover latencies as rows of the event table in docs/performance.md. */
 export function failoverRows({ stopped, paused }: FailoverStats): readonly Cells[] {
   return [
     ['Leader shut down gracefully', 'Slowest write', latencyText(stopped)],

@@ -24,11 +24,9 @@ export interface SnapshotStats {
 interface MaxLatencies {
   readonly get: number;
   readonly put: number;
-  /**
-   * The longest event loop stall of a member. `stallCpu` is the maximum CPU time in one stall; the rest is waiting, mostly for
-   * a core.
-   */
+  /** The longest event loop stall on any member. */
   readonly stall: number;
+  /** The maximum CPU time used in one stall. The rest of a stall is spent waiting, mostly for a CPU core. */
   readonly stallCpu: number;
   /** The longest stall of the client, during which it cannot measure latency accurately. */
   readonly clientStall: number;
@@ -46,7 +44,7 @@ interface Sample {
 export interface SnapshotPlan {
   readonly keys: number;
   /**
-   * In seconds. Requests run for twice this time as a warm-up, and as long again for the baseline before the snapshots.
+   * In seconds. The warm-up and the baseline measurement before the snapshots each last twice this long.
    */
   readonly warmUp: number;
   readonly folder: string;
@@ -57,10 +55,10 @@ export interface SnapshotPlan {
 /** The goal for the maximum request latency during a snapshot. */
 const maxLatencyGoalMs = 50;
 
-/** The interval between probes: short enough to detect such a stall, and long enough not to cause one. */
+/** The interval between probes: short enough to detect a stall of `maxLatencyGoalMs`, and long enough not to cause one. */
 const probeIntervalSeconds = 0.02;
 
-/** Each member writes two, because the second replaces a large file, which must then be deleted. */
+/** Two snapshots, so that the measurement includes deleting the large file that the second one replaces. */
 const snapshotsPerMember = 2;
 
 /** Fills a store, then measures read and write latency while each member takes snapshots. */
@@ -164,7 +162,7 @@ export function snapshotText(stats: SnapshotStats): GoalResult {
   return { met, text: `${plainTable(...snapshotCells(stats))}\n${goal}` };
 }
 
-/** The same latencies, as a table for docs/performance.md. */
+/** Formats the snapshot latencies as a table for docs/performance.md. */
 export function snapshotTable(stats: SnapshotStats): string {
   return markdownTable(...snapshotCells(stats));
 }

@@ -108,7 +108,7 @@ async function benchTracing(root: string, parent: string, options: TracingOption
   return isMet ? 0 : 1;
 }
 
-/** Both clusters run at the same time, so that other load on the machine affects them equally. */
+/** Measures one cluster with tracing and one without. They run concurrently, so background load affects them equally. */
 async function compare(
   root: string,
   folder: string,
