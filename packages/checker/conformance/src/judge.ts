@@ -1,6 +1,6 @@
 /**
- * Low-level API. Only the exports that validating a trace against a graph needs, for faster startup. They are also
- * available from `synod/conformance`.
+ * Low-level API for validating a trace against a state graph. This subset of `synod/conformance` loads faster than the
+ * whole package. In `a as b`, `a` is the descriptive name, and `b` is the released name, kept for compatibility.
  *
  * @packageDocumentation
  */

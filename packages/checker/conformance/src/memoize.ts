@@ -1,4 +1,4 @@
-/** Runs a function on the first call, and caches its result or error. */
+/** Wraps a function so that it runs only on the first call. Its result or error is cached. */
 export function once<T>(compute: () => T): () => T {
   let outcome: { readonly value: T } | { readonly error: unknown } | undefined;
   return () => {

@@ -1,4 +1,5 @@
 // The supported public API. Nothing here is deprecated.
+// In `A as B`, `A` is the descriptive name, and `B` is the released name, kept for compatibility.
 
 export type { Json } from '@synod/tla';
 export type { SpaceBehaviour } from './behaviour/behaviour.js';

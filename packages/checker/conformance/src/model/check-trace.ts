@@ -23,7 +23,7 @@ import type { Vocabulary } from './vocabulary.js';
 /** The result of validating a trace against a model. */
 export interface CheckedTrace {
   readonly validation: Validation;
-  /** The verdict is `conforms` or `diverges`. A divergence comes with its explanation. */
+  /** The report. Its verdict is `conforms` or `diverges`, and it explains any divergence. */
   readonly report: TraceReport;
 }
 
@@ -34,7 +34,7 @@ export interface ModelValidation {
   readonly guards: ExplainGuards | undefined;
   /** The constants of the model, if known. */
   readonly constants?: Constants | undefined;
-  /** The largest ballot, if the ballots are chosen per trace. */
+  /** The model's largest ballot number, if that bound is derived from each trace. */
   readonly ballots?: number;
   /** Why the result is inconclusive. */
   readonly reason?: string;
@@ -45,7 +45,7 @@ export interface ModelValidation {
 /**
  * Validates a trace against a model, and detects inconclusive results.
  *
- * @param advice formats the advice for a trace with a value that a constant of the model lacks
+ * @param advice formats the advice for a logged value that is outside the bound set by a model constant
  * @throws InputError if the trace belongs to another specification, has other constants, or uses unknown names
  */
 export function validateAgainstSpace(
@@ -68,7 +68,7 @@ export function validateAgainstSpace(
 /**
  * Validates a trace against a model, and evaluates the model's invariants along it.
  *
- * @param files the name of the trace in messages
+ * @param files the trace's file names, for messages
  * @throws InputError if the result is inconclusive: the trace does not fit the model or its bounds, diverges after a
  * corrupt line, reaches a search limit (code `limit`), or leaves an enforced invariant undecided (code `invariant`)
  */
@@ -128,7 +128,7 @@ export interface ReportOptions extends InvariantOptions {
  * Validates a trace against a model, and returns the same report as `synod validate`. An inconclusive result is a
  * report with the verdict `could not tell` and a reason.
  *
- * @param files the name of the trace in messages
+ * @param files the trace's file names, for messages
  */
 export function reportTrace(
   trace: Trace,
@@ -150,7 +150,8 @@ export function reportTrace(
     matched = validation.outcome.matched;
     warnings.push(...model.warnings, ...validation.warnings, ...(modelValidation.assumptions ?? []));
     const base = { ...common, matched, warnings, ...(ballots === undefined ? {} : { ballots }) };
-    // The engine `model` has no cfg file, and its invariants are theorems that are slow to evaluate with many ballots.
+    // `--engine model` checks invariants only on request: it has no cfg file, and its invariants are theorems that are
+    // slow to evaluate with many ballots.
     const skipsInvariants =
       modelValidation.reason !== undefined || ('judge' in model && options.invariants !== true);
     const finish = (result: Pick<TraceReport, 'verdict' | 'reason' | 'divergence'>): TraceReport => {
@@ -204,7 +205,7 @@ export function strictReason(
   return strict === true && conforms ? [...strictReasons(trace), ...warnings][0] : undefined;
 }
 
-/** A message for each kind of skipped line, any of which prevents a pass with `strict`. */
+/** Returns one message per kind of skipped line. With `strict`, any skipped line makes the result inconclusive. */
 export function strictReasons({ leftOut: skippedLines = [] }: Pick<Trace, 'leftOut'>): readonly string[] {
   return skippedLines.map(({ file, count, lines, reason }) => {
     const subject =
@@ -223,7 +224,7 @@ export function divergenceOf(
   { suggestHidden: suggest, shrink, ...search }: ReportOptions,
   warn: (warning: string) => void,
 ): NonNullable<TraceReport['divergence']> {
-  // The divergence is already established, so a search that reaches its limit is only omitted.
+  // The divergence is already established, so if a search reaches its limit, its result is just left out.
   const unlessLimitReached = <T>(option: string, find: () => T): T | undefined => {
     try {
       return find();

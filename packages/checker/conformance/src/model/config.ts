@@ -26,7 +26,7 @@ export function modelValuesOf({ constants }: Config): ReadonlySet<string> {
 }
 
 /**
- * Rejects an error trace of a model with ALIAS, because TLC then prints other values than the variables.
+ * Rejects an error trace if the cfg file has an ALIAS, because TLC then prints the alias instead of the variables.
  *
  * @throws InputError if the cfg file has an ALIAS
  */
@@ -41,7 +41,7 @@ export function isConstrained(
   { constraints, actionConstraints }: Config,
   printsTransitions: boolean,
 ): boolean {
-  // If TLC printed the transitions, one ACTION_CONSTRAINT exists only to print them, and excludes nothing.
+  // TLC prints transitions from an ACTION_CONSTRAINT that is always true, so that constraint does not count.
   return constraints.length > 0 || actionConstraints.length > (printsTransitions ? 1 : 0);
 }
 

@@ -24,8 +24,8 @@ export interface OpenModelOptions {
   /** The TLA+ module. It provides parameter names and is used to explain divergences. */
   readonly spec?: FileReference | undefined;
   /**
-   * The cfg file. Together with the module it provides constants, operators and guards. Default: the one that the
-   * export was made with. A plain TLC dump does not record its cfg file.
+   * The cfg file. Together with the module it provides constants, operators and guards. Default: the cfg file recorded
+   * by `synod export`. A plain TLC dump does not record its cfg file.
    */
   readonly cfg?: FileReference | undefined;
   /** Directories and archives (jar, zip) to search for modules that are not in the module's directory. */
@@ -36,7 +36,7 @@ export interface OpenModelOptions {
   readonly variables?: readonly string[] | undefined;
   /** The model's name in reports. Default: the path of the graph. */
   readonly name?: string | undefined;
-  /** A cache for the export's graph and the analysis of the module. */
+  /** A cache for the parsed graph of a `synod export` directory and for the module's semantic analysis. */
   readonly keep?: ResultCache | undefined;
 }
 
@@ -68,7 +68,7 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
     parameters: known.parameters,
     formals: new Map([...exported.formals, ...(spec === undefined ? [] : actionsOf(spec, graph, file))]),
     // `synod export` labels every transition with its action.
-    ...(exportDirectory(file) === undefined ? { coarse: coarseNames(graph, spec) } : {}),
+    ...(exportDirectory(file) === undefined ? { coarse: unidentifiedActionLabels(graph, spec) } : {}),
     ...(operators === undefined ? {} : { operators }),
     invariants: spec?.constants && invariantsOf(spec, graph),
   });
@@ -89,7 +89,7 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
   };
 }
 
-/** Opens the module with the given cfg file or else with the export's, if that one applies to this module. */
+/** Opens the module with the given cfg file or, by default, with the export's cfg file if it fits the module. */
 async function openSpec(
   specFile: string,
   cfg: string | undefined,
@@ -101,7 +101,7 @@ async function openSpec(
       const spec = await openModule(specFile, exportCfg, library, cache);
       if (spec.constants !== undefined) return spec;
     } catch (error) {
-      // It may be the cfg file of a module that extends this one.
+      // The export's cfg file may belong to a module that extends this one.
       if (!(error instanceof InputError)) throw error;
     }
   }
@@ -115,7 +115,7 @@ function otherModuleWarning(cfg: string, root: string): string {
 }
 
 /**
- * Checks that the source files of an export are unchanged, as far as they exist.
+ * Checks that the source files of an export are unchanged. Missing files are ignored.
  *
  * @returns the path of the export's cfg file
  */
@@ -159,24 +159,27 @@ function actionsOf(
   { labels }: StateGraph,
   file: string,
 ): readonly (readonly [string, readonly string[]])[] {
-  const isNamed = exportDirectory(file) === undefined || labels.some(({ action }) => action === next);
-  return [...actions].filter(([name]) => isNamed || name !== next);
+  const mayUseNextLabel = exportDirectory(file) === undefined || labels.some(({ action }) => action === next);
+  return [...actions].filter(([name]) => mayUseNextLabel || name !== next);
 }
 
 /**
  * The labels that TLC uses when it cannot identify an action: the next-state relation, or a name that the module lacks.
  * Without the module, the next-state relation is assumed to be called Next.
  */
-function coarseNames({ labels }: StateGraph, spec: OpenedModule | undefined): ReadonlySet<string> {
+function unidentifiedActionLabels(
+  { labels }: StateGraph,
+  spec: OpenedModule | undefined,
+): ReadonlySet<string> {
   const names = new Set(labels.map(({ action }) => action));
-  const isCoarse = (name: string): boolean => {
+  const isUnidentified = (name: string): boolean => {
     if (name === '' || name === 'UnnamedAction') return true;
     if (spec === undefined) return name === 'Next';
     const { actions, nextName: next } = spec.formulas;
     const isKnown = actions.has(name) || [...actions.keys()].some((action) => action.endsWith(`!${name}`));
     return !isKnown || (name === next && actions.size > 1);
   };
-  return new Set([...names].filter(isCoarse));
+  return new Set([...names].filter(isUnidentified));
 }
 
 function assertUsableGraph({ known, kind }: ExportedGraph, file: string): void {
@@ -202,7 +205,7 @@ function assertSameVariables({ graph }: ExportedGraph, { root, formulas }: Opene
 }
 
 /**
- * Rejects a trace of another module, but only warns about other constants, which may differ if no cfg file was named.
+ * Rejects a trace for a different module, but only warns if its constants differ. Used when no cfg file was passed.
  */
 function checkHeaderLeniently(
   trace: Pick<Trace, 'header'>,

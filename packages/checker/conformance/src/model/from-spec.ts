@@ -16,7 +16,7 @@ import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 /**
  * Creates a bounded model from modules that are already loaded (see `loadModules`).
  *
- * @throws InputError if they use a construct that the compiler does not support
+ * @throws InputError if the modules use a construct that the compiler does not support
  */
 export function modulesModel<V extends Vocabulary = AnyVocabulary>(
   modules: Modules,
@@ -27,7 +27,7 @@ export function modulesModel<V extends Vocabulary = AnyVocabulary>(
   return engineModel(compiledEngine(openedModule(root, modules, config), `${root}.tla`, true), options);
 }
 
-/** Creates a model from a specification that was compiled with goal-directed successor functions. */
+/** Creates a model from a specification that was compiled to compute only the successors that match a query. */
 export function engineModel<V extends Vocabulary = AnyVocabulary>(
   opened: OpenedEngine,
   { limit = 1_000_000, name }: ModelOfOptions & { readonly name?: string | undefined } = {},
@@ -119,7 +119,8 @@ export interface ModelOfOptions {
  * Creates a bounded model of a TypeScript specification. Its states are explored on first use.
  *
  * @param constants the values of the specification's constants
- * @throws InputError if the constants are invalid. The model later throws `limit` if it has more states than the limit
+ * @throws InputError if the constants are invalid. Exploring the model throws an InputError with the code `limit` if
+ * it exceeds the state limit
  */
 export function modelOf<V extends Vocabulary = AnyVocabulary>(
   specification: Specification<unknown, unknown, V>,

@@ -12,7 +12,8 @@ const emptyObjectType = 'Readonly<Record<string, never>>';
 
 /**
  * Generates a TypeScript interface for a model's actions, parameters and variables, to use as the type argument of
- * `Adapter` and `openSpecification`. The types describe the values in the model's graph, as literals if there are few.
+ * `Adapter` and `openSpecification`. The types are inferred from the values in the model's graph. A few distinct values
+ * become a union of literals.
  *
  * @param name the interface's name
  * @returns the text of a TypeScript file
@@ -20,7 +21,7 @@ const emptyObjectType = 'Readonly<Record<string, never>>';
 export function generateTypes(model: Pick<Model, 'space' | 'graph'>, name: string): string {
   const { space } = model;
   const graph = model.graph();
-  // A module's Next is an action too, but it labels no transition if its disjuncts do.
+  // Omit actions that label no transition, such as Next when the transitions are labelled with its disjuncts.
   const usedActions = new Set(graph.labels.map(({ action }) => action));
   const actions = [...space.actions]
     .filter(([action]) => usedActions.has(action))

@@ -11,6 +11,7 @@ export {
   /** @deprecated Use `openSpecification` with `model` and `constants`. */
   modelOf,
 } from './from-spec.js';
+// `Keep` is the released name of `ResultCache`.
 export type { Model, ResultCache as Keep } from './model.js';
 export {
   openSpecification,

@@ -30,8 +30,8 @@ export interface Model<V extends Vocabulary = AnyVocabulary> {
   /** Warnings about the model, such as that its graph may be incomplete. */
   readonly warnings: readonly string[];
   /**
-   * Rejects a trace of another specification or, if the constants are known, with other constants. Call it before
-   * validating a trace against `space`.
+   * Checks that a trace's header names this specification and, if its constants are known, the same constants. Call it
+   * before validating a trace against `space`.
    *
    * @returns a message for each part of the trace's header that could not be compared
    * @throws InputError `other-spec`, `other-constants`, `unknown-constant`
@@ -42,8 +42,8 @@ export interface Model<V extends Vocabulary = AnyVocabulary> {
 }
 
 /**
- * A cache: returns the plain data that `compute` produces, possibly stored by an earlier run of the same program with
- * the same `inputs`. The data must depend only on `inputs`.
+ * A persistent cache. Returns the result of `compute`, or the result that an earlier run of the same program stored for
+ * the same `inputs`. The result must be plain data and depend only on `inputs`.
  */
 export type ResultCache = <T>(
   inputs: readonly (string | Uint8Array)[],

@@ -26,8 +26,8 @@ export interface OpenedModule {
   readonly formulas: StepFormulas;
   readonly config: Config | undefined;
   /**
-   * The values of its constants and of the sets that the cfg file overrides. Undefined without a cfg file for this
-   * module.
+   * The values of its constants and of the sets that the cfg file overrides. Undefined if there is no cfg file for
+   * this module.
    */
   readonly constants: Constants | undefined;
   /** An evaluator for the module, if its constants are known. */
@@ -64,7 +64,7 @@ function evaluateConstants(
     ]);
     return {
       text: specEvaluator,
-      constants: Object.fromEntries([...replacedSets(specEvaluator, config), ...values]),
+      constants: Object.fromEntries([...overriddenSets(specEvaluator, config), ...values]),
     };
   } catch (error) {
     if (error instanceof EvaluationError || error instanceof InputError) return undefined;
@@ -72,8 +72,8 @@ function evaluateConstants(
   }
 }
 
-/** Sets that the cfg file overrides although they are not constants, because `Nat <- MCNat` also bounds a model. */
-function replacedSets(
+/** The sets that the cfg file overrides. They count as constants, because `Nat <- MCNat` also bounds a model. */
+function overriddenSets(
   specEvaluator: Evaluator,
   { substitutions }: Config,
 ): readonly (readonly [string, TlaValue])[] {
@@ -116,14 +116,14 @@ export interface OpenedEngine {
   readonly config: Config;
   /** The path of the module. */
   readonly file: string;
-  /** Whether the engine has goal-directed successor functions for finding single steps. */
+  /** Whether the engine is goal-directed: it can compute only the successors that match a step query. */
   readonly asked: boolean;
 }
 
 /**
  * Compiles a loaded specification.
  *
- * @param file its name in messages
+ * @param file the module's file name, for messages
  */
 export function compiledEngine(
   spec: OpenedModule,
@@ -148,7 +148,7 @@ const constantsAdvice =
 const uncomparedConstantsWarning = (hasModule: boolean): string =>
   `the trace's constants are not compared; pass ${hasModule ? "the module's cfg file" : 'the module with --spec and its cfg file'} with --cfg.`;
 
-/** Rejects a trace of another module or with other constants, and returns warnings about what was not compared. */
+/** Rejects a trace whose module or constants differ from the model's. Warns if the constants cannot be compared. */
 export function checkHeader(
   trace: Pick<Trace, 'header'>,
   spec: OpenedModule | undefined,

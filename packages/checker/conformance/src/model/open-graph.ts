@@ -25,7 +25,7 @@ export interface OpenGraphOptions {
   readonly log?: string | undefined;
   /** The cfg file of that run. */
   readonly cfg?: string | undefined;
-  /** Whether the cfg file also serves another purpose, so that it is not an error if this format does not use it. */
+  /** Whether the caller also uses the cfg file itself. If so, it is accepted even if the graph's format ignores it. */
   readonly sharedCfg?: boolean | undefined;
   /** The variables, in order. */
   readonly variables?: readonly string[] | undefined;
@@ -101,8 +101,8 @@ async function openExport(
 }
 
 /**
- * The files that an export's graph is read from. Undefined if they are uncompressed or unreadable; the reader reports
- * any error.
+ * The contents of an export's manifest and graph file, for the cache key. Undefined if the graph is not gzipped or a
+ * file is unreadable; the graph reader reports any error.
  */
 function exportBytes(dir: string): readonly Uint8Array[] | undefined {
   try {
@@ -134,7 +134,7 @@ async function openOutput(
   return readPrintedTraces(trace, { file, variables: options.variables });
 }
 
-/** The counts that the file must match. */
+/** The state counts from TLC's output that the graph file must match. */
 function countsFor(kind: GraphKind, counts: RunCounts, config: Config | undefined): RunCounts {
   const constrained = config !== undefined && isConstrained(config, kind === 'transitions');
   return constrained ? { ...counts, generated: undefined } : counts;

@@ -43,8 +43,8 @@ export interface SpecModelOptions extends EngineFiles, ModelOfOptions {
  *
  * @param model the module, with a cfg file of the same name in its directory, or an options object
  * @typeParam V the actions and variables of the specification, as `synod types` writes them
- * @throws InputError if a file cannot be read or uses a construct that the compiler does not support. The model later
- * throws `limit` if it has more states than the limit
+ * @throws InputError if a file cannot be read or uses a construct that the compiler does not support. Exploring the
+ * model throws an InputError with the code `limit` if it exceeds the state limit
  */
 export async function specModel<V extends Vocabulary = AnyVocabulary>(
   model: FileReference | SpecModelOptions,

@@ -2,7 +2,7 @@ import type { Json } from '@synod/tla';
 import { isArray } from '../trace/read/scan-json.js';
 import { literal, maxLiterals, primitiveType, propertyName } from './type-text.js';
 
-/** A summary of the values that occur at one position in a variable. Its size does not depend on their number. */
+/** A summary of the values that occur at one position in a variable. Its size is independent of the value count. */
 export interface Shape {
   /** At most `maxLiterals + 1` values of each primitive type. */
   readonly primitives: Map<string, Set<Json>>;
@@ -10,16 +10,16 @@ export interface Shape {
   readonly opaque: Set<string>;
   elements?: Shape;
   map?: { readonly keys: Shape; readonly values: Shape };
-  /** The positions of sequences, by their length. Long sequences share one position. */
+  /** The shape at each index of a sequence, keyed by sequence length. Elements of long sequences share one shape. */
   readonly sequences: Map<number, readonly Shape[]>;
-  /** The fields of objects, by their names. */
+  /** The shape of each field of a record variant, keyed by the variant's sorted field names. */
   readonly records: Map<string, Map<string, Shape>>;
 }
 
 const maxDepth = 8;
 const maxTupleLength = 8;
 
-/** Objects with more distinct sets of fields than this are a function with a varying domain, not record variants. */
+/** With more distinct field sets than this, objects are typed as a function with a varying domain, not as records. */
 const maxVariants = 12;
 
 export function emptyShape(): Shape {
@@ -29,14 +29,14 @@ export function emptyShape(): Shape {
 /** Widens a shape to include a value in the trace format. */
 export function addValue(shape: Shape, value: Json, depth = 0): void {
   if (typeof value !== 'object' || value === null) {
-    const values = entry(shape.primitives, typeof value, () => new Set<Json>());
+    const values = getOrInsert(shape.primitives, typeof value, () => new Set<Json>());
     if (values.size <= maxLiterals) values.add(value);
   } else if (depth >= maxDepth) {
     shape.opaque.add('unknown');
   } else if (isArray(value)) {
     const length = Math.min(value.length, maxTupleLength + 1);
     const count = length > maxTupleLength ? 1 : length;
-    const positions = entry(shape.sequences, length, () => Array.from({ length: count }, emptyShape));
+    const positions = getOrInsert(shape.sequences, length, () => Array.from({ length: count }, emptyShape));
     for (const [i, element] of value.entries()) addValue(positions[i % count] as Shape, element, depth + 1);
   } else {
     addObject(shape, value, depth + 1);
@@ -60,12 +60,12 @@ function addObject(shape: Shape, value: { readonly [name: string]: Json }, depth
     const names = Object.keys(value).toSorted();
     // Once there are too many variants they are merged anyway, so further ones share an entry.
     const variant = shape.records.size > maxVariants ? '' : JSON.stringify(names);
-    const fields = entry(shape.records, variant, () => new Map<string, Shape>());
-    for (const name of names) addValue(entry(fields, name, emptyShape), value[name] as Json, depth);
+    const fields = getOrInsert(shape.records, variant, () => new Map<string, Shape>());
+    for (const name of names) addValue(getOrInsert(fields, name, emptyShape), value[name] as Json, depth);
   }
 }
 
-function entry<K, T>(map: Map<K, T>, key: K, create: () => T): T {
+function getOrInsert<K, T>(map: Map<K, T>, key: K, create: () => T): T {
   const value = map.get(key) ?? create();
   map.set(key, value);
   return value;
@@ -96,7 +96,7 @@ export function shapeType(shapes: readonly Shape[]): string {
   return types.join(' | ') || 'unknown';
 }
 
-/** @param hasFunctions whether other functions occur too, so that `<<>>` may just be the one with an empty domain */
+/** @param hasFunctions whether other functions occur too, in which case `<<>>` may just be the empty function */
 function sequenceTypes(shapes: readonly Shape[], hasFunctions: boolean): readonly string[] {
   const sequences = shapes.flatMap((shape) => [...shape.sequences]);
   const [length, ...otherLengths] = new Set(sequences.map(([key]) => key));
@@ -125,8 +125,8 @@ type Fields = ReadonlyMap<string, readonly Shape[]>;
 function recordTypes(shapes: readonly Shape[]): readonly string[] {
   const variants = new Map<string, Map<string, Shape[]>>();
   for (const [variant, fields] of shapes.flatMap((shape) => [...shape.records])) {
-    const merged = entry(variants, variant, () => new Map<string, Shape[]>());
-    for (const [name, field] of fields) entry(merged, name, () => []).push(field);
+    const merged = getOrInsert(variants, variant, () => new Map<string, Shape[]>());
+    for (const [name, field] of fields) getOrInsert(merged, name, () => []).push(field);
   }
   const all = [...variants.values()];
   const fields = all.flatMap((variant) => [...variant]);

@@ -1,6 +1,6 @@
 import type { Json } from '@synod/tla';
 
-/** More distinct values than this get primitive types instead of literals. */
+/** The maximum size of a union of literals. Larger unions are widened to primitive types. */
 export const maxLiterals = 20;
 
 /** The union type of the given numbers, strings and Booleans. */

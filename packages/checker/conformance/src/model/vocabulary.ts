@@ -7,7 +7,7 @@ export type { AnyVocabulary, Vocabulary } from '@synod/spec';
 /** The name of an action. */
 export type ActionName<V extends Vocabulary> = keyof V['actions'] & string;
 
-/** The type that `synod types` generated for a variable; `unknown` if the vocabulary has no `state`. */
+/** The type that `synod types` generated for a variable; `unknown` if the generated interface `V` has no `state`. */
 type VariableType<V, Name> = V extends { readonly state: infer State }
   ? Name extends keyof State
     ? State[Name]
@@ -29,7 +29,7 @@ export type ObservedState<V extends Vocabulary> =
   | { readonly [Name in V['variables']]?: Observable<VariableType<V, Name>> }
   | Observed<V>;
 
-/** A generated type in the trace format. */
+/** The trace-format (JSON) encoding of a type that `synod types` generated. */
 type Encoded<T> = unknown extends T
   ? Json
   : T extends bigint
@@ -41,8 +41,8 @@ type Encoded<T> = unknown extends T
         : { readonly [Key in keyof T]: Encoded<T[Key]> };
 
 /**
- * All accepted representations of a value of a generated type. Literals are widened, because a program has a
- * `Set<string>` where the model has two names. The test compares the values themselves.
+ * All accepted representations of a value of a generated type. Literals are widened, because a program uses
+ * `Set<string>` where the model has, say, `Set<'a1' | 'a2'>`. The actual values are compared at run time.
  */
 type Observable<T> = unknown extends T
   ? TraceValue

@@ -78,10 +78,10 @@ export function isMidRun(meta: unknown): boolean {
   return typeof meta === 'object' && meta !== null && 'midRun' in meta && meta.midRun === true;
 }
 
-/** Why a rejected event does not prove that this trace diverges; undefined if no gap is marked. */
+/** If the trace marks untraced steps (`midRun`), returns the reason why a divergence is inconclusive. */
 export function gapReason(trace: Trace): string | undefined {
   const { gap, order } = trace.header;
-  // Only events with clocks can be marked, and those of a long total order are created on demand.
+  // Only events with vector clocks can have `midRun`. Scanning other traces could materialize all their events.
   const place = gap ?? (order === 'clock' ? trace.events.find(({ midRun }) => midRun)?.place : undefined);
   return place && gapText(place);
 }

@@ -75,8 +75,8 @@ function findProblems(
 }
 
 /**
- * Called when some behaviour satisfies the invariants. Searches for another that takes the events in the same order but
- * passes through a violating state.
+ * Called when some matching behaviour satisfies the invariants. Searches for another behaviour that matches the events
+ * in the same order but passes through a violating state.
  */
 function ambiguousStateProblems(
   validation: Validation,
@@ -86,16 +86,16 @@ function ambiguousStateProblems(
   const { trace, search } = validation;
   const events = linearization(validation);
   if (events === undefined) return [possibleViolation([...evaluator.failedNames], filePlace)];
-  type Suspect = { readonly state: number; readonly position: number } | undefined;
-  const suspect = (state: number, position: number): Suspect =>
+  type ViolatingState = { readonly state: number; readonly position: number } | undefined;
+  const violationAt = (state: number, position: number): ViolatingState =>
     evaluator.failuresIn(state).length > 0 ? { state, position } : undefined;
-  // Each possible state, with a failing state on some path to it.
-  let frontier = new Map(search.starts.map((state) => [state, suspect(state, -1)]));
+  // Maps each possible state to a violating state on some path to it, if there is one.
+  let frontier = new Map(search.starts.map((state) => [state, violationAt(state, -1)]));
   for (let position = 0; position < events.kinds.length; position++) {
-    const next = new Map<number, Suspect>();
+    const next = new Map<number, ViolatingState>();
     for (const [from, earlier] of frontier) {
       for (const to of search.matcher.after(events.kinds[position] as number, from))
-        next.set(to, next.get(to) ?? earlier ?? suspect(to, position));
+        next.set(to, next.get(to) ?? earlier ?? violationAt(to, position));
     }
     frontier = next;
   }
@@ -176,10 +176,10 @@ function restrict(space: StateSpace, allows: (state: number) => boolean): StateS
 }
 
 /**
- * Reports the invariants that every matching behaviour violates, each at the first event that no behaviour passes
- * without violating it.
+ * Reports the invariants that every matching behaviour violates, each at the first event by which all those behaviours
+ * have violated it.
  *
- * @param failure returns that location for a conjunction of invariants, or undefined if some behaviour satisfies them
+ * @param failure locates that event for a conjunction of invariants; undefined if some behaviour satisfies them
  */
 export function violations(
   names: readonly string[],
@@ -197,13 +197,13 @@ export function violations(
   return single.toSorted((a, b) => (a.line ?? 0) - (b.line ?? 0));
 }
 
-/** Only some of the behaviours that match the trace violate these invariants. */
+/** Reports invariants that are violated by some, but not all, behaviours that match the trace. */
 export function possibleViolation(names: readonly string[], place: Place): InvariantReport {
   const message = `${subject(names)} may be violated: the trace matches states that satisfy it and states that do not. Log more parameters or state`;
   return reportAt('unknown', names, message, place);
 }
 
-/** The invariants could not be checked. */
+/** Reports invariants that could not be checked. */
 export function uncheckedInvariants(names: readonly string[], reason: string, place: Place): InvariantReport {
   const noun = names.length === 1 ? subject(names) : 'the invariants';
   return reportAt('unknown', names, `${noun} could not be checked: ${reason}`, place);

@@ -25,7 +25,7 @@ import { literalType, mistypedInit } from './type-mismatch.js';
 const maxStates = 10;
 const maxPrefixes = 100;
 
-/** The maximum number of prefixes that get a matching behaviour. */
+/** The maximum number of prefixes for which a matching behaviour is reported. */
 const maxBehaviours = 10;
 
 /**
@@ -101,7 +101,7 @@ function mismatches(
   });
 }
 
-/** Returns undefined if the computation reaches a search limit, because the divergence is already established. */
+/** Returns undefined if `find` reaches a search limit. That is not an error: the divergence is already established. */
 function withinLimits<T>(find: () => T): T | undefined {
   try {
     return find();
@@ -203,20 +203,20 @@ function contextLimit({ order }: Pick<Validation, 'order'>): number {
 export type EventReporter = (process: number, index: number) => EventReport;
 
 export function createEventReporter({ trace, order, space }: Validation): EventReporter {
-  let numbers: ReadonlyMap<TraceEvent, number> | undefined;
-  const numberOf = (event: TraceEvent, index: number): number => {
+  let traceIndices: ReadonlyMap<TraceEvent, number> | undefined;
+  const traceIndexOf = (event: TraceEvent, index: number): number => {
     if (trace.header.order === 'total') return index;
-    numbers ??= new Map(trace.events.map((item, number) => [item, number]));
-    return numbers.get(event) as number;
+    traceIndices ??= new Map(trace.events.map((item, i) => [item, i]));
+    return traceIndices.get(event) as number;
   };
   const cache = new Map<TraceEvent, EventReport>();
   return (process, index) => {
     const event = order.event(process, index) as TraceEvent;
-    return getOrCreate(cache, event, () => eventReport(event, numberOf(event, index), space));
+    return getOrCreate(cache, event, () => eventReport(event, traceIndexOf(event, index), space));
   };
 }
 
-/** Each process's events near the cuts that are explained. */
+/** Lists each process's events around the given cuts. */
 function laneReports(
   validation: Validation,
   cuts: readonly (readonly number[])[],
@@ -240,7 +240,7 @@ function laneReports(
 /**
  * Converts an event to its report.
  *
- * @param index its index among all events, in line order
+ * @param index the event's index among all events, in line order
  * @param space provides the parameter order of actions; without it, parameters are shown with their names
  */
 export function eventReport(event: TraceEvent, index: number, space: StateSpace | undefined): EventReport {
@@ -256,20 +256,20 @@ export function eventReport(event: TraceEvent, index: number, space: StateSpace 
   };
 }
 
-/** `Phase1b(a1)`; `Phase2a(b = 1)` if some parameters are missing; `any step` if there is no action. */
+/** Formats an event: `Phase1b(a1)`, `Phase2a(b = 1)` if parameters are missing, or `any step` if it has no action. */
 function eventText({ action, parameters }: TraceEvent, space: StateSpace | undefined): string {
   if (action === undefined) return 'any step';
   if (parameters === undefined) return action;
-  if (parameters.by === 'position') return call(action, parameters.values.map(patternText));
+  if (parameters.by === 'position') return formatCall(action, parameters.values.map(patternText));
   const formals = space?.actions.get(action)?.formals;
   const hasAllParameters = formals?.every((formal) => parameters.values.has(formal)) === true;
   const values = hasAllParameters
     ? formals.map((formal) => patternText(parameters.values.get(formal) as Pattern))
     : Array.from(parameters.values, ([name, pattern]) => `${name} = ${patternText(pattern)}`);
-  return call(action, values);
+  return formatCall(action, values);
 }
 
-function call(action: string, values: readonly string[]): string {
+function formatCall(action: string, values: readonly string[]): string {
   return values.length === 0 ? action : `${action}(${values.join(', ')})`;
 }
 

@@ -21,7 +21,7 @@ import {
 /** A value in an event that lies outside the model's bounds. */
 interface OutOfBoundsValue {
   readonly constant: string;
-  /** The value that the constant lacks. */
+  /** The value that is outside the bound set by `constant`. */
   readonly value: TlaValue;
   readonly text: string;
 }
@@ -32,7 +32,7 @@ interface OutOfBoundsValue {
  * over. Returns undefined if the trace also diverges within the bounds.
  *
  * @param constants the model's constants
- * @param advice formats the advice for a constant that lacks a value
+ * @param advice formats the advice for a logged value that is outside the bound set by a constant
  * @returns the message
  */
 export function outOfBoundsReason(
@@ -44,7 +44,8 @@ export function outOfBoundsReason(
   if (outcome.conforms || constants === undefined) return undefined;
   const domainOf = createDomainLookup(space);
   const byKind = search.binder.kinds.map(
-    (kind) => outOfBoundsParameter(kind, space, constants, domainOf) ?? unknownKey(kind, space, constants),
+    (kind) =>
+      outOfBoundsParameter(kind, space, constants, domainOf) ?? outOfBoundsKey(kind, space, constants),
   );
   const inBounds = order.counts.map((count, process) => {
     const kinds = search.kinds[process] ?? [];
@@ -93,7 +94,7 @@ function excludeDependants(inBounds: number[], predecessorsOf: Validation['order
   }
 }
 
-/** Returns a cached lookup of the values that an action's parameter ranges over, by loose key. */
+/** Returns a cached lookup of an action parameter's domain. Its keys treat model values as strings (`looseKey`). */
 function createDomainLookup(
   space: StateSpace,
 ): (action: string, parameter: number) => ReadonlyMap<string, TlaValue> {
@@ -135,7 +136,7 @@ function outOfBoundsParameter(
  * Finds an out-of-bounds key in the logged state: the function's domain is a constant set, and no constant contains the
  * key.
  */
-function unknownKey(
+function outOfBoundsKey(
   { steps: stepQuery }: EventKind,
   space: StateSpace,
   constants: Constants,
@@ -160,7 +161,7 @@ function unknownKey(
 
 /**
  * Explains why a divergence is inconclusive, if the first unmatched event has a JSON object where the specification has
- * a function on Booleans. Most languages serialize such a map that way, and its values were not compared.
+ * a function on Booleans. Most languages serialize Boolean map keys as strings, so the values could not be compared.
  *
  * @returns the message
  */

@@ -13,14 +13,14 @@ export interface Guards {
   readonly holds: boolean;
   readonly satisfied: number;
   readonly conjuncts: readonly Conjunct[];
-  /** The number of differences between the logged state and the state that the chosen witnesses would lead to. */
+  /** The number of differences between the logged state and the successor for the chosen `\E` witnesses. */
   readonly mismatches?: number;
 }
 
 /**
  * Evaluates the guards of an action in a state of the space. Returns undefined if they cannot be evaluated.
  *
- * @param logged the event's observation of each variable after the step, for choosing the witnesses that fit it best
+ * @param logged the logged value of each variable after the step, used to choose the best-fitting `\E` witnesses
  */
 export type ExplainGuards = (
   action: string,
@@ -29,7 +29,7 @@ export type ExplainGuards = (
   logged?: StepQuery['after'],
 ) => Guards | undefined;
 
-/** The maximum number of transitions examined for the closest step, and of guard evaluations. */
+/** Limits on the transitions examined when searching for the closest step, and on guard evaluations. */
 const maxSteps = 20_000;
 const maxGuardEvaluations = 500;
 
@@ -122,7 +122,7 @@ function hasAllParameters({ actions }: StateSpace, { action = '', parameters }: 
   return parameters.filter((pattern) => pattern !== undefined).length === actions.get(action)?.arity;
 }
 
-/** The membership conditions that the event's parameters violate. */
+/** The conditions of the form `p \in S` that the event's parameters violate. */
 function membershipViolations(
   space: StateSpace,
   states: readonly number[],

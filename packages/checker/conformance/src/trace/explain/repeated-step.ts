@@ -4,7 +4,7 @@ import { nextEvents, type Validation } from '../validate.js';
 
 const maxPrefixes = 20;
 
-/** The number of earlier events to search for the original. Each candidate has to be materialized. */
+/** How many events to look back for the event being repeated. Limited because each candidate must be materialized. */
 const maxDistance = 100_000;
 
 /** If an unmatched event would match as a repetition of an earlier one, returns advice on how to allow it. */

@@ -82,7 +82,7 @@ function deltaDebug(
       const unmatched = attempt.outcome.first;
       return unmatched?.place === first.place && reasonOf(attempt, unmatched, guards) === originalReason;
     } catch (error) {
-      // Without some events, the rest may be inconsistent or take too long.
+      // The remaining events may be inconsistent, or take too long to validate.
       if (error instanceof InputError) return false;
       throw error;
     }
@@ -150,7 +150,7 @@ function subtrace({ header, warnings }: Trace, events: readonly TraceEvent[]): T
 /** The exact search gives up after this many subsequences. */
 const maxSubsequences = 200_000;
 
-/** A subsequence of the events, and the possible states after it. */
+/** A subsequence of the events, and the states that it can lead to. */
 interface Subsequence {
   readonly states: readonly number[];
   /** The index after the last event taken; 0 if none was taken. */
@@ -159,9 +159,9 @@ interface Subsequence {
 }
 
 /**
- * Finds the shortest subsequence of a total order after which the first unmatched event fails for the same reason, by
- * breadth-first search over sets of possible states. Only the next event of each kind is tried, because a later one
- * leads to the same states and leaves fewer events.
+ * Finds the shortest subsequence of a totally ordered trace after which the first unmatched event fails for the same
+ * reason, by breadth-first search over sets of possible states. Of equivalent events (same `EventKind`), only the next
+ * is tried, because a later one leads to the same states and leaves fewer events to choose from.
  *
  * @returns the event indices, ending with the unmatched event; undefined if there are too many subsequences
  */
@@ -246,7 +246,7 @@ function nextOfKinds(kinds: ArrayLike<number>, end: number): (from: number) => r
   };
 }
 
-/** A key for the kind and cause of a mismatch, which is equal for mismatches with the same reason. */
+/** Serializes the kind and cause of a mismatch, so that mismatches with the same reason have equal keys. */
 function reasonKey({ kind, conjuncts, nearest }: MismatchReport): string {
   const causes = conjuncts.map(({ file, line, text }) => `${file}:${line}: ${text}`).toSorted();
   const paths = nearest?.differences.map(({ path }) => path).toSorted();

@@ -7,13 +7,13 @@ import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
 import type { StateSpace } from '../space/state-space.js';
 import { nextEvents, searchTotal, type Validation } from '../validate.js';
 
-/** The maximum number of longest prefixes tried, and of suggestions. */
+/** Limits on the longest matching prefixes that are tried, and on the suggestions returned. */
 const maxPrefixes = 20;
 const maxSuggestions = 10;
 
 /**
- * The number of transitions that one attempt may examine: a base, and more for a trace that was itself costly to
- * validate. Counting work rather than time gives the same suggestions on every machine.
+ * The number of transitions that one attempt may examine: a fixed budget, plus an allowance for each state that
+ * validation visited. Counting work rather than time gives the same suggestions on every machine.
  */
 const [baseBudget, budgetPerVisitedState] = [10_000, 20];
 
@@ -21,7 +21,7 @@ class BudgetExhausted extends Error {}
 
 /**
  * Suggests unrecorded steps that would let a diverging trace continue: a single step before the first unmatched event,
- * or an action added to the hidden ones. Suggestions that match the most events come first.
+ * or an action to declare as hidden. Suggestions that match the most events come first.
  *
  * @param onGiveUp called with a description of each attempt that exceeded its budget
  */
@@ -43,11 +43,11 @@ export function suggestHidden(
       return [];
     }
   };
-  const visible = [...space.actions.keys()].filter((action) => !trace.header.hidden.includes(action));
+  const visibleActions = [...space.actions.keys()].filter((action) => !trace.header.hidden.includes(action));
   const suggestions = [
     ...attempt('inserting a single step', (limited) => missingStepSuggestions(limited, options)),
-    ...visible.flatMap((action) =>
-      attempt(`hiding ${action}`, (limited) => [hiddenAction(limited, action, options)]),
+    ...visibleActions.flatMap((action) =>
+      attempt(`hiding ${action}`, (limited) => [hiddenActionSuggestion(limited, action, options)]),
     ),
   ];
   return suggestions
@@ -81,7 +81,11 @@ function missingStepSuggestions(validation: Validation, options: SearchOptions):
 }
 
 /** Computes how many events would match if an action were hidden. */
-function hiddenAction(validation: Validation, action: string, options: SearchOptions): SuggestionReport {
+function hiddenActionSuggestion(
+  validation: Validation,
+  action: string,
+  options: SearchOptions,
+): SuggestionReport {
   const { search, space, trace, order } = validation;
   const queries = [...trace.header.hidden, action].map((name) => ({
     action: name,

@@ -8,7 +8,7 @@ import type { Validation } from '../validate.js';
 export interface TypeMismatch {
   /** `keys`: a JSON object represents a function whose arguments are not strings. */
   readonly kind: 'keys' | 'scalar' | 'array';
-  /** Names the path and both types. */
+  /** A message with the value's path, its actual type and the expected type. */
   readonly message: string;
 }
 
@@ -27,7 +27,7 @@ export function typeMismatch(pattern: Pattern, value: TlaValue, path: string): T
   }
   if (pattern.type !== 'contains' || !(value instanceof TlaSet)) return undefined;
   return firstOf(pattern.elements, (element) =>
-    inElements(value, (candidate) => typeMismatch(element, candidate, `an element of ${path}`)),
+    mismatchWithAllElements(value, (candidate) => typeMismatch(element, candidate, `an element of ${path}`)),
   );
 }
 
@@ -51,7 +51,7 @@ function compare(logged: TlaValue, value: TlaValue, path: string): TypeMismatch 
     const present = new Set(value.elements.map(looseKey));
     const extra = logged.elements.filter((element) => !present.has(looseKey(element))).slice(0, maxElements);
     return firstOf(extra, (element) =>
-      inElements(value, (candidate) => compare(element, candidate, `an element of ${path}`)),
+      mismatchWithAllElements(value, (candidate) => compare(element, candidate, `an element of ${path}`)),
     );
   }
   return firstOf(entriesOf(logged), ([argument, element]) =>
@@ -59,8 +59,8 @@ function compare(logged: TlaValue, value: TlaValue, path: string): TypeMismatch 
   );
 }
 
-/** A set may have elements of several types, so a mismatch counts only if there is one with every element. */
-function inElements(
+/** A set may have elements of several types, so a value is mistyped only if it mismatches every element. */
+function mismatchWithAllElements(
   { elements }: TlaSet,
   compareWith: (element: TlaValue) => TypeMismatch | undefined,
 ): TypeMismatch | undefined {
@@ -79,7 +79,7 @@ function compareScalars(logged: TlaValue, value: TlaValue, path: string): TypeMi
   return { kind: 'scalar', message };
 }
 
-/** The type of a number or boolean, or of the one that a string represents, such as `"1"`. */
+/** Whether a value is a number or a boolean, either directly or as a string such as `"1"`. Otherwise undefined. */
 export function literalType(value: TlaValue): 'number' | 'boolean' | undefined {
   if (typeof value === 'object' || typeof value === 'symbol') return undefined;
   if (/^-?\d+$/.test(String(value))) return 'number';
@@ -123,13 +123,13 @@ export function entriesOf(value: TlaValue): readonly (readonly [TlaValue, TlaVal
 }
 
 /** The maximum number of transitions whose types are compared with an event. */
-const maxTypedSteps = 200;
+const maxSampledSteps = 200;
 
 function* sampleSteps(space: StateSpace, states: readonly number[], query: StepQuery): Iterable<SpaceStep> {
   let count = 0;
   for (const state of states) {
     for (const step of space.steps(state, { ...query, after: undefined, some: true })) {
-      if (++count > maxTypedSteps) return;
+      if (++count > maxSampledSteps) return;
       yield step;
     }
   }
@@ -163,18 +163,18 @@ export function rangeOf(space: StateSpace, action: string, parameter: number): r
   );
 }
 
-/** A logged value whose type differs from the one that the specification has after the event's step. */
+/** Finds a logged value whose type differs from its type in the specification's successor states. */
 export function mistypedState(
   space: StateSpace,
   states: readonly number[],
   { question: eventQuery, steps: stepQuery, checks }: EventKind,
 ): TypeMismatch | undefined {
   const targets = Array.from(sampleSteps(space, states, stepQuery), ({ to }) => to);
-  const candidates = eventQuery === undefined ? [...states.slice(0, maxTypedSteps), ...targets] : targets;
+  const candidates = eventQuery === undefined ? [...states.slice(0, maxSampledSteps), ...targets] : targets;
   return firstOf(checks, ({ name, pattern, read }) => mistyped(pattern, candidates.map(read), name));
 }
 
-/** A value in the header's `init` whose type differs from the one in the initial states. */
+/** Finds a value in the header's `init` whose type differs from its type in the initial states. */
 export function mistypedInit({
   trace,
   space,
@@ -189,5 +189,5 @@ export function mistypedInit({
 /** A variable or parameter may have values of several types, so a pattern that matches one of them is not mistyped. */
 function mistyped(pattern: Pattern, values: readonly TlaValue[], name: string): TypeMismatch | undefined {
   if (values.some((value) => matches(pattern, value))) return undefined;
-  return firstOf(values.slice(0, maxTypedSteps), (value) => typeMismatch(pattern, value, name));
+  return firstOf(values.slice(0, maxSampledSteps), (value) => typeMismatch(pattern, value, name));
 }

@@ -7,7 +7,7 @@ import { describeValue, fieldText, firstViolation } from '../read/field-errors.j
 import { readHeader } from '../read/parse-line.js';
 import type { TraceHeader } from '../trace.js';
 import { createFail, type Fail } from './errors.js';
-import { type CommonFields, commonNames, type MappingFile, type RuleFile } from './file.js';
+import { type CommonFields, commonFieldNames, type MappingFile, type RuleFile } from './file.js';
 import { type LogLayout, readLayout } from './records.js';
 import type { Rule } from './rule.js';
 import { readCondition } from './rule.js';
@@ -28,9 +28,9 @@ export interface Mapping {
   readonly header: TraceHeader;
   /** How lines that are not in the log's format are handled. */
   readonly otherLines: 'count' | 'refuse' | 'ignore';
-  /** Whether a line that is an array is one record, because a rule indexes into it. */
+  /** Whether a JSON array on a line is one record rather than a list of records. True if a rule indexes into it. */
   readonly takesArrays: boolean;
-  /** How lines become records. Default: each JSON value is one. */
+  /** How lines are parsed into records. By default, each JSON value is one record. */
   readonly layout?: LogLayout;
   /** Whether any path refers to `#file`. */
   readonly usesFileName?: boolean;
@@ -39,7 +39,7 @@ export interface Mapping {
 /**
  * Parses and compiles a mapping file, version 1.
  *
- * @param file its name, for messages
+ * @param file the file name, for messages
  * @throws InputError that names the invalid rule and field
  */
 export function readMapping(text: string, file: string): Mapping {
@@ -61,7 +61,7 @@ export function readMapping(text: string, file: string): Mapping {
   const allTables = Object.entries(tables).map(
     ([name, table]) => [name, readTable(table, fieldText(['tables', name]), fail)] as const,
   );
-  const timeZone = readZoneField(mapping.timeZone, fail);
+  const timeZone = readTimeZoneField(mapping.timeZone, fail);
   const scope: Scope = { names: definedNames, tables: new Map(allTables), inEach: false, timeZone, fail };
   const names = new Map<string, Template>();
   for (const [name, value] of Object.entries(values)) {
@@ -97,21 +97,21 @@ export function readMapping(text: string, file: string): Mapping {
   };
 }
 
-function readZoneField(name: string | undefined, fail: Fail): TimeZone | undefined {
+function readTimeZoneField(name: string | undefined, fail: Fail): TimeZone | undefined {
   if (name === undefined) return undefined;
   const expected = 'expected "UTC", an offset like "+02:00" or a name like "Europe/Paris"';
   return readTimeZone(name) ?? fail('timeZone', `${expected}, got ${describeValue(name)}.`);
 }
 
-/** The fields of an event, in trace order. */
-const eventFields = ['action', 'params', ...commonNames] as const;
+/** The fields of an event, in the order in which a trace line lists them. */
+const eventFields = ['action', 'params', ...commonFieldNames] as const;
 
 /**
  * Compiles a rule.
  *
  * @param defaults the defaults for fields that the rule omits
  * @param number the rule's number, from 1
- * @throws the error of `scope.fail`
+ * @throws InputError (via `scope.fail`) if the rule is invalid
  */
 function compileRule(rule: RuleFile, defaults: CommonFields, number: number, scope: Scope): Rule {
   const ruleName = `rule ${number}`;
@@ -154,7 +154,7 @@ function compileRule(rule: RuleFile, defaults: CommonFields, number: number, sco
 
 /** Templates and conditions are validated when they are compiled. */
 const unchecked = z.unknown();
-const parts = {
+const uncheckedSchemas = {
   template: unchecked,
   condition: unchecked,
   format: unchecked,
@@ -167,14 +167,14 @@ const maxDepth = 200;
 /**
  * Validates a mapping file against its schema.
  *
- * @throws the error of `fail` for the first invalid field
+ * @throws InputError (via `fail`) for the first invalid field
  */
 function checkMapping(json: Json, fail: Fail): MappingFile {
   if (typeof json !== 'object' || json === null || Array.isArray(json) || !Object.hasOwn(json, 'map')) {
     return fail('the mapping', 'expected an object with "map": 1, "spec" and "lines".');
   }
-  if (isDeeper(json, maxDepth)) return fail('the mapping', `nested more than ${maxDepth} levels deep.`);
-  const violation = firstViolation(json, mappingSchema(parts));
+  if (exceedsDepth(json, maxDepth)) return fail('the mapping', `nested more than ${maxDepth} levels deep.`);
+  const violation = firstViolation(json, mappingSchema(uncheckedSchemas));
   // Return the original, because zod returns a copy.
   if (violation === undefined) return json as unknown as MappingFile;
   const { issue, actual } = violation;
@@ -182,19 +182,19 @@ function checkMapping(json: Json, fail: Fail): MappingFile {
     return fail(formatPath(issue.path), `${issue.message}, but is ${actual}.`);
   const [key = ''] = issue.keys;
   const knownFields =
-    issue.path.length === 0 ? mappingFields : issue.path[0] === 'every' ? commonNames : ruleFields;
+    issue.path.length === 0 ? mappingFields : issue.path[0] === 'every' ? commonFieldNames : ruleFields;
   const advice = didYouMean(key, knownFields) || `; expected one of ${knownFields.join(', ')}`;
   return fail(formatPath([...issue.path, key]), `unknown field${advice}.`);
 }
 
-function isDeeper(json: Json, levels: number): boolean {
+function exceedsDepth(json: Json, levels: number): boolean {
   if (typeof json !== 'object' || json === null) return false;
-  return levels === 0 || Object.values(json).some((part: Json) => isDeeper(part, levels - 1));
+  return levels === 0 || Object.values(json).some((part: Json) => exceedsDepth(part, levels - 1));
 }
 
 const ruleFields = ['when', 'ignore', ...eventFields, 'comment'];
 const headerFields = ['spec', 'constants', 'model', 'init', 'hidden', 'repeatable', 'order'];
-const shapeFields = [
+const conversionFields = [
   'format',
   'decode',
   'split',
@@ -205,7 +205,7 @@ const shapeFields = [
   'lines',
   'otherLines',
 ];
-const mappingFields = ['map', ...headerFields, ...shapeFields, 'comment', '$schema'];
+const mappingFields = ['map', ...headerFields, ...conversionFields, 'comment', '$schema'];
 
 /** Formats a path as `rule 3: action`, with rules counted from 1. */
 function formatPath([first, second, ...rest]: readonly PropertyKey[]): string {

@@ -21,11 +21,11 @@ export const conversions = [
 /** See {@link conversions}. */
 export type Conversion = (typeof conversions)[number];
 
-/** A value that is missing from a line. */
+/** Stands for a value that is missing from a log line or cannot be converted. */
 export class Absent {
   /** The reason, for messages. */
   readonly reason: string;
-  /** Whether the mapping marks it optional, in which case its field or element is omitted. */
+  /** Whether the mapping marks the value as optional, in which case its field or element is omitted. */
   readonly allowed: boolean;
 
   constructor(reason: string, allowed = false) {
@@ -112,7 +112,7 @@ function isPair(json: Json): json is readonly [Json, Json] {
 /**
  * Validates a constant in a mapping as a value of the trace format.
  *
- * @throws the error of `fail`
+ * @throws InputError (via `fail`) if the constant is invalid
  */
 export function readConstant(json: unknown, mappingPath: string, fail: Fail): Json {
   try {

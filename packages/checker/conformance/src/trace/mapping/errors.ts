@@ -4,7 +4,7 @@ import { elements, linesOf, members } from '../read/scan-json.js';
 /** Throws an error for a part of a mapping, such as `let.node` or `rule 3: action`. */
 export type Fail = (mappingPath: string, message: string) => never;
 
-/** Creates the error reporter for the mapping file with this text. */
+/** Creates the error reporter for a mapping file, given its text and name. */
 export function createFail(text: string, file: string): Fail {
   return (mappingPath, message) => {
     throw new InputError('mapping', oneLine(`${mappingPath}: ${message}`), locate(text, file, mappingPath));

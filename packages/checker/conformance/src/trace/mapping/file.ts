@@ -33,7 +33,7 @@ export interface RuleFile extends CommonFields {
   readonly params?: unknown;
 }
 
-/** The fields that are allowed both in a rule and in `every`. */
-export const commonNames = ['state', 'derived', 'process', 'seq', 'clock', 'start', 'end'] as const;
+/** The fields that are allowed both in a rule and in `every`, which holds the defaults for all rules. */
+export const commonFieldNames = ['state', 'derived', 'process', 'seq', 'clock', 'start', 'end'] as const;
 
-export type CommonFields = { readonly [name in (typeof commonNames)[number]]?: unknown };
+export type CommonFields = { readonly [name in (typeof commonFieldNames)[number]]?: unknown };

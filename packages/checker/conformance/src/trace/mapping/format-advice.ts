@@ -27,7 +27,7 @@ export function formatAdvice(text: string): string {
   return `looks like ${description}; set "format": "${format}" in the mapping${paths}`;
 }
 
-/** Whether a line has fields in a format that a mapping can name, unlike a stack trace or a banner. */
+/** Whether a line contains JSON or logfmt, as opposed to plain text such as a stack trace or a banner. */
 export function isStructured(text: string): boolean {
   return guessFormat(text).format !== 'text';
 }
@@ -37,7 +37,7 @@ export function hasTextAroundJson(text: string): boolean {
   return guessFormat(text).format === 'json-in-text';
 }
 
-/** Returns advice on how to decode the fields inside a string, or undefined if it has none. */
+/** Returns advice on how to decode a string that contains JSON or logfmt; undefined for plain text. */
 export function decodeAdvice(path: string, text: string): string | undefined {
   const { description, format } = guessFormat(text);
   if (format === 'text') return undefined;

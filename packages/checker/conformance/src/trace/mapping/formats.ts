@@ -6,10 +6,10 @@ import type { Fail } from './errors.js';
 import { parseLogfmt } from './logfmt.js';
 import { maxRegexInputLength, readRegex } from './regex.js';
 
-/** The result of parsing a line, or a string inside one. */
+/** The result of parsing a log line or one of its string fields. */
 export type Parsed =
   | { readonly json: Json }
-  /** `corruption` is set if the text is in the format but cannot be read, so it may have been meant as an event. */
+  /** `corruption` is set if the text looks like this format but is malformed, so it may be a corrupt event. */
   | { readonly json?: undefined; readonly corruption?: string };
 
 /** A way to parse text into a record. */
@@ -19,7 +19,7 @@ export interface LineFormat {
   parse(text: string): Parsed;
 }
 
-/** The formats that a mapping can name. */
+/** The names of the built-in formats. */
 export const formatNames = ['json', 'json-in-text', 'logfmt', 'text'] as const;
 
 export const namedFormats: { readonly [name in (typeof formatNames)[number]]: LineFormat } = {
@@ -50,7 +50,7 @@ const colourCodes = /\u001b\[[\d;]*m/g; // oxlint-disable-line no-control-regex
 /**
  * Compiles a format: a name, `{"pattern": …}`, or an array of alternatives.
  *
- * @throws the error of `fail`
+ * @throws InputError (via `fail`) if the format is invalid
  */
 export function readFormat(json: unknown, mappingPath: string, fail: Fail): LineFormat {
   const entries: readonly unknown[] = Array.isArray(json) && json.length > 0 ? json : [json];
@@ -77,7 +77,7 @@ export function readFormat(json: unknown, mappingPath: string, fail: Fail): Line
   };
 }
 
-/** Whether a format reads a text only if its JSON is intact. */
+/** Whether a format would reject this text if the JSON in it were malformed. */
 function validatesJson(format: LineFormat, text: string): boolean {
   return format === namedFormats.json || (format === namedFormats['json-in-text'] && /\{\s*"/.test(text));
 }
@@ -110,7 +110,7 @@ function readAlternative(json: unknown, mappingPath: string, fail: Fail): LineFo
   };
 }
 
-/** Parses the first JSON object with fields, and adds the text around it. A line may also have no object. */
+/** Parses the first non-empty JSON object in a line, if any, and adds the text around it as `#before` and `#after`. */
 function parseJsonInText(text: string): Parsed {
   const start = text.search(/\{\s*"/);
   if (start < 0)

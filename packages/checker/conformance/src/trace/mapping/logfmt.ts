@@ -1,7 +1,8 @@
 import type { Json } from '@synod/tla';
 import { parseExactly } from '../read/exact-numbers.js';
 
-// The npm parsers accept any text, drop escapes and do not distinguish `1` from `"1"`, so a corrupt line would go unnoticed.
+// This is a custom parser because the logfmt parsers on npm accept any text, so a corrupt line would go unnoticed. They
+// also drop escapes and do not distinguish `1` from `"1"`.
 
 /** A key or a bare word, and optionally a value. Either may be quoted. */
 const token = /\s*("(?:[^"\\]|\\.)*"|[^\s="]*)(?:(=)("(?:[^"\\]|\\.)*"|(?!")\S*))?/y;

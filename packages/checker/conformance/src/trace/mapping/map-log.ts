@@ -37,7 +37,7 @@ export interface MappedLog {
   readonly batches: AsyncIterable<Iterable<MappedLine>>;
   /** Warnings about skipped lines. Complete once all lines have been read. */
   readonly warnings: readonly string[];
-  /** The skipped lines that may have been meant as events. Also complete only at the end. */
+  /** The skipped lines that may have been meant as events. Complete once all lines have been read. */
   readonly skippedLines: readonly SkippedLines[];
 }
 
@@ -106,7 +106,7 @@ async function* mapFile(
 }
 
 /**
- * Whether a rule selects a record by its other fields, which shows that it is an event although it cannot be decoded.
+ * Whether a record with an undecodable field matches a rule by its other fields, and so is a corrupt event.
  */
 function isSelected(rules: readonly Rule[], record: Json | undefined): boolean {
   if (record === undefined) return false;

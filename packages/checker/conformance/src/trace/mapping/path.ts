@@ -11,7 +11,7 @@ export interface FieldPath {
   readonly steps: readonly PathStep[];
 }
 
-/** A field name, a zero-based index, or a filter that selects the first element whose field has a value. */
+/** A field name, a zero-based index, or a filter that selects the first element whose `field` equals a given string. */
 export type PathStep = string | number | { readonly field: string; readonly equals: string };
 
 /** A JSONPath filter: `[?@.key=='user']`, optionally with parentheses. */
@@ -63,7 +63,7 @@ export function valueAt(json: Json, path: FieldPath): Json | undefined {
   return value;
 }
 
-/** A copy with another value at a path that exists. */
+/** Returns a copy of `json` with the value at an existing path replaced. */
 export function replaceAt(json: Json, [key, ...rest]: readonly PathStep[], value: Json): Json {
   if (key === undefined) return value;
   const old = stepInto(json, key) as Json;
@@ -94,7 +94,7 @@ export function describeMissing(json: Json, path: FieldPath): string {
   return `${path.text} is missing (${undecodedAdvice(json, path) ?? reason})`;
 }
 
-/** If a path leads into a string that has fields, returns advice on how to decode it. */
+/** If a path leads into a string that contains JSON or logfmt, returns advice on how to decode the string. */
 export function undecodedAdvice(json: Json, path: FieldPath): string | undefined {
   const { text, value, next } = longestPrefix(json, path);
   return next !== undefined && typeof value === 'string' ? decodeAdvice(text, value) : undefined;
