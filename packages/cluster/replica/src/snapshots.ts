@@ -20,7 +20,7 @@ export function compact(core: Core, slot: number): void {
   compactBatches(core, lastSlot);
 }
 
-/** Installs a durable snapshot received from another member, if it is ahead of this member. */
+/** Installs a durable snapshot received from another member, if it is ahead of the last executed slot. */
 export function installSnapshot(core: Core, slot: number, index: number): void {
   const { state } = core;
   state.fetching = undefined;

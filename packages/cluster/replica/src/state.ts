@@ -9,7 +9,7 @@ export interface Request {
   readonly id: number;
   readonly command: Uint8Array | undefined;
   readonly origin?: { readonly node: NodeId; readonly incarnation: number } | undefined;
-  /** Whether the command is a stop command. */
+  /** Whether this is a stop command, which ends the log and names the next configuration. */
   readonly isStop?: true | undefined;
 }
 
@@ -19,7 +19,7 @@ export interface InflightSlot {
   readonly voters: Set<NodeId>;
   /** Ticks since the batch was proposed. */
   age: number;
-  /** The value of `slowPeerChecks` when it was proposed. */
+  /** The value of `slowPeerChecks` when the batch was proposed. */
   readonly proposedAtCheck: number;
 }
 
@@ -38,7 +38,7 @@ export type Role =
       readonly bal: number;
       readonly promises: Map<NodeId, LogMessage & { type: '1b' }>;
       elapsed: number;
-      /** Set on a leadership transfer. That member's promise reports the proposals that its clients are waiting for. */
+      /** Set on a leadership transfer. The old leader's promise reports the proposals that its clients await. */
       readonly previousLeader: NodeId | undefined;
     }
   | LeaderState;
@@ -49,9 +49,9 @@ export interface Progress {
   /** The latest heartbeat round that the follower has acknowledged. */
   confirmedRound: number;
   executed: number;
-  /** The highest `chosen` that it has been sent. */
+  /** The highest commit index (`chosen`) sent to the follower. */
   sentChosen: number;
-  /** The last slot whose batch it has been sent. */
+  /** The last slot whose batch was sent to the follower. */
   sentSlot: number;
 }
 
@@ -68,15 +68,15 @@ export interface LeaderState {
   /** How many times the slow-peer timer has fired, and the tick at which the pending timer was armed. */
   slowPeerChecks: number;
   timerArmedAt: number;
-  /** The bytes of batches chosen since the last heartbeat to all followers. */
+  /** The total size of the batches chosen since the last heartbeat to all followers. */
   unannouncedBytes: number;
-  /** The latest heartbeat round, and the value of `slowPeerChecks` when reads last started one. */
+  /** The latest heartbeat round, and the value of `slowPeerChecks` when a read last started a round. */
   round: number;
   roundStartedAtCheck: number;
   /** Pending reads in arrival order, each with the heartbeat round that a quorum must acknowledge. */
   pendingReads: { readonly request: Request; readonly round: number; readonly since: number }[];
   /**
-   * Whether a stop command has been proposed. Reads are then withheld: the next configuration may already
+   * Whether a stop command has been proposed. If so, reads are not served, because the next configuration may already
    * accept writes.
    */
   isStopProposed: boolean;
@@ -97,7 +97,7 @@ export class ReplicaState {
    * `compactedThrough`, which may be lower, so that a lagging member can catch up without a snapshot.
    */
   base = 0;
-  /** The bytes of votes for slots that have not been executed. */
+  /** The total size of the votes for unexecuted slots. */
   unexecutedBytes = 0;
   /** Chosen batches: those still to be executed, and executed ones above `compactedThrough`. */
   readonly decided: Map<number, Batch> = new Map();
@@ -117,8 +117,8 @@ export class ReplicaState {
   /** The most recently seen leader or candidate. */
   contender: { readonly id: NodeId; readonly bal: number } | undefined;
   /**
-   * Ticks since the last contact with the contender, and the randomized timeout, which is drawn at the next tick if
-   * undefined.
+   * Ticks since the last contact with `contender`, and the randomized election timeout. If the timeout is undefined,
+   * it is drawn at the next tick.
    */
   electionElapsed = 0;
   electionTimeout: number | undefined;
@@ -126,7 +126,7 @@ export class ReplicaState {
   failedElections = 0;
   /** The `fetch` in flight: its recipient, its first slot, and the ticks since it was sent. */
   fetching: { readonly from: NodeId; readonly first: number; elapsed: number } | undefined;
-  /** The last large response to each member's `fetch`, and the tick until which it is not sent again. */
+  /** Per member, the last large `fetch` response: its first slot, and the earliest tick for resending it. */
   readonly largeResponses: Map<NodeId, { readonly from: number; readonly until: number }> = new Map();
   /** Requests that are waiting for a slot or a leader, and their total size. */
   queue: { readonly request: Request; readonly since: number }[] = [];
@@ -140,15 +140,16 @@ export class ReplicaState {
   readonly forwarded: Map<number, { readonly to: NodeId; readonly isRead: boolean; readonly since: number }> =
     new Map();
   /**
-   * Record bytes since startup: in total, as of the last disk probe, and known to be durable. A disk probe is a message
-   * that the member sends to itself after the next sync. Its arrival shows that all earlier records are durable.
+   * Bytes appended to the WAL since startup: the total, the total at the last disk probe, and the part known to be
+   * durable. A disk probe is a message that the member sends to itself after the next sync. Its arrival shows that all
+   * earlier records are durable.
    */
   writtenBytes = 0;
   probedBytes = 0;
   syncedBytes = 0;
   /** The tick of the last disk probe. */
   probedAt = 0;
-  /** The tick at which the host last confirmed that it throttles this member, if it does. */
+  /** The tick at which the host last signalled backpressure, or undefined if backpressure is off. */
   throttledAt: number | undefined;
   /** Ticks since startup. */
   now = 0;

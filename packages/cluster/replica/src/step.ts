@@ -12,7 +12,7 @@ export type LogInput =
       readonly type: 'propose';
       readonly id: number;
       readonly command: Uint8Array;
-      /** Marks a stop command, which names the next configuration and is this log's last. Only the leader accepts it. */
+      /** Marks a stop command, which ends this log and names the next configuration. Only the leader accepts it. */
       readonly ends?: true;
     }
   /** A local client requests a read barrier (ReadIndex): the index from which a read is linearizable. */
@@ -22,8 +22,8 @@ export type LogInput =
   /** A snapshot received from another member is durable. */
   | { readonly type: 'install'; readonly slot: number; readonly index: number }
   /**
-   * Backpressure from the host. While it is on, this member neither proposes nor accepts batches. The host repeats it
-   * as long as it makes progress: otherwise the disk counts as stalled after `requestTimeout` ticks.
+   * Backpressure from the host. While it is on, this member neither proposes nor accepts batches. The host must repeat
+   * this input while it makes progress, or the disk counts as stalled after `requestTimeout` ticks.
    */
   | { readonly type: 'throttle'; readonly isOn: boolean }
   /** If this member is the leader, it transfers leadership to `to`, for example before a shutdown. */
@@ -101,8 +101,8 @@ export type LogEffect =
  * 2. Append `records` to the WAL, in order.
  * 3. Run the effects in `afterSync`, in order, once these records **and all earlier ones** are durable.
  *
- * The leader therefore collects votes while its own disk writes, and no member sends a message that depends on state it
- * could lose in a crash. If `afterSync` is empty, the records need no separate sync.
+ * The leader therefore collects votes in parallel with its own disk write, and no member sends a message that depends
+ * on state it could lose in a crash. If `afterSync` is empty, the records need no separate sync.
  */
 export interface LogStep {
   readonly atOnce: readonly LogEffect[];

@@ -3,11 +3,11 @@ import { type Follower, sendToFollowers } from './replication.js';
 import type { Core, LeaderState } from './state.js';
 
 /**
- * The followers that receive proposals and read confirmations: the quorum that responded first when the leader last
- * sent to all (a thrifty quorum). Every recipient has to wake up and write to disk, and a quorum is enough. The other
- * followers learn what was chosen at the next tick.
+ * The followers that receive proposals and read confirmations: the quorum that responded first to the leader's
+ * last broadcast (a thrifty quorum). A quorum is enough, and each extra recipient costs a wakeup and a disk write. The
+ * other followers learn the chosen batches at the next tick.
  *
- * The leader sends to all until a quorum has responded, and again after a late response.
+ * The leader broadcasts to all followers until a quorum has responded, and again whenever a response is overdue.
  *
  * @param spare the number of extra recipients, so that one slow disk does not delay the commit
  */
@@ -28,7 +28,7 @@ export function setPreferredQuorum(leader: LeaderState, quorum: ReadonlySet<Node
   leader.preferredQuorum ??= new Set(quorum);
 }
 
-/** Prefers the members that acknowledged the latest heartbeat round, if they form a quorum. */
+/** Records the members that acknowledged the latest heartbeat round as the preferred quorum, if they form one. */
 export function preferConfirmed(core: Core, leader: LeaderState): void {
   const acknowledged = new Set([core.id]);
   for (const [member, { confirmedRound }] of leader.progress)
@@ -45,8 +45,8 @@ function armSlowPeerTimer({ state, immediate }: Core): void {
 }
 
 /**
- * Handles the `reminded` input. A request that was already pending at the previous check is late, and is sent to all
- * followers.
+ * Handles the `reminded` input. A request that was already pending at the previous check is overdue, and is sent to
+ * all followers.
  */
 export function onSlowPeerTimer(core: Core): void {
   const { role } = core.state;

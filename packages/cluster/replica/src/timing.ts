@@ -14,11 +14,11 @@ export interface ResolvedTiming {
   readonly startup?: number;
   /** The retransmission interval for unacknowledged messages. */
   readonly resend: number;
-  /** The request timeout. After it, a proposed command is reported as `unknown`. */
+  /** The request timeout. When it expires, the outcome of a proposed command is reported as `unknown`. */
   readonly requestTimeout: number;
 }
 
-/** The `timing` option. If a value is given under both of its names, the new one wins. */
+/** The `timing` option. If both a deprecated field and its replacement are set, the replacement wins. */
 export interface TimingOptions extends Partial<ResolvedTiming> {
   /** @deprecated Use `electionTimeout`. */
   readonly patience?: ReplicaTiming['patience'];

@@ -9,7 +9,7 @@ export interface ReplicaTraceSummary {
   /** The last executed slot, and the last compacted one. */
   executed: number;
   base: number;
-  /** The member's ballot, and its last vote for each slot above `base`. */
+  /** The member's highest ballot, and its last vote for each slot above `base`. */
   maxBal: number;
   readonly votes: Map<number, { readonly bal: number; readonly v: string }>;
 }

@@ -3,7 +3,7 @@ import type { Cluster } from './cluster.js';
 import type { Message1a, Message1b, Message2a, Message2b, NodeId } from './message.js';
 import { type Input, type LedgerRecord, type Role, type Step, sendTo } from './role.js';
 
-/** The state of an acceptor. All of it is persisted in the ledger. */
+/** The state of an acceptor. All of it is persisted in the write-ahead log (WAL). */
 export interface AcceptorState {
   /** The highest ballot that the acceptor has promised or voted in, or -1. */
   readonly maxBal: number;
@@ -41,7 +41,7 @@ function step(
   return { state, effects: [] };
 }
 
-/** Replays one record. A compacted ledger may hold its records in any order, so no record lowers a ballot. */
+/** Replays one record. A compacted WAL may hold its records in any order, so no record lowers a ballot. */
 function restore(state: AcceptorState, record: LedgerRecord): AcceptorState {
   if (record.type === 'ballot') return state;
   const { bal } = record;
@@ -79,7 +79,7 @@ function promise(
 }
 
 /**
- * Votes for the proposed value, unless the acceptor has promised a higher ballot. No 1a has to come first.
+ * Votes for the proposed value, unless the acceptor has promised a higher ballot. No prior 1a is required.
  *
  * @spec Paxos!Phase2b
  */
@@ -119,8 +119,8 @@ function reportLastVote(acc: NodeId, state: AcceptorState, learner: NodeId): Ste
 
 /**
  * Reports the acceptor's ballot, so that the proposer does not have to time out. This is not an action of the
- * specification. The ballot is either higher than the proposer's, or so far below it that the proposer must raise it
- * first.
+ * specification. The acceptor's ballot is either higher than the proposer's, or so much lower that the proposer must
+ * first raise it through intermediate ballots (see `exceedsMaxJump`).
  */
 function reject(state: AcceptorState, bal: number, proposer: NodeId): Step<AcceptorState> {
   const message = { type: 'rejected', bal, maxBal: Math.max(state.maxBal, 0) } as const;

@@ -20,13 +20,13 @@ export function nextBallot(
   return ballot <= lastBallot && Number.isSafeInteger(ballot) ? ballot : undefined;
 }
 
-/** The maximum plausible jump between ballots. Far fewer ballots are started while a node is down. */
+/** The maximum plausible jump between ballots. A node misses far fewer ballots than this while it is down. */
 export const maxBallotJump: number = 2 ** 20;
 
 /**
- * Whether `ballot` is implausibly far above another ballot. If nodes followed such a jump, one message could exhaust
- * the ballots, and nothing could be chosen afterwards. If the ballot is legitimate, its proposer raises the acceptor to
- * it through intermediate ballots.
+ * Whether `ballot` is implausibly far above `floor`. If nodes accepted such a jump, one message could exhaust the
+ * ballot numbers, and nothing could be chosen afterwards. If the ballot is legitimate, its proposer raises the
+ * acceptor's ballot step by step, through intermediate ballots.
  */
 export function exceedsMaxJump(ballot: number, floor: number): boolean {
   return ballot - Math.max(floor, 0) > maxBallotJump;

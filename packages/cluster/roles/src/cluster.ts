@@ -3,9 +3,9 @@ import type { Quorums } from './quorums.js';
 
 /** How votes reach the learners. */
 export type LearningMode =
-  /** Every acceptor sends its vote to every learner. This saves a message delay, at one message per pair. */
+  /** Every acceptor sends its vote to every learner. This saves a message delay, but costs one message per pair. */
   | { readonly type: 'all' }
-  /** Acceptors send their votes to one learner, which notifies the others. While it is down, the others query. */
+  /** Acceptors send their votes to one learner, which notifies the others. If it is down, they poll instead. */
   | { readonly type: 'distinguished'; readonly learner: NodeId }
   /** Acceptors send their votes to a set of learners, each of which notifies the others. */
   | { readonly type: 'set'; readonly learners: readonly NodeId[] };
@@ -38,7 +38,7 @@ export interface Cluster {
   readonly quorums: Quorums;
   readonly learning: LearningMode;
   readonly timing: Timing;
-  /** The last ballot that proposers may start (default: no limit). Used to bound a model. */
+  /** The highest ballot that proposers may start (default: no limit). Used to bound a model. */
   readonly lastBallot?: number;
 }
 

@@ -12,6 +12,7 @@ export { type EffectQueue, effectQueue, type ReadyEffect } from './effect-queue.
 export {
   type HandshakeEffect,
   type HandshakeInput,
+  // The result of one step of the identity handshake.
   type HandshakeStep as AcquaintanceStep,
   type IdentityHandshake,
   identityHandshake,
@@ -26,12 +27,14 @@ export {
 } from './identity/state.js';
 export { type LearnerState, learner, newLearner, selectRecoveryProposer, type Votes } from './learner.js';
 export {
+  // The result of reading a write-ahead log (WAL) frame: intact, torn or corrupt.
   type FrameResult as FoundFrame,
   frame,
   frameAt,
   frameHeaderLength,
   frameInPlace,
   lengthWithoutTrailingZeros,
+  // The maximum payload size of a frame, in bytes.
   maxPayloadBytes as longestPayload,
 } from './ledger/frame.js';
 export * from './ledger/read.js';
@@ -40,6 +43,7 @@ export {
   encodeHandshakeRecord,
   encodeLedgerHeader,
   type LedgerHeader,
+  // The WAL header's identity and compaction offset.
   type LedgerIdentityFields as LedgerLife,
   ledgerVersion,
   parseHandshakeRecord,
@@ -48,6 +52,7 @@ export {
 export * from './ledger/rewrite.js';
 export type {
   ChosenMessage as Chosen,
+  // A learner's request that a proposer run a ballot.
   FinishMessage as Request,
   Message,
   Message1a,
@@ -55,8 +60,10 @@ export type {
   Message2a,
   Message2b,
   NodeId,
+  // A proposer's notification that no value was chosen below a ballot.
   NothingChosenMessage as Nothing,
   PaxosMessage,
+  // A learner's query for the last vote or the chosen value.
   QueryMessage as Question,
   Rejection,
 } from './message.js';

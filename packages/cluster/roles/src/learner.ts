@@ -39,7 +39,7 @@ interface LearnerContext {
 }
 
 /**
- * The learner role: it finds out which value is chosen (Voting!chosen). It needs no ledger, because it can query again.
+ * The learner role: it finds out which value is chosen (Voting!chosen). It persists nothing, as it can query again.
  */
 export function learner(id: NodeId, cluster: Cluster): Role<LearnerState> {
   const context: LearnerContext = { id, cluster, quorums: quorumSystem(cluster.quorums, cluster.acceptors) };
@@ -106,8 +106,8 @@ function countVote(
 /**
  * Records and reports the chosen value.
  *
- * @param hasCounted whether this learner counted the votes itself; if so, it notifies the learners that receive no
- * votes
+ * @param hasCounted whether this learner counted the votes itself; if so, it notifies the other learners, unless
+ * acceptors send their votes to all learners
  */
 function learn(
   { id, cluster: { learners, learning } }: LearnerContext,
@@ -126,8 +126,8 @@ function learn(
 
 /**
  * Ends a query: no value was or will be chosen below `bal`. The learner keeps querying only if its own node is
- * proposing, or if it has seen votes in that ballot or a higher one. An implausibly high vote does not count, or the
- * learner would query forever.
+ * proposing, or if it has seen votes in that ballot or a higher one. A vote in an implausibly high ballot is ignored,
+ * or the learner would query forever.
  */
 function handleNothingChosen(state: LearnerState, bal: number): Step<LearnerState> {
   // No query is pending.
@@ -143,7 +143,7 @@ function waitForVotes(context: LearnerContext, state: LearnerState): Step<Learne
   return state.waiting ? { state, effects: [] } : withRetryTimer(context, { ...state, asked: 0 }, []);
 }
 
-/** Broadcasts a query for a client immediately, unless one is in progress. */
+/** Immediately broadcasts a query on behalf of a client, unless a query is already in progress. */
 function startQuery(context: LearnerContext, state: LearnerState): Step<LearnerState> {
   const isQuerying = state.waiting && state.asked > 0;
   if (state.chosen !== undefined || isQuerying) return { state, effects: [] };
@@ -163,9 +163,9 @@ function retryQuery(context: LearnerContext, state: LearnerState, random: number
  * The proposer that a learner asks to run a ballot, if any. The learner asks none:
  * - before it has broadcast its query `tries` times;
  * - while it has seen no vote, because then nothing was chosen, and a query alone starts no ballot;
- * - while its own node is proposing, because another proposer would keep preempting it.
+ * - while its own node is proposing, because the two proposers would keep preempting each other.
  *
- * The last two do not apply if the cluster has a last ballot: another proposer may have one left.
+ * The last two conditions do not apply if `lastBallot` is set, because another proposer may still have a ballot left.
  */
 export function selectRecoveryProposer(
   { proposers, timing, lastBallot }: Cluster,

@@ -25,8 +25,8 @@ export type PaxosMessage =
 export type Message =
   | PaxosMessage
   /**
-   * The acceptor rejects `bal`, and its own ballot is `maxBal`. If `maxBal` is the lower one, `bal` is implausibly
-   * high. Safety does not depend on this message; it only saves time.
+   * The acceptor rejects `bal`, and its own ballot is `maxBal`. If `maxBal < bal`, then `bal` was rejected as
+   * implausibly high. Safety does not depend on this message; it only saves time.
    */
   | { readonly type: 'rejected'; readonly bal: number; readonly maxBal: number }
   /** Notifies a learner that a value was chosen, in `bal` or a lower ballot. */

@@ -61,8 +61,8 @@ function containsOneOf(sets: readonly (readonly NodeId[])[], members: ReadonlySe
 }
 
 /**
- * A minimal quorum among these acceptors, if there is one. The specification uses the reports of exactly one quorum, so
- * those of further acceptors must not count.
+ * A minimal quorum among these acceptors, if there is one. The specification uses the promises of exactly one quorum,
+ * so promises from additional acceptors must be ignored.
  */
 export function quorumAmong(
   quorums: QuorumSystem,

@@ -145,10 +145,10 @@ export function updateTracedBallots(summary: TracedBallots, { sent: message }: A
 }
 
 /**
- * Returns the actions that are in a node's ledger but not in its trace, because it crashed between the two writes.
- * Append them to the trace before the node sends anything.
+ * Returns the actions that are in a node's write-ahead log (WAL) but not in its trace, because it crashed between the
+ * two writes. Append them to the trace before the node sends anything.
  *
- * @param records the ledger's records, in order
+ * @param records the WAL's records, in order
  */
 export function missingActions(
   id: NodeId,

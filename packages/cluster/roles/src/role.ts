@@ -16,7 +16,7 @@ interface ActionOf<Name, Params, Sent> {
   readonly sent: Sent;
 }
 
-/** State that must survive a crash. The host appends records in order to the ledger, the node's write-ahead log. */
+/** State that must survive a crash. The host appends records to the node's write-ahead log (WAL), in order. */
 export type LedgerRecord =
   /** The acceptor has promised not to vote in a lower ballot. */
   | { readonly type: 'promise'; readonly bal: number }
@@ -27,7 +27,7 @@ export type LedgerRecord =
 
 /**
  * A timer that a role has requested. Timers are never cancelled: the role ignores all but the latest. Timer IDs start
- * over after a restart, so the host must drop the timers from before it.
+ * over after a restart, so the host must drop all timers set before the restart.
  */
 export interface Timer {
   readonly of: 'proposer' | 'learner';
@@ -40,7 +40,7 @@ export interface Timer {
  * crash.
  */
 export type Effect =
-  /** Append this record to the ledger and make it durable. */
+  /** Append this record to the WAL and make it durable. */
   | { readonly type: 'persist'; readonly record: LedgerRecord }
   /** Record this action of Paxos.tla in the trace. A step has at most one. */
   | ({ readonly type: 'action' } & Action)
@@ -63,7 +63,7 @@ export type Input =
       readonly chance: number;
     }
   | { readonly type: 'timeout'; readonly timer: Timer; readonly chance: number }
-  /** A client proposes this value. A learner starts waiting for the chosen one. */
+  /** A client proposes this value. A learner starts waiting for the chosen value. */
   | { readonly type: 'propose'; readonly value: string; readonly chance: number }
   /** A client queries a learner for the chosen value. */
   | { readonly type: 'query'; readonly chance: number }
@@ -80,7 +80,7 @@ export interface Step<S> {
 export interface Role<S> {
   readonly initial: S;
   step(state: S, input: Input): Step<S>;
-  /** Replays one ledger record after a restart: `records.reduce(restore, initial)`. */
+  /** Replays one WAL record after a restart: `records.reduce(restore, initial)`. */
   restore(state: S, record: LedgerRecord): S;
 }
 

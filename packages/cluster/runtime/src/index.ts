@@ -10,6 +10,7 @@ export type {
   ClientRequest,
   ClientResponse,
   NodeStatus,
+  // The result of a query for the chosen value.
   QueryResult as Answer,
 } from './client/client.js';
 export * from './client/connect.js';
@@ -55,6 +56,7 @@ export type {
   ByteChannel,
   ByteRequestHandler,
   ClientFlowControl,
+  // The function that handles a client's request.
   ClientRequestHandler as AnswerRequest,
   Envelope,
   NextMembers,

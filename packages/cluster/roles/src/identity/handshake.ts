@@ -21,16 +21,16 @@ export type HandshakeInput =
       readonly type: 'greeting';
       readonly from: NodeId;
       readonly greeting: IdentityGreeting | undefined;
-      /** The position of this node's own ledger. */
+      /** This node's own write-ahead log (WAL) position. */
       readonly position: number;
     }
-  /** Another node has reported its ledger position outside a greeting. */
+  /** Another node has reported its WAL position outside a greeting. */
   | { readonly type: 'progress'; readonly from: NodeId; readonly position: number }
   /** A record from a `persist` effect is durable. */
   | { readonly type: 'written'; readonly record: HandshakeRecord }
   /** The retry timer has fired. */
   | { readonly type: 'timeout' }
-  /** The ledger is being written anyway, so the positions of other ledgers can be persisted with it. */
+  /** The WAL is about to be synced anyway, so the peers' WAL positions can be persisted in the same write. */
   | { readonly type: 'note' };
 
 /**
@@ -52,30 +52,30 @@ export interface HandshakeStep {
 }
 
 /**
- * The identity handshake, which keeps a node that has lost its ledger from voting again.
+ * The identity handshake, which keeps a node that has lost its write-ahead log (WAL) from voting again.
  *
- * Each ledger has a unique identity. A node participates only after every other acceptor has durably recorded that
- * identity, and each node keeps the first identity that it sees for a peer. An acceptor that has lost its ledger has a
- * new identity, which no node with an intact ledger confirms. It therefore never votes again, whichever other nodes are
+ * Each WAL has a unique identity. A node participates only after every other acceptor has durably recorded that
+ * identity, and each node keeps the first identity that it sees for a peer. An acceptor that has lost its WAL has a
+ * new identity, which no node with an intact WAL confirms. It therefore never votes again, whichever other nodes are
  * running. The same applies to proposers, because one that forgot its ballots could propose two values in one ballot.
  *
  * A node with custom storage (`customLedgerIdentity`) is exempt: its identity is not recorded, and it confirms every
- * node without recording theirs. The other acceptors still detect a lost ledger.
+ * other node's identity without recording it. The other acceptors still detect a lost WAL.
  */
 export interface IdentityHandshake {
-  /** Restores the handshake state from the records of a ledger. */
+  /** Restores the handshake state from the records of a WAL. */
   restored(identity: string, records: readonly HandshakeRecord[]): HandshakeState;
   step(state: HandshakeState, input: HandshakeInput): HandshakeStep;
   /**
    * Builds the greeting for another node.
    *
-   * @param position the number of durable entries in this node's ledger
-   * @param latestPosition the other node's ledger position, if the host knows a higher one than `state` does
+   * @param position the number of durable entries in this node's WAL
+   * @param latestPosition the other node's WAL position, if the host knows a higher one than `state` does
    */
   greeting(state: HandshakeState, to: NodeId, position: number, latestPosition?: number): IdentityGreeting;
   /** Whether the node may promise, vote and start ballots. */
   takesPart(state: HandshakeState): boolean;
-  /** Whether the node accepts messages from a peer. It does not if the peer's ledger identity has changed. */
+  /** Whether the node accepts messages from a peer. It does not if the peer's WAL identity has changed. */
   listensTo(state: HandshakeState, from: NodeId): boolean;
   /** The acceptors with which the handshake is not yet complete. */
   waitsFor(state: HandshakeState): readonly NodeId[];
@@ -130,7 +130,7 @@ export function identityHandshake(id: NodeId, { acceptors, proposers }: Cluster)
   };
 }
 
-/** Whether a peer's identity is durable, or there is none to record. */
+/** Whether a peer's identity has been durably recorded, or there is none to record. */
 function isRecorded({ written: durablePeers, known: identities }: HandshakeState, peer: NodeId): boolean {
   return durablePeers.has(peer) || !identities.has(peer);
 }
@@ -153,8 +153,8 @@ function handleGreeting(
   if (identity === customLedgerIdentity) return { state: { ...state, confirmedBy }, effects: [] };
   const greet = { type: 'greet', to: from } as const;
   const recordedIdentity = previous.known.get(from);
-  // This node's ledger predates identities, so the cluster is not new. A peer that has never completed a handshake must
-  // therefore have lost its ledger.
+  // This node's WAL predates identities, so the cluster is not new. A peer that has never completed a handshake must
+  // therefore have lost its WAL.
   const isLost = recordedIdentity === undefined && previous.met === 'assumed' && !greeting.met;
   if (isLost || (recordedIdentity !== undefined && recordedIdentity !== identity)) {
     return { state, effects: isNew || greeting.asks === true ? [greet] : [] };
@@ -175,7 +175,7 @@ function handleGreeting(
   return { state: next, effects: isReplyRequested || greeting.refuses !== undefined ? [greet] : [] };
 }
 
-/** Records a peer's ledger position, if its identity is known. */
+/** Records a peer's WAL position, if its identity is known. */
 function recordPosition(state: HandshakeState, from: NodeId, position: number): HandshakeState {
   if (!state.known.has(from) || (state.heard.get(from) ?? 0) >= position) return state;
   return { ...state, heard: new Map(state.heard).set(from, position) };
@@ -189,7 +189,7 @@ function detectStateLoss(
   position: number,
 ): StateLoss | undefined {
   const { refuses: rejectedIdentity, confirms: confirmedIdentity, heard: observedPosition = 0 } = greeting;
-  // The peer may have lost its own ledger, so an admitted node trusts only peers whose identity it knows.
+  // The peer may have lost its own WAL, so after the handshake a node trusts only peers with a known identity.
   const isTrusted = met === undefined || (greeting.met && identities.get(peer) === greeting.identity);
   if (rejectedIdentity === identity && isTrusted) return { type: 'lost-ledger', by: peer };
   return confirmedIdentity === identity && observedPosition > position

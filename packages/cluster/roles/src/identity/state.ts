@@ -2,21 +2,21 @@ import type { NodeId } from '../message.js';
 
 /** A durable fact of the identity handshake. Records are never retracted. */
 export type HandshakeRecord =
-  /** The first ledger identity seen for another node. No other identity is accepted for that node. */
+  /** The first write-ahead log (WAL) identity seen for another node. No other identity is accepted for that node. */
   | { readonly type: 'known'; readonly node: NodeId; readonly identity: string }
   /**
-   * The handshake is complete: this node and all other acceptors have recorded each other's identities, so it may vote.
-   * `assumed`: its ledger predates identities, and may contain any promise.
+   * The handshake is complete: this node and all other acceptors have recorded each other's identities, so this
+   * node may vote. `assumed` is set if its WAL was created before WALs had identities, and may contain any promise.
    */
   | { readonly type: 'met'; readonly assumed?: true }
-  /** Another node's ledger had at least this many entries. */
+  /** Another node's WAL had at least this many entries. */
   | { readonly type: 'heard'; readonly node: NodeId; readonly position: number };
 
 /** A node's state in the identity handshake. */
 export interface HandshakeState {
-  /** The identity of this node's ledger. */
+  /** The identity of this node's WAL. */
   readonly identity: string;
-  /** Set once the handshake is complete and that fact is durable. `assumed`: the ledger predates identities. */
+  /** Set once the handshake is complete and that fact is durable. `assumed` if the WAL predates WAL identities. */
   readonly met: 'met' | 'assumed' | undefined;
   /** Whether the `met` record is being written. */
   readonly meeting: boolean;
@@ -24,7 +24,7 @@ export interface HandshakeState {
   readonly known: ReadonlyMap<NodeId, string>;
   readonly written: ReadonlySet<NodeId>;
   /**
-   * The highest known ledger position of each other node. `noted` holds the positions that are durable or being
+   * The highest known WAL position of each peer. `noted` holds the positions that are durable or being
    * written.
    */
   readonly heard: ReadonlyMap<NodeId, number>;
@@ -39,7 +39,7 @@ export function isAdmitted({ met }: HandshakeState): boolean {
   return met !== undefined;
 }
 
-/** Restores the handshake state from the records of a ledger. */
+/** Restores the handshake state from the records of a WAL. */
 export function restoreHandshake(identity: string, records: readonly HandshakeRecord[]): HandshakeState {
   const identities = new Map<NodeId, string>();
   const positions = new Map<NodeId, number>();
@@ -63,26 +63,26 @@ export function restoreHandshake(identity: string, records: readonly HandshakeRe
 }
 
 /**
- * The placeholder identity of a node with custom storage. Other nodes cannot detect the loss of such a ledger, so the
+ * The placeholder identity of a node with custom storage. Other nodes cannot detect the loss of such a WAL, so the
  * application must prevent it.
  */
 export const customLedgerIdentity = 'own';
 
-/** The handshake message (the `greeting` frame): what a node knows about its own ledger and about the receiver's. */
+/** The handshake message (the `greeting` frame): what a node knows about its own WAL and about the receiver's. */
 export interface IdentityGreeting {
-  /** The identity of the sender's ledger. */
+  /** The identity of the sender's WAL. */
   readonly identity: string;
   /** Whether the sender has completed the handshake. */
   readonly met: boolean;
-  /** The number of entries ever written to the sender's ledger. All its messages so far depend on them. */
+  /** The number of entries ever written to the sender's WAL. Its messages so far depend on those entries. */
   readonly position: number;
   /** The receiver's identity, if the sender has durably recorded it. */
   readonly confirms?: string;
-  /** An identity of the receiver that the sender rejects, which means that the receiver has lost its ledger. */
+  /** An identity of the receiver that the sender rejects, which means that the receiver has lost its WAL. */
   readonly refuses?: string;
-  /** The highest position of the receiver's ledger that the sender knows of. */
+  /** The highest position of the receiver's WAL that the sender knows of. */
   readonly heard?: number;
-  /** Requests a greeting in return: the sender has received none since it started, or has not been confirmed. */
+  /** Requests a greeting in return: the sender has received none since it started, or its identity is unconfirmed. */
   readonly asks?: true;
 }
 
@@ -104,16 +104,16 @@ export function isSameGreeting(a: IdentityGreeting | undefined, b: IdentityGreet
 
 /** Evidence that this node has lost durable state and must stop. */
 export type StateLoss =
-  /** The node `by` has recorded a different identity for this node: the ledger was lost. */
+  /** The node `by` has recorded a different identity for this node: the WAL was lost. */
   | { readonly type: 'lost-ledger'; readonly by: NodeId }
-  /** The node `by` has seen position `heard`, but this ledger ends at `position`: it is a stale copy. */
+  /** The node `by` has seen position `heard`, but this WAL ends at `position`: it is a stale copy. */
   | { readonly type: 'old-ledger'; readonly by: NodeId; readonly heard: number; readonly position: number };
 
 /**
  * Builds the greeting for another node.
  *
- * @param position the number of durable entries in the sender's ledger
- * @param latestPosition the receiver's ledger position, if the host knows a higher one than `state` does
+ * @param position the number of durable entries in the sender's WAL
+ * @param latestPosition the receiver's WAL position, if the host knows a higher one than `state` does
  */
 export function createGreeting(
   state: HandshakeState,

@@ -15,7 +15,7 @@ for (let offset = 256; offset < table.length; offset += 1) {
   table[offset] = (previous >>> 8) ^ (table[previous & 0xff] as number);
 }
 
-/** The input size from which slicing-by-8 pays off. */
+/** The minimum input size at which slicing-by-8 is faster. */
 const minSlicedBytes = 1024;
 
 /**

@@ -71,7 +71,7 @@ export function frameAt(bytes: Uint8Array, contentLength: number, offset: number
     return contentLength < end ? { type: 'torn' } : corrupt('record checksum mismatch');
   }
   const hasLineFeed = bytes[end] === lineFeed;
-  // An intact payload counts, even if a crash lost the final line feed of the file.
+  // An intact payload is accepted, even if a crash lost the final line feed of the file.
   if (hasLineFeed || contentLength <= end) {
     return { type: 'frame', payload: bytes.subarray(begin, end), ended: hasLineFeed, next: end + 1 };
   }

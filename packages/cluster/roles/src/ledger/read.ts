@@ -9,8 +9,9 @@ import {
   type StoredEntry,
 } from './records.js';
 
+/** The contents of a single-decree node's write-ahead log (WAL). */
 export interface ParsedLedger {
-  /** The header. Undefined if even that is incomplete. */
+  /** The header, or undefined if it is incomplete. */
   readonly head: LedgerHeader | undefined;
   readonly entries: readonly StoredEntry[];
   /** The handshake records, in order (since format version 2). */
@@ -23,16 +24,16 @@ export interface ParsedLedger {
   /**
    * What follows the intact records. `whole`: nothing. `torn`: an unacknowledged write that a crash interrupted, which
    * `truncateTornTail` truncates. `damaged`: corruption that no crash explains. Records that other nodes rely on may be
-   * lost, so the node must not run on this ledger.
+   * lost, so the node must not run on this WAL.
    */
   readonly rest: 'whole' | 'torn' | 'damaged';
-  /** The offset of that remainder. */
+  /** The offset at which the torn or corrupt data starts. */
   readonly at: number;
   /** The reason, if `damaged`. */
   readonly reason?: string;
 }
 
-/** Reads the intact records of a ledger, the write-ahead log of a single-decree node. Never throws. */
+/** Reads the intact records of a WAL. Never throws. */
 export function readLedger(bytes: Uint8Array): ParsedLedger {
   const contentLength = lengthWithoutTrailingZeros(bytes);
   const entries: StoredEntry[] = [];
@@ -74,7 +75,7 @@ export function readLedger(bytes: Uint8Array): ParsedLedger {
   return result(header === undefined ? 'torn' : 'whole', offset);
 }
 
-/** The number of entries ever written to a ledger. Compaction does not lower it. */
+/** The number of entries ever written to a WAL. Compaction does not lower it. */
 export function ledgerPosition({ head: header, entries }: Pick<ParsedLedger, 'head' | 'entries'>): number {
   return (header?.base ?? 0) + entries.length;
 }

@@ -6,7 +6,7 @@ import { frame } from './frame.js';
 /** The current format version. Version 1 has no identity and no handshake records, and is still readable. */
 export const ledgerVersion = 2;
 
-/** The header: the first record of a ledger, which identifies its owner. */
+/** The header: the first record of a write-ahead log (WAL), which identifies its owner. */
 export interface LedgerHeader {
   /** The format version. */
   readonly ledger: number;
@@ -18,7 +18,7 @@ export interface LedgerHeader {
    * belong to other nodes.
    */
   readonly configuration?: string;
-  /** The unique identity of this ledger (since version 2). */
+  /** The unique identity of this WAL (since version 2). */
   readonly identity?: string;
   /** The number of entries removed by compaction (default: 0). */
   readonly base?: number;
@@ -33,7 +33,7 @@ export interface StoredEntry {
   readonly record: LedgerRecord;
 }
 
-/** Encodes a ledger header: version 2 if `identityFields` provides an identity, otherwise version 1. */
+/** Encodes a WAL header: version 2 if `identityFields` provides an identity, otherwise version 1. */
 export function encodeLedgerHeader(
   cluster: string,
   node: NodeId,
@@ -51,13 +51,13 @@ export function encodeLedgerHeader(
   );
 }
 
-/** Encodes a handshake record, to append to a version 2 ledger. */
+/** Encodes a handshake record, to append to a version 2 WAL. */
 export function encodeHandshakeRecord(record: HandshakeRecord): Uint8Array {
   return encode({ acquaintance: record });
 }
 
 /**
- * Encodes an entry, to append to a ledger.
+ * Encodes an entry, to append to a WAL.
  *
  * @throws RangeError if the entry exceeds 16 MiB, or its ballot is not a non-negative integer
  */
@@ -71,7 +71,7 @@ function encode(value: LedgerHeader | StoredEntry | { readonly acquaintance: Han
   return frame(new TextEncoder().encode(JSON.stringify(value)));
 }
 
-/** Parses a ledger header. Returns undefined if the payload is not one. */
+/** Parses a WAL header. Returns undefined if the payload is not one. */
 export function parseHeader(payload: Uint8Array): LedgerHeader | undefined {
   const { ledger, cluster, node, configuration, identity, base = 0 } = parse(payload);
   if (typeof ledger !== 'number' || typeof cluster !== 'string' || typeof node !== 'string') return undefined;

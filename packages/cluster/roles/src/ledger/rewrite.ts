@@ -2,7 +2,7 @@ import type { HandshakeRecord } from '../identity/state.js';
 import { ledgerPosition, type ParsedLedger } from './read.js';
 import { encodeEntry, encodeHandshakeRecord, encodeLedgerHeader, type StoredEntry } from './records.js';
 
-/** Returns a copy of a ledger without its torn tail, ready for appending. */
+/** Returns a copy of a write-ahead log (WAL) without its torn tail, ready for appending. */
 export function truncateTornTail(bytes: Uint8Array, { end }: ParsedLedger): Uint8Array {
   const repaired = new Uint8Array(end);
   repaired.set(bytes.subarray(0, end));
@@ -11,21 +11,21 @@ export function truncateTornTail(bytes: Uint8Array, { end }: ParsedLedger): Uint
   return repaired;
 }
 
-/** A step in atomically replacing a ledger. */
+/** A step in atomically replacing a WAL. */
 export type ReplaceStep = 'write' | 'sync' | 'rename' | 'sync-folder';
 
 /**
- * The steps that replace a ledger atomically: write a new file, sync it, rename it over the ledger, and sync the
- * directory. A crash at any point leaves either the old or the new ledger intact.
+ * The steps that replace a WAL atomically: write a new file, sync it, rename it over the WAL, and sync the
+ * directory. A crash at any point leaves either the old or the new WAL intact.
  *
- * A starting node rewrites its ledger this way before it relies on any record. After a failed fsync, Linux marks the
+ * A starting node rewrites its WAL this way before it relies on any record. After a failed fsync, Linux marks the
  * lost pages as clean: reads still return them, and the next fsync succeeds without writing them.
  */
 export const replaceSteps: readonly ReplaceStep[] = ['write', 'sync', 'rename', 'sync-folder'];
 
 /**
- * Returns, in order, the entries needed to restore the same state as all entries. For each instance these are the vote
- * in the highest ballot, the highest promise if it is above that vote, and the highest ballot started.
+ * Returns the minimal subsequence of entries that restores the same state. For each instance it keeps the vote in the
+ * highest ballot, the highest promise if it is above that vote, and the highest ballot started.
  */
 export function compactEntries(entries: readonly StoredEntry[]): readonly StoredEntry[] {
   const last = {
@@ -49,9 +49,9 @@ export function compactEntries(entries: readonly StoredEntry[]): readonly Stored
 type Instance = string | undefined;
 
 /**
- * Encodes a compacted ledger, one chunk per record. New records can be appended to it.
+ * Encodes a compacted WAL, one chunk per record. New records can be appended to it.
  *
- * @throws RangeError if the reading has no header
+ * @throws RangeError if the WAL has no header
  */
 export function compactLedger(
   ledger: Pick<ParsedLedger, 'head' | 'entries' | 'acquaintances'>,
@@ -69,7 +69,7 @@ export function compactLedger(
   ];
 }
 
-/** Keeps only the highest position of each node's ledger. */
+/** Keeps only the highest recorded WAL position per node. */
 function compactHandshakeRecords(records: readonly HandshakeRecord[]): readonly HandshakeRecord[] {
   const highest = new Map<string, number>();
   for (const record of records) {

@@ -5,7 +5,7 @@ import { type Effect, type Step, sendTo, withTimer } from '../role.js';
 import type { ProposerContext, ProposerState } from './state.js';
 
 /**
- * Starts the proposer's next ballot above all that it has seen. The ballot is durable before any 1a is sent.
+ * Starts the proposer's next ballot, above every ballot it has seen. The ballot is durable before any 1a is sent.
  *
  * @spec Paxos!Phase1a
  */
@@ -33,7 +33,7 @@ function hasQuorum({ cluster, quorums }: ProposerContext, { lost: lostAcceptors 
   );
 }
 
-/** Stops starting ballots. That is expected if the cluster has a last ballot; otherwise a fault has exhausted them. */
+/** Stops starting ballots. This is expected if `lastBallot` is set; otherwise a fault has used up all ballots. */
 function stop({ cluster }: ProposerContext, state: ProposerState): Step<ProposerState> {
   const effects = cluster.lastBallot === undefined ? [{ type: 'exhausted' } as const] : [];
   return { state: { ...state, phase: { type: 'idle' } }, effects };
@@ -49,7 +49,7 @@ export function handleTimeout(
   if (phase.type === 'waiting') return startBallot(context, state);
   if (phase.type !== 'preparing' && phase.type !== 'proposing') return { state, effects: [] };
   const { acceptors, timing } = context.cluster;
-  // Each ballot gets more attempts than the previous one. Otherwise all would fail if replies are slower than `retry`.
+  // Each ballot gets more attempts than the previous one. Otherwise slow replies would make every ballot fail.
   if (phase.asked >= timing.tries * (state.attempts + 1)) return backOff(context, state, random);
   const message: Message =
     phase.type === 'preparing' ? { type: '1a', bal } : { type: '2a', bal, val: phase.val };
@@ -61,9 +61,9 @@ export function handleTimeout(
 }
 
 /**
- * Backs off for a higher ballot, so that its proposer can finish. An implausibly high ballot may be the fault of one
- * acceptor, and the others may still form a quorum. In that case the current ballot continues, and the next one jumps
- * towards the high one.
+ * Backs off when preempted by a higher ballot, so that the other proposer can finish. An implausibly high ballot may
+ * come from one faulty acceptor, while the others still form a quorum. In that case the current ballot continues, and
+ * the next ballot jumps towards the reported one.
  */
 export function handleRejection(
   context: ProposerContext,
@@ -114,9 +114,9 @@ function backOff(
 }
 
 /**
- * Raises an acceptor that rejects the current ballot as implausibly high. The proposer starts an intermediate ballot
- * that the acceptor will promise, and repeats this until the acceptor is close enough. It counts no promises and
- * proposes no value in these ballots.
+ * Raises the ballot of an acceptor that rejects the current ballot as implausibly high. The proposer starts an
+ * intermediate ballot that the acceptor will promise, and repeats this until the gap is at most `maxBallotJump`. It
+ * counts no promises and proposes no value in these ballots.
  *
  * @param maxBal the acceptor's ballot
  * @spec Paxos!Phase1a
@@ -128,7 +128,7 @@ function raiseAcceptorBallot(
   maxBal: number,
 ): Step<ProposerState> {
   const { ballot } = state;
-  // The acceptor has been raised in the meantime.
+  // The acceptor's ballot has been raised in the meantime.
   if (!exceedsMaxJump(ballot, maxBal)) return { state, effects: [] };
   const offset = ballot % proposers.length;
   const limit = maxBal + maxBallotJump - offset;

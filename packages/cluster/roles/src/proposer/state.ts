@@ -37,7 +37,7 @@ export interface ProposerState {
   readonly highest: number;
   /** The number of failed ballots. */
   readonly attempts: number;
-  /** The acceptors that have promised a ballot so high that this proposer has none above it. */
+  /** The acceptors that have promised a ballot so high that this proposer cannot start a higher one. */
   readonly lost?: ReadonlySet<NodeId>;
   /** The ID of the active timer. Earlier timers are ignored. */
   readonly timer: number;

@@ -20,7 +20,7 @@ export type ClientResponse =
   /** The request failed: a machine-readable code and a human-readable message. */
   | { readonly type: 'failed'; readonly code: string; readonly message: string };
 
-/** The result of a query: the chosen value, or that none is known yet. */
+/** The result of a query: the chosen value, or `unknown` if none is known yet. */
 export type QueryResult = { readonly type: 'chosen'; readonly val: string } | { readonly type: 'unknown' };
 
 /**

@@ -24,15 +24,15 @@ export interface ConnectOptions {
   /** This client's certificates (default: none, and no encryption). */
   readonly tls?: TlsFiles;
   /**
-   * Marks a short administrative connection, such as a status check. A node at its connection limit still serves it, but
-   * may close it to make room for newer ones.
+   * Marks a short administrative connection, such as a status check. A node at its connection limit still serves it,
+   * but may close it to make room for newer connections.
    */
   readonly admin?: boolean;
 }
 
 /** Options for connecting with a custom protocol. */
 export interface ChannelOptions extends Omit<ConnectOptions, 'requestTimeout'> {
-  /** The maximum response size and send queue in bytes, and the ping interval in milliseconds. */
+  /** The maximum sizes of a response and of the send queue, in bytes, and the ping interval in milliseconds. */
   readonly limits?: Partial<Pick<Limits, 'frame' | 'queue' | 'heartbeat'>>;
 }
 
@@ -70,7 +70,7 @@ export interface ClientChannel {
 /**
  * Connects to a node as a client of a protocol other than single-decree Paxos.
  *
- * @param signal aborts the attempt until the node's hello has arrived
+ * @param signal aborts the attempt; it has no effect once the node's hello has arrived
  * @throws RuntimeError the same errors as `connect`
  */
 export async function connectChannel(

@@ -14,7 +14,7 @@ const kinds: Readonly<Record<Kind, readonly [string, (value: unknown) => boolean
     (value) => (typeof value === 'number' && value >= 0) || value === null,
   ],
   text: ['a string', (value) => typeof value === 'string'],
-  /** Node's timers fire immediately if they are given a longer delay. */
+  /** Node's timers fire immediately if the delay exceeds this maximum. */
   time: [
     'a number of milliseconds from 0 to 2147483647',
     (value) => typeof value === 'number' && value >= 0 && value < 2 ** 31,

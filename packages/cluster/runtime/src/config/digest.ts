@@ -5,15 +5,15 @@ import type { Cluster } from '@synod/roles';
 /**
  * What each field contributes to the configuration digest. A result of undefined omits the field.
  *
- * Ledgers store the digest, and nodes of different releases compare it, so it must never change for an existing
- * configuration. Declare a new field as `omitIfDefault(DEFAULT)`, with the value that describes the behaviour before
- * the field existed; a configuration without it then keeps its digest. The same applies to fields within `quorums` and
- * `learning`.
+ * Write-ahead logs (WALs) store the digest, and nodes of different releases compare it, so it must never change for an
+ * existing configuration. Declare a new field as `omitIfDefault(DEFAULT)`, with the value that describes the behaviour
+ * before the field existed; a configuration without the field then keeps its digest. The same applies to fields within
+ * `quorums` and `learning`.
  */
 const digestFields: { readonly [field in keyof Cluster]-?: (value: Cluster[field]) => unknown } = {
   name: identity,
   acceptors: sorted,
-  // The order of the proposers assigns their ballots.
+  // Not sorted: a proposer's index determines which ballots it owns.
   proposers: identity,
   learners: sorted,
   quorums: identity,
@@ -42,7 +42,7 @@ export function clusterDigest(cluster: Cluster, log?: number | string): string {
 }
 
 /**
- * A prefix of the configuration digest, as stored in ledgers. It is long enough to distinguish the configurations of
+ * A prefix of the configuration digest, as stored in WALs. It is long enough to distinguish the configurations of
  * one cluster.
  */
 export function shortDigest(cluster: Cluster, log?: number): string {

@@ -2,7 +2,7 @@ import { closeSync, openSync, readSync } from 'node:fs';
 import type * as z from 'zod';
 import { RuntimeError } from '../error.js';
 
-/** Far more than 64 nodes and 1000 quorums need. */
+/** Ample for the largest valid configuration (64 nodes and 1000 quorums). */
 const maxFileBytes = 1_048_576;
 
 /**

@@ -14,6 +14,7 @@ export interface RequestHandler {
   ): Promise<ClientResponse>;
   /** Handles the quorum probes that nodes exchange for their clients' queries. Returns false for any other message. */
   readonly handleProbeMessage: QuorumProbes['handleProbeMessage'];
+  /** The number of waiting clients. */
   readonly waiting: number;
 }
 
@@ -21,7 +22,7 @@ export function createRequestHandler(context: NodeContext): RequestHandler {
   const { id, cluster, instances, handshake, limits, random, step } = context;
   let waiting = 0;
   const isAcceptor = cluster.acceptors.includes(id);
-  // A node that may have lost its ledger cannot know whether it has voted.
+  // A node that may have lost its write-ahead log cannot know whether it has voted.
   const hasVoted = (name: string): boolean | undefined =>
     isAcceptor && handshake.isParticipating
       ? instances.find(name)?.state.acceptor?.maxVal !== undefined

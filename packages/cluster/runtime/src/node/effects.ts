@@ -12,7 +12,7 @@ import type { Instance } from './instances.js';
 import type { NodeLog } from './logger.js';
 
 /**
- * Runs effects whose records are durable. It first records all of them in the traces and flushes those to the operating
+ * Runs effects whose records are durable. It first writes their trace events and flushes the traces to the operating
  * system. Then it sends messages, sets timers and responds to clients.
  */
 export function runEffects(context: NodeContext, readyEffects: readonly ReadyEffect<Instance>[]): void {
@@ -20,7 +20,7 @@ export function runEffects(context: NodeContext, readyEffects: readonly ReadyEff
   for (const { of: instance, effect } of readyEffects) runEffect(context, instance, effect);
 }
 
-/** A trace flush that takes longer is logged, because everything else waits for it. */
+/** A trace flush that takes longer than this is logged, because it blocks all other effects. */
 const slowTraceMs = 100;
 
 function recordInTraces(
@@ -89,7 +89,7 @@ function send(
   const clock = traces?.clock(instance);
   transport.send(to, { instance, message, ...(clock === undefined ? {} : { clock }) });
   metrics.message('sent', message.type);
-  // The acceptor's ballot is lower, so it rejected this one as implausibly high.
+  // The acceptor's ballot is lower, so it rejected `message.bal` as implausibly high.
   if (message.type === 'rejected' && message.maxBal < message.bal) metrics.ignored();
   else if (message.type === 'rejected') metrics.rejection();
   onCrashPoint('send');

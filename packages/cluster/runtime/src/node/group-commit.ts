@@ -4,12 +4,12 @@ import type { NodeContext } from './context.js';
 import { runEffects } from './effects.js';
 import type { Instance } from './instances.js';
 
-/** Runs the effects of steps once the records before them are durable. */
+/** Runs the effects of steps once all earlier write-ahead log (WAL) records are durable. */
 export interface GroupCommit {
   /**
    * Adds the effects of a step. Effects that wait for no record run before this returns.
    *
-   * @throws RuntimeError `too-large` if a record does not fit in the ledger. It is not appended, and the step's later
+   * @throws RuntimeError `too-large` if a record does not fit in the WAL. It is not appended, and the step's later
    * effects do not run
    */
   push(instance: Instance, effects: readonly Effect[]): void;
@@ -18,7 +18,7 @@ export interface GroupCommit {
 }
 
 /**
- * Syncs the ledger for all instances of a node together (group commit). Steps continue during a sync, and the next sync
+ * Syncs the WAL for all instances of a node together (group commit). Steps continue during a sync, and the next sync
  * writes their records.
  *
  * @param fail called when the disk or an effect has failed. No effect runs afterwards
@@ -63,7 +63,7 @@ export function createGroupCommit(context: NodeContext, fail: (error: unknown) =
       try {
         queue.push(instance, effects);
       } catch (error) {
-        // One oversized record is not a failure of the ledger.
+        // One oversized record is not a failure of the WAL.
         if (error instanceof RuntimeError && error.code === 'too-large') throw error;
         hasFailed = true;
         fail(error);

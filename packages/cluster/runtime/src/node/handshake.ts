@@ -29,17 +29,17 @@ export interface Handshake {
    * kept and delivered later.
    */
   withholds(instance: Instance, input: Input): boolean;
-  /** The identity of a peer's ledger, if it is known. */
+  /** The identity of a peer's write-ahead log (WAL), if it is known. */
   identityOf(node: NodeId): string | undefined;
   /** Whether the node accepts messages from a peer. */
   acceptsFrom(from: NodeId): boolean;
-  /** Call it for each message that carries its sender's ledger position. */
+  /** Call it for each message that carries its sender's WAL position. */
   recordPosition(from: NodeId, position: number): void;
   /** Starts the handshake. Call it once the transport has started. */
   start(): void;
-  /** Periodically records the peers' ledger positions. Call it before each sync of the ledger. */
+  /** Periodically records the peers' WAL positions. Call it before each sync of the WAL. */
   persistPositionsIfDue(): void;
-  /** Appends the latest positions to the ledger, and stops the handshake. */
+  /** Appends the latest positions to the WAL, and stops the handshake. */
   stop(): void;
 }
 
@@ -50,11 +50,11 @@ export interface HandshakeOptions {
   readonly transport: Pick<Transport, 'greeting' | 'onGreeting' | 'greet'>;
   readonly timers: Timers;
   /**
-   * Whether every message carries its sender's ledger position. Otherwise greetings do, and a new one precedes nearly
-   * every message.
+   * Whether every message carries its sender's WAL position. Otherwise greetings carry it, and a new greeting
+   * precedes nearly every message.
    */
   readonly messagesCarryPosition?: boolean;
-  /** Whether the ledger was just created. It then cannot be a stale copy, so the node need not wait for its peers. */
+  /** Whether the WAL was just created. It then cannot be a stale copy, so the node need not wait for its peers. */
   readonly isNew?: boolean;
   readonly log: NodeLog;
   readonly fail: (error: unknown) => void;
@@ -68,14 +68,14 @@ export interface HandshakeOptions {
 const warnAfterAttempts = 5;
 
 /**
- * How long a restarted node waits for its peers' greetings, in case its ledger is a stale copy. Every reachable peer
+ * How long a restarted node waits for its peers' greetings, in case its WAL is a stale copy. Every reachable peer
  * replies immediately.
  */
 const greetingTimeoutMs = 1000;
 
 /**
- * For a node that participates immediately: its ledger has no identity, its transport cannot send greetings, or it has
- * no durable state.
+ * A no-op handshake for a node that participates immediately, because its WAL has no identity, its transport cannot
+ * send greetings, or it has no durable state.
  */
 const noHandshake: Handshake = {
   isParticipating: true,
@@ -89,7 +89,7 @@ const noHandshake: Handshake = {
   stop: () => {},
 };
 
-/** Runs `identityHandshake` from `@synod/roles` on a node's ledger and transport. */
+/** Runs `identityHandshake` from `@synod/roles` on a node's WAL and transport. */
 export function createHandshake(options: HandshakeOptions): Handshake {
   const { id, cluster, ledger, transport } = options;
   const hasDurableState = cluster.acceptors.includes(id) || cluster.proposers.includes(id);
@@ -171,7 +171,7 @@ function runHandshake(options: HandshakeOptions, origin: LedgerOrigin): Handshak
 }
 
 /**
- * Waits for the greetings of all peers, which reveal a stale ledger.
+ * Waits for the greetings of all peers, which reveal a stale WAL.
  *
  * @param onTimeout called if the wait times out
  */
@@ -238,7 +238,7 @@ function runEffect(
 }
 
 /**
- * The error for a node whose ledger is lost or stale, with advice on how to recover.
+ * The error for a node whose WAL is lost or stale, with advice on how to recover.
  *
  * @param isLog whether the node runs a replicated log, whose membership can change
  */
@@ -264,7 +264,7 @@ function stateLossError(id: NodeId, loss: StateLoss, isLog: boolean): RuntimeErr
   );
 }
 
-/** Retransmits greetings while a peer is missing, because they may be lost. */
+/** Retransmits greetings until the handshake with every peer is complete, because greetings may be lost. */
 function retryGreetings(
   { id, cluster, timers, log }: HandshakeOptions,
   pendingPeers: () => readonly NodeId[],

@@ -23,13 +23,13 @@ export interface Instances {
   /** Returns the instance with this name, creating it if necessary. */
   getOrCreate(name: string): Instance;
   find(name: string): Instance | undefined;
-  /** Evicts an instance that was only queried. Call it after every use of an instance. */
+  /** Evicts an instance if it has only served queries. Call this after every use of an instance. */
   evictIfUnused(instance: Instance): void;
   all(): Iterable<Instance>;
   readonly size: number;
 }
 
-/** @param entries the ledger entries to restore the instances from */
+/** @param entries the write-ahead log (WAL) entries to restore the instances from */
 export function restoreInstances(role: Role<NodeState>, entries: readonly LedgerEntry[]): Instances {
   const byName = new Map<string, Instance>();
   const add = (name: string, state: NodeState): Instance => {
@@ -89,7 +89,7 @@ function replay(role: Role<NodeState>, records: readonly LedgerRecord[]): NodeSt
   return records.reduce((state, record) => role.restore(state, record), role.initial);
 }
 
-/** The state that an instance would have after a restart: only what is in the ledger, or is being written to it. */
+/** The state that an instance would have after a restart: only what is in the WAL, or is being written to it. */
 function stateAfterRestart(role: Role<NodeState>, { acceptor, proposer }: NodeState): NodeState {
   const { maxBal = -1, maxVBal = -1, maxVal } = acceptor ?? {};
   const records: readonly LedgerRecord[] = [
@@ -108,7 +108,7 @@ function stateAfterRestart(role: Role<NodeState>, { acceptor, proposer }: NodeSt
  * has no effect, the error is logged, waiting clients get an error, and the instance continues as after a restart.
  * Other instances are unaffected.
  *
- * @param push queues the effects. It throws if a record does not fit in the ledger
+ * @param push queues the effects. It throws if a record does not fit in the WAL
  */
 export function createStepper(
   role: Role<NodeState>,

@@ -43,7 +43,7 @@ export async function pinoLog(node: string, level: LogLevel): Promise<NodeLog> {
   });
 }
 
-/** The maximum bytes buffered for a slow reader of standard error. */
+/** The maximum number of bytes buffered for a slow reader of standard error. */
 const maxPendingBytes = 1_048_576;
 
 /**
@@ -103,7 +103,7 @@ const eventFormats: Readonly<Record<string, (id: string, fields: Fields) => stri
     `${id} disabled the determinism check, which runs each command twice: ${detail}`,
 };
 
-/** Formats an event. One without a format or a message is printed as its name and its fields. */
+/** Formats an event. An event with neither a format nor a message is printed as its name and fields. */
 function formatEvent(id: string, { event, fields, message }: Omit<NodeLogLine, 'level'>): string {
   const { times = 1, ...rest } = fields;
   const formatted = Object.hasOwn(eventFormats, event) ? eventFormats[event]?.(id, rest) : undefined;

@@ -9,7 +9,7 @@ export interface NodeMetrics {
   rejection(): void;
   /** The learner has learned the chosen value of an instance. */
   decided(): void;
-  /** A sync of the ledger finished, with its duration and the number of records written. */
+  /** A write-ahead log sync has finished. Reports its duration and the number of records written. */
   synced(seconds: number, records: number): void;
   message(direction: 'sent' | 'received', type: string): void;
   /** A message was ignored: its sender or instance is unknown, or its ballot or clock is implausibly high. */
