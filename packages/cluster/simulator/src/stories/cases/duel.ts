@@ -38,7 +38,7 @@ const opening: readonly Move[] = [
 export const duel: Story = {
   name: 'duel',
   title: 'Duelling proposers livelock',
-  summary: 'each preempts the other, and the states repeat with higher ballot numbers',
+  summary: 'livelock: two proposers keep preempting each other with higher ballots',
   cluster: storyCluster(3, 2, { timing: { ...defaultTiming, backoff: { least: 50, most: 50 } } }),
   words: 'paxos',
   parts: [

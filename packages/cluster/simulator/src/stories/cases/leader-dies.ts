@@ -36,7 +36,7 @@ function crashBranch(
 export const leaderDies: Story = {
   name: 'leader-dies',
   title: 'The leader crashes',
-  summary: 'after its 2a reaches zero, one or two acceptors, or after its value is chosen',
+  summary: 'a leader crashes after its 2a reaches 0, 1 or 2 acceptors, or once K is chosen',
   cluster: storyCluster(5, 2),
   words: 'paxos',
   parts: [

@@ -55,7 +55,7 @@ const allExecuted = ({ world }: LogStoryState, slot: number): boolean =>
 const newLeader: LogStory = {
   name: 'new-leader',
   title: 'A new leader fills the gaps in the log',
-  summary: 'it has learned slots 1-10, 13 and 15, must keep 14 and 16, and fills 11 and 12',
+  summary: 'a new leader re-proposes the reported commands and fills log gaps with no-ops',
   cluster: clusterOf(['p', ...acceptors], { name: 'story', quorums: { type: 'explicit', quorums } }),
   timing: { patience: { least: 2, most: 12 } },
   // As in the paper, every 2a goes to all acceptors.
