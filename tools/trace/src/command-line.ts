@@ -79,7 +79,7 @@ Example:
 const optionDescription = (option: Option): string =>
   `${new Help().optionDescription(option)}${option.mandatory ? ' (required)' : ''}`;
 
-/** Adds a hint to the error for `synod kv --config FILE get KEY`. Other programs accept options in that position. */
+/** Adds a hint if an option precedes the subcommand (`synod kv --config FILE get KEY`), which other CLIs allow. */
 function addOptionOrderHint({ commands: subcommands }: Command): (error: CommanderError) => never {
   return ({ exitCode, code, message }) => {
     const hint = `; options must follow a subcommand (${subcommands.map((subcommand) => subcommand.name()).join(', ')})`;

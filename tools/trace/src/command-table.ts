@@ -17,7 +17,7 @@ export const summaries = {
     tlc: 'run TLC directly (requires Java)',
   },
   'Bundled Paxos specifications:': {
-    check: 'check that the TypeScript conforms to its specifications',
+    check: 'check the TypeScript code against its specifications',
     models: 'list the bundled models',
     show: 'show a state of a model and its transitions',
     live: 'check liveness: Paxos eventually chooses a value',

@@ -11,7 +11,7 @@ export async function withUserErrors<T>(action: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Checks the name instead of the class, because the packages that define the classes are loaded lazily. */
+/** Checks `error.name` instead of using `instanceof`, because the error classes' packages are loaded lazily. */
 export function isUserError(error: unknown): error is Error & { readonly code: string } {
   return error instanceof Error && (error.name === 'RuntimeError' || error.name === 'RecorderError');
 }
@@ -21,15 +21,15 @@ export function isServiceError(error: unknown): error is Error & { readonly code
   return error instanceof Error && (error.name === 'ServiceError' || error.name === 'CompactedError');
 }
 
-/** Reads a store member's configuration. @param id defaults to the member that has an address of this machine */
+/** Reads a store member's configuration. @param id defaults to the member with a local address */
 export async function readMemberConfig(config: string, id: string | undefined): Promise<MemberConfiguration> {
   const { memberConfiguration, readServerConfiguration } = await import('@synod/services');
   return memberConfiguration(await readConfigFile(readServerConfiguration, config), id);
 }
 
 /**
- * Reads a configuration file. For invalid JSON, the error gives the line and the cause, such as a comment, which `read`
- * does not report.
+ * Reads a configuration file. If the JSON is invalid, parses it again to report the line and the cause (such as a
+ * comment), because `read` reports neither.
  *
  * @throws InputError, or whatever `read` throws
  */

@@ -29,7 +29,7 @@ describe('synod check', () => {
 
 describe('a cached result', () => {
   const notice =
-    'synod: used cached results for 1 export and 1 specification unchanged since an earlier check; --fresh ignores the cache\n';
+    'synod: used cached results for 1 export and 1 specification (unchanged since an earlier check); --fresh ignores the cache\n';
 
   it('is reused, and gives the same output', slow, async () => {
     await withFolder(async (cache) => {

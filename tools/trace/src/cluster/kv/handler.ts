@@ -32,7 +32,8 @@ export interface KvOptions extends StoreOptions {
   readonly history?: string;
 }
 
-/** Each handler returns its exit code. */
+// The handlers of the `synod kv` subcommands. Each returns its exit code.
+
 export function put(options: KvOptions, key: string, value?: string): Promise<0> {
   const { base64 } = options;
   return withStore<0>(options, async (store) => {

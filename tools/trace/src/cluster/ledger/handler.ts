@@ -10,10 +10,10 @@ import { ledgerText, logJson, logText } from './text.js';
 import { isFile, verify } from './verify.js';
 
 /**
- * Runs `synod ledger`.
+ * Runs `synod ledger`, which prints or verifies a write-ahead log (WAL).
  *
- * @returns the exit code: 1 if `--crash-test` or `--verify` finds a problem, 2 if the printed ledger is corrupt
- * @throws InputError if there is no ledger
+ * @returns the exit code: 1 if `--crash-test` or `--verify` finds a problem, 2 if the printed WAL is corrupt
+ * @throws InputError if there is no WAL
  */
 export async function ledgerCommand(folder: string | undefined, options: LedgerOptions): Promise<number> {
   const { crashTest = false, everyValue = false, verify: shouldVerify = false, json = false } = options;
@@ -49,7 +49,7 @@ async function printRecords(folder: string, { json = false }: LedgerOptions): Pr
   }
   const ledger = await inspectLedger(folder);
   const { file, length, reading: contents } = ledger;
-  // A ledger is renamed into place only after its header is durable, so a crash cannot explain a missing header.
+  // A WAL file is renamed into place only after its header is durable, so a crash cannot explain a missing header.
   const isIntact = contents.rest !== 'damaged' && contents.head !== undefined;
   const fields = { file, length, ...contents };
   console.log(

@@ -6,7 +6,7 @@ import { counted, thousands } from '@synod/tla';
 /** Longer values are truncated. */
 const maxValueLength = 60;
 
-/** Formats a ledger: its owner, and each instance's records, numbered by their position in the file. */
+/** Formats a single-decree node's WAL: its owner, and each instance's records, numbered in file order. */
 export function ledgerText({
   file,
   length,
@@ -67,8 +67,8 @@ function quote(val: string): string {
   return `${JSON.stringify(`${val.slice(0, maxValueLength)}…`)} (${counted(val.length, 'character')})`;
 }
 
-export function formatName(instance: string): string {
-  return /^[\w.:/-]+$/.test(instance) ? instance : quote(instance);
+export function formatName(name: string): string {
+  return /^[\w.:/-]+$/.test(name) ? name : quote(name);
 }
 
 type LogRecord = StoredLog['records'][number];
@@ -83,7 +83,7 @@ export function logText(folder: string, log: StoredLog): string {
   ];
   if (snapshot !== undefined) {
     const { slot, index, size } = snapshot;
-    // Command indexes continue from the previous configuration.
+    // After a reconfiguration (`beginning` is set), the index also counts the commands of earlier configurations.
     const summary =
       log.beginning === undefined
         ? `snapshot of ${counted(slot, 'slot')} with ${counted(index, 'command')}`

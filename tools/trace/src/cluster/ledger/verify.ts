@@ -120,6 +120,7 @@ function summarizeLog(folder: string, log: StoredLog): readonly string[] {
   ];
 }
 
+/** Verifies the write-ahead log of a single-decree node. */
 async function verifyLedger(folder: string): Promise<Verification> {
   const { file, length, reading: contents } = await inspectLedger(folder);
   const { head: header, entries, rest: tail, at: offset, reason = 'the header is incomplete' } = contents;

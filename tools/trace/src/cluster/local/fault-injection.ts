@@ -58,6 +58,7 @@ export function faultTestHost(progress: Progress): FaultTestHost {
     freePorts,
     startProcess,
     stopChildren,
+    /** Configures a single-decree cluster. */
     async valueNodes(folder, nodes, timing) {
       const { start, ...cluster } = await createLocalCluster(folder, { nodes, timing });
       const silent = { logLevel: 'silent' } as const;
@@ -68,6 +69,7 @@ export function faultTestHost(progress: Progress): FaultTestHost {
       if ('rejection' in result) throw new Error(result.rejection);
       await waitUntilJoined({}, id, result.configuration, timeout, () => {});
     },
+    /** Returns a validator for single-decree traces. */
     async valuesJudge() {
       const target = await typeScriptTarget(await openProject(undefined), 'Paxos', undefined, undefined);
       return async (file) => {
@@ -75,6 +77,7 @@ export function faultTestHost(progress: Progress): FaultTestHost {
         return toCheckedTrace(reportTrace(trace, target, [file], { engine: 'model' }));
       };
     },
+    /** Validates the traces of a replicated log's members. */
     async judgeLog(files) {
       const context = { expired: () => false, progress };
       return toCheckedTrace(await validateLog(() => openProject(undefined), files, {}, context));

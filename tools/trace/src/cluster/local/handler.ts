@@ -203,9 +203,9 @@ async function runOnce(cluster: LocalCluster, values: readonly string[]): Promis
   );
 }
 
-/** Prints the message of a step from a node's log. @param soleInstance an instance whose name is omitted */
+/** Prints a Paxos step that a node logged. @param soleInstance an instance whose name is not printed */
 function printStep({ instance, msg }: LogLine, soleInstance?: string): void {
-  // Only steps have an instance.
+  // Only log lines that describe a Paxos step have an `instance` field.
   if (typeof instance !== 'string' || typeof msg !== 'string') return;
   print(instance === soleInstance ? msg : `${instance}: ${msg}`);
 }

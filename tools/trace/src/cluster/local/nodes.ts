@@ -14,7 +14,7 @@ export interface LocalCluster {
   readonly ids: readonly string[];
   readonly addresses: Readonly<Record<string, Address>>;
   /**
-   * Starts a node, which exits when this process does, for whatever reason.
+   * Starts a node. The node exits when this process exits, even after a crash.
    *
    * @param onLine called with each line that the node logs
    */

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 
-/** Finds free ports on 127.0.0.1. Another process may take one before it is used, in which case the node reports it. */
+/** Finds free ports on 127.0.0.1. If another process takes a port before a node binds it, the node fails to start. */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const servers = await Promise.all(Array.from({ length: count }, () => listen()));
   const ports = servers.map((server) => (server.address() as AddressInfo).port);

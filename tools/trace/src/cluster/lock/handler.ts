@@ -50,14 +50,14 @@ const pollIntervalMs = 100;
 
 /** A running command and its descendants. */
 interface RunningCommand {
-  /** Resolves to the exit code of the first process, once all processes have exited. */
+  /** Resolves to the exit code of the command's root process, once its descendants have exited too. */
   readonly exited: Promise<number>;
-  /** Sends a signal once to each process, or only to those outside this process's group. */
+  /** Sends a signal once to each process, or only to those outside synod's process group. */
   kill(signal: NodeJS.Signals, otherGroupsOnly?: boolean): void;
 }
 
 /**
- * Runs a command while a lock is held. The command stays in this process's group, so that it can read from the
+ * Runs a command while a lock is held. The command stays in synod's process group, so that it can read from the
  * terminal, and Ctrl-C, Ctrl-Z and pipes work as usual.
  *
  * @returns the command's exit code, or 2 if the lock was lost, once all its descendants have exited
@@ -107,7 +107,7 @@ export async function runUnderLock(
   }
 }
 
-/** @param onStragglers called once with the processes that outlive the first one */
+/** @param onStragglers called once with the processes that outlive the command's root process */
 function start(
   [program = '', ...args]: readonly string[],
   token: number,
@@ -140,11 +140,11 @@ function start(
 }
 
 async function waitForAll(
-  first: Promise<number>,
+  rootExited: Promise<number>,
   remaining: () => readonly Process[],
   onStragglers: (remaining: readonly number[]) => void,
 ): Promise<number> {
-  const exitCode = await first;
+  const exitCode = await rootExited;
   for (let polls = 0; ; polls += 1) {
     let stragglers = remaining();
     if (stragglers.length === 0) {

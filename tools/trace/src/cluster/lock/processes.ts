@@ -7,9 +7,9 @@ export const markerVariable = 'SYNOD_LOCK_PROCESS';
 export interface Process {
   readonly pid: number;
   readonly parent: number;
-  /** Whether its process group differs from this process's. */
+  /** Whether the process is outside synod's process group. */
   readonly isInOtherGroup: boolean;
-  /** Whether it is known to belong to the command, even if its parent has exited. */
+  /** Whether the process can be attributed to the command without its parent, for example by `markerVariable`. */
   readonly isMarked: boolean;
 }
 
@@ -17,7 +17,7 @@ export interface Process {
  * Finds the command's running processes, parents first. Processes that have detached as daemons (`setsid`) are
  * excluded.
  *
- * @param child the pid of the command's first process, while it is running
+ * @param child the pid of the command's root process, while it is running
  * @param preexisting the pids that existed before the command started
  */
 export function commandProcesses(
@@ -63,7 +63,7 @@ function fromProc(): readonly Process[] {
     });
 }
 
-/** Reads a process's state, parent, group and session. They are missing if it has exited. */
+/** Reads a process's state, parent, group and session. The fields are missing if the process has exited. */
 function readStat(name: string): readonly string[] {
   // The fields follow the program name, which is in parentheses and may contain any character.
   return readProcFile(`/proc/${name}/stat`).split(') ').at(-1)?.split(' ').slice(0, 4) ?? [];
@@ -78,7 +78,10 @@ function readProcFile(file: string): string {
   }
 }
 
-/** Lists processes without /proc. An orphan counts as the command's if it is new and in this process's group. */
+/**
+ * Lists processes with `ps`, on systems without /proc. An orphan is attributed to the command if it started after the
+ * command did and is in synod's process group.
+ */
 export function fromPs(preexisting: ReadonlySet<number>): readonly Process[] {
   const lines = execFileSync('ps', ['-A', '-o', 'pid=', '-o', 'ppid=', '-o', 'pgid=', '-o', 'stat='], {
     encoding: 'utf8',

@@ -14,7 +14,7 @@ interface ProbeProcess {
   readonly killed: Promise<boolean>;
 }
 
-/** The time allowed for a sender that signals many processes one by one. */
+/** How long to wait for the signal to reach the probe, because the sender may signal processes one at a time. */
 const deliveryDelayMs = 50;
 
 /** How long to wait for the probe's echo. The probe may have been suspended. */

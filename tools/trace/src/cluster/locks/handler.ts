@@ -10,7 +10,8 @@ export interface LocksOptions extends StoreOptions {
   readonly follow?: boolean;
 }
 
-/** Each handler returns its exit code. */
+// The handlers of the `synod locks` subcommands. Each returns its exit code.
+
 export function list(options: StoreOptions, name?: string): Promise<0> {
   return withStore<0>(options, async (store) => {
     const locks = await store.locks(name);

@@ -75,7 +75,7 @@ async function requestChange(
   }
 }
 
-/** Checks the name instead of the class, like `isUserError`. */
+/** Checks `error.name` instead of using `instanceof`, like `isUserError`. */
 function isLogError(error: unknown): error is LogError {
   return error instanceof Error && error.name === 'LogError';
 }
@@ -104,10 +104,10 @@ function timeoutError(membership: Membership | undefined, isOutcomeUnknown: bool
 }
 
 /**
- * Waits until a new member has received the state.
+ * Waits until a new member has completed its state transfer.
  *
  * @param onProgress called with the member's status
- * @throws InputError if it makes no progress for `timeoutMs`
+ * @throws InputError if the transfer makes no progress for `timeoutMs`
  */
 export async function waitUntilJoined(
   target: Omit<Target, 'addresses'>,

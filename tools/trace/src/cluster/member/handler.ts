@@ -7,7 +7,8 @@ import { type StoreOptions, withMembers } from '../client/connect.js';
 import { stateText } from '../status/text.js';
 import { changeMembers, fetchMembership, waitUntilJoined } from './change.js';
 
-/** Each handler returns its exit code. */
+// The handlers of the `synod member` subcommands. Each returns its exit code.
+
 export function list(options: StoreOptions): Promise<0> {
   return withMembers<0>(options, async (addresses, target) => {
     const { number, identity, members, statuses } = await fetchMembership({ ...target, addresses });

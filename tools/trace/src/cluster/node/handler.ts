@@ -5,7 +5,7 @@ import { untilStopped } from '../until-stopped.js';
 import { readConfigFile, withUserErrors } from '../user-errors.js';
 import type { DieAfter, NodeCommandOptions } from './command.js';
 
-/** The interval between checks of whether the ledger is large enough to compact. */
+/** The interval between checks of whether the write-ahead log is large enough to compact. */
 const compactionIntervalMs = 60_000;
 
 /**

@@ -18,7 +18,7 @@ export interface RequestTarget {
 
 /**
  * A response and the node that sent it, or a timeout if no reachable node responded. `failed` means that the instance
- * failed on one of them.
+ * failed on at least one node.
  */
 export type RequestResult<T> =
   | { readonly type: 'response'; readonly node: string; readonly response: T }
@@ -36,7 +36,7 @@ export type RequestResult<T> =
 /** Error codes of a node that cannot continue an instance, and so does not know the chosen value. */
 const instanceFailureCodes = ['exhausted', 'instance-failed'];
 
-/** Error codes after which another node may still respond. */
+/** Error codes for which the request is retried on the next node. */
 const retryableCodes = new Set([
   'cannot-connect',
   'connection-lost',

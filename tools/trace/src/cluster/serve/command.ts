@@ -51,13 +51,13 @@ export type LogFormat = 'text' | 'json';
 
 export const logFormats: readonly LogFormat[] = ['text', 'json'];
 
-/** These flags override the configuration file. */
+/** The etcd API flags, which override the configuration file. */
 export interface EtcdOptions {
   readonly etcd?: string;
   readonly etcdProgress?: number;
 }
 
-/** These flags override the configuration file. */
+/** The tracing flags, which override the configuration file. */
 export interface TraceOptions {
   readonly trace?: string;
   readonly traceMaxBytes?: number;

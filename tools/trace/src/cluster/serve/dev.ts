@@ -95,7 +95,7 @@ async function run(
   }
 }
 
-/** The etcd address of each member: the given one, then consecutive ports. @throws InputError */
+/** Returns each member's etcd address, on consecutive ports starting at `first`. @throws InputError */
 function etcdAddresses(
   first: string | undefined,
   { parseAddress, formatAddress }: typeof import('@synod/runtime'),
@@ -132,7 +132,7 @@ function startupBanner(
   ];
 }
 
-/** Unlike the store's settings, these are not replicated: a member that is restarted by hand needs them again. */
+/** Formats the election flags for a manual restart. Unlike the store's settings, they are not replicated. */
 function electionFlags({ heartbeatIntervalMs, electionTimeoutMs }: ElectionSettings): string {
   const flags = { 'heartbeat-interval': heartbeatIntervalMs, 'election-timeout': electionTimeoutMs };
   return Object.entries(flags)
@@ -225,7 +225,7 @@ async function createDevCluster(
     cluster: clusterName,
     members,
     data: '{id}',
-    // In the file, so that a member that is restarted by hand continues its trace.
+    // The trace options go in the file, so that a manually restarted member continues its trace.
     ...tracing,
   });
   return { config, members, isDefault: first === firstPort };
@@ -246,7 +246,7 @@ async function findFreePorts(): Promise<number> {
   );
 }
 
-/** Whether a port is free. Another process may take it before it is used, in which case the member reports it. */
+/** Whether a port is free. If another process takes it before the member binds it, the member fails to start. */
 async function isFree(port: number): Promise<boolean> {
   const server = await listen(port).catch(() => undefined);
   if (server !== undefined) await once(server.close(), 'close');

@@ -56,10 +56,10 @@ export function runServer({
       console.log(error.message);
     }
     return 0;
-  }).finally(exitDespiteUnreadLog);
+  }).finally(forceExitIfStderrBlocked);
 }
 
 /** Unread log output would keep the process alive after the member has stopped. */
-function exitDespiteUnreadLog(): void {
+function forceExitIfStderrBlocked(): void {
   if (process.stderr.writableLength > 0) setTimeout(() => process.exit(), 1000).unref();
 }

@@ -27,7 +27,7 @@ export function statusCommand(options: StatusOptions, color: boolean): Promise<n
   });
 }
 
-/** The connection flags of this command, which the commands that it suggests need too. */
+/** Formats the user's connection flags, so that suggested commands can include them. */
 function connectionFlags({ endpoints, config, tlsCa, tlsCert, tlsKey }: StoreOptions): string {
   const flags = { endpoints, config, 'tls-ca': tlsCa, 'tls-cert': tlsCert, 'tls-key': tlsKey };
   return Object.entries(flags)

@@ -6,7 +6,7 @@ export interface Problem {
   /** Identifies the problem for as long as it lasts. */
   readonly key: string;
   readonly text: string;
-  /** The message for when the problem is resolved, unless another message implies that. */
+  /** The message to print when the problem is resolved. Omitted if another message already implies the resolution. */
   readonly resolved?: string;
 }
 
@@ -15,8 +15,9 @@ export interface ClusterHealth {
   /** 0: healthy. 1: there is a problem. 2: no member responds. */
   readonly exitCode: 0 | 1 | 2;
   readonly cluster?: string;
-  /** The leader. `since` is when it took over, in milliseconds since the Unix epoch, if it reports that itself. */
+  /** The leader's ID. */
   readonly leader?: string;
+  /** When the leader was elected, in milliseconds since the Unix epoch. Known only if the leader responded. */
   readonly since?: number;
   readonly alarms?: readonly AlarmType[];
   readonly problems: readonly Problem[];
@@ -43,8 +44,8 @@ export function assessHealth(members: readonly MemberReport[], flags = ''): Clus
   const leaderSource = byBallot.find(({ role, leader }) => role === 'leading' || leader !== undefined);
   const leader = leaderSource?.role === 'leading' ? leaderSource.member : leaderSource?.leader;
   const { since } = statuses.find(({ member }) => member === leader) ?? {};
-  // Do not take the membership from a waiting node: it still lists the members from before its disk was lost or a
-  // backup was restored.
+  // Do not take the membership from a node that is waiting to be added: its member list predates the loss of its
+  // disk or the restore from a backup.
   const authoritative =
     statuses.find(({ member }) => member === leader) ??
     byBallot.find(({ configuration }) => configuration > 0);

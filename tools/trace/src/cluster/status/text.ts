@@ -27,7 +27,7 @@ export function statusText(health: ClusterHealth, paint: Colours, now: Date = ne
   ].join('\n\n');
 }
 
-/** Whether to show the version column. In a clone, every version is 0.0.0. */
+/** Whether to show the version column. Builds from a Git checkout all report version 0.0.0. */
 function shouldShowVersions(members: readonly MemberReport[]): boolean {
   const versions = new Set(
     members.flatMap(({ status }) => (status === undefined ? [] : [status.program ?? '0.0.0'])),
@@ -72,6 +72,7 @@ function tableRow(
 
 /** Formats a store's health as JSON, with the members' complete reports. */
 export function statusJson({ exitCode, problems, ...health }: ClusterHealth, indent?: number): string {
+  // The released JSON values for healthy, unhealthy and unreachable.
   const verdict = { 0: 'well', 1: 'not well', 2: 'could not tell' }[exitCode];
   return resultJson(exitCode, { verdict, problems: problems.map(({ text }) => text), ...health }, indent);
 }

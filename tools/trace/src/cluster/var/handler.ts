@@ -5,7 +5,8 @@ export interface VarOptions extends StoreOptions {
   readonly absent?: boolean;
 }
 
-/** Each command returns its exit code. */
+// The handlers of the `synod var` subcommands. Each returns its exit code.
+
 export function get(options: StoreOptions, name: string): Promise<0 | 1> {
   return withStore(options, async (store) => printValue(options, await store.variable(name).get()));
 }

@@ -29,8 +29,8 @@ export interface CheckOptions {
 }
 
 /**
- * Runs `synod check [MODEL…]`, which checks that the TypeScript conforms to TLC's results. Prints one row per model,
- * and every divergence.
+ * Runs `synod check [MODEL…]`, which compares the TypeScript transcriptions of the specifications with TLC's state
+ * graphs. Prints one row per model, and every divergence.
  *
  * @returns the exit code
  */
@@ -86,7 +86,7 @@ async function checkModels(
   } else {
     const pool = jobPool<CheckJob, Result, CheckEvent>({
       worker: new URL('./worker.js', import.meta.url),
-      // More workers would not help, because one large committed model dominates.
+      // More workers would not help, because the largest bundled model dominates the run time.
       most: Math.min(availableParallelism(), 4),
       // A larger young generation saves a third of the time.
       nursery: 128,
@@ -126,7 +126,7 @@ function cacheNotice(cachedSides: readonly Side[]): string {
     ...countPhrase(exports, 'export'),
     ...countPhrase(cachedSides.length - exports, 'specification'),
   ].join(' and ');
-  return `synod: used cached results for ${subject} unchanged since an earlier check; --fresh ignores the cache`;
+  return `synod: used cached results for ${subject} (unchanged since an earlier check); --fresh ignores the cache`;
 }
 
 function print(results: readonly Result[], options: CheckOptions): void {
@@ -140,7 +140,7 @@ function print(results: readonly Result[], options: CheckOptions): void {
     for (const { coloured } of divergences) console.log(`${coloured}\n`);
   }
   console.log(resultTable(results, colours(options.color)));
-  // For a model without TypeScript, the note says what was compared.
+  // Count only the models with a TypeScript transcription (side `actual`). The others have a note instead.
   const transcribedCount = results.filter(({ compared }) => compared?.sides.includes('actual')).length;
   if (exitCode(results) === 0 && transcribedCount > 0)
     console.log(`\n${wrapToTerminal(conformsText(transcribedCount))}`);

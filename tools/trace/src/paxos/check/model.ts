@@ -53,7 +53,7 @@ export interface Result {
 }
 
 export interface CheckJobOptions {
-  /** Run TLC instead of reading its committed export. */
+  /** Run TLC instead of reading the exported state graph that is committed in the repository. */
   readonly runsTlc: boolean;
   /** Ignore cached results. */
   readonly fresh: boolean;
@@ -67,10 +67,13 @@ export interface CheckJob extends CheckJobOptions {
   readonly entry: ModelEntry;
 }
 
-/** A progress event: the current activity, or a side whose result came from the cache. */
+/**
+ * A progress event: the current activity, or a cache hit for one side of the comparison. The sides are TLC's exported
+ * state graph (`expected`), the compiled specification (`compiled`) and the TypeScript transcription (`actual`).
+ */
 export type CheckEvent = { readonly activity: string } | { readonly cached: Side };
 
-/** Models with fewer states are explored faster than a thread starts or the cache is read. */
+/** Below this number of states, exploring a model is faster than starting a thread or reading the cache. */
 export const smallModelStates = 500;
 
 /**
@@ -176,7 +179,7 @@ async function checkWithTypeScript(
   return { verdict, compared: statistics, differences };
 }
 
-/** Only two sides are compared, so the compiled specification takes the place of the TypeScript. */
+/** Only two sides are compared, so the compiled specification takes the place of the transcription. */
 const compiledOnlyNames: SideNames = {
   expected: ['TLC', 'TLC:     '],
   compiled: ['the compiled specification', 'compiled:'],

@@ -20,7 +20,7 @@ export interface LiveOptions {
 
 /**
  * Runs `synod live [MODEL…]`, which checks that `LiveSpec` implies `Success`, and whether it still does when each
- * conjunct is dropped. Prints one table per model and one lasso per conjunct.
+ * conjunct of `LiveSpec` is dropped in turn. Prints one table per model, and a lasso for each violation.
  */
 export async function liveCommand(
   project: Project,
