@@ -3,8 +3,8 @@ import type { RunningNode } from '@synod/runtime';
 const exit = (): never => process.exit(0);
 
 /**
- * Waits for a node to start, which can take a long time for a member that is waiting to be added. A stop request during that
- * time exits the process immediately, because there is nothing to shut down yet.
+ * Waits for a node to start, which can take a long time for a member that is waiting to be added. A stop request
+ * during that time exits the process immediately, because there is nothing to shut down yet.
  */
 export async function untilStarted<T>(start: Promise<T>, withParent: boolean): Promise<T> {
   process.on('SIGTERM', exit).on('SIGINT', exit);
