@@ -48,7 +48,7 @@ export async function prove(spec: string | URL, options: ProveOptions = {}): Pro
   const checkedInstances = new Set<number>();
   const run = async (task: Task): Promise<void> => {
     const claim = claimOf(session, task);
-    // A refinement composes with the theorems of the refined module only if that module's assumptions hold.
+    // The abstract module's theorems carry over through a refinement only if that module's assumptions hold.
     for (const instance of 'refined' in claim ? claim.refined : []) {
       if (checkedInstances.has(instance)) continue;
       checkedInstances.add(instance);

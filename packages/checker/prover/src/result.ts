@@ -3,8 +3,8 @@ import type { Place, TlaValue } from '@synod/tla';
 /** The result of `prove`. */
 export interface ProofResult {
   /**
-   * `proved` if at least one theorem was attempted, and all that were attempted are proved. Otherwise `failed` if one
-   * has a counterexample, and `unknown` if none does.
+   * `proved` if at least one theorem was attempted, and every attempted theorem is proved. Otherwise `failed` if a
+   * theorem has a counterexample, and `unknown` if none does.
    */
   readonly verdict: 'proved' | 'failed' | 'unknown';
   /** One sentence that summarizes the result. */
@@ -14,7 +14,7 @@ export interface ProofResult {
   readonly warnings: readonly string[];
 }
 
-/** The result for a theorem, a requested invariant, or an assumption of a module that is refined. */
+/** The result for a theorem, a requested invariant, or an assumption of the abstract module in a refinement. */
 export interface TheoremResult {
   /** The theorem's name, or `line N` if it has none. */
   readonly name: string;
@@ -23,7 +23,7 @@ export interface TheoremResult {
   readonly place: Place;
   /** `not attempted` is for liveness properties. */
   readonly outcome: 'proved' | 'failed' | 'unknown' | 'not attempted';
-  /** Unless the theorem is proved: what happened, and what to do about it. */
+  /** Why the theorem was not proved, and what to do about it. Absent if it was proved. */
   readonly reason?: string;
   /** The location of the failed or open obligation, or of the unsupported construct. */
   readonly at?: Place;
@@ -33,25 +33,25 @@ export interface TheoremResult {
   readonly hasLiveness: boolean;
   /** The invariants that were proved earlier, and were available to this proof. */
   readonly using: readonly string[];
-  /** What the proof assumes in addition to the ASSUMEs, such as `N \in Int`, as TLA+. */
+  /** What the proof assumes in addition to the ASSUMEs, as TLA+ formulas such as `N \in Int`. */
   readonly assuming: readonly string[];
-  /** With `infer`: the conjuncts that make the invariant inductive, as TLA+. */
+  /** With the `infer` option: the inferred conjuncts that make the invariant inductive, in TLA+ syntax. */
   readonly inferred?: readonly string[];
   readonly seconds: number;
 }
 
-/** Values that the explicit evaluator has confirmed. */
+/** A counterexample from the solver, confirmed by evaluating the specification on its concrete values. */
 export interface Counterexample {
   /**
    * - `reachable`: `states` is a behaviour of the specification, so the theorem is false.
    * - `state`: the theorem is false for these constants and states.
    * - `induction`: `states` starts in a state that satisfies the invariants, but that may not be reachable. The theorem
-   *   may be true, and need a stronger invariant.
+   *   may still be true, but its proof then needs a stronger invariant.
    */
   readonly kind: 'reachable' | 'state' | 'induction';
-  /** The conjunct or the action that is false or has no value. */
+  /** The conjunct or the action that is false or cannot be evaluated. */
   readonly violated: string;
-  /** The evaluation error, if it has no value. */
+  /** The error message, if `violated` cannot be evaluated. */
   readonly error?: string;
   readonly constants: { readonly [name: string]: TlaValue };
   readonly states: readonly CounterexampleState[];

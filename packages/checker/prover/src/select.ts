@@ -18,7 +18,7 @@ export function taskOf(theorem: Theorem): Task {
   return { ...theorem, name: theorem.name ?? `line ${theorem.span.line}`, statement };
 }
 
-/** The theorems that the options select, or one for each requested invariant. @throws InputError for an unknown name */
+/** Returns a task for each selected theorem, or for each requested invariant. @throws InputError for an unknown name */
 export async function selectTasks(
   { theory, root, modules }: Source,
   options: ProveOptions,
@@ -50,12 +50,12 @@ export async function selectTasks(
   const specificationName =
     options.specification ??
     (definitions.includes('Spec') ? 'Spec' : definitions.find((name) => name.endsWith('Spec')));
-  const hasParts =
+  const usesInitAndNext =
     specificationName === undefined && definitions.includes('Init') && definitions.includes('Next');
-  const specification = hasParts
+  const specification = usesInitAndNext
     ? `Init /\\ [][Next]_<<${theory.variables.join(', ')}>>`
     : (specificationName ?? 'Spec');
-  const premise = hasParts ? await theory.parse(specification) : await lookUp(specification);
+  const premise = usesInitAndNext ? await theory.parse(specification) : await lookUp(specification);
   const tasks: Task[] = [];
   for (const name of invariants) {
     const invariant = await lookUp(name);

@@ -45,7 +45,7 @@ export class Session {
   readonly warnings: Set<string> = new Set();
   readonly #lemmas: ProvedFormula[] = [];
   readonly #invariants: (Invariant & { readonly system: System })[] = [];
-  /** The auxiliary invariants that could not be proved, with the number of proved invariants at that time. */
+  /** The auxiliary invariants that could not be proved, each with the number of invariants proved before the attempt. */
   readonly #failures: { readonly name: string; readonly provedCount: number; readonly system: System }[] = [];
 
   constructor(source: Source, options: Omit<DischargeOptions, 'name'>) {
@@ -73,13 +73,13 @@ export class Session {
     const build = (background: Background): Problem =>
       formulaObligations(background, name, formula, this.#lemmas);
     const attempt = await this.#run(name, [], build, this.options.rounds);
-    // The assumptions of a refined module usually repeat this module's own.
+    // Skip the assumptions of an instantiated module (names with `!`): they usually repeat this module's own.
     const isLemma = !name.includes('!') && this.source.theory.analysis.reads(formula).next.size === 0;
     if (attempt.kind === 'proved' && isLemma) this.#lemmas.push({ name, formula });
     return this.#diagnose({ kind: 'formula', formula }, attempt);
   }
 
-  /** Proves an invariant from the proved ones if possible, and otherwise by induction. */
+  /** Proves an invariant from the already proved invariants if possible, and otherwise by induction. */
   async proveInvariant(claim: SafetyClaim, invariant: Invariant): Promise<Diagnosis> {
     return this.#diagnose(claim, await this.#proveInvariant(claim.system, invariant, this.options.rounds));
   }
@@ -87,13 +87,13 @@ export class Session {
   /** Attempts to prove an auxiliary invariant, with a lower resource limit. */
   async proveAuxiliaryInvariant({ system }: SafetyClaim, invariant: Invariant): Promise<boolean> {
     const provedCount = this.invariantsOf(system).length;
-    const isRepeated = this.#failures.some(
+    const hasFailedBefore = this.#failures.some(
       (other) =>
         other.name === invariant.name &&
         other.provedCount === provedCount &&
         other.system.next === system.next,
     );
-    if (!isRepeated && (await this.#proveInvariant(system, invariant, 1)).kind === 'proved') return true;
+    if (!hasFailedBefore && (await this.#proveInvariant(system, invariant, 1)).kind === 'proved') return true;
     this.#failures.push({ name: invariant.name, provedCount, system });
     return false;
   }
@@ -120,7 +120,7 @@ export class Session {
     return this.#diagnose(claim, await this.#runSafety(name, claim.system, goals, this.options.rounds));
   }
 
-  /** Translates a problem. @throws UnsupportedError */
+  /** Encodes the constants as SMT terms, and calls `build` with that encoding. @throws UnsupportedError */
   encode<Result>(premises: readonly Formula[], build: (background: Background) => Result): Result {
     const { theory } = this.source;
     return withEncoding(this.uses, (encoding) => {
@@ -178,13 +178,13 @@ export class Session {
   }
 }
 
-/** Whether each conjunct of `parts` is literally a conjunct of `whole`. */
+/** Whether each conjunct of `parts` is syntactically a conjunct of `whole`. */
 export function includesConjuncts(whole: readonly Formula[], parts: readonly Formula[]): boolean {
   const known = distinctConjuncts(whole, '');
   return distinctConjuncts(parts, '').every((part) => known.some((other) => other.formula === part.formula));
 }
 
-/** @throws the error unless it reports an unsupported construct */
+/** Converts an error about an unsupported construct into a diagnosis. Rethrows any other error. */
 export function describeUnsupported(error: unknown): Diagnosis {
   if (error instanceof UnsupportedError)
     return {

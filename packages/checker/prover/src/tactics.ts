@@ -8,7 +8,7 @@ import { type Invariant, includesConjuncts, type SafetyClaim, type Session } fro
 const typeInvariantName = /Type_?(?:OK|Ok|Inv\w*|Correct\w*)$/;
 const invariantName = /^(?!.*Type)\w*Inv(?:ariants?)?\d*$/;
 
-/** The module's state predicates whose names match. They are tried as auxiliary invariants. */
+/** The module's state predicates whose names match `pattern`. They are tried as auxiliary invariants. */
 async function candidateInvariants(
   { source: { theory } }: Session,
   pattern: RegExp,
@@ -41,7 +41,7 @@ export async function proveFormula(session: Session, name: string, formula: Form
   };
 }
 
-/** Proves a safety property. If the proved invariants do not suffice, it tries those that the module defines. */
+/** Proves a safety property. If the proved invariants do not suffice, tries the module's other invariants as auxiliaries. */
 export async function proveSafety(session: Session, name: string, claim: SafetyClaim): Promise<Diagnosis> {
   const { system, safety } = claim;
   const goal: Invariant = {
@@ -68,7 +68,7 @@ export async function proveSafety(session: Session, name: string, claim: SafetyC
       includesConjuncts(invariant.formulas, goal.formulas) &&
       includesConjuncts(goal.formulas, invariant.formulas);
     if (!isGoal && (await proveAuxiliary(invariant))) continue;
-    // A type invariant can be inductive only together with another invariant.
+    // A type invariant may be inductive only in conjunction with another invariant.
     const typeInvariants = unproved.filter(
       ({ formulas }) => !includesConjuncts(invariant.formulas, formulas),
     );

@@ -1,5 +1,5 @@
 /**
- * Low-level API. The types of a specification in TypeScript, its exploration, and state graphs.
+ * Low-level API: types for specifications written in TypeScript, state-space exploration, and state graphs.
  *
  * @packageDocumentation
  */

@@ -1,7 +1,7 @@
-/** The key of the method that evaluates a predicate with memoization, on a state or part of a state. See {@link operator}. */
+/** The symbol for the {@link PredicateMemoizer} method that evaluates a predicate with memoization. See {@link operator}. */
 export const answer: unique symbol = Symbol('answer');
 
-/** A Boolean-valued operator (a predicate). */
+/** A Boolean-valued operator (a predicate). `k` holds the constants, and `formals` the operator's arguments. */
 export type PurePredicate = (k: unknown, state: unknown, ...formals: readonly unknown[]) => boolean;
 
 /** A state, or part of a state, that memoizes the results of predicates. */
@@ -18,7 +18,7 @@ export function operator<K, S, A extends [unknown?, unknown?, unknown?]>(
   value: (k: K, s: S, ...formals: A) => boolean,
 ): (k: K, s: S, ...formals: A) => boolean {
   const predicate = value as PurePredicate;
-  // Fixed arity, because allocating a rest array for each call costs more than evaluating many operators.
+  // Fixed arity, because allocating a rest array for each call often costs more than evaluating the operator.
   const memoized = (k: unknown, s: unknown, x?: unknown, y?: unknown, z?: unknown): boolean => {
     const lookUp = (s as Partial<PredicateMemoizer>)[answer];
     return lookUp === undefined

@@ -58,7 +58,7 @@ export function createSccFinder(
       ends[components++] = assigned;
     };
     const isSearching = (): boolean => depth >= 0;
-    /** Follows the steps of the deepest state until one leads to an unvisited state, or else backtracks. */
+    /** Follows the transitions of the state on top of the DFS path until one leads to an unvisited state, or else backtracks. */
     const advance = (): void => {
       const state = path[depth] as number;
       const end = offsets[state + 1] as number;
@@ -86,7 +86,7 @@ export function createSccFinder(
   };
 }
 
-/** Greater than every preorder index, so that a step into a finished component does not affect a lowlink. */
+/** Greater than every preorder index, so that a transition into a finished component does not affect a lowlink. */
 const finishedIndex = 2 ** 31 - 1;
 
 /** Counts the strongly connected components of a graph. A state that is on no cycle is a component by itself. */

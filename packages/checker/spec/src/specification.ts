@@ -9,7 +9,7 @@ export interface ActionDefinition<K = unknown, S = unknown> {
   readonly formals: Formals;
   /**
    * The name of the TLA+ definition, if it differs from the action's. For `Propose == guard /\ Phase2a(b, s, v)`, TLC
-   * labels the step with the action after the guard.
+   * labels the step `Phase2a`, not `Propose`.
    */
   readonly definition?: string;
   next(constants: K, state: S, ...parameters: TlaValue[]): Iterable<S>;
@@ -50,7 +50,7 @@ export function labelKey(action: string, parameters: readonly TlaValue[]): strin
 export interface RefinementDefinition<K = unknown, S = unknown> {
   /** The instance's name in the `.tla` file: `V` in `V == INSTANCE Voting`. */
   readonly name: string;
-  /** The formals of a parameterized instance, `V(s) == INSTANCE Voting`. Each of `V(1)`, `V(2)`, … must be refined. */
+  /** The formals of a parameterized instance, `V(s) == INSTANCE Voting`. Refinement is checked for each of `V(1)`, `V(2)`, … */
   readonly formals?: Formals;
   /** The abstract specification. */
   readonly above: Specification;
@@ -124,8 +124,8 @@ export function* steps<S>(
 }
 
 /**
- * Strips the operators, invariants and refinements from a specification, for use as the target of a refinement. They
- * are checked in that specification's own models.
+ * Strips the operators, invariants and refinements from a specification, for use as the abstract specification in a
+ * refinement. The stripped properties are checked in that specification's own models.
  */
 export function withoutProperties<K, S>(specification: Specification<K, S>): Specification<K, S> {
   return { ...specification, operators: {}, invariants: [], refinements: [] };

@@ -31,8 +31,8 @@ export interface Refinement<S = unknown> {
 }
 
 /**
- * The common interface to a model, whether it is transcribed, exported from TLC or compiled. States are opaque: {@link
- * TransitionSystem.decode} returns the values of the variables.
+ * The common interface to a model, whether it is transcribed to TypeScript, exported from TLC or compiled from TLA+.
+ * States are opaque: {@link TransitionSystem.decode} returns the values of the variables.
  */
 export interface TransitionSystem<S = unknown> {
   readonly name: string;

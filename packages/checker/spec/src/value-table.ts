@@ -18,8 +18,8 @@ export class ValueTable {
     const known = this.find(value);
     const id = known < 0 ? this.#append(value) : known;
     if (this.#identityCache.size >= maxCachedObjects) this.#identityCache.clear();
-    // For a set, cache only the interned object, because too many equal sets are created. Updated functions are few,
-    // and the same objects recur.
+    // For a set, cache only the interned object, because too many equal copies are created. Other values, such as
+    // functions updated with EXCEPT, have few copies, and the same objects recur.
     this.#identityCache.set(value instanceof TlaSet ? (this.values[id] as TlaValue) : value, id);
     return id;
   }

@@ -3,7 +3,7 @@
  *
  *   npx tsx packages/checker/tla/fuzz/fuzz.ts --runs 1000000 [--seed 1] [--only RUN]
  *
- * Exit codes: 0 no failure; 1 a failure (its seed and run are printed, and the input is saved); 2 usage error.
+ * Exit codes: 0 no failure; 1 a failure (its seed and run number are printed, and the input is saved); 2 usage error.
  */
 import { fork } from 'node:child_process';
 import {
@@ -38,10 +38,10 @@ interface Job {
 /** Runs in the child process. */
 async function runJob({ seed, from, to, progress }: Job): Promise<void> {
   const file = openSync(progress, 'r+');
-  const cell = new Uint32Array(1);
+  const runBuffer = new Uint32Array(1);
   const outcome = await fuzz(seed, from, to, (run) => {
-    cell[0] = run;
-    writeSync(file, cell, 0, 4, 0);
+    runBuffer[0] = run;
+    writeSync(file, runBuffer, 0, 4, 0);
   });
   closeSync(file);
   const { failure } = outcome;
@@ -49,7 +49,7 @@ async function runJob({ seed, from, to, progress }: Job): Promise<void> {
   process.send?.({ ...outcome, failure: failure && { ...failure, input: undefined, error } });
 }
 
-/** Runs a job in a child process under a watchdog. Returns its outcome, or the run at which it hung. */
+/** Runs a job in a child process under a watchdog. Returns its outcome, or the number of the run that hung or crashed. */
 function runWithWatchdog(job: Job): Promise<Outcome | { readonly hungRun: number }> {
   return new Promise((resolve, reject) => {
     const child = fork(fileURLToPath(import.meta.url), ['--job', JSON.stringify(job)], {

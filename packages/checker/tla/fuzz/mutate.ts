@@ -87,7 +87,8 @@ const tokens: readonly string[] = [
 ];
 
 /**
- * Only this many leading tokens, all punctuation, are repeated. Repeated set expressions would dominate the run time.
+ * The number of punctuation tokens at the start of `tokens`. Only these are inserted many times in a row, because
+ * repeated set expressions would dominate the run time.
  */
 const punctuationCount = 20;
 

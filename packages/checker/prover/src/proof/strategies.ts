@@ -23,8 +23,9 @@ export interface Strategy {
   /** Stored in `NAME.proof.json`, so it must not change. */
   readonly name: string;
   /**
-   * Which hypotheses with `\A … \E` are kept: none, the induction hypothesis, the assumptions, those that were
-   * proved for the next state, or all.
+   * Which hypotheses with `\A … \E` (quantifier alternation) are kept: none, the induction hypothesis, the
+   * assumptions, or all. `earlier` keeps the induction hypothesis, the assumptions and the conjuncts already proved for
+   * the next state.
    */
   readonly keeps: 'none' | 'induction' | 'assumptions' | 'earlier' | 'all';
   readonly witnesses?: WitnessSource;
@@ -93,7 +94,7 @@ export function queryText(
   return scriptOf(strategy.usesClauses ? toClauses(terms) : terms).text();
 }
 
-/** Returns a function that replaces the free variables of these terms with constants. */
+/** Returns a function that replaces the free variables of `terms` with constants. */
 function freeVariableGrounder(terms: readonly Term[]): (term: Term) => Term {
   const variables = [...new Set(terms.flatMap(freeIn))];
   const constants = new Map(
@@ -104,7 +105,7 @@ function freeVariableGrounder(terms: readonly Term[]): (term: Term) => Term {
 
 const maxSubgoals = 8;
 
-const isHard = (term: Term): boolean => alternates(not(term));
+const alternatesWhenNegated = (term: Term): boolean => alternates(not(term));
 
 const distribute = (term: Term): readonly Term[] => {
   const choices = disjuncts(term).map(conjuncts);
@@ -116,7 +117,8 @@ const distribute = (term: Term): readonly Term[] => {
 /** Splits a goal into parts that are easier to prove. `(A /\ B) \/ C` becomes `A \/ C` and `B \/ C`. */
 export function splitGoal(goal: Term): readonly Term[] {
   const parts = conjuncts(goal);
-  return [allOf(parts.filter((part) => !isHard(part))), ...parts.filter(isHard).flatMap(distribute)].filter(
-    (part) => part !== true,
-  );
+  return [
+    allOf(parts.filter((part) => !alternatesWhenNegated(part))),
+    ...parts.filter(alternatesWhenNegated).flatMap(distribute),
+  ].filter((part) => part !== true);
 }

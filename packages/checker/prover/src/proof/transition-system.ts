@@ -11,7 +11,7 @@ import { type Background, constantPrefix } from './constants.js';
 import { type Path, PathFinder, startPath } from './paths.js';
 import { typeVariables } from './typing.js';
 
-/** The branches of Init or Next, with the conditions for their evaluation. */
+/** The branches of Init or Next, with their well-definedness conditions. */
 export interface Branches {
   readonly paths: readonly Path[];
   readonly conditions: readonly Condition[];
@@ -20,13 +20,13 @@ export interface Branches {
 export interface TransitionSystem {
   /** An arbitrary state that can satisfy the invariant. */
   readonly now: State;
-  /** The shapes of the variables that the invariant does not type. Every step must be proved to preserve these shapes. */
+  /** The inferred shapes (types) of variables that have no type in the invariant. Every step must be proved to preserve them. */
   readonly inferred: ReadonlyMap<number, readonly Shape[]>;
   readonly init: Branches;
   readonly next: Branches;
 }
 
-/** If a variable's shape still grows after this many steps, it is probably recursive. */
+/** If a variable's shape still grows after this many inference rounds, it is probably recursive. */
 const maxInferenceRounds = 12;
 
 const opaqueShapes: readonly Shape[] = [{ kind: 'scalar', sort: opaqueSort }];

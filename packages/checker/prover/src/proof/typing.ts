@@ -11,8 +11,8 @@ import { type Conjunct, isBuiltin, isConstantLevel, unfold } from './conjuncts.j
 const isEquation = ({ formula }: Conjunct): number => Number(isBuiltin(formula, '='));
 
 /**
- * The shapes that facts give to a variable or a constant: `x \in S`, `x \subseteq S`, `\A y \in x : …` with such a fact
- * about y, or `x = e`. Every value that satisfies the facts has one of them.
+ * Infers the shapes (types) of a variable or constant x from facts of the form `x \in S`, `x \subseteq S`, `x = e`, or
+ * `\A y \in x : …` with such a fact about y. Every value that satisfies the facts has one of the returned shapes.
  */
 export function shapesFromFacts(
   evaluator: Evaluator,
@@ -95,7 +95,7 @@ function operatorShapes(
   return [{ kind: 'function', domain, keys: joinShapes(encoding, domain.shapes()), range: results }];
 }
 
-/** Gives an arbitrary value to each unassigned variable that the facts type. A type may mention other variables. */
+/** Assigns a symbolic value to each unassigned variable whose type follows from the facts. A type may mention other variables. */
 export function typeVariables(
   evaluator: Evaluator,
   facts: readonly Conjunct[],

@@ -23,19 +23,19 @@ import {
   walk,
 } from './term.js';
 
-/** The elements of each sort. For `Int` they are a sorted sample. */
+/** The elements of each sort. For `Int`, a finite subset in ascending order. */
 export type Domains = (sort: Sort) => readonly Term[];
 
 /** An interpretation over finite domains. */
 export interface Model {
   readonly domains: Domains;
-  /** The value of each free variable, and of each symbol for each list of arguments, by {@link keyOf}. */
+  /** The value of each cell (a free variable, or a symbol applied to domain elements), indexed by {@link keyOf}. */
   readonly cells: Map<string, { readonly term: Term; value: Term }>;
 }
 
 type Environment = ReadonlyMap<Variable, Term>;
 
-/** Bounds the work and the size of a query. */
+/** Limits on the cost of grounding and on the size of a query. */
 const maxGroundNodes = 400_000;
 const maxCells = 5000;
 
@@ -86,7 +86,7 @@ function ground(
   return visit(root, rootEnvironment);
 }
 
-/** The value of a term. A cell that the model does not have is FALSE, 0 or the first element. */
+/** Evaluates a term in a model. A missing cell defaults to FALSE, 0 or the first element of its sort. */
 export function interpret(term: Term, { domains, cells }: Model, environment?: Environment): Term {
   const valueOf = (cell: Term, sort: Sort): Term =>
     cells.get(keyOf(cell))?.value ?? (sort === 'Int' ? 0 : (domains(sort)[0] as Term));
@@ -112,7 +112,7 @@ function cellsOf(terms: readonly Term[], domains: Domains): readonly (readonly [
   ];
 }
 
-/** Makes every element of the sorts of these terms a constructor of the script's datatypes. */
+/** The script's text, with each uninterpreted sort in `terms` declared as a datatype that enumerates its domain. */
 function finiteText(script: Script, terms: readonly Term[], domains: Domains): string {
   const sorts = new Set<Sort>();
   walk(terms, (term) => {
@@ -155,7 +155,7 @@ export async function findModel(
   }
 }
 
-/** Removes elements from the model's relations for as long as it satisfies the terms. */
+/** Greedily removes tuples from the model's relations, as long as the model still satisfies the terms. */
 export function shrinkModel(model: Model, terms: readonly Term[]): void {
   const termSymbols = terms.map((term) => ({ term, symbols: new Set(symbolsIn([term])) }));
   for (const cell of [...model.cells.values(), ...model.cells.values()]) {

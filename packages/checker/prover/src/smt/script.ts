@@ -53,7 +53,7 @@ export class Script {
     return [...sorts, ...this.#declarations, ...this.#lines].join('\n');
   }
 
-  /** Names come from the user's specification, so only their letters and digits reach the solver. */
+  /** Names come from the user's specification, so they are sanitized before they reach the solver. */
   #newName(hint: string, count: number = this.#names.size): string {
     return `_${hint.replaceAll(/\W+/g, '_').slice(0, 40)}$${count}`;
   }

@@ -29,7 +29,7 @@ export interface Solver {
 
 const maxMemoryMegabytes = 1500;
 
-/** Z3 does not count all of its work, so a query also has a generous limit on CPU time. */
+/** Z3's resource limit does not cover all of its work, so a query also has a generous limit on CPU time. */
 const maxCpuMs = (effort: number): number => 5000 + effort * 5000;
 
 /**

@@ -2,8 +2,8 @@
 export type Sort = string;
 
 /**
- * A term of many-sorted first-order logic. The constructors of this file keep formulas in negation normal form, and
- * simplify them as far as that is cheap.
+ * A term of many-sorted first-order logic. The constructors in this file keep formulas in negation normal form, and
+ * apply cheap simplifications.
  */
 export type Term = boolean | number | Variable | Literal | Operation | Application | Quantifier;
 
@@ -18,13 +18,13 @@ export interface SmtSymbol {
 interface Node {
   /** Equal for terms that are {@link same}. */
   readonly hash: number;
-  /** The number of nodes, when shared subterms are written out. */
+  /** The number of nodes, counting every occurrence of a shared subterm. */
   readonly size: number;
   /** The free variables, in order of first occurrence. */
   readonly free: readonly Variable[];
 }
 
-/** Variables are compared by identity. One that is free in a whole query acts as a constant. */
+/** Variables are compared by identity. A variable that is free in the query acts as a constant. */
 export interface Variable extends Node {
   readonly op: 'variable';
   readonly name: string;
@@ -85,7 +85,7 @@ export const freeIn = (term: Term): readonly Variable[] => (typeof term === 'obj
 
 export const sizeOf = (term: Term): number => (typeof term === 'object' ? term.size : 1);
 
-function summarize(seed: number, args: readonly Term[]): Node {
+function nodeMetadata(seed: number, args: readonly Term[]): Node {
   let [hash, size] = [seed, 1];
   let free: readonly Variable[] = [];
   for (const arg of args) {
@@ -100,17 +100,17 @@ function summarize(seed: number, args: readonly Term[]): Node {
 }
 
 function operation(op: Operation['op'], args: readonly Term[]): Operation {
-  return { op, args, ...summarize(hashText(op), args) };
+  return { op, args, ...nodeMetadata(hashText(op), args) };
 }
 
 export function apply(symbol: SmtSymbol, args: readonly Term[] = []): Application {
-  return { op: 'apply', symbol, args, ...summarize(symbol.id, args) };
+  return { op: 'apply', symbol, args, ...nodeMetadata(symbol.id, args) };
 }
 
-/** A quantifier exactly as given. `exists` and `forall` also simplify it. */
+/** Builds a quantified formula without simplifying it, unlike `exists` and `forall`. */
 export function quantifier(op: Quantifier['op'], variables: readonly Variable[], body: Term): Term {
   if (variables.length === 0) return body;
-  const { hash, size, free } = summarize(hashText(op), [body]);
+  const { hash, size, free } = nodeMetadata(hashText(op), [body]);
   return { op, variables, body, hash, size, free: free.filter((variable) => !variables.includes(variable)) };
 }
 
@@ -175,7 +175,7 @@ export const conjuncts = (term: Term): readonly Term[] => (is('and', term) ? ter
 
 export const disjuncts = (term: Term): readonly Term[] => (is('or', term) ? term.args : [term]);
 
-/** Longer junctions are not searched for duplicates, which takes quadratic time. */
+/** Conjunctions and disjunctions are deduplicated only up to this length, because it takes quadratic time. */
 const maxDeduplicated = 12;
 
 function junction(op: 'and' | 'or', terms: readonly Term[]): Term {
@@ -256,7 +256,7 @@ export function arithmetic(op: '*' | 'div' | 'mod', a: Term, b: Term): Term {
   return op === 'mod' ? remainder : (a - remainder) / b;
 }
 
-/** `c <= b - 1` becomes `~(b <= c)`, so that intervals need no arithmetic. */
+/** Builds `a <= b`. Note that `c <= b - 1` becomes `~(b <= c)`, so that intervals need no arithmetic. */
 export function atMost(a: Term, b: Term): Term {
   const [[x, i], [y, j]] = [splitOffset(a), splitOffset(b)];
   if (same(x, y)) return i <= j;
@@ -265,7 +265,7 @@ export function atMost(a: Term, b: Term): Term {
   return j - i === -1 ? not(operation('<=', [y, x])) : operation('<=', [x, add(y, j - i)]);
 }
 
-/** Rebuilds a term with other arguments, and simplifies it. */
+/** Rebuilds a term with new arguments, and simplifies it. */
 export function rebuild(term: Operation | Application, args: readonly Term[]): Term {
   const [a = false, b = false, c = false] = args;
   switch (term.op) {
@@ -316,7 +316,7 @@ export function bindings(variables: readonly Variable[], values: readonly Term[]
   return new Map(variables.map((variable, index) => [variable, values[index] as Term]));
 }
 
-/** Applies the one-point rule and miniscoping. Both rely on sorts being non-empty. */
+/** Builds `\E`, applying the one-point rule and miniscoping. Both rely on sorts being non-empty. */
 export function exists(candidates: readonly Variable[], body: Term): Term {
   const variables = candidates.filter((variable) => freeIn(body).includes(variable));
   if (variables.length === 0) return body;

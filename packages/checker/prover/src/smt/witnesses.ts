@@ -34,11 +34,11 @@ export function alternates(term: Term): boolean {
   return result;
 }
 
-/** The source of candidate witnesses. With `hypotheses`, the hypotheses are instantiated first, and their instances add candidates. */
+/** The source of candidate witnesses. If it includes the hypotheses, they are instantiated first, and their instances add candidates. */
 export type WitnessSource = 'goal' | 'goal and hypotheses' | 'step and hypotheses';
 
 /** Closed formulas whose conjunction is to be refuted. */
-interface Refutation {
+interface RefutationQuery {
   readonly hypotheses: readonly Term[];
   readonly guards: readonly Term[];
   readonly negatedGoal: Term;
@@ -47,11 +47,11 @@ interface Refutation {
 const maxInstances = 400;
 
 /**
- * Replaces alternating formulas by their instances for the terms that the step and the goal mention. This guesses the
- * witnesses of the goal's `\E`, as WITNESS supplies them in a TLAPS proof. The result follows from the input.
+ * Instantiates formulas that have quantifier alternation with the ground terms of the step and the goal. This guesses
+ * the witnesses of the goal's `\E`, as WITNESS supplies them in a TLAPS proof. The result follows from the input.
  */
 export function guessWitnesses(
-  { hypotheses, guards, negatedGoal }: Refutation,
+  { hypotheses, guards, negatedGoal }: RefutationQuery,
   source: WitnessSource,
 ): readonly Term[] {
   const candidates = new Map<Sort, Map<string, Term>>();
@@ -110,7 +110,7 @@ function skolemize(term: Term): Term {
   return skolemize(substitute(term.body, bindings(term.variables, constants)));
 }
 
-/** For `\A m \in msgs : …`, the messages that are mentioned. Undefined if there are none. */
+/** For `\A m \in msgs : …`, the arguments of the ground atoms that match the guard `m \in msgs`. Undefined if none match. */
 function matchingAtoms(
   { variables, body }: Quantifier,
   atoms: readonly Application[],

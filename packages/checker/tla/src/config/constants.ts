@@ -18,7 +18,7 @@ export interface Substitution {
   readonly place: Place;
 }
 
-/** One entry of a CONSTANT section. `Name <- TRUE` is a substitution that has a value. */
+/** One entry of a CONSTANT section. `Name <- TRUE` is written as a substitution, but is stored as a value. */
 type ConstantEntry =
   | Substitution
   | (Pick<Substitution, 'constant' | 'place'> & {
@@ -29,7 +29,7 @@ type ConstantEntry =
 
 /** The constants read so far. */
 export interface ConstantsDraft {
-  /** The entry in effect for each name, or for each name and module. */
+  /** The effective entries, keyed by constant name and module (if any). */
   readonly entries: Map<string, ConstantEntry>;
   readonly warnings: string[];
   /** The location of the first occurrence of each name. */
@@ -54,7 +54,7 @@ export function readConstant(cursor: ConfigCursor, draft: ConstantsDraft): void 
     throw new InputError('cfg', message, separator.place);
   }
   if (!isSubstitution && !cursor.skip('=')) throw unexpectedToken(separator, `"=" or "<-" after ${name}`);
-  // `Name = [Module]value` gives a name in that module a model value that a constant of the root module also has.
+  // `Name = [Module]value` is read as a substitution. It assigns `Name` in `Module` the model value of a root-module constant.
   const hasModule = cursor.skip('[');
   if (isSubstitution || hasModule) readSubstitution(cursor, name, place, hasModule, draft);
   else
@@ -84,8 +84,8 @@ function readSubstitution(
 }
 
 /**
- * Generated cfg files often give a name twice. As in TLC, `<-` takes precedence over `=`, and otherwise the later entry does. TLC
- * drops the other entry silently; here it is a warning, unless both are the same.
+ * Generated cfg files often assign a constant twice. As in TLC, `<-` takes precedence over `=`; otherwise the later
+ * entry wins. TLC drops the other entry silently, but this parser warns unless the two are identical.
  */
 function addEntry(entry: ConstantEntry, { entries, warnings }: ConstantsDraft): void {
   const id = `${entry.constant} ${entry.module ?? ''}`;
@@ -106,7 +106,7 @@ function entryText(entry: ConstantEntry): string {
   return `${entry.constant} <- ${entry.module === undefined ? '' : `[${entry.module}] `}${entry.operator}`;
 }
 
-/** Reads a value and rejects a continuation of it. Given `1..3`, TLC reads `1` and fails on the rest. */
+/** Reads a value and rejects a trailing operator. Given `1..3`, TLC reads `1` and fails on the rest. */
 function readCompleteValue(cursor: ConfigCursor, name: string): TlaValue {
   const value = readValue(cursor, name);
   const [after, afterNext] = [cursor.peek(), cursor.peek(1)];

@@ -15,14 +15,14 @@ export const stringContent: RegExp = /^(?:[^"\\\r\n]|\\[ntrf\\"])*$/;
 const alternatives = [
   // Some editors insert Unicode spaces. TLC silently stops reading at them.
   /(?<blank>[\s\u0085\u200b\u2060\ufeff]+|\\\*[^\r\n]*)/,
-  /(?<opening>\(\*)/,
+  /(?<commentStart>\(\*)/,
   /"(?<string>(?:[^"\\\r\n]|\\[ntrf\\"])*)"/,
   /(?<quote>")/,
   /(?<number>\d+)(?!\w)/,
   /(?<word>\w+|[ℕℤℝ])/,
   // Operator symbols that a cfg file may override, as in `+ <- Plus` and `\o <- Append`.
   /(?<symbol>\\[A-Za-z]+|-\+->|::=|\.\.\.?|<=>|=<|=>|==|<=|>=|<-|<<|>>|\/[\\=]|\\\/|:[=>]|<:|~>|\|[-=]|[-=]\||->|-\.|@@)/,
-  /(?<double>\+\+|--|\*\*|\/\/|\^\^|%%|&&|\|\||##|\$\$|\?\?|!!|[ -~])/,
+  /(?<otherSymbol>\+\+|--|\*\*|\/\/|\^\^|%%|&&|\|\||##|\$\$|\?\?|!!|[ -~])/,
 ];
 
 const pattern = new RegExp(alternatives.map(({ source }) => source).join('|'), 'uy');
@@ -52,10 +52,10 @@ function tokenize(text: string, file: string | undefined): readonly ConfigToken[
         'Unterminated string or invalid escape: a string must end on the same line, and a backslash must be followed by n, t, r, f, " or \\.';
       throw new InputError('cfg', message, place);
     }
-    const end = groups['opening'] === undefined ? pattern.lastIndex : endOfComment(text, offset);
+    const end = groups['commentStart'] === undefined ? pattern.lastIndex : endOfComment(text, offset);
     if (end === undefined) throw new InputError('cfg', 'Unterminated comment: "*)" is missing.', place);
     offset = end;
-    const { word, number, string, symbol = groups['double'] } = groups;
+    const { word, number, string, symbol = groups['otherSymbol'] } = groups;
     if (word !== undefined) tokens.push({ type: 'word', text: word, place });
     else if (number !== undefined) tokens.push({ type: 'number', text: number, place });
     else if (string !== undefined) tokens.push({ type: 'string', text: string, place });

@@ -4,7 +4,7 @@ import { strictDecoder } from '../text/encoding.js';
 import type { DotEdgeKind, NodeStatement } from './statement.js';
 import type { DotCounts, DotOptions, DotSummary } from './types.js';
 
-/** The check for `strict` is abandoned after this many distinct edges. */
+/** Detection of TLC's `strict` dump option is abandoned after this many distinct edges. */
 const maxTrackedEdges = 1_000_000;
 
 /** Counts the nodes and edges of a graph, and checks that it is complete and consistent. */
@@ -19,7 +19,7 @@ export class DotChecks {
   readonly #hasSuccessor: boolean[] = [];
   /**
    * With its `strict` option, TLC drops an edge if the XOR of its two node ids has occurred before. A repeated XOR
-   * therefore rules `strict` out, and this becomes undefined.
+   * therefore rules `strict` out, and this field is then set to undefined.
    */
   #edgeXors: Set<bigint> | undefined = new Set();
   #selfLoops = 0;

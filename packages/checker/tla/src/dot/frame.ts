@@ -1,6 +1,6 @@
 import { InputError } from '../error.js';
 
-const opening = /^(?:strict )?digraph DiskGraph \{$/;
+const firstLinePattern = /^(?:strict )?digraph DiskGraph \{$/;
 const headerLine =
   /^(?:node \[[^\]]*\]|edge \[[^\]]*\]|nodesep=[\d.]+;|subgraph cluster_graph \{|color="white";)$/;
 const rankLine = /^\{rank = same; [-\d;]*\}$/;
@@ -9,7 +9,7 @@ const legendLine = /^(?:node \[.*\]|\S+ \[label="[^"]*",fillcolor=\d+\])$/;
 
 /** Validates the header and footer lines around the node and edge statements. */
 export class DotFrame {
-  /** The TLC version, inferred from the header. */
+  /** The TLC version, inferred from the header: 1.7.x, or `head` for a later build. */
   writer: '1.7' | 'head' = '1.7';
   /** The number of the last line read. The statement reader also updates it. */
   line = 0;
@@ -25,7 +25,7 @@ export class DotFrame {
     return this.#stage === 'body';
   }
 
-  /** Returns whether a line is a node or edge statement. Throws if it is neither that nor a valid framing line. */
+  /** Returns whether a line is a node or edge statement. Throws if it is neither a statement nor a valid header or footer line. */
   isStatement(text: string, line: number): boolean {
     this.line = line;
     if (this.#stage !== 'body') this.#frameLine(text);
@@ -39,7 +39,7 @@ export class DotFrame {
     const stage = this.#stage;
     if (stage === 'first') {
       const message = 'Not a graph written by TLC with -dump dot: the first line does not match.';
-      if (!opening.test(text))
+      if (!firstLinePattern.test(text))
         throw new InputError('dot-foreign', message, { file: this.#file, line: this.line });
       this.#stage = 'header';
     } else if (stage === 'header') {

@@ -19,7 +19,7 @@ interface HashedValue {
   readonly hash: number;
 }
 
-/** The conjunct of one variable within a label. */
+/** The layout and value cache for one variable's conjunct (`/\ x = value`) in a label. */
 interface Column {
   /** The bytes before the value. */
   readonly prefix: Uint8Array;
@@ -31,12 +31,12 @@ interface Column {
 }
 
 /**
- * Parses node labels into the values of the variables. A label with the same layout as the first is read from its
- * bytes; any other is parsed as text.
+ * Parses node labels into the values of the variables. A label with the same layout as the first label is read
+ * directly from its bytes; other labels are parsed as text.
  */
 export class LabelReader implements StateLabels<readonly TlaValue[]> {
   state: readonly TlaValue[] = [];
-  /** Depends only on the values, not on how they were printed. */
+  /** The hash of `state`. It depends only on the values, not on how they were printed. */
   hash = 0;
   readonly #values: ValueBytesReader = new ValueBytesReader();
   readonly #span: ByteSpan = { end: 0, hash: 0 };
@@ -148,15 +148,15 @@ function hashOf(value: TlaValue): number {
   return value instanceof TlaSet ? value.hash : hashOfKey(key(value));
 }
 
-/** Longer values rarely recur. */
+/** The maximum length of a cached value, in bytes. Longer values rarely recur. */
 const maxCachedLength = 512;
 
 /** The nesting limit for sets and functions that are too long to cache as a whole. */
 const maxDepth = 20;
 
 /**
- * Parses values from the bytes of a label. The states of an export contain the same messages and votes many times, so
- * each is parsed once, and sets of them are built without allocating strings.
+ * Parses values from the bytes of a label. The same set elements, such as messages and votes, recur in many states, so
+ * each element is parsed once, and sets are built without allocating strings.
  */
 class ValueBytesReader {
   /** The end offset of the value that was read last. */
@@ -188,7 +188,7 @@ class ValueBytesReader {
     const { elements } = cursor.budget;
     try {
       const value = readCompleteValue(cursor);
-      // Do not cache an expanded set: every occurrence must count against the budget.
+      // Do not cache a set expanded from an expression such as `1..9`: every occurrence must count against the size limit.
       return cursor.budget.elements === elements ? value : undefined;
     } catch {
       // The text path parses it again, and reports the error with its location.

@@ -41,7 +41,7 @@ export class DotReader<State> {
   readonly #frame: DotFrame;
   readonly #checks: DotChecks;
   readonly #decode = strictDecoder();
-  /** Caches of the line suffixes after an edge's nodes and after a node's label. A file has few distinct ones. */
+  /** Caches of the line suffixes after an edge's nodes and after a node's label. A file has few distinct suffixes. */
   readonly #edgeSuffixes = new ByteMemo<EdgeStatement>();
   readonly #nodeSuffixes = new ByteMemo<NodeStatement>();
   readonly #span: ByteSpan = { end: 0, hash: 0 };

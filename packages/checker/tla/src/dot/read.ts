@@ -13,7 +13,7 @@ import type { DotHandler, DotNode, DotOptions, DotSummary } from './types.js';
  * file.
  *
  * @throws InputError if the file is not such a dump, is truncated, has an edge to an undeclared state, declares a state
- * twice with different values, disagrees with `counts`, was detectably made with `strict`, or prints its initial states
+ * twice with different values, disagrees with `counts`, appears to have been written with TLC's `strict` option, or prints its initial states
  * through an ALIAS
  */
 export function readDot(chunks: Chunks, handler: DotHandler, options: DotOptions = {}): Promise<DotSummary> {
