@@ -8,7 +8,7 @@ import { stringsInTlcOrder } from '../lower/string-order.js';
 import { catchStackOverflow, unsupportedAt } from '../parse/errors.js';
 import { isUntranslated, staleTranslationWarning } from '../parse/pluscal.js';
 import { type Definition as DefinitionSyntax, placeOf, startOf } from '../parse/syntax.js';
-import { uncountedReasons } from '../plan/generated-count.js';
+import { countMismatchReasons } from '../plan/generated-count.js';
 import { buildPlan } from '../plan/planner.js';
 import { type Linked, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
@@ -85,7 +85,7 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
       unchecked: properties
         .filter(({ temporal }) => temporal.length > 0)
         .map(({ name, temporal }) => ({ name, parts: temporal.map(describeFormula) })),
-      uncounted: uncountedReasons(
+      uncounted: countMismatchReasons(
         [init, next ?? []].flat(),
         lowering.facts,
         new Set(config.substitutions.map((replaced) => replaced.constant)),

@@ -12,7 +12,7 @@ import { subformulas, subplans } from '../ir/traverse.js';
  *
  * @param replaced the names that the cfg file overrides
  */
-export function uncountedReasons(
+export function countMismatchReasons(
   plans: readonly Plan[],
   analysis: StaticAnalysis,
   replaced: ReadonlySet<string>,
@@ -54,7 +54,7 @@ function hasAlternatives(formula: Formula): boolean {
   return formula.op === 'or' || formula.op === 'exists' || subformulas(formula).some(hasAlternatives);
 }
 
-/** Whether a set is a union with a part that TLC may iterate over without normalizing the result. */
+/** Whether a set is based on a union that TLC may iterate over without first removing duplicates. */
 function mayRepeatElements(set: Formula, analysis: StaticAnalysis): boolean {
   if (set.op === 'call')
     return !analysis.isRecursive(set.definition) && mayRepeatElements(set.definition.body, analysis);

@@ -11,8 +11,8 @@ interface Exit extends Omit<SharedPlan, 'rest'> {
 }
 
 /**
- * Plans branches that share a continuation, which is planned only once. A branch that has been given another label gets its own copy,
- * because the label refers to names that are bound in that branch.
+ * Plans branches that share a continuation, which is planned only once. A branch that changes the action label gets
+ * its own copy of the continuation, because the label refers to names that are bound in that branch.
  */
 export function planJoin(
   planner: Planner,
@@ -23,7 +23,7 @@ export function planJoin(
 ): Plan {
   const { lowering, joins, terminals } = planner;
   const enclosing = joins.get(then);
-  // Nested branches use the join around them.
+  // Nested branches use the enclosing join.
   if (enclosing !== undefined && enclosing.entry.label === entry.label) return build(then);
   const exits = new Map<string, Exit>();
   const next: Continuation = (end) => {
@@ -46,8 +46,8 @@ export function planJoin(
 }
 
 /**
- * Plans the continuation of a join. If its exits assign different variables, flags say which have values: a copy of the continuation for
- * each exit would make n consecutive IFs cost 2^n copies.
+ * Plans the continuation of a join. If its exits assign different variables, run-time flags record which variables
+ * are assigned. Copying the continuation for each exit instead would need 2^n copies for n consecutive IFs.
  */
 function planExits(
   planner: Planner,
@@ -139,7 +139,7 @@ function flagsOf(
   return variables.map((variable) => flags.get(variable) ?? constant(assigned.has(variable), span));
 }
 
-/** The path into a shared plan, which takes a flag for each of the variables as a parameter. */
+/** The path into a shared plan, and the plan's parameters: one `isAssigned` flag per variable. */
 function withFlags(
   { lowering }: Planner,
   path: PlanPath,

@@ -13,7 +13,7 @@ export interface Planner extends PlannerInput {
   readonly primed: boolean;
   /** Whether the plan is for `ENABLED`, which needs only some next state and may leave variables without a value. */
   readonly inEnabled: boolean;
-  /** Within the first action of `A \cdot B`: the variables that it may leave out, because they get their values outside the composition. */
+  /** Within the first action of `A \cdot B`: the variables that A need not assign, because they are assigned outside the composition. */
   readonly optional: ReadonlySet<number>;
   readonly effects: (formula: Formula) => Effects;
   /** The remainder of each `\A` whose first element has been peeled off. */
@@ -39,8 +39,8 @@ export interface PlanPath {
   readonly flags: ReadonlyMap<number, Formula>;
   readonly label: PlanLabel | undefined;
   /**
-   * The number of definitions entered so far, if an action called here labels the step. Undefined inside a fragment of
-   * an action.
+   * The nesting depth of action definitions. Undefined where a call cannot label the step, for example in one of
+   * several primed conjuncts of an action.
    */
   readonly labelDepth: number | undefined;
 }
@@ -64,7 +64,7 @@ export function withAssigned(path: PlanPath, variables: readonly number[]): Plan
   };
 }
 
-/** Continues if all of the variables have values. `otherwise` is given those that are known to have none. */
+/** Continues with `then` if all of the variables are assigned. If not, `otherwise` receives the unassigned ones. */
 export function requireAssigned(
   path: PlanPath,
   variables: readonly number[],
@@ -119,14 +119,14 @@ export function withReads<const Terms extends readonly Formula[]>(
 ): Plan {
   const { lowering, variables, primed, inEnabled } = planner;
   const nameOf = (index: number): string => `${variables[index]}${primed ? "'" : ''}`;
-  const isRead = (index: number): boolean =>
+  const isAlwaysRead = (index: number): boolean =>
     terms.some((term) => lowering.facts.strictDependencies(term).has(`${primed ? 'p' : 'x'}${index}`));
   const fail = (missing: readonly number[]): Plan => {
     const names = missing.map(nameOf).join(', ');
-    if (!inEnabled && !missing.some((index) => isRead(index) || path.flags.has(index))) {
+    if (!inEnabled && !missing.some((index) => isAlwaysRead(index) || path.flags.has(index))) {
       throw unsupportedAt(`using \`${names}\` where it may be unassigned`, span);
     }
-    const message = `${names} ${missing.some(isRead) ? 'is' : 'may be'} used before it is assigned`;
+    const message = `${names} ${missing.some(isAlwaysRead) ? 'is' : 'may be'} used before it is assigned`;
     return { step: 'incomplete', variables: missing, label: path.label, message, span };
   };
   const evaluate: Continuation = (current) => {
@@ -139,5 +139,11 @@ export function withReads<const Terms extends readonly Formula[]>(
     if (!checked.includes(undefined)) return then(current, checked as Checked);
     return requireAssigned(current, reads, span, (end) => then(end, terms as Checked), fail);
   };
-  return requireAssigned(path, unassignedReads(planner, terms, path).filter(isRead), span, evaluate, fail);
+  return requireAssigned(
+    path,
+    unassignedReads(planner, terms, path).filter(isAlwaysRead),
+    span,
+    evaluate,
+    fail,
+  );
 }

@@ -72,7 +72,7 @@ export function buildPlan(
       label: end.label,
       span,
     }));
-  // The first action of `A \cdot B` may leave out variables, and its caller needs the exact list of them.
+  // The first action of `A \cdot B` may leave variables unassigned, and the caller needs to know exactly which.
   const last: Continuation = !assignsAll
     ? successor
     : defaultLabel === '\\cdot'
@@ -88,7 +88,7 @@ function planStep(planner: Planner, formula: Formula, path: PlanPath, then: Cont
   lowering.count(formula);
   if (formula.op === 'and') return planConjunction(planner, formula, path, then);
   if (isGuard(planner, formula, path)) return planGuard(planner, formula, path, then);
-  // A fragment of an action does not label the step.
+  // A call below one of these operators is only part of an action, so it does not label the step.
   const unnamed = { ...path, labelDepth: undefined };
   switch (formula.op) {
     case 'or':
@@ -130,7 +130,7 @@ function planStep(planner: Planner, formula: Formula, path: PlanPath, then: Cont
 }
 
 /**
- * Whether a formula is only tested. This includes everything after the last assignment: once the state is complete, TLC
+ * Whether a formula is a guard: a plain Boolean test. This includes everything after the last assignment: once the state is complete, TLC
  * evaluates the rest as a Boolean, and does not branch.
  */
 function isGuard(planner: Planner, formula: Formula, path: PlanPath): boolean {
@@ -142,7 +142,7 @@ function isGuard(planner: Planner, formula: Formula, path: PlanPath): boolean {
   return [...effects(formula)].every((effect) => effect !== 'branches' && assigned.has(effect));
 }
 
-/** `\/` and `\E`. If the state may already be complete, the flags decide at run time whether the formula is only tested. */
+/** `\/` and `\E`. If the state may already be complete, the flags decide at run time whether the formula is a guard. */
 function planAlternatives(
   planner: Planner,
   formula: Formula<'and' | 'or' | 'forall' | 'exists'>,
@@ -183,8 +183,8 @@ function mayAssign({ effects }: Planner, formula: Formula, { assigned }: PlanPat
 }
 
 /**
- * A conjunct labels the step if the others are guards. Alongside other primed conjuncts, it is only a fragment of an
- * action.
+ * A conjunct labels the step if the others are guards. If other conjuncts are primed too, it is only part of the
+ * enclosing action.
  */
 function planConjunction(
   planner: Planner,
@@ -211,7 +211,9 @@ function planConjunction(
 }
 
 /**
- * TLC treats `\A x \in S : A` as the conjunction of its instances. @param bounds the formula's bounds, with their reads checked
+ * TLC treats `\A x \in S : A` as the conjunction of its instances.
+ *
+ * @param bounds the formula's bounds, with their reads checked
  */
 function planForall(
   planner: Planner,
@@ -362,7 +364,8 @@ function planBuiltin(
     return planCase(planner, { op: 'case', arms, other: constant(true, span), span }, path, then);
   }
   if (name === '~' && left.op === 'unchanged' && planner.inEnabled) {
-    // `<<A>>_v` is enabled if A changes one component of v, even if it leaves out others: those are tested last.
+    // `<<A>>_v` is enabled if A changes one component of v, even if it leaves others unassigned.
+    // The unassigned components are tested last.
     const changes = expandUnchanged(left, planner.lowering).items.map((equation) =>
       builtin('~', [equation], span),
     );
@@ -406,7 +409,7 @@ function planAssignment(
 
 /**
  * Splits off the last bound name or tuple pattern of a quantifier. It becomes the outermost loop, because the first
- * varies fastest.
+ * bound name varies fastest.
  */
 function outermost(formula: Formula<'forall' | 'exists'>): {
   readonly bound: FormulaBound;
@@ -449,7 +452,7 @@ function peelFirstElement(
   return { op: 'case', arms: [emptyCase], other, span };
 }
 
-/** A formula that is only tested. */
+/** Plans a formula as a plain Boolean test. */
 function planGuard(planner: Planner, condition: Formula, path: PlanPath, then: Continuation): Plan {
   if (condition.op === 'constant' && condition.value === true) return then(path);
   const { span } = condition;

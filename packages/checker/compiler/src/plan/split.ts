@@ -1,12 +1,13 @@
 import { builtin } from '../ir/formula.js';
 import type { Plan } from '../ir/plan.js';
 
-/** Each part repeats the code that precedes and follows it, so their number is limited. */
+/** Each part repeats the code that precedes and follows it, so the number of parts is limited. */
 const maxParts = 32;
 
 /**
  * Splits a plan at the disjunctions that follow its conditions: `P /\ (A \/ B)` becomes `P /\ A` and `P /\ B`. Running the parts in
- * turn generates the same states in the same order, and each part reads less. The plan must have no side effects.
+ * turn generates the same states in the same order, and each part has a smaller read set.
+ * The plan must have no side effects.
  */
 export function splitDisjuncts(plan: Plan): readonly Plan[] {
   const parts = partsOf(plan);

@@ -8,8 +8,8 @@ import { unsupportedAt } from '../parse/errors.js';
 /** The names that printed text can refer to. Everything else is inlined. */
 export interface PrintScope {
   /**
-   * The text of a local, a definition, or a built-in operator by its canonical name. It may depend on the names in
-   * scope.
+   * The text of a local, a definition, or a built-in operator by its canonical name. The text may depend on the
+   * names in scope.
    */
   readonly texts: ReadonlyMap<Local | Definition | string, string | ((scope: PrintScope) => string)>;
   readonly variables: readonly string[];
@@ -109,7 +109,7 @@ function printBinder(formula: Binder, names: PrintScope): string {
   }
 }
 
-/** The bound names are not in scope in the sets, but the sets must not rebind them either. */
+/** Prints `x \in S, y \in T`. S and T cannot use x and y, but are printed in the inner scope so that they do not rebind them. */
 function printBounds(bounds: readonly FormulaBound[], inner: PrintScope): string {
   const texts = bounds.map(({ locals, tuple, set }) => {
     const boundNames = locals.map((local) => inner.texts.get(local)).join(', ');

@@ -45,7 +45,7 @@ export interface SpecificationNames extends Partial<Pick<Config, 'specification'
 export interface StepFormulas {
   /** The variables of the root module, in declaration order. */
   readonly variables: readonly string[];
-  /** Its constants, excluding constant operators. */
+  /** The constants of the root module, excluding constant operators. */
   readonly constants: readonly string[];
   readonly init: string;
   readonly next: string;
@@ -87,7 +87,7 @@ export function stepFormulas(
   );
   const { lowering } = printScope;
   const { facts: analysis } = lowering;
-  const text = lazily(() => print(next, printScope));
+  const nextText = lazily(() => print(next, printScope));
   const isStateFunction = ({ parameters, body }: Definition): boolean =>
     parameters.length === 0 && analysis.reads(body).next.size === 0 && !analysis.isTemporal(body);
   const operators = lazily(() =>
@@ -102,7 +102,7 @@ export function stepFormulas(
       return init.map((formula) => print(formula, printScope)).join(' /\\ ') || 'TRUE';
     },
     get next() {
-      return text();
+      return nextText();
     },
     nextName,
     actions,
@@ -110,7 +110,7 @@ export function stepFormulas(
       return operators();
     },
     occurrences: (action) => {
-      if (nextName === action) return [{ arguments: [], step: text }];
+      if (nextName === action) return [{ arguments: [], step: nextText }];
       if (!actions.has(action)) return undefined;
       return actionPaths(nextBody, lowering)
         .filter((path) => path.action === action)
@@ -210,7 +210,7 @@ function occurrenceOf({ call, rebuild }: ActionPath, names: PrintScope): Occurre
   return { arguments: printedArguments, step };
 }
 
-/** Lowers the named Init and Next. If no names are given and the module has no Next, it uses Spec. */
+/** Lowers the named Init and Next. If no names are given and the module has no Next, both are taken from Spec. */
 function initAndNext(
   { specification, init, next, places }: SpecificationNames,
   { scope }: Linked,
@@ -294,7 +294,7 @@ function actionParts(
     case 'or':
       return formula.items.map((item) => [item, (step) => step]);
     case 'and': {
-      // A conjunct is an action if the others are guards. Alongside other primed conjuncts, it is only a fragment of the
+      // A conjunct is an action if the others are guards. If other conjuncts are primed too, it is only part of the
       // enclosing action, unless this is the next-state relation itself.
       const actions = formula.items.filter((item) => isAction(item, analysis));
       if (!isNext && actions.length > 1) return [];

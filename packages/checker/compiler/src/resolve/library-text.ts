@@ -1,8 +1,8 @@
 import { existsSync, promises } from 'node:fs';
 
 /**
- * The text of a file in `library/`, or undefined if there is none. For browsers, `embed-library.mjs` generates another
- * `#library`.
+ * The text of a file in `library/`, or undefined if there is none. For browsers, `embed-library.mjs` generates a
+ * replacement for this module, which is imported as `#library`.
  */
 export async function libraryText(file: string): Promise<string | undefined> {
   // The path is the same from `src/resolve` and from `dist/resolve`.

@@ -39,7 +39,7 @@ import { isUnsupportedOperator, standardModules, standardOperators } from './sta
 /** A module with all its names resolved. */
 export interface Linked {
   readonly scope: Scope;
-  /** In declaration order, which the index of a variable entity refers to. */
+  /** The variable names in declaration order. A variable entity's `index` is its position in this list. */
   readonly variables: readonly string[];
   /**
    * The constants that need a value. Overridden constants are excluded, and definitions that the cfg file assigns a
@@ -116,7 +116,7 @@ function buildScope(module: Module, context: Context, outer: Names = []): Scope 
   return scope;
 }
 
-/** The names that a module exports. A nested module of `enclosing` takes precedence. */
+/** The names that a module exports. A module of that name nested in `enclosing` takes precedence. */
 function exportsOf(name: string, context: Context, enclosing?: Scope): Names {
   const inner = enclosing?.nested.get(name);
   const hasSource = inner !== undefined || context.modules.has(name);

@@ -11,7 +11,7 @@ export type ModuleText =
   | {
       readonly text: string;
       readonly file: string;
-      /** Whether TLC overrides it in Java. If so, the built-in module of that name is used instead. */
+      /** Whether TLC has a Java override for the module. If so, the built-in module of that name is used instead. */
       readonly hasJava?: boolean;
     };
 
@@ -28,11 +28,11 @@ export type Modules = ReadonlyMap<string, Module>;
  * that `read` does not find come from the built-in library.
  *
  * @param root the name of the root module
- * @param read returns the source of a module, or undefined. Locations use the file name `<name>.tla` unless it returns
- * another.
+ * @param read returns the source of a module, or undefined. Locations use the file name `<name>.tla` unless
+ * `read` returns a file name.
  * @param readStandard reads the standard modules: Naturals, Integers, Reals, FiniteSets, Sequences, Bags and TLC
- * @param parse replaces `parseModule` for the sources that these two return, for example to cache modules, which are
- * plain data
+ * @param parse replaces `parseModule` for the sources from `read` and `readStandard`, for example to cache the parsed
+ * modules, which are plain data
  * @throws InputError `tla-unknown-module`, `tla-module-name`, `tla-cycle`, and the errors of `parseModule`
  */
 export async function loadModules(

@@ -1,20 +1,28 @@
 import { counted } from '@synod/tla';
 import { errorAt } from '../parse/errors.js';
 import { type Application, boundBy, type Expression, subexpressions } from '../parse/syntax.js';
-import { asciiName, callOf, type Entity, ofInstances, type Scope, sourceName, unknownName } from './scope.js';
-import { type Of, subexpressionEntity, unsupportedPart } from './subexpression.js';
+import {
+  asciiName,
+  callOf,
+  type Entity,
+  pathArgumentCount,
+  type Scope,
+  sourceName,
+  unknownName,
+} from './scope.js';
+import { type ExpressionOf, subexpressionEntity, unsupportedSubexpression } from './subexpression.js';
 
-/** What a name resolves to at a use. */
+/** What a name resolves to at a use site. */
 export interface Resolution {
   readonly entity: Entity;
-  /** The use with all its operands, including the implicit ones of the enclosing instances. */
+  /** The application with all its arguments, including the implicit arguments of the enclosing instances. */
   readonly call: Application;
 }
 
 /**
  * Resolves a possibly qualified name in a scope.
  *
- * @param isBare whether the operator itself is meant, without arguments
+ * @param isBare whether the expression names the operator without applying it to arguments
  * @throws InputError if an instance in the path does not exist, or takes a different number of arguments
  */
 export function lookUp(expression: Application, scope: Scope, isBare = false): Resolution | undefined {
@@ -35,7 +43,8 @@ export function lookUp(expression: Application, scope: Scope, isBare = false): R
     const entity = currentScope.names.get(step);
     const next = path[index + 1] ?? expression.name;
     // A subexpression of an enclosing LET definition.
-    if (entity === undefined && !/^[A-Za-z_]/.test(next)) return resolution(unsupportedPart(span.text));
+    if (entity === undefined && !/^[A-Za-z_]/.test(next))
+      return resolution(unsupportedSubexpression(span.text));
     if (entity === undefined) throw unknownName(step, span);
     if (entity.type === 'unsupported') return resolution(entity);
     if (entity.type === 'definition') {
@@ -57,15 +66,15 @@ export function lookUp(expression: Application, scope: Scope, isBare = false): R
 }
 
 /**
- * Eta-expands an operator argument: `Fold(Op, s)` means `Fold(LAMBDA a, b : Op(a, b), s)`. The parameter names cannot
- * occur in TLA+.
+ * Eta-expands an operator argument: `Fold(Op, s)` means `Fold(LAMBDA a, b : Op(a, b), s)`. The parameter names are not
+ * valid TLA+ identifiers, so they cannot clash.
  *
  * @returns undefined if the operand is not an operator
  */
-export function asLambda(operand: Expression, arity: number): Of<'lambda'> | undefined {
+export function asLambda(operand: Expression, arity: number): ExpressionOf<'lambda'> | undefined {
   if (operand.type === 'lambda') return operand;
   if (operand.type !== 'apply') return undefined;
-  if (operand.arguments.length > ofInstances(operand)) return undefined;
+  if (operand.arguments.length > pathArgumentCount(operand)) return undefined;
   const { span } = operand;
   const parameters = Array.from({ length: arity }, (_, index) => ({ name: `${index + 1}!`, arity: 0 }));
   const operands = parameters.map(({ name }) => callOf(name, [], span));

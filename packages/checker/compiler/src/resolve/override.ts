@@ -5,7 +5,7 @@ import { arityOf, type Constant, callOf, type Entity, newDefinition, newScope, t
 import { standardModules, standardOperators } from './standard-modules.js';
 
 /**
- * The replacements that a cfg file makes for constants and definitions. A `Config` of `@synod/tla` is one.
+ * The replacements that a cfg file makes for constants and definitions. A `Config` from `@synod/tla` satisfies this type.
  */
 export interface Overrides extends Partial<Pick<Config, 'substitutions' | 'places'>> {
   /** The names that are assigned values. A definition that is assigned a value becomes a constant. */
@@ -31,14 +31,14 @@ export function override(
   root: Scope,
   { substitutions = [], constants = {} }: Overrides,
 ): readonly Constant[] {
-  const values = new Map<Entity, Constant>();
+  const assignedConstants = new Map<Entity, Constant>();
   const valueReplacements = Object.keys(constants).flatMap((name): readonly Replacement[] => {
     const original = find(name, root);
     if (original?.entity.type !== 'definition' && original?.entity.type !== 'standard') return [];
     const { entity } = original;
     const span = entity.type === 'definition' ? entity.definition.span : startOf(root.module.file, name);
     const substitute: Constant = { type: 'constant', name, arity: 0, span };
-    values.set(entity, substitute);
+    assignedConstants.set(entity, substitute);
     return [{ ...original, substitute: valueFor(name, entity, substitute, root) }];
   });
   const operatorReplacements = substitutions.map((substitution): Replacement => {
@@ -53,7 +53,7 @@ export function override(
     }
     const named = operatorOf(substitution, root, substitutions);
     // The operator may itself be assigned a value: `MyC = 5` together with `C <- MyC`.
-    const substitute = values.get(named) ?? named;
+    const substitute = assignedConstants.get(named) ?? named;
     if (substitute.type === 'constant' && substitute.arity === 0)
       return { ...original, substitute: valueFor(name, original.entity, substitute, root) };
     checkArity(name, original.entity, operator, arityOf(substitute), place);
@@ -66,7 +66,7 @@ export function override(
       if (replacement !== undefined) scope.names.set(name, replacement.substitute);
     }
   }
-  return [...values.values()];
+  return [...assignedConstants.values()];
 }
 
 /**
@@ -124,8 +124,8 @@ function operatorOf(substitution: Substitution, { names }: Scope, all: readonly 
 }
 
 /**
- * Finds a name in the root module. TLC treats `I!Name` as the root's own operator, so another module that shares I is
- * not affected.
+ * Finds a name in the root module. TLC treats `I!Name` as the root's own operator, so overriding it does
+ * not affect other modules that use the instance I.
  */
 function find(name: string, root: Scope): Target | undefined {
   const { all, scopes } = root.context;
@@ -171,9 +171,10 @@ function findIn(module: string, name: string, root: Scope, place: Place): Target
 }
 
 /**
- * Determines which uses of a name of the root module are replaced. For the root's own or extended definition, all are,
- * including those inside instances of its module, but not `I!Name` itself. For a name from an INSTANCE, only the uses
- * in the root's scopes are, unless its module declares nothing.
+ * Determines which uses of a name in the root module are replaced. If the root defines the name or inherits it through
+ * EXTENDS, all uses are replaced, including those inside instances of the defining module, but not `I!Name` itself.
+ * If the name comes from an INSTANCE of a module with constants or variables, only the uses in the root's scopes are
+ * replaced.
  */
 function replacedUses(name: string, original: Entity, { context }: Scope): Target['matches'] {
   if (original.type !== 'definition') return (entity) => entity === original;

@@ -29,7 +29,7 @@ export type Entity =
       readonly type: 'instance';
       readonly name: string;
       readonly scope: Scope;
-      /** The number of its arguments, as in `I(3)!Op`. They precede those of its operators. */
+      /** The number of instance arguments: 1 in `I(3)!Op`. They precede the operator's own arguments. */
       readonly arity: number;
       /** The number of parameters that it inherits from enclosing instances. */
       readonly ofInstances: number;
@@ -79,14 +79,14 @@ export interface Context {
   /** The instance path from the root, which TLC prefixes to action names: `J!K!`. Empty for the root. */
   readonly path: string;
   /**
-   * Its declared constants and variables by kind, name and arity, such as `constant N 0`. Declarations in several modules refer
-   * to one entity.
+   * The declared constants and variables by kind, name and arity, such as `constant N 0`. Identical declarations in
+   * several modules refer to one entity.
    */
   readonly given: Map<string, Entity>;
   /** Creates the entity for the first declaration of a constant or variable. */
   readonly declared: (kind: 'constant' | 'variable', name: Parameter & { readonly span: Span }) => Entity;
 
-  // The remaining fields are shared by all contexts of one `link`.
+  // The remaining fields are shared by all contexts of one `link` call.
   readonly modules: Modules;
   readonly builtIn: Map<string, Scope>;
   /** The modules that the specification itself names in EXTENDS and INSTANCE. */
@@ -94,7 +94,7 @@ export interface Context {
   /** Every scope created so far, in any context. */
   readonly all: Scope[];
   readonly instances: InstanceContext[];
-  /** Warnings about names that are defined twice, of which the first definition is used. */
+  /** Warnings about names that are defined twice. The first definition is used. */
   readonly warnings: Set<string>;
 }
 
@@ -122,7 +122,7 @@ export function newDefinition(
   return { type: 'definition', name, parameters, body, span, recursive: false, local: false };
 }
 
-/** The source name of an INSTANCE. One in a LET has its location appended to make it unique. */
+/** The source name of an INSTANCE. The internal name of an instance in a LET has its location appended to make it unique. */
 export function sourceName(name: string): string {
   return name.split(' ', 1)[0] as string;
 }
@@ -133,7 +133,7 @@ export function isBefore({ endLine, endColumn }: Span, { line, column }: Span): 
 }
 
 /** The number of arguments that belong to the path before the name: 1 in `I(3)!Op(4)`. */
-export function ofInstances({ pathArguments = [] }: Application): number {
+export function pathArgumentCount({ pathArguments = [] }: Application): number {
   return pathArguments.reduce((sum, count) => sum + count, 0);
 }
 
@@ -156,7 +156,7 @@ export function unknownName(name: string, span: Span, hint?: string): InputError
   return errorAt(span, `\`${name}\` is not defined${suffix}`, 'tla-unknown-name');
 }
 
-/** The modules that the user's modules name, and those that the named standard modules extend. */
+/** The modules that user modules list in EXTENDS or INSTANCE, plus the modules that the listed standard modules extend. */
 export function directlyNamedModules(modules: Modules): Context['named'] {
   const userModules = Array.from(modules.values()).filter(({ isBuiltIn }) => isBuiltIn !== true);
   const named = new Set(userModules.flatMap(({ needs }) => needs.map(({ name }) => name)));
@@ -165,7 +165,8 @@ export function directlyNamedModules(modules: Modules): Context['named'] {
 }
 
 /**
- * Whether a name is imported only transitively from the library, as `Range` of Functions is through SequencesExt.
+ * Whether a name is imported only transitively from the library, such as `Range`, which SequencesExt imports from
+ * Functions.
  * Community modules export more with each release, so the specification's own definition takes precedence.
  */
 function isTransitiveImport(entity: Entity | undefined, named: Context['named']): boolean {
@@ -176,7 +177,7 @@ function isTransitiveImport(entity: Entity | undefined, named: Context['named'])
 }
 
 /**
- * Adds a name to a scope, replacing a transitive library import. One entity may arrive by two paths, but two entities
+ * Adds a name to a scope, replacing a transitive library import. The same entity may be imported twice, but two entities
  * may not share a name.
  */
 export function declare(scope: Scope, name: string, entity: Entity, span: Span): void {
@@ -217,7 +218,7 @@ export function importNames(scope: Scope, names: Names, span: Span, instance?: I
   }
 }
 
-/** Whether SANY tolerates two operators with one name. Through EXTENDS it does, even if their parameters differ. */
+/** Whether SANY tolerates two operators with one name. If they are imported through EXTENDS, it does even if their parameters differ. */
 function isToleratedDuplicate(existing: Entity, entity: Entity, isExtended: boolean): boolean {
   const areOperators = [existing, entity].every(({ type }) =>
     /^(?:definition|standard|instance)$/.test(type),
@@ -306,9 +307,9 @@ function describeEntity(entity: Entity): string {
 
 /** An error for a wrong number of arguments. */
 export function arityError(span: Span, expected: number, actual: number): InputError {
-  const ofInstance = /^\w+\([^)]*\)!\S+/.exec(span.text)?.[0];
-  const text = ofInstance ?? span.text.split(/[(\s]/, 1)[0] ?? '';
-  const included = ofInstance === undefined ? '' : ' (including instance arguments)';
+  const instanceCall = /^\w+\([^)]*\)!\S+/.exec(span.text)?.[0];
+  const text = instanceCall ?? span.text.split(/[(\s]/, 1)[0] ?? '';
+  const included = instanceCall === undefined ? '' : ' (including instance arguments)';
   const message = `\`${text}\` expects ${counted(expected, 'argument')}${included}, got ${actual}`;
   return errorAt(span, message, 'tla-arity');
 }

@@ -1,6 +1,6 @@
 /**
- * The operators of the standard and community modules that are implemented natively, as TLC implements them in Java,
- * with their arities. Their TLA+ definitions are never evaluated, even in the user's copy of the module. All other
+ * The operators of the standard and community modules that are implemented natively (like TLC's Java overrides),
+ * as `name/arity`. Their TLA+ definitions are never evaluated, even in the user's copy of the module. All other
  * operators are defined in `library/`.
  */
 const nativeOperators: Readonly<Record<string, string>> = {

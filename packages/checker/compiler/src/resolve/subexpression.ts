@@ -6,9 +6,9 @@ import {
   type Parameter,
   subexpressions,
 } from '../parse/syntax.js';
-import { type DefinitionEntity, type Entity, newDefinition, ofInstances } from './scope.js';
+import { type DefinitionEntity, type Entity, newDefinition, pathArgumentCount } from './scope.js';
 
-export type Of<Type extends Expression['type']> = Extract<Expression, { type: Type }>;
+export type ExpressionOf<Type extends Expression['type']> = Extract<Expression, { type: Type }>;
 
 const subexpressionCache = new WeakMap<Entity, Map<string, Entity>>();
 
@@ -17,17 +17,17 @@ export function subexpressionEntity(parent: DefinitionEntity, selectors: readonl
   const name = [parent.definition.name, ...selectors].join('!');
   return getOrCompute(cache, name, () => {
     const definition = selectSubexpression(parent.definition, selectors, name);
-    return definition ? { ...parent, definition } : unsupportedPart(name);
+    return definition ? { ...parent, definition } : unsupportedSubexpression(name);
   });
 }
 
-export function unsupportedPart(text: string): Entity {
+export function unsupportedSubexpression(text: string): Entity {
   return { type: 'unsupported', construct: `the subexpression reference \`${text}\`` };
 }
 
 /** A subexpression, with the names in scope there. */
 interface Selection {
-  /** The parameters of the definition, and the enclosing bound names, to which `Op(a)!(x)` gives values. */
+  /** The parameters of the definition, then the enclosing bound names. `Op(a)!(x)` supplies a value for each. */
   readonly parameters: readonly Parameter[];
   readonly letDefinitions: readonly Definition[];
   readonly body: Expression;
@@ -52,11 +52,12 @@ function selectSubexpression(
   };
   const rest = [...selectors];
   for (let isAfterName = true; part !== undefined && rest.length > 0; ) {
-    const step = rest.shift() as string;
-    const isName = !/^(?:\d+|<<|>>|:|@|\(\))$/.test(step);
-    if (isName) part = isAfterName ? selectLabel(part, step) : selectLetDefinition(part, step);
-    else if (part.body.type === 'case' && step !== ':') part = selectArm(part, part.body, step, rest.shift());
-    else if (step !== ':') part = selectOperand(part, step);
+    const selector = rest.shift() as string;
+    const isName = !/^(?:\d+|<<|>>|:|@|\(\))$/.test(selector);
+    if (isName) part = isAfterName ? selectLabel(part, selector) : selectLetDefinition(part, selector);
+    else if (part.body.type === 'case' && selector !== ':')
+      part = selectArm(part, part.body, selector, rest.shift());
+    else if (selector !== ':') part = selectOperand(part, selector);
     isAfterName = isName;
   }
   if (part === undefined) return undefined;
@@ -84,21 +85,21 @@ export function binderBody(expression: Expression): Expression | undefined {
   return 'body' in expression ? expression.body : undefined;
 }
 
-function selectOperand(part: Selection, step: string): Selection | undefined {
+function selectOperand(part: Selection, selector: string): Selection | undefined {
   const { body } = part;
-  if (step === '()' || step === '@') {
+  if (selector === '()' || selector === '@') {
     const names = boundBy(body);
     const inner = binderBody(body);
     return names.length === 0 || inner === undefined ? undefined : descend(part, inner, names);
   }
   const operands = operandsOf(body);
-  const operand = operands[indexOf(step, operands.length)];
+  const operand = operands[indexOf(selector, operands.length)];
   return operand && descend(part, operand);
 }
 
-function indexOf(step: string, count: number): number {
-  if (step === '<<') return 0;
-  return step === '>>' ? (count === 2 ? 1 : -1) : Number(step) - 1;
+function indexOf(selector: string, count: number): number {
+  if (selector === '<<') return 0;
+  return selector === '>>' ? (count === 2 ? 1 : -1) : Number(selector) - 1;
 }
 
 function operandsOf(expression: Expression): readonly Expression[] {
@@ -108,16 +109,16 @@ function operandsOf(expression: Expression): readonly Expression[] {
     case 'conjunction':
     case 'disjunction': {
       const { items, bulleted } = expression;
-      // `a /\ b /\ c` has two: `a /\ b` and `c`.
+      // `a /\ b /\ c` has two operands: `a /\ b` and `c`.
       if (bulleted || items.length === 2) return items;
       return [{ ...expression, items: items.slice(0, -1) }, items.at(-1) as Expression];
     }
     case 'apply':
-      return expression.arguments.slice(ofInstances(expression));
+      return expression.arguments.slice(pathArgumentCount(expression));
     case 'field':
       return [expression.record, { type: 'literal', value: expression.name, span: expression.span }];
     case 'except':
-      // The other operands may contain `@`.
+      // The updates cannot be selected, because they may contain `@`.
       return [expression.function];
     case 'let':
       return [expression.body];
@@ -131,12 +132,12 @@ function operandsOf(expression: Expression): readonly Expression[] {
 /** `Op!2!1`, the condition of the second arm of a CASE, or `Op!2!2`, its value. */
 function selectArm(
   part: Selection,
-  { arms, other }: Of<'case'>,
-  step: string,
+  { arms, other }: ExpressionOf<'case'>,
+  selector: string,
   second = '',
 ): Selection | undefined {
   const all = [...arms, ...(other === undefined ? [] : [{ condition: undefined, value: other }])];
-  const arm = all[indexOf(step, all.length)];
+  const arm = all[indexOf(selector, all.length)];
   const body = [arm?.condition, arm?.value][indexOf(second, 2)];
   return body && descend(part, body);
 }

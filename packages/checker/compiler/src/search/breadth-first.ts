@@ -14,14 +14,14 @@ import type { EngineExploration, EngineExploreOptions, ThreadOptions } from './t
 import { RowCost, WorkerPool } from './worker-pool.js';
 import { workerStartTimer } from './worker-start.js';
 
-/** The sizes at which the partial graph is reported grow geometrically, so checking them all takes linear time. */
+/** The partial state graph is reported at geometrically growing sizes, so checking all partial graphs takes linear time. */
 const firstGraphSize = 100_000;
 const graphSizeGrowth = 8;
 
 /** The number of a worker's states that are looked up at a time. */
 const mergeChunkStates = 128;
 
-/** A breadth-first search. Its frontier is the rows of the seen set from `#next` on. */
+/** A breadth-first search. A row is a state's index in the seen set. The frontier is the rows from `#next` on. */
 export class BreadthFirstSearch extends StateSearch {
   protected readonly pathBytesPerState: number = 1 / 4;
   readonly #options: EngineExploreOptions;
@@ -73,7 +73,7 @@ export class BreadthFirstSearch extends StateSearch {
     }
     if (this.tlcRuntime !== undefined) return this.expandOne(this.#next++);
     const failure = this.#expandBatch();
-    // The states that are still unchecked were found before the failure.
+    // The unchecked states were found before this failure, so a violation in one of them takes precedence.
     return failure === undefined || failure.counts !== undefined
       ? failure
       : (this.#deferred?.finish() ?? failure);
@@ -128,7 +128,7 @@ export class BreadthFirstSearch extends StateSearch {
     return low;
   }
 
-  protected deepestOf(rows: number): number {
+  protected deepestRow(rows: number): number {
     return rows - 1;
   }
 
@@ -208,7 +208,7 @@ export class BreadthFirstSearch extends StateSearch {
     return failure;
   }
 
-  /** Inserts the successors that a worker found. It has applied the constraints and checked the steps. */
+  /** Inserts the successors that a worker found. The worker has already applied the constraints and checked the action properties. */
   #merge({ generated = 0, entries = new Int32Array(), steps }: TaskResult): SearchFailure | undefined {
     const { seen, limit } = this;
     const width = batchEntry.row + seen.layout.stride;
@@ -236,7 +236,7 @@ export class BreadthFirstSearch extends StateSearch {
     return undefined;
   }
 
-  /** Records a worker's steps up to the next one to an unseen state. @returns the index of that step */
+  /** Records a worker's steps in the graph, stopping at the first step that leads to an unseen state. @returns the index of that step */
   #recordKnownSteps(steps: Int32Array, from: number): number {
     let at = from;
     for (; at < steps.length && steps[at + 1] !== stepTarget.unseen; at += 2)

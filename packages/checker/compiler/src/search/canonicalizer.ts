@@ -17,12 +17,12 @@ const maxEnumeratedPermutations = 128;
 
 /**
  * Returns a function that maps all symmetric states to one representative. Each variable in turn is mapped to the
- * representative of its orbit, and only the permutations that achieve this are applied to the next one. The cost
- * depends on the size of the orbits, not of the group.
+ * representative of its orbit, and only the permutations that achieve this are applied to the next variable. The
+ * cost depends on the size of the orbits, not of the group.
  *
  * @param symmetry the set of permutations that the cfg file names; they stand for the group that they generate
- * @param hasView whether the representative's view is the key. The counts then depend on the choice of the
- * representative, which must therefore not depend on the layout.
+ * @param hasView whether states are keyed by the VIEW of their representative. The state counts then depend on the
+ * choice of representative, so that choice must not depend on the layout.
  */
 export function createCanonicalizer(
   symmetry: () => Value,
@@ -53,11 +53,11 @@ export function createCanonicalizer(
   return (states, at, target, targetAt) => withTable(() => prepared()(states, at, target, targetAt));
 }
 
-/** Caches its results by the coset and the words of the variable. */
+/** Creates the `Narrow` function for one variable, memoized by the coset and the variable's encoded words. */
 function createNarrower(action: GroupAction, { out, read, write, words }: Layout, variable: number): Narrow {
   const [firstWord = 0] = words[variable] ?? [];
   const count = words[variable]?.length ?? 0;
-  // A row has a coset and the words of a value, followed by the remaining coset and the words of the representative.
+  // A cache row holds a coset and the words of a value, followed by the remaining coset and the words of the representative.
   const half = 1 + count;
   const cache = new SeenSet({ keyWidth: half, stateAt: half, stride: 2 * half }, 1 << 10);
   const entry = new Int32Array(2 * half);
@@ -88,7 +88,7 @@ function createNarrower(action: GroupAction, { out, read, write, words }: Layout
   };
 }
 
-/** Writes the minimal image of some packed sets under a list of permutations. Elements have the same numbers in all threads. */
+/** Writes the minimal image of some packed sets under a list of permutations. Element ids are the same in all threads. */
 function setMinimizer(
   sets: readonly PackedSet[],
   width: number,
@@ -114,7 +114,7 @@ function setPermuter(
   { firstWord, count, elements, intern }: PackedSet,
   image: Int32Array,
 ): (renaming: Renaming, states: Int32Array, at: number) => void {
-  /** For each renaming and element: one more than the number of the element's image, or 0 if it is not known yet. */
+  /** For each renaming and element: the id of the element's image plus 1, or 0 if it is not known yet. */
   const tables: Int32Array[] = [];
   return (renaming, states, at) => {
     const table = (tables[renaming.id] ??= new Int32Array(32 * count));

@@ -34,7 +34,7 @@ export interface Checks extends Pick<Engine, 'constraints' | 'actionConstraints'
   readonly deadlock: boolean;
   /** Checked in initial states. */
   readonly initial: readonly StateCheck[];
-  /** Checked in every other new state. */
+  /** Checked in every new non-initial state. */
   readonly always: readonly StateCheck[];
   /** Checked over every step, including steps to states that have been seen. */
   readonly step: readonly { readonly violation: CheckViolation; readonly holds: StepPredicate['holds'] }[];

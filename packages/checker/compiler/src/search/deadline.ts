@@ -41,7 +41,7 @@ export function withTimeLimit({
       const value = script.runInContext(context, {
         breakOnSigint: onInterrupt !== undefined,
         displayErrors: false,
-        // A timer cannot be longer than this.
+        // Timeouts are limited to 2^31 - 1 ms.
         ...(remainingMs < 2 ** 31 ? { timeout: Math.ceil(remainingMs) } : {}),
       }) as ReturnType<typeof work>;
       return { value };

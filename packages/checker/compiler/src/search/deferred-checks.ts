@@ -6,11 +6,12 @@ import { type Assignment, type PoolWorker, RowCost, type WorkerPool } from './wo
 
 /**
  * The new states of a parallel search that are still to be checked. Checking a state only after its insertion means
- * that it is checked once, however many threads generate it. Results are accepted in row order, and a failure is
- * reported with the counts at which its state was found, so it is the same failure that a single-threaded search reports.
+ * that it is checked once, however many threads generate it. A row is a state's index in the seen set. Results are
+ * accepted in row order, and a failure is reported with the state counts from when its state was found, so the report
+ * matches that of a single-threaded search.
  */
 export class DeferredChecks {
-  /** The rows below this one have passed. */
+  /** The rows below this one have passed their checks. */
   passed: number;
   /** The rows below this one are initial states. */
   initialRows: number = Number.POSITIVE_INFINITY;

@@ -10,7 +10,7 @@ import type { EngineExploration } from './types.js';
  */
 export class DepthFirstSearch extends StateSearch {
   protected readonly pathBytesPerState: number = 8;
-  /** The rows that remain to be expanded. Row -1 generates the initial states. */
+  /** The rows (state indices in the seen set) that remain to be expanded. Row -1 generates the initial states. */
   readonly #stack: number[] = [-1];
   readonly #parents = new IntList();
   readonly #levels = new IntList();
@@ -67,7 +67,7 @@ export class DepthFirstSearch extends StateSearch {
     return this.#levels.at(row);
   }
 
-  protected deepestOf(): number {
+  protected deepestRow(): number {
     return this.#deepest;
   }
 

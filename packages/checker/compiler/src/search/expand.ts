@@ -8,7 +8,7 @@ import type { WriteKey } from './state-keys.js';
 /** States are looked up in batches, so that their cache misses overlap. */
 const batchSize = 128;
 
-/** Thrown through the engine after a failure, because there may be millions of initial states left. */
+/** Thrown to abort state generation after a failure, because there may be millions of initial states left. */
 const stopGenerating = new Error('the search has ended');
 
 /** Generates the successors of states, and inserts and checks them. */
@@ -16,7 +16,7 @@ export interface Expander {
   /** The number of states that the last call generated, including duplicates. */
   readonly generated: number;
   /**
-   * Expands the states in these rows. Row -1 generates the initial states.
+   * Expands a range of rows (state indices in the seen set). Row -1 generates the initial states.
    *
    * @returns the first failure in those states or their successors
    */
@@ -50,7 +50,8 @@ export function createExpander(
     return failure;
   };
   const emit: Emit = () => {
-    // A search that stops at this state has generated only the first of its copies.
+    // The engine may emit a state once for several duplicates (`multiplicity`). If the search stops at this state, only
+    // the first duplicate counts as generated.
     const first = generated + 1;
     generated += multiplicity() ?? 1;
     if (filled === entries.length && flush() !== undefined) throw stopGenerating;

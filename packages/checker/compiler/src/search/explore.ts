@@ -15,7 +15,7 @@ import type { EngineExploration, EngineExploreOptions } from './types.js';
  * It stops at the first violation, with a shortest counterexample unless `depthFirst` is set. It does not check liveness or postconditions; `checkModel`
  * in `@synod/explorer` does.
  *
- * The result is the same with any number of threads, because the main thread merges their results in single-threaded
+ * The result is the same with any number of threads, because the main thread merges the workers' results in single-threaded
  * order.
  *
  * @throws any exception other than an evaluation error, which is reported in `ending`
@@ -86,7 +86,7 @@ async function search(
     parallel?.startWorkersIfDue();
     await parallel?.pool?.started;
     const end = await runTimeSliced(options, inContext, () => run.step(), beforeSlice);
-    // The graph gives access to the engine, which must remain usable.
+    // The caller can use the engine through the graph, and a worker that is terminated mid-task could leave it locked.
     if (end === 'complete' && options.steps === true) await parallel?.pool?.drain();
     return run.result(end);
   } finally {

@@ -14,9 +14,9 @@ export interface SearchFailure {
     /** The state limit or the memory limit was reached. */
     | { readonly type: 'limit' }
     | { readonly type: 'memory' };
-  /** The row of the last stored state of the counterexample, or -1 if there is none. */
+  /** The seen-set index of the counterexample's last stored state, or -1 if there is none. */
   readonly row: number;
-  /** The words of one more state after that row. It may have no row, because CONSTRAINT excludes it. */
+  /** The encoded successor of `row` that ends the counterexample, if any. It is not in the seen set if CONSTRAINT excludes it. */
   readonly state?: Int32Array | undefined;
   /** The number of states generated since {@link Expander.expand} was called. */
   readonly generated: number;
@@ -37,7 +37,7 @@ export function failureFromError(thrown: unknown, position: Omit<SearchFailure, 
   return { ...position, reason: { type: 'error', error } };
 }
 
-/** The outcome if an ASSUME is FALSE or cannot be evaluated. */
+/** Returns the search outcome if an ASSUME is FALSE or cannot be evaluated, and undefined if all of them hold. */
 export function checkAssumptions(engine: Engine): Ending | undefined {
   for (const { name, holds } of engine.assumptions ?? []) {
     try {

@@ -19,13 +19,13 @@ export interface StateSink {
   readonly limit: number;
   /** Reserves capacity for this many more states. Returns a failure if the search cannot continue. */
   reserve(count: number): SearchFailure | undefined;
-  /** Adds a state. @returns its row if it is new, or `~row` if it has been seen */
+  /** Adds a state. @returns its row (index in the seen set) if it is new, or `~row` if it has been seen */
   add(entries: Int32Array, at: number): number;
   /** Records that a constraint excludes a successor of this row. */
   exclude(parent: number): void;
 }
 
-/** The failure of the state at an offset of a batch, without its reason. */
+/** The fields of a `SearchFailure`, except `reason`, for the state at offset `at` of a batch. */
 export function failureAt({ layout }: Rows, entries: Int32Array, at: number): Omit<SearchFailure, 'reason'> {
   return {
     row: entries[at + batchEntry.parent] as number,

@@ -1,8 +1,9 @@
 import { ensureCapacity } from '@synod/spec';
 
 /**
- * The parent of each state, for reconstructing counterexamples. In breadth-first order parents never decrease, so they
- * are stored as unary-coded deltas: a 0 bit for each row that the parent advances, then a 1 bit for the state.
+ * The parent of each state, for reconstructing counterexamples. A row is a state's index in the seen set. In
+ * breadth-first order, parent rows never decrease, so they are stored as unary-coded deltas: for each state, as many
+ * 0 bits as the difference from the previous parent, then a 1 bit.
  */
 export class ParentLinks {
   #bits: Int32Array = new Int32Array(1024);

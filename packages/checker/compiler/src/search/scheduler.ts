@@ -11,9 +11,10 @@ const leadBatches = 50;
 const minTaskMs = 0.05;
 
 /**
- * Divides the work of a breadth-first search among its threads. Workers check new states if there are any, because that
- * leaves nothing to merge. Otherwise they expand rows well ahead of the main thread. It expands the rows in
- * between, so their results have arrived by the time it needs them.
+ * Divides the work of a breadth-first search among its threads. A row is a state's index in the seen set. Workers
+ * check new states if there are any, because checks produce no successors to merge. Otherwise they expand rows well
+ * ahead of the main thread. The main thread expands the rows in between, so the workers' results are ready by the time
+ * it needs them.
  */
 export class Scheduler {
   readonly pool: WorkerPool;
@@ -25,7 +26,7 @@ export class Scheduler {
   readonly #seen: Rows;
   readonly #mainCost: RowCost | undefined;
 
-  /** @param mainCost the main thread's time to expand a row; undefined if workers cannot expand them */
+  /** @param mainCost the main thread's time to expand a row; undefined if workers cannot expand rows */
   constructor(
     pool: WorkerPool,
     seen: Rows,
@@ -38,7 +39,7 @@ export class Scheduler {
     this.#mainCost = mainCost;
   }
 
-  /** The rows below this one may be expanded. A state that violates an invariant may have unboundedly many successors. */
+  /** The rows below this one may be expanded. Unchecked states must wait, because one that violates an invariant may have unboundedly many successors. */
   get #expandable(): number {
     return this.#checks?.passed ?? this.#seen.rows;
   }
@@ -62,7 +63,7 @@ export class Scheduler {
    * Collects results and assigns tasks. If the backlog of checks grows too large, this thread runs some of them.
    *
    * @param next the next row that the main thread expands
-   * @param levelEnd the end of its level
+   * @param levelEnd the first row after the current BFS level
    * @returns the failure of a deferred check
    */
   advance(next: number, levelEnd: number): SearchFailure | undefined {
@@ -85,7 +86,7 @@ export class Scheduler {
     }
   }
 
-  /** @returns whether there was a task */
+  /** Assigns one task to a worker. @returns false if there was no task to assign */
   #assign(worker: PoolWorker, next: number, levelEnd: number): boolean {
     const [checks, expansions, mainCost] = [this.#checks, this.#expansions, this.#mainCost];
     const workers = this.pool.ready.length;

@@ -4,9 +4,9 @@ import { SharedMemory } from '../platform.js';
  * The seen set: the states that a search has found, numbered from 0 in single-threaded order. Unlike TLC's fingerprint
  * set it stores whole states, so a hash collision cannot hide one.
  *
- * A state's row holds its key, followed by its words if they differ from the key. Rows are stored in segments, so
- * growing copies nothing. Each slot of the hash table holds a row number and, above it, the hash bits that did not
- * select the slot, so a lookup rarely reads a row that does not match.
+ * Each state is stored in a row: its key, followed by the encoded state if that differs from the key (under VIEW or
+ * SYMMETRY). Rows are stored in segments, so growing copies nothing. Each hash table slot holds a row number in its low
+ * bits and the high bits of the hash as a tag, so a lookup rarely reads a row that does not match.
  *
  * Only one thread inserts. Others may look states up concurrently, and may miss the newest.
  */
@@ -34,7 +34,7 @@ export class SeenSet {
     return (rows * this.layout.stride + this.#slots.length) * 4;
   }
 
-  /** The bytes that it would use after growing, when full. */
+  /** The bytes that the set would use if it grew once more and then filled up. */
   get bytesAfterGrowing(): number {
     return (this.capacity * 2 * this.layout.stride + this.#slots.length * 2) * 4;
   }
@@ -46,7 +46,7 @@ export class SeenSet {
     };
   }
 
-  /** Switches to the memory of another thread's set, after that has grown. */
+  /** Switches to the memory of another thread's set, after that set has grown. */
   attach(memory: SeenSetMemory): void {
     this.#segments = memory.segments.map((buffer) => new Int32Array(buffer));
     this.#setSlots(new Int32Array(memory.slots));
@@ -66,8 +66,9 @@ export class SeenSet {
   }
 
   /**
-   * The row of a state, or a negative number if it is absent. @param hash {@link hashOf} its key, which starts at index
-   * `at`
+   * The row of a state, or a negative number if it is absent.
+   *
+   * @param hash the {@link hashOf} value of the state's key, which starts at `source[at]`
    */
   find(source: Int32Array, at: number, hash: number): number {
     const slots = this.#slots;
@@ -159,7 +160,7 @@ export interface SeenSetMemory {
 
 /** Enough for 430,000 states, which covers most searches. Untouched memory costs nothing. */
 const initialSlots = 1 << 19;
-/** It can be high, because probing rarely reads a row. */
+/** A high load factor is acceptable, because probing rarely reads a row. */
 const maxLoadFactor = 5 / 6;
 const segmentBits = 16;
 const segmentMask = (1 << segmentBits) - 1;

@@ -53,7 +53,7 @@ export abstract class StateSearch implements StateSink {
   protected abstract rowsTo(row: number): readonly number[];
   protected abstract levelOf(row: number): number;
   /** The last row of the deepest level among this many rows, or -1 if there are none. */
-  protected abstract deepestOf(rows: number): number;
+  protected abstract deepestRow(rows: number): number;
   /** The memory that the paths take for each state. */
   protected abstract readonly pathBytesPerState: number;
 
@@ -78,7 +78,7 @@ export abstract class StateSearch implements StateSink {
     const counts = typeof end === 'string' ? undefined : end.counts;
     const { distinct, generated } = counts ?? { distinct: seen.rows, generated: this.generated };
     const ending = typeof end === 'string' ? { type: end } : outcomeOf(engine, end, this.#pathTo(end.row));
-    const deepest = this.deepestOf(distinct);
+    const deepest = this.deepestRow(distinct);
     const lastLevel = deepest < 0 ? 0 : this.levelOf(deepest);
     // After a violation, TLC reports the level of the last state that it found. With no states it reports 1, or 0 for a
     // model that has only assumptions.

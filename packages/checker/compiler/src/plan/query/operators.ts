@@ -14,7 +14,7 @@ import { sortedSet, textOf } from '../../values/intern-table.js';
 import { elementsOf, isIn, setOf, sizeOf } from '../../values/primitives.js';
 import { type InternedValue, LazySet, type Value } from '../../values/types.js';
 
-/** The candidates for a value, as far as they are known before its step is generated. */
+/** What is known about a parameter or a next-state value before the step is generated: its candidate values. */
 export interface KnownValue {
   /** The candidate values. */
   readonly values: readonly TlaValue[];
@@ -34,7 +34,7 @@ export interface SuccessorQuery {
   readonly parameters: readonly (KnownValue | undefined)[];
   /** The candidates for each variable in the next state. */
   readonly after: readonly (KnownValue | undefined)[];
-  /** The enumeration budget, if a sample of the steps is enough: the total number of set elements. Infinite sets are skipped. */
+  /** If a sample of the steps is enough: the maximum total number of set elements to enumerate. Infinite sets are skipped. */
   readonly some?: number | undefined;
   /** Collects diagnostics that explain why there are no further steps. */
   readonly notes?: QueryDiagnostics | undefined;
@@ -154,14 +154,14 @@ function valueAt(value: TlaValue, argument: TlaValue): readonly TlaValue[] {
   return entry === undefined ? [] : [entry];
 }
 
-/** Larger sets are not enumerated if something is known about the element. */
+/** Above this size, `restrict` tries the candidates of a partially known element instead of enumerating the set. */
 const maxScannedElements = 10_000;
 
 /**
  * The elements of a set that may lead to a matching step.
  *
  * @param name the name of the bound variable
- * @param rest its candidates from each source, followed by the span of the set
+ * @param rest the variable's candidates from each inference (a parameter or a next-state value), followed by the span of the set
  * @throws InputError `limit` if the set is too large to enumerate and the element cannot be inferred
  */
 function restrict(name: Value, set: Value, ...rest: readonly unknown[]): Value {
@@ -170,31 +170,34 @@ function restrict(name: Value, set: Value, ...rest: readonly unknown[]): Value {
   const exact = known.find(({ partial }) => !partial);
   if (exact !== undefined) return membersIn(exact.values, name, set, span);
   const size = set instanceof LazySet ? set.description.size() : elementsOf(set, span).length;
-  const [part] = known;
-  if (size <= maxScannedElements) part?.range?.(elementsOf(set, span).map((element) => toTla(element)));
-  if (part !== undefined && part.range === undefined && size > maxScannedElements) {
-    const members = membersIn(part.values, name, set, span);
-    const isExact = part.values.length > 0 && !part.values.some((value) => mayBePartial(value, set, span));
-    // If the set cannot be enumerated, assume that an element equal to the recorded value is the intended one.
+  const [partiallyKnown] = known;
+  if (size <= maxScannedElements)
+    partiallyKnown?.range?.(elementsOf(set, span).map((element) => toTla(element)));
+  if (partiallyKnown !== undefined && partiallyKnown.range === undefined && size > maxScannedElements) {
+    const members = membersIn(partiallyKnown.values, name, set, span);
+    const isExact =
+      partiallyKnown.values.length > 0 &&
+      !partiallyKnown.values.some((value) => mayBePartial(value, set, span));
+    // If the set cannot be enumerated, assume that an element equal to the value in the trace is the intended one.
     if (isExact || (members.items.length > 0 && size > maxEnumeratedElements)) return members;
   }
   if (activeQuery.some !== undefined) return withinBudget(set, size);
   if (size <= maxEnumeratedElements) return set;
   if (known.includes(noStep)) return sortedSet([]);
-  const length = Number.isNaN(size)
+  const sizeText = Number.isNaN(size)
     ? 'may be infinite'
     : size < Infinity
       ? `has ${size} elements`
       : 'is infinite';
-  const description = `${textOf(name as InternedValue)} ranges over ${show(set)}, which ${length}`;
+  const description = `${textOf(name as InternedValue)} ranges over ${show(set)}, which ${sizeText}`;
   const advice =
-    part === undefined
+    partiallyKnown === undefined
       ? 'record it as a parameter, or record the resulting state'
       : 'record its complete value, not just a part';
   throw new InputError('limit', `${description}: ${advice}.`);
 }
 
-/** Whether a value may be a partial record of an element of the set, with arguments or fields missing at any depth. */
+/** Whether a value may be an incomplete version of an element of the set, with arguments or fields missing at any depth. */
 function mayBePartial(value: TlaValue, set: Value, span: Span): boolean {
   if (!(value instanceof TlaFunction)) return false;
   const { parts, ranges: rangesOf } = set instanceof LazySet ? set.description : {};
@@ -235,7 +238,7 @@ function membersIn(values: readonly TlaValue[], name: Value, set: Value, span: S
 }
 
 /**
- * Whether a value is in a set. A value that is incomparable with its elements is not.
+ * Whether a value is in a set. False if the value cannot be compared with the set's elements.
  *
  * @throws InputError `limit` if the value has an integer beyond 32 bits, which neither TLC nor this checker supports
  */

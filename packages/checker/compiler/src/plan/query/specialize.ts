@@ -83,7 +83,7 @@ function restrictLoops(plan: Plan, lowering: Lowering): Plan {
 }
 
 /**
- * Restricts one loop. It is swapped with the next loop if more can be inferred inside that one: in
+ * Restricts one loop. It is swapped with the loop nested in it if that allows more inferences. For example, in
  * `balance' = [balance EXCEPT ![a] = @ + n]`, n follows from the next state once `a` is bound.
  */
 function restrictLoop(plan: Plan<'each'>, lowering: Lowering): Plan {
@@ -114,7 +114,7 @@ function inferBindings({ locals, tuple }: FormulaBound, next: Plan, lowering: Lo
   return first === undefined || rest.length + 1 < parts.length ? [] : [queryCall('tuple', first, ...rest)];
 }
 
-/** The formulas that infer a local. Undefined if no step is reachable. */
+/** The formulas that compute the candidate values of a local from the query. Undefined if no step is reachable. */
 type Inferences = readonly Formula[] | undefined;
 
 interface InferenceScope {
@@ -192,8 +192,8 @@ function enterScope(
 
 /** Replaces aliases with their formulas. */
 function expandAliases(formula: Formula, { lowering, aliases }: InferenceScope): Formula {
-  const isNamed = [...lowering.facts.free(formula)].some((name) => aliases.has(name));
-  return isNamed ? substitute(formula, aliases, lowering) : formula;
+  const usesAlias = [...lowering.facts.free(formula)].some((name) => aliases.has(name));
+  return usesAlias ? substitute(formula, aliases, lowering) : formula;
 }
 
 /** Solves `value = known` for the local. */
@@ -231,7 +231,7 @@ function solveBuiltin(value: Formula<'builtin'>, known: Formula, scope: Inferenc
     isLoopInvariant(other, scope) ? solve(part, lazyQueryCall('minus', known, other), scope) : [];
   switch (name) {
     case '\\cup':
-      // Each element of an added literal set is in the union. Nothing follows for the other operand.
+      // Each element of an added literal set is in the union. Nothing can be inferred from the other operand.
       return operands.flatMap((operand) => (operand.op === 'set' ? solve(operand, known, scope) : []));
     case 'Append': {
       const last = builtin('+', [builtin('Len', [left], span), constant(1, span)], span);
