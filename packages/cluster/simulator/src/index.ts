@@ -39,6 +39,7 @@ export type {
 export { outcomeOf, traceOf } from './paxos/run.js';
 export { type SimulateOptions, simulate } from './paxos/simulate.js';
 export {
+  // The result of a move: the records written, the effects run and the events traced.
   type MoveResult as Happened,
   type NodeView,
   openWorld,
@@ -59,16 +60,19 @@ export {
 } from './simulation/protocols.js';
 export {
   type ShrinkOptions,
+  // The result of shrinking a failing schedule.
   type ShrinkResult as Shrunk,
   shrinkLog,
   shrinkSchedule,
 } from './simulation/shrink.js';
 export { logStories } from './stories/cases/new-leader.js';
 export { stories } from './stories/catalog.js';
+// A story is a narrated scenario. `Answer` is an acceptor's promise (1b), and `Fact` is a narrated event.
 export type { AcceptorPromise as Answer, StoryEvent as Fact, Vote } from './stories/event.js';
 export { type LogStory, logStorySchedule, narrateLogStory } from './stories/log-story.js';
 export { type NarrateOptions, narrateSchedule } from './stories/narrator.js';
 export { narrateStory, type StorySchedule, storySchedules } from './stories/render.js';
+// The state of a story, against which its claims are checked.
 export type { StoryState as Standing } from './stories/state.js';
 export type { Part, Story } from './stories/story.js';
 export { studyPrograms } from './study/programs.js';
@@ -81,9 +85,12 @@ export {
   type StudyRun,
   simulateStudy,
 } from './study/run.js';
+// `Surroundings` is the context that a node can read during a step.
 export type { StepContext as Surroundings, StudyCluster, StudyProgram } from './study/world.js';
 export {
+  // The moves that are enabled in a state.
   enabledMoves as movesFrom,
+  // The results that a client's query can return in a state.
   queryResults as answersIn,
   type StudyMove,
   type StudySystem,

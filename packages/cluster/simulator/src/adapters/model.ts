@@ -25,7 +25,7 @@ export function clusterOfModel({ acceptors, quorums, lastBallot }: PaxosModel): 
   });
 }
 
-/** All subsets. Used to try every combination of delivered messages. */
+/** Returns all subsets of `items`. Used to try every combination of delivered messages. */
 export function subsets<T>(items: readonly T[]): readonly (readonly T[])[] {
   const result: T[][] = [[]];
   for (const item of items) result.push(...result.map((set) => [...set, item]));

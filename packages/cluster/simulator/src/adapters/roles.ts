@@ -17,8 +17,8 @@ import { clusterOfModel, type PaxosModel, subsets } from './model.js';
 /** Options of {@link rolesAdapter}. */
 export interface DriveRolesOptions {
   /**
-   * Crashes all nodes and restores them from their ledgers before each step. Default: false. A proposer in phase 1 is
-   * not restarted, because it would abandon its ballot and Phase2a could never happen.
+   * Crashes all nodes and restores them from their write-ahead logs before each step. Default: false. A proposer in
+   * phase 1 is not restarted, because it would abandon its ballot and Phase2a could never happen.
    */
   readonly restart?: boolean;
   /** Replaces the roles from `@synod/roles`, for example with a seeded bug. */
@@ -79,8 +79,9 @@ const startBallotRequest: Input = {
 };
 
 /**
- * Phase1a: makes the ballot's proposer start it. If the ballot has already started, this is a stuttering step that
- * repeats the 1a: by the proposer's retransmission during phase 1, and by network duplication afterwards.
+ * Phase1a: makes the proposer that owns `bal` start that ballot. If the ballot has already started, this is a
+ * stuttering step that repeats the 1a: the proposer retransmits it during phase 1, and the network duplicates it
+ * afterwards.
  */
 function phase1a(world: World, bal: number): boolean {
   const host = world.proposers[bal];
@@ -102,7 +103,7 @@ function phase1a(world: World, bal: number): boolean {
 
 /**
  * Phase1b or Phase2b: delivers 1a or 2a messages to an acceptor until it takes the step. The acceptor's new state is
- * kept even if it takes no step, to check that it has not changed.
+ * kept even if it takes no step, so that the test detects any unreported state change.
  *
  * The specification allows a repeated vote as a stuttering step. The acceptor then resends its 2b and reports no
  * action.
@@ -173,7 +174,7 @@ function startWorld(model: PaxosModel, roles: DrivenRoles = productionRoles): Wo
 }
 
 /**
- * Crashes and restarts all roles, except proposers in phase 1. Those would abandon their ballot, and Phase2a could
+ * Crashes and restarts all roles, except proposers in phase 1: they would abandon their ballots, and Phase2a could
  * never happen.
  */
 function restartAll(world: World): void {
@@ -190,7 +191,7 @@ function send({ network }: World, { sent, actions }: Outcome<unknown>): void {
     network.set(toKey(message), message);
 }
 
-/** Whether the list is non-empty and all its messages are already in the network. */
+/** Whether `sent` is non-empty and all its messages are already in the network. */
 function wasSent({ network }: World, sent: readonly PaxosMessage[]): boolean {
   return sent.length > 0 && sent.every((message) => network.has(toKey(message)));
 }
@@ -214,7 +215,7 @@ function toKey(value: unknown): string {
   return JSON.stringify(value);
 }
 
-/** A running role: its in-memory state and its ledger. */
+/** A running role: its in-memory state and its WAL records. */
 interface Host<S> {
   readonly role: Role<S>;
   readonly state: S;
@@ -233,7 +234,7 @@ function startRole<S>(role: Role<S>): Host<S> {
   return { role, state: role.initial, records: [] };
 }
 
-/** Crashes a role and restores it from its ledger. */
+/** Crashes a role and restores it from its WAL. */
 function restartRole<S>({ role, records }: Host<S>): Host<S> {
   return {
     role,

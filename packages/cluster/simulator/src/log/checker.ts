@@ -17,8 +17,9 @@ const decoder = new TextDecoder();
 export class LogChecker {
   readonly events: LogEvent[] = [];
   readonly violations: LogViolation[] = [];
-  /** The reference log: the commands as the first node executed them. `slots` has each slot's batch and last index. */
+  /** The reference log. The first node to execute a slot appends that slot's commands. */
   readonly log: string[] = [];
+  /** For each slot, its batch and the log index of its last command. */
   readonly slots: { readonly batch: Batch; readonly index: number }[] = [];
   readonly requests: ClientRequest[] = [];
   private readonly proposed = new Map<string, ClientRequest>();
@@ -85,7 +86,7 @@ export class LogChecker {
       : undefined;
   }
 
-  /** Checks linearizability: a read must see everything that any node had executed when it was submitted. */
+  /** Checks linearizability: a read must see everything that any node had executed before the read began. */
   private checkReadOutcome({ asked: minIndex, outcome }: ClientRequest): string | undefined {
     if (outcome?.type !== 'executed') return undefined;
     if (outcome.index < minIndex) {
@@ -114,8 +115,8 @@ export class LogChecker {
     const existing = this.slots[slot - 1];
     if (existing === undefined) this.appendSlot(node, slot, batch);
     else if (!equalBatches(existing.batch, batch)) {
-      const names = `${batchId(batch)} in slot ${slot}, where ${batchId(existing.batch)}`;
-      this.violate('agreement', `${node} executed ${names} had already been executed.`);
+      const conflict = `${batchId(batch)} in slot ${slot}, where ${batchId(existing.batch)}`;
+      this.violate('agreement', `${node} executed ${conflict} had already been executed.`);
     }
     return { slot, index: before.index + batch.commands.length };
   }
@@ -140,7 +141,7 @@ export class LogChecker {
     this.slots[slot - 1] = { batch, index: this.log.length };
   }
 
-  /** Checks that a node's state machine restores the state that belongs to the snapshot's log position. */
+  /** Checks that a node's state machine is restored from a snapshot of the expected log position. */
   restore(node: NodeId, { state }: LogSnapshot, { slot, index }: MachineState): MachineState {
     if (state.slot !== slot || state.index !== index) {
       const actual = `its snapshot is at slot ${state.slot}, index ${state.index}`;

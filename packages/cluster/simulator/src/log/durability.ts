@@ -12,7 +12,7 @@ export function newTracedVotes(): TracedVotes {
   return { maxBal: -1, base: 0, votes: new Map() };
 }
 
-/** Updates the summary with an action that the node has traced. */
+/** Updates `traced` with an action that the node has traced. */
 export function recordAction(traced: TracedVotes, action: LogAction): void {
   switch (action.action) {
     case 'Phase1b':

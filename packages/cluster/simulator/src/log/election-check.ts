@@ -9,7 +9,7 @@ export interface ElectionConditions {
   readonly tickMs: number;
 }
 
-/** Takes the ticks since the last fault, and returns a message if the election has exceeded a bound. */
+/** Takes the number of ticks since the last fault, and returns a message if the election has exceeded a bound. */
 export type ElectionCheck = (ticks: number) => string | undefined;
 
 /** An upper bound on the message delays in phase 1, in milliseconds. */
@@ -28,7 +28,7 @@ export function failoverCheck(world: LogWorld, conditions: ElectionConditions): 
 }
 
 /**
- * Bounds the election after arbitrary faults. Delayed messages can still preempt ballots, so more are allowed.
+ * Bounds the election after arbitrary faults. Delayed messages can still preempt ballots, so more ballots are allowed.
  * Timeouts may have backed off already, so only the deadline of the whole run limits the time.
  */
 export function recoveryCheck(world: LogWorld, conditions: ElectionConditions): ElectionCheck {

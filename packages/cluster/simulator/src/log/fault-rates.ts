@@ -11,9 +11,11 @@ export interface LogFaultRates extends FaultRates {
   readonly limits: Partial<ReplicaLimits>;
   /** The mean tick interval while faults are injected. */
   readonly tickMs: number;
-  /** The number of client submissions. The next two fields count snapshots and process pauses. */
+  /** The number of client submissions. */
   readonly submissions: number;
+  /** The number of snapshots to take. */
   readonly snapshots: number;
+  /** The number of process pauses to inject. */
   readonly pauses: number;
 }
 

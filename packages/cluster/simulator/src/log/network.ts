@@ -2,7 +2,7 @@ import type { LogMessage } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
 import type { LogMessageName, LogSnapshot } from './run.js';
 
-/** A protocol message or a snapshot transfer. */
+/** A protocol message, or a snapshot transfer (type `state`). */
 export type Packet = LogMessage | ({ readonly type: 'state' } & LogSnapshot);
 
 /** A packet with its sender and receiver. */
@@ -20,7 +20,7 @@ export interface LogNetwork {
   find(name: LogMessageName): InFlightPacket | undefined;
   /** Removes a packet. Returns false if it is no longer in flight. */
   take(packet: InFlightPacket): boolean;
-  /** The name by which a move refers to the packet. */
+  /** The selector that identifies the packet in a move. */
   nameOf(packet: InFlightPacket): LogMessageName;
 }
 
@@ -75,7 +75,7 @@ export function newLogNetwork(): LogNetwork {
   };
 }
 
-/** Whether a packet matches a name, ignoring sender and receiver. */
+/** Whether a packet matches a selector, ignoring sender and receiver. */
 function matches({ message }: InFlightPacket, name: LogMessageName): boolean {
   if (message.type !== name.type) return false;
   if (name.bal !== undefined && 'bal' in message && message.bal !== name.bal) return false;

@@ -17,7 +17,7 @@ import { checkDurability, newTracedVotes, recordAction, untracedActions } from '
 import type { Packet } from './network.js';
 import type { LogSnapshot, MachineState } from './run.js';
 
-/** The services that the world provides to a node. */
+/** The services that the simulation provides to a node. */
 interface LogNodeEnvironment {
   readonly cluster: Cluster;
   readonly timing: Partial<ReplicaTiming>;
@@ -46,7 +46,7 @@ export class LogNode extends SimulatedNode {
   /** The latest durable snapshot. `pendingSnapshot` becomes durable with the next sync. */
   snapshot: LogSnapshot | undefined;
   private pendingSnapshot: { readonly snapshot: LogSnapshot; readonly isLocal: boolean } | undefined;
-  /** The records of a new WAL segment. The old segment is deleted once this one is durable. */
+  /** The records of a new WAL segment. The old segment is deleted once the new one is durable. */
   private segment: LogRecord[] | undefined;
   /** The number of records written. The first `durable` of them are synced. */
   private written = 0;
@@ -128,7 +128,7 @@ export class LogNode extends SimulatedNode {
       case 'answer':
         env.checker.answer(id, effect.id, effect.outcome);
         return;
-      // Ticks also drive the slow-peer timer, and the simulator never reconfigures a log.
+      // Ignored: ticks also drive the slow-peer timer (`remind`), and the simulator never reconfigures a log (`end`).
       case 'remind':
       case 'end':
       case 'leader':
@@ -162,7 +162,7 @@ export class LogNode extends SimulatedNode {
     if (saved === undefined) return;
     const { slot, index } = saved.snapshot;
     this.step({ type: saved.isLocal ? 'snapshot' : 'install', slot, index });
-    // The older segment is kept until this one is durable.
+    // Start a new WAL segment. The old segment is kept until the new one is durable.
     this.segment = [];
     this.write(this.replica.checkpoint());
   }
@@ -245,7 +245,7 @@ export class LogNode extends SimulatedNode {
     return replica;
   }
 
-  /** The trace survives, because it is not in the data directory. */
+  /** Wipes the data directory. The trace survives, because it is stored elsewhere. */
   override empty(): void {
     super.empty();
     this.snapshot = undefined;

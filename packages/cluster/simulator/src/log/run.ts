@@ -63,7 +63,7 @@ export interface LogViolation {
   readonly type: 'agreement' | 'execution' | 'answer' | 'durability' | 'progress' | 'crash';
   /** A description of the violation. */
   readonly message: string;
-  /** The number of the move at which it was detected, from 1. */
+  /** The 1-based index of the move at which the violation was detected. */
   readonly moves: number;
 }
 
@@ -95,7 +95,7 @@ export interface MachineState {
   readonly index: number;
 }
 
-/** A snapshot: a state, and the log position that it is labelled with. */
+/** A snapshot: a state, and the log position recorded in the snapshot's metadata. */
 export interface LogSnapshot extends MachineState {
   readonly state: MachineState;
 }

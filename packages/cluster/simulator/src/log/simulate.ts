@@ -40,8 +40,8 @@ const optionNames: Record<keyof SimulateLogOptions, true> = {
  *
  * Clients of every node submit commands and reads while faults are injected. After the faults stop, the run ends when
  * every running node has executed the whole log, including a new command from one of its own clients. If crashes are
- * enabled, the leader then crashes, and the cluster must recover once more. Both elections are bounded in ballots and
- * ticks.
+ * enabled, the leader then crashes, and the cluster must recover once more. Each of the two elections must finish
+ * within a bounded number of ballots and ticks.
  *
  * @param seed an integer from 0 to 2^53 - 1
  * @throws RangeError for an unknown option
@@ -76,8 +76,9 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
   private readonly probes = new Map<NodeId, ClientRequest | undefined>();
   private readonly steadySyncMs: number;
   private isFailoverPending: boolean;
-  /** The time of the last fault, and the bounds on the election that follows it. */
+  /** The time of the last fault. */
   private lastFaultMs: number;
+  /** Checks the bounds on the election that follows the last fault. */
   private electionCheck: ElectionCheck | undefined;
 
   constructor(seed: number, { cluster, faults, protocol, count }: SimulateLogOptions) {
@@ -85,8 +86,8 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
     const nodes = cluster.acceptors;
     const rates = drawLogFaultRates(random, faults, nodes.length);
     const crashingNode = faults.has('crash') && random.bernoulli(128) ? oneOf(random, nodes) : undefined;
-    const losesLedger = faults.has('lost-ledger') && random.bernoulli(256);
-    const diskLossNode = losesLedger ? (crashingNode ?? oneOf(random, nodes)) : undefined;
+    const losesDisk = faults.has('lost-ledger') && random.bernoulli(256);
+    const diskLossNode = losesDisk ? (crashingNode ?? oneOf(random, nodes)) : undefined;
     super({
       seed,
       cluster,
@@ -136,7 +137,8 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
   }
 
   /**
-   * Crashes the leader of the recovered cluster, once. This election starts from a known state, so its bounds are tight.
+   * Crashes the leader of the recovered cluster, at most once per run. The resulting election starts from a known
+   * state, so its bounds are tight.
    *
    * @returns whether the run continues
    */
@@ -203,7 +205,7 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
     });
     this.scheduleFaults();
     repeat(rates.pauses, () => {
-      const [from, until] = this.drawSpan();
+      const [from, until] = this.drawInterval();
       queue.add(from, { type: 'pause', node: node(), until });
     });
   }
@@ -285,7 +287,7 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
   }
 
   protected override drawSteadySyncTime(): number {
-    // Little jitter: similar disks keep two candidates in step, which is the hard case.
+    // Little jitter: similar sync latencies keep two candidates in lockstep, which is the worst case for an election.
     return Math.floor((this.steadySyncMs * (90 + this.random.below(21))) / 100);
   }
 

@@ -11,8 +11,9 @@ export interface LogWorldOptions {
   readonly timing?: Partial<ReplicaTiming> | undefined;
   readonly limits?: Partial<ReplicaLimits> | undefined;
   readonly protocol?: LogProtocol | undefined;
-  /** Called when a message is sent. `onWrote` is called when a write needs a sync. */
+  /** Called when a message is sent. */
   readonly onSent?: ((packet: InFlightPacket) => void) | undefined;
+  /** Called when a write needs a sync. */
   readonly onWrote?: ((node: NodeId) => void) | undefined;
   /** Called when a message is delivered to a node that accepts messages from its sender. */
   readonly onReceived?: ((packet: InFlightPacket) => void) | undefined;

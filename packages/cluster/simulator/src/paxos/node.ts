@@ -25,13 +25,15 @@ import type { Clock } from './run.js';
 
 type ReleasedEffect = Exclude<Effect, { readonly type: 'persist' }>;
 
-/** The services that the world provides to a node. */
+/** The services that the simulation provides to a node. */
 export interface NodeEnvironment {
   readonly checker: PaxosChecker;
   send(from: NodeId, to: NodeId, message: Message, clock: Clock): void;
-  /** Called when a timer is set. `onWrite` is called when a record needs a sync, and `onEffect` when an effect runs. */
+  /** Called when a timer is set. */
   onTimer(node: NodeId, roleName: 'proposer' | 'learner', id: number, delay: number): void;
+  /** Called when a record needs a sync. */
   onWrite(node: NodeId, record: LedgerRecord): void;
+  /** Called when an effect runs. */
   onEffect(node: NodeId, effect: ReleasedEffect): void;
 }
 
@@ -52,7 +54,7 @@ export class PaxosNode extends SimulatedNode {
   private durable = 0;
   private timers: Partial<Record<'proposer' | 'learner', number>> = {};
   private clock: Clock = {};
-  /** The vector clock of the last trace event. It is all that survives a restart. */
+  /** The vector clock of the last trace event. After a restart, `clock` resumes from this value. */
   private tracedClock: Clock = {};
   private seq = 0;
   private traced: TracedBallots = noTracedBallots;
@@ -65,7 +67,7 @@ export class PaxosNode extends SimulatedNode {
     this.env = env;
     this.state = this.role.initial;
     this.queue = this.newQueue();
-    this.initLedger();
+    this.initWal();
   }
 
   get isDirty(): boolean {
@@ -75,11 +77,11 @@ export class PaxosNode extends SimulatedNode {
   override empty(): void {
     super.empty();
     this.traced = noTracedBallots;
-    this.initLedger();
+    this.initWal();
   }
 
-  /** Writes the header of a new ledger. */
-  private initLedger(): void {
+  /** Writes the header of a new WAL. */
+  private initWal(): void {
     this.disk.write(() => this.protocol.encodeHead(this.cluster.name, this.id));
     this.disk.sync();
   }
@@ -162,7 +164,7 @@ export class PaxosNode extends SimulatedNode {
     return recordsOf(this.protocol.readLedger(this.disk.read()));
   }
 
-  /** Reads the ledger, and rewrites it without a torn tail. */
+  /** Reads the WAL, and rewrites it without a torn tail. */
   private recover(): readonly LedgerRecord[] {
     const bytes = this.disk.read();
     const contents = this.protocol.readLedger(bytes);

@@ -39,7 +39,7 @@ export class PaxosMapping {
     return violation;
   }
 
-  /** The whole state, in the encoding of traces. */
+  /** The whole state, encoded as in a trace. */
   state(): PaxosState {
     return paxosState(this.acceptors, new Map(this.msgs.map((message, i) => [String(i), message])));
   }

@@ -68,7 +68,7 @@ export interface Violation {
   readonly type: 'agreement' | 'validity' | 'durability' | 'refinement' | 'crash';
   /** A description of the violation. */
   readonly message: string;
-  /** The number of the move at which it was detected, from 1. */
+  /** The 1-based index of the move at which the violation was detected. */
   readonly moves: number;
 }
 
@@ -119,7 +119,7 @@ export function traceOf(
   return [header, ...lines].map((line) => JSON.stringify(line));
 }
 
-/** A vector clock: for each node, including the local one, the number of its events that happened before. */
+/** A vector clock: for each node, including the local one, the number of its events in the causal past. */
 export type Clock = Readonly<Record<NodeId, number>>;
 
 /** An in-flight message. */
@@ -131,7 +131,7 @@ export interface InFlight {
   readonly clock: Clock;
 }
 
-/** The index of the oldest message that matches a name, or -1. */
+/** The index of the oldest message that matches a selector, or -1. */
 export function findMessage(messages: readonly InFlight[], { from, to, type, bal }: MessageName): number {
   for (let i = 0; i < messages.length; i += 1) {
     const candidate = messages[i];
@@ -147,7 +147,7 @@ export function findMessage(messages: readonly InFlight[], { from, to, type, bal
   return -1;
 }
 
-/** The name by which a move refers to the message. */
+/** The selector that identifies the message in a move. */
 export function nameOf({ from, to, message }: InFlight): MessageName {
   const bal = ballotOf(message);
   return { from, to, type: message.type, ...(bal === undefined ? {} : { bal }) };

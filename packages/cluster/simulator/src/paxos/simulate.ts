@@ -67,15 +67,14 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
   constructor(seed: number, { cluster, values, faults, observe, protocol, count }: SimulateOptions) {
     const random = seededRandom(seed);
     const nodes = [...new Set([...cluster.acceptors, ...cluster.proposers, ...cluster.learners])];
-    // Ledger loss uses a separate random stream, so that enabling it does not change the runs in which it does not
-    // occur.
-    const ledgerRandom = seededRandom((seed + 2 ** 52) % 2 ** 53);
-    // No ledger is lost if ballots are bounded: those runs aim at state coverage, and losing a node reduces it.
-    const losesLedger =
-      faults.has('lost-ledger') && cluster.lastBallot === undefined && ledgerRandom.bernoulli(256);
+    // Disk loss uses a separate random stream, so that enabling this fault changes only the runs that lose a disk.
+    const diskLossRandom = seededRandom((seed + 2 ** 52) % 2 ** 53);
+    // No disk is lost if ballots are bounded: those runs aim at state coverage, and losing a node reduces it.
+    const losesDisk =
+      faults.has('lost-ledger') && cluster.lastBallot === undefined && diskLossRandom.bernoulli(256);
     const rates = drawFaultRates(random, faults, nodes.length, cluster.lastBallot !== undefined);
     const crashingNode = faults.has('crash') && random.bernoulli(128) ? oneOf(random, nodes) : undefined;
-    const diskLossNode = losesLedger ? (crashingNode ?? oneOf(ledgerRandom, nodes)) : undefined;
+    const diskLossNode = losesDisk ? (crashingNode ?? oneOf(diskLossRandom, nodes)) : undefined;
     super({
       seed,
       cluster,
@@ -89,7 +88,7 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
     this.values = values;
     this.world = openWorldWithHooks(cluster, { observe, protocol }, this);
     if (diskLossNode !== undefined)
-      this.queue.add(this.drawTime(ledgerRandom), { type: 'replace', node: diskLossNode });
+      this.queue.add(this.drawTime(diskLossRandom), { type: 'replace', node: diskLossNode });
     this.scheduleClients();
     this.scheduleFaults();
   }
@@ -102,7 +101,7 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
       if (next === undefined || next.time > deadlineMs) break;
       this.now = next.time;
       this.handle(next.event);
-      const isDone = this.faultsEnded && (!rates.drains || world.messages.length === 0);
+      const isDone = this.faultsEnded && (!rates.drainsNetwork || world.messages.length === 0);
       if (isDone && allLearned(world)) break;
     }
     return world.run(seed);
@@ -172,7 +171,7 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
 
   protected override replaceDisk(node: NodeId): void {
     super.replaceDisk(node);
-    // A lost vote only shows if a different value is proposed afterwards.
+    // A lost vote is detectable only if a different value is proposed afterwards.
     for (const proposer of this.cluster.proposers)
       this.scheduleProposal(this.now + this.random.exponential(4 * this.rates.latencyMs), proposer);
   }

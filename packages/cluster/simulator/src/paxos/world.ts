@@ -29,8 +29,8 @@ export interface MoveResult {
 
 export interface WorldOptions {
   /**
-   * How much state each event records: its own node's (`own`, the default) or the whole state (`all`). The whole state
-   * is valid only with the total order of events.
+   * How much state each event records: its own node's (`own`, the default) or the whole state (`all`). With `all`, the
+   * trace can be validated only in total order.
    */
   readonly observe?: 'own' | 'all' | undefined;
   readonly protocol?: Protocol | undefined;

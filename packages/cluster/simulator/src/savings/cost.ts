@@ -96,7 +96,7 @@ interface LogScenario {
 }
 
 /**
- * Measures the mean cost of a command up to its response, for one client that submits commands to the leader
+ * Measures the mean cost of a command from submission to response, for one client that submits commands to the leader
  * sequentially.
  */
 export function costOfCommand(
@@ -127,7 +127,7 @@ export function costOfCommand(
   return { messages: messages / commands, delays: delays / commands };
 }
 
-/** Measurements from a run with a violation would not be measurements of Paxos. */
+/** A run that violates safety does not follow Paxos, so its measurements are invalid. */
 function assertNoViolations([violation]: readonly { readonly message: string }[]): void {
   if (violation !== undefined) throw new Error(`safety violation in a measured run: ${violation.message}`);
 }

@@ -73,7 +73,7 @@ function average(runs: number, cost: (seed: number) => Cost): Cost {
 }
 
 function rejections(): Saving {
-  // The first node misses the second node's ballot, which is higher than its own will be.
+  // The first node misses the second node's 1a, so it later starts a lower ballot.
   const moves: ValueScenario['moves'] = [
     { time: -2.5 * messageDelayMs, move: { move: 'propose', node: second, value: 'lost' } },
     { time: -2 * messageDelayMs, move: { move: 'lose', from: second, to: first, type: '1a' } },
@@ -192,8 +192,8 @@ function logWithPhase1(
 }
 
 /**
- * The input that makes a replica start a ballot. If there is a leader, it must be a leadership transfer, here from the
- * leader to itself.
+ * The input that makes a replica start a ballot. Once there is a leader, only a leadership transfer does that, so the
+ * leader transfers leadership to itself.
  */
 function startBallot(id: NodeId, { status }: Replica, frequency: Phase1Frequency): readonly LogInput[] {
   if (status.leader === undefined) return [{ type: 'lead' }];
@@ -204,7 +204,7 @@ function startBallot(id: NodeId, { status }: Replica, frequency: Phase1Frequency
 
 /**
  * Replicas with separate phase 1 and phase 2 quorums, as in FlexiblePaxos.tla. A replica has only one quorum system, so
- * this swaps it according to the messages in each step.
+ * this wrapper switches between the two sets of quorums according to the messages in each step.
  */
 function openFlexible(
   phase1Quorums: readonly (readonly NodeId[])[],

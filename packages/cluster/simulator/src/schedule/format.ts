@@ -7,7 +7,7 @@ export const scheduleVersion = 1;
 
 const maxMoves = 1_000_000;
 
-/** The parts common to both kinds of schedule. The caller reads the remaining header fields. */
+/** The parts common to Paxos and replicated log schedules. The caller reads the remaining header fields. */
 interface ParsedSchedule {
   readonly header: FieldReader;
   readonly seed: { readonly seed?: number };
@@ -58,7 +58,7 @@ function parseLine(line: string, lineNumber: number): unknown {
 /** The fields of each kind of move, in order. A question mark makes a field optional. */
 export type MoveFields<M extends { readonly move: string }> = Readonly<Record<M['move'], readonly string[]>>;
 
-/** The moves common to both kinds of schedule. */
+/** The moves common to single-decree Paxos and replicated log schedules. */
 export const machineMoves: MoveFields<MachineMove> = {
   sync: ['node'],
   crash: ['node', 'kept?', 'between?', 'sync?'],
@@ -115,7 +115,7 @@ function moveField(fields: FieldReader, name: string, nodes: ReadonlySet<string>
   }
 }
 
-/** Finding the minimal quorums enumerates all subsets of the acceptors. */
+/** The limit is low because finding the minimal quorums enumerates all subsets of the acceptors. */
 const maxAcceptors = 12;
 const maxNodes = 100;
 

@@ -10,11 +10,11 @@ interface Chunk {
 
 interface DiskFile {
   readonly chunks: Chunk[];
-  /** The number of chunks that the next sync skips. */
+  /** The number of leading chunks that are marked clean, which the next sync skips. */
   synced: number;
 }
 
-/** A simulated disk with one file, the node's ledger or WAL. A crash may lose any suffix of the unsynced bytes. */
+/** A simulated disk with one file, the node's WAL. A crash may lose any suffix of the unsynced bytes. */
 export class Disk {
   private file: DiskFile = { chunks: [], synced: 0 };
   /** The file that the durable directory entry points to. It is the one that survives a machine crash. */

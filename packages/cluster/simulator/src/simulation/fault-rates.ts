@@ -24,7 +24,7 @@ const knownFaults = [
   'failed-sync',
   /** Clocks run at different speeds. */
   'skew',
-  /** A node loses its ledger and restarts with an empty one. */
+  /** A node loses its write-ahead log and restarts with an empty one. */
   'lost-ledger',
 ] as const;
 
@@ -52,23 +52,27 @@ export interface FaultRates {
   readonly latencyMs: number;
   /** The probability of loss, by message type. */
   readonly loss: Readonly<Record<string, number>>;
-  /** Latency exponents by message type (and, in `slowdownByNode`, by receiver): the latency is multiplied by 2^n. */
+  /** Latency exponents by message type: the latency is multiplied by 2^n. */
   readonly slowdownByType: Readonly<Record<string, number>>;
+  /** Latency exponents by receiving node. */
   readonly slowdownByNode: readonly number[];
-  /** The probability that a message is duplicated. `delayRate` is the probability of a very long delay. */
+  /** The probability that a message is duplicated. */
   readonly duplicationRate: number;
+  /** The probability that a message has a very long delay. */
   readonly delayRate: number;
   /** Whether messages between two nodes can be reordered. */
   readonly reorders: boolean;
-  /** Each node's mean sync latency. `clockSpeedPercent` is the speed of each node's timers. */
+  /** Each node's mean sync latency. */
   readonly syncMs: readonly number[];
+  /** The speed of each node's timers. */
   readonly clockSpeedPercent: readonly number[];
   /** An exponent for all timers: their durations are multiplied by 2^n. */
   readonly timerSlowdown: number;
   /** The probability that a proposer receives a competing value early in the run. */
   readonly contention: number;
-  /** The number of crashes to inject. `partitions` is the number of partitions. */
+  /** The number of crashes to inject. */
   readonly crashes: number;
+  /** The number of partitions to inject. */
   readonly partitions: number;
   /** The probability that a node crashes at a sync. */
   readonly crashAtSync: number;
@@ -77,7 +81,7 @@ export interface FaultRates {
   /** The time at which fault injection stops. */
   readonly faultsEndMs: number;
   /** Whether the run continues until the network is empty, after every learner has learned the value. */
-  readonly drains: boolean;
+  readonly drainsNetwork: boolean;
 }
 
 const paxosTypes = ['1a', '1b', '2a', '2b', 'rejected', 'chosen', 'ask', 'finish', 'nothing'];
@@ -155,7 +159,7 @@ export function drawFaultRates(
     crashAtSync: noCrashes ? 0 : drawIfEnabled('crash', () => 1 << random.below(8)),
     faultsEndMs:
       faults.size === 0 ? 0 : random.below(48) * latencyMs + random.below(isChaotic ? 4 * latencyMs : 1000),
-    drains: random.bernoulli(256),
+    drainsNetwork: random.bernoulli(256),
   };
 }
 

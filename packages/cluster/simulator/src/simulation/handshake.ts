@@ -10,7 +10,7 @@ import type { Protocol } from './protocols.js';
 
 /**
  * A node's side of the identity handshake, which detects a lost disk. At the start of a run, every node knows the
- * ledger identity of every other.
+ * WAL identity of every other node.
  */
 export interface Handshake {
   /** Whether the node is a voter. */
@@ -21,13 +21,16 @@ export interface Handshake {
   greeting(to: NodeId): IdentityGreeting;
   /** Receives a peer's handshake message. Returns false if this node must stop. */
   hear(from: NodeId, greeting: IdentityGreeting): boolean;
-  /** Replaces the node's ledger with an empty one that has a new identity. */
+  /** Replaces the node's WAL with an empty one that has a new identity. */
   lose(): void;
-  /** Restores the handshake state from the ledger. */
+  /** Restores the handshake state from the WAL. */
   restart(): void;
 }
 
-/** Handshake records are durable immediately here. The tests of `@synod/roles` cover crashes during the handshake. */
+/**
+ * Creates a node's handshake. Its records become durable immediately, because the tests of `@synod/roles` already cover
+ * crashes during the handshake.
+ */
 export function newHandshake(
   id: NodeId,
   cluster: Cluster,
@@ -36,7 +39,7 @@ export function newHandshake(
   const { acquaintance: createMachine = identityHandshake } = protocol;
   const machine = createMachine(id, cluster);
   const peers = new Set([...cluster.acceptors, ...cluster.proposers].filter((peer) => peer !== id));
-  let ledgerGeneration = 1;
+  let walGeneration = 1;
   let records: HandshakeRecord[] = [
     ...Array.from(peers, (node) => ({ type: 'known', node, identity: `${node}/1` }) as const),
     { type: 'met' },
@@ -61,11 +64,11 @@ export function newHandshake(
     greeting: (to) => machine.greeting(state, to, 0),
     hear: (from, greeting) => apply({ type: 'greeting', from, greeting, position: 0 }),
     lose() {
-      ledgerGeneration += 1;
+      walGeneration += 1;
       records = [];
     },
     restart() {
-      state = machine.restored(`${id}/${ledgerGeneration}`, records);
+      state = machine.restored(`${id}/${walGeneration}`, records);
       apply({ type: 'start' });
     },
   };

@@ -3,7 +3,7 @@ import { Disk } from './disk.js';
 import { type Handshake, newHandshake } from './handshake.js';
 import type { Protocol } from './protocols.js';
 
-/** The moves of a machine, common to both kinds of simulation. */
+/** Node-level moves, common to the simulations of single-decree Paxos and of the replicated log. */
 export type MachineMove =
   /** All of the node's writes become durable, and the effects that were waiting for them run. */
   | { readonly move: 'sync'; readonly node: NodeId }
@@ -11,8 +11,8 @@ export type MachineMove =
    * The node crashes and loses its memory. The first `kept` unsynced bytes survive (default: 0), so a record may be
    * torn.
    *
-   * With `between`, the crash comes after a sync but before its effects: `ledger` before anything is traced, and
-   * `trace` before any message is sent.
+   * With `between`, the crash comes after a sync but before its effects. With `ledger`, the WAL is durable but nothing
+   * has been traced. With `trace`, the actions have been traced but no message has been sent.
    *
    * With `sync`, a sync failed and only the process stops. The unsynced bytes remain readable, but the next machine
    * crash loses them.
@@ -28,7 +28,7 @@ export type MachineMove =
   | { readonly move: 'restart'; readonly node: NodeId }
   /** The data directory of a stopped node is wiped. */
   | { readonly move: 'empty'; readonly node: NodeId }
-  /** `to` receives an identity handshake message from `from`, which carries the ledger identities of both. */
+  /** `to` receives an identity handshake message from `from`, which carries both nodes' WAL identities. */
   | { readonly move: 'greet'; readonly from: NodeId; readonly to: NodeId };
 
 /** The base class of simulated processes: a disk, and the identity handshake with the peers. */
@@ -36,7 +36,7 @@ export abstract class SimulatedNode {
   readonly id: NodeId;
   up = true;
   disk: Disk = new Disk();
-  /** Whether the node has lost a ledger, and with it promises that others rely on. */
+  /** Whether the node has lost its WAL, and with it promises that others rely on. */
   protected hasLostLedger = false;
   /** Created lazily, because in most runs no node's identity changes. */
   protected handshake: Handshake | undefined;

@@ -21,12 +21,14 @@ export interface Protocol {
   readonly node: typeof node;
   readonly effectQueue: typeof effectQueue;
   readonly missingActions: typeof missingActions;
+  /** Encodes the WAL header. */
   readonly encodeHead: typeof encodeLedgerHeader;
   readonly encodeEntry: typeof encodeEntry;
+  /** Decodes a WAL. */
   readonly readLedger: typeof readLedger;
   /** Truncates a torn tail. */
   readonly mendLedger: typeof truncateTornTail;
-  /** The file operations with which a node rewrites its ledger at startup. Default: the production ones. */
+  /** The file operations with which a node rewrites its WAL at startup. Default: the production ones. */
   readonly replaceSteps?: typeof replaceSteps;
   /** The identity handshake. Default: the production implementation. */
   readonly acquaintance?: typeof identityHandshake;

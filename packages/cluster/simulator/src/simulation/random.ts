@@ -17,11 +17,11 @@ export interface Random {
  * @param seed an integer up to 2^53
  */
 export function seededRandom(seed: number): Random {
-  const fill = splitMix(seed >>> 0, Math.floor(seed / 2 ** 32) >>> 0);
-  let a = fill();
-  let b = fill();
-  let c = fill();
-  let d = fill() | 1;
+  const nextSeedWord = splitMix(seed >>> 0, Math.floor(seed / 2 ** 32) >>> 0);
+  let a = nextSeedWord();
+  let b = nextSeedWord();
+  let c = nextSeedWord();
+  let d = nextSeedWord() | 1;
   const next = (): number => {
     const result = Math.imul(rotate(Math.imul(b, 5), 7), 9) >>> 0;
     const shifted = b << 9;

@@ -14,7 +14,7 @@ import {
 } from './fault-rates.js';
 import { oneOf, type Random } from './random.js';
 
-/** The moves common to both kinds of simulation. */
+/** The moves common to the simulations of single-decree Paxos and of the replicated log. */
 type SharedMove = Exclude<Move, { readonly move: 'propose' | 'query' | 'timeout' }>;
 
 /** The scheduler's view of a simulated cluster. `M` is the type of its protocol-specific moves. */
@@ -32,7 +32,8 @@ export type SharedEvent<F> =
   | { readonly type: 'arrival'; readonly packet: F }
   | { readonly type: 'sync'; readonly node: NodeId; readonly incarnation: number }
   /**
-   * `replace`: the node's disk is replaced with an empty one. `handshake`: it runs the identity handshake with its peers.
+   * `replace`: the node's disk is replaced with an empty one. `handshake`: the node runs the identity handshake with
+   * its peers.
    */
   | { readonly type: 'crash' | 'restart' | 'replace' | 'handshake'; readonly node: NodeId }
   | { readonly type: 'partition'; readonly until: number }
@@ -48,7 +49,7 @@ export interface SchedulerOptions<R> {
   readonly random: Random;
   readonly faults: Faults;
   readonly rates: R;
-  /** The node, if any, that is not restarted after a crash. If a node loses its ledger, it is this one. */
+  /** The node, if any, that is not restarted after a crash. Only this node can lose its disk. */
   readonly permanentlyDown: NodeId | undefined;
   /** Called for each injected fault. */
   readonly count: ((fault: FaultName) => void) | undefined;
@@ -108,7 +109,7 @@ export abstract class Scheduler<
   }
 
   protected abstract readonly world: ScheduledCluster<M>;
-  /** The name by which a move refers to the message. */
+  /** The selector that identifies the message in a move. */
   protected abstract nameOf(packet: F): MessageName;
   /** Draws how long a crashed node stays down, in milliseconds. */
   protected abstract drawDownTime(): number;
@@ -131,7 +132,7 @@ export abstract class Scheduler<
     return Math.floor((random.below(65536) * this.rates.faultsEndMs) / 65536);
   }
 
-  protected drawSpan(): readonly [from: number, until: number] {
+  protected drawInterval(): readonly [from: number, until: number] {
     const [a, b] = [this.drawTime(), this.drawTime()];
     return [Math.min(a, b), Math.max(a, b)];
   }
@@ -140,7 +141,7 @@ export abstract class Scheduler<
     const { queue, rates, random, nodes } = this;
     repeat(rates.crashes, () => queue.add(this.drawTime(), { type: 'crash', node: oneOf(random, nodes) }));
     repeat(rates.partitions, () => {
-      const [from, until] = this.drawSpan();
+      const [from, until] = this.drawInterval();
       queue.add(from, { type: 'partition', until });
     });
   }
@@ -269,7 +270,8 @@ export abstract class Scheduler<
   }
 
   /**
-   * @param point `ledger` or `trace`: just after a sync, before or after tracing; `disk`: while writes may be unsynced
+   * @param point when the node crashes: just after a sync and before tracing (`ledger`), just after tracing (`trace`),
+   * or while writes may be unsynced (`disk`)
    */
   private crash(node: NodeId, point: 'ledger' | 'trace' | 'disk'): void {
     const { durable, length } = this.world.node(node).disk;
@@ -297,7 +299,7 @@ export abstract class Scheduler<
     return this.applyMove({ move: 'restart', node });
   }
 
-  /** Replaces a node's disk. It loses its promises and votes, and restarts with an empty ledger. */
+  /** Replaces a node's disk. The node loses its promises and votes, and restarts with an empty WAL. */
   protected replaceDisk(node: NodeId): void {
     if (this.world.node(node).up) {
       this.applyMove({ move: 'crash', node });

@@ -47,7 +47,7 @@ export function shrinkLog(
   return shrinkMoves(run, { fails, rerun, limit: replays });
 }
 
-/** A run of either kind. */
+/** A run of single-decree Paxos or of the replicated log. */
 interface Shrinkable<M> {
   readonly schedule: { readonly moves: readonly M[] };
 }
@@ -105,8 +105,8 @@ function simplerVariants<M extends { readonly move: string }>(move: M): readonly
   const bare = plain as unknown as M;
   const isBare = [chance, kept, between, sync].every((detail) => detail === undefined);
   if (isBare) return [];
-  const isTornBetween = kept !== undefined && between !== undefined && sync === undefined;
-  return isTornBetween ? [bare, { ...bare, between }] : [bare];
+  const isTornCrashAfterSync = kept !== undefined && between !== undefined && sync === undefined;
+  return isTornCrashAfterSync ? [bare, { ...bare, between }] : [bare];
 }
 
 type Crash = Move & { readonly move: 'crash' };
@@ -121,8 +121,8 @@ export function without<T>(items: readonly T[], index: number, count: number): r
  *
  * Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (2002), with complements only.
  *
- * @param attempt receives a shorter list. If that still fails, it returns the list, possibly shortened further. It
- * returns undefined if the list passes or no attempts are left.
+ * @param attempt receives a shorter list. If the failure still occurs, `attempt` returns that list, possibly shortened
+ * further. It returns undefined if the failure disappears or no attempts are left.
  */
 export function reduce<T>(
   items: readonly T[],
