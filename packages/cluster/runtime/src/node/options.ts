@@ -12,7 +12,7 @@ export interface NodeOptions {
   readonly id: NodeId;
   /** The cluster configuration, identical on every node. It must have passed `validateCluster`. */
   readonly cluster: Cluster;
-  /** The ledger: the node's write-ahead log. The node closes it when it stops. */
+  /** The node's write-ahead log (WAL). The node closes it when it stops. */
   readonly ledger: Ledger;
   readonly transport: Transport;
   /** Where traces are stored (default: no traces). */
@@ -23,7 +23,7 @@ export interface NodeOptions {
   readonly log?: NodeLog;
   readonly metrics?: NodeMetrics;
   readonly limits?: Partial<NodeLimits>;
-  /** Called at each crash point. Tests crash the node there. */
+  /** Failpoint hook: called whenever the node reaches a crash point, so that tests can crash it there. */
   readonly reached?: (point: CrashPoint) => void;
 }
 
@@ -62,8 +62,9 @@ export const systemTimers: Timers = {
 };
 
 /**
- * The crash points at which tests verify the order of a node's effects. `ledger`: records are synced but not yet
- * traced. `trace`: their actions are traced, but no message has been sent. `send`: a message has been sent.
+ * The crash points at which tests verify the order of a node's effects. `ledger`: WAL records are synced, but their
+ * actions are not yet in the trace. `trace`: the actions are in the trace, but no message has been sent. `send`: a
+ * message has been sent.
  */
 export type CrashPoint = 'ledger' | 'trace' | 'send';
 
@@ -85,7 +86,7 @@ export const defaultNodeLimits: NodeLimits = {
   openTraces: 200,
 };
 
-/** Whether a name is valid for an instance. It is used in file names. */
+/** Whether a name is valid for a Paxos instance. The rules are strict because the name appears in file paths. */
 export function isInstanceName(name: string, { instanceName }: NodeLimits): boolean {
   return name.length <= instanceName && /^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(name);
 }

@@ -8,22 +8,22 @@ import type {
 import type { LedgerOrigin } from '../storage/ledger.js';
 
 /**
- * Buffers the peers' ledger positions, which every message carries. The handshake state gets them only when a step
- * needs them.
+ * Buffers each peer's WAL position (its number of durable entries), which every message carries. The positions are
+ * applied to the identity handshake's state only when a step needs them.
  */
 export interface PeerPositions {
   update(from: NodeId, position: number): void;
-  /** The positions that the state does not have yet. */
+  /** The positions that have not been applied to the handshake state yet. */
   readonly buffered: ReadonlyMap<NodeId, number>;
-  /** Returns the state with the buffered positions. */
+  /** Returns the state with the buffered positions applied, and clears the buffer. */
   applyTo(state: HandshakeState): HandshakeState;
   /** Whether it is time to persist the positions. */
   isDue(state: HandshakeState): boolean;
-  /** Queues the positions for the ledger's next sync. */
+  /** Queues the positions for the next WAL sync. */
   persist(state: HandshakeState): HandshakeState;
 }
 
-/** The interval between writes of the positions. The positions of short ledgers are written more often. */
+/** The interval at which positions are persisted. A position that has grown by an eighth is persisted sooner. */
 const persistIntervalMs = 1000;
 
 export function createPeerPositions(
@@ -45,7 +45,7 @@ export function createPeerPositions(
       return updated;
     },
     isDue(state) {
-      if (hasGrown(state, buffered)) return true;
+      if (hasGrownSincePersisted(state, buffered)) return true;
       const now = performance.now();
       if (now - lastPersistedAt < persistIntervalMs) return false;
       lastPersistedAt = now;
@@ -60,8 +60,8 @@ export function createPeerPositions(
   return positions;
 }
 
-/** Whether a known peer's ledger has grown by an eighth since its position was last persisted. */
-function hasGrown(
+/** Whether a known peer's WAL has grown by an eighth since its position was last persisted. */
+function hasGrownSincePersisted(
   { known: identities, heard: observed, noted: persisted }: HandshakeState,
   buffered: ReadonlyMap<NodeId, number>,
 ): boolean {

@@ -5,16 +5,16 @@ import type { NodeContext } from './context.js';
 interface ProbeCallbacks {
   /** Called if no value had been chosen when the probe started. */
   readonly onNoneChosen: () => void;
-  /** Called at most once, if an acceptor has voted or does not reply. Only a learner can then find out more. */
+  /** Called at most once, if an acceptor has voted or does not reply. Only a learner can then determine the result. */
   readonly onUndetermined: () => void;
 }
 
 /**
- * Establishes that no value was chosen, without any node writing a record. A quorum of acceptors must confirm, after
- * the query arrived, that they have not voted.
+ * Establishes that no value was chosen, without a WAL write on any node. After the client's query has arrived, a quorum
+ * of acceptors must confirm that they have not voted.
  */
 export interface QuorumProbes {
-  /** Probes until a quorum has confirmed that, and returns a function that cancels the probe. */
+  /** Probes until a quorum of acceptors confirms that it has not voted. Returns a function that cancels the probe. */
   readonly startProbe: (instance: string, callbacks: ProbeCallbacks) => () => void;
   /** Handles a probe or a reply from another node. Returns false for any other message. */
   readonly handleProbeMessage: (from: NodeId, name: string, message: Message) => boolean;
@@ -24,9 +24,9 @@ export interface QuorumProbes {
 const maxUnansweredProbes = 3;
 
 /**
- * Probes use the pseudo-instance `NAME?NUMBER`. The probe is an `ask`. An acceptor replies `nothing` if it has not
- * voted, and `finish` if it has. No real instance can have such a name, so older nodes ignore these messages. The
- * number distinguishes a reply from a stale one to an earlier probe.
+ * Probes use the pseudo-instance `NAME?NUMBER`. A probe is an `ask` message. An acceptor replies `nothing` if it has
+ * not voted, and `finish` if it has. No real instance can have such a name, so older nodes ignore these messages. The
+ * number distinguishes replies to the current probe from stale replies to an earlier one.
  *
  * @param hasVoted whether this node has voted in an instance, or undefined if it is not an acceptor
  */

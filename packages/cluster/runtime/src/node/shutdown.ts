@@ -13,7 +13,7 @@ export interface Shutdown {
 }
 
 export interface ShutdownOptions {
-  /** Resolves when no effect is waiting for the ledger. */
+  /** Resolves when no effect is waiting for a WAL sync. */
   readonly idle: () => Promise<void>;
   /** Closes all resources. After a failure, some of them may no longer work. */
   readonly close: (failed: boolean) => Promise<void>;

@@ -36,12 +36,12 @@ export interface RunningNode {
 }
 
 /**
- * Starts a node, which runs any number of independent Paxos instances on one ledger. For each input, a role takes a
- * step, its records are appended, the ledger is synced for all instances together, the action is traced, and then
- * messages and responses are sent.
+ * Starts a node, which runs any number of independent Paxos instances on one write-ahead log (WAL). For each input, a
+ * role takes a step, its records are appended, the WAL is synced (one group commit for all instances), the action is
+ * written to the trace, and then messages and responses are sent.
  *
- * @throws RuntimeError if the node cannot listen on its address, `lost-data` if a trace has actions that the ledger
- * lacks, or `unknown-option`
+ * @throws RuntimeError if the node cannot listen on its address, `lost-data` if a trace has actions that the WAL lacks,
+ * or `unknown-option`
  */
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
   checkNodeOptions(options);
@@ -112,7 +112,9 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   return { ask: handleRequest, stop: shutdown.stop, stopped: shutdown.stopped };
 }
 
-/** These messages follow an event of their sender, so they lack a clock only if the sender writes no trace. */
+/**
+ * These messages are always sent after a trace event, so they lack a vector clock only if the sender has tracing off.
+ */
 const sentAfterEvent: ReadonlySet<string> = new Set(['1a', '1b', '2a', '2b', 'chosen']);
 
 /** Handles the messages of other nodes. */
@@ -120,8 +122,8 @@ function createReceiver(context: NodeContext, clients: RequestHandler): Transpor
   const { cluster, instances, handshake, limits, metrics, traces, random, step } = context;
   const members = new Set([...cluster.acceptors, ...cluster.proposers, ...cluster.learners]);
   /**
-   * Whether a vector clock is plausible. A node that adopted a huge count would number its own events after it, so one
-   * message could exhaust the sequence numbers.
+   * Whether a vector clock is plausible. A node that merged a huge counter would continue numbering its events from
+   * there, so one message could exhaust the sequence numbers.
    */
   const isPlausible = (instance: string, clock: VectorClock): boolean => {
     const localClock = traces?.clock(instance) ?? {};
@@ -133,7 +135,7 @@ function createReceiver(context: NodeContext, clients: RequestHandler): Transpor
     if (!members.has(from) || !handshake.acceptsFrom(from)) return metrics.ignored();
     if (clients.handleProbeMessage(from, name, message)) return;
     if (!isInstanceName(name, limits)) return metrics.ignored();
-    // No recorded event depends on a query, so a query starts no trace.
+    // No recorded event depends on an `ask` message, so receiving one does not create a trace.
     if (isVectorClock(clock) && message.type !== 'ask' && Object.keys(clock).length > 0) {
       if (!isPlausible(name, clock)) return metrics.ignored();
       // Merge the clock before the step, because the step's events happen after the sender's.

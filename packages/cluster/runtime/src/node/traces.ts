@@ -108,12 +108,12 @@ export function openTraces(store: TraceStore, maxOpen: number): OpenTraces {
 }
 
 /**
- * Appends the actions that are in a node's ledger but not in its traces, because of a crash in between. This must
- * happen before the node sends anything.
+ * Appends the actions that are in a node's WAL but not in its traces, because the node crashed between the two writes.
+ * This must happen before the node sends anything.
  *
  * @param tracedInstances the instances that have a trace
  * @returns the number of events added
- * @throws RuntimeError `lost-data` if a trace has actions that the ledger lacks
+ * @throws RuntimeError `lost-data` if a trace has actions that the WAL lacks
  */
 export function repairTraces(
   id: NodeId,
@@ -132,7 +132,8 @@ function repair(id: NodeId, instance: string, records: readonly LedgerRecord[], 
     trace = addToSummary(id, trace, event);
   });
   checkNoDataLoss(id, instance, records, trace);
-  // A crash rarely loses both the promise and the vote of a ballot: the node ran untraced, and the proposal is missing.
+  // A crash rarely drops both the promise and the vote of a ballot from the trace. If both are missing, assume that the
+  // node ran with tracing off, so the trace has a gap where it received the proposal.
   if (records.some(({ type, bal }) => type === 'vote' && bal > trace.maxBal)) recorder.markGap?.();
   const missing = missingActions(id, records, trace);
   for (const action of missing) recorder.record(actionEvent(action));
@@ -141,7 +142,8 @@ function repair(id: NodeId, instance: string, records: readonly LedgerRecord[], 
 }
 
 /**
- * Refuses to start a node whose trace has actions that its ledger lacks: it has lost promises that others rely on.
+ * Refuses to start a node whose trace has actions that its WAL lacks: the node has lost promises that other nodes rely
+ * on.
  *
  * @throws RuntimeError `lost-data`
  */
@@ -181,7 +183,7 @@ function addToSummary(
   return {
     ...summary,
     maxBal: Math.max(summary.maxBal, numberField(field(state, 'maxBal'), id)),
-    // The event of a promise also reports the last vote.
+    // A Phase1b event also reports the last vote.
     maxVBal: Math.max(summary.maxVBal, numberField(field(state, 'maxVBal'), id)),
   };
 }

@@ -3,7 +3,7 @@ import { createDeferred } from '../deferred.js';
 
 /** The clients that are waiting for the result of one instance. */
 export interface WaitingClients {
-  /** Adds a client that waits for a chosen value or, with `acceptsNone`, also for the result that there is none. */
+  /** Adds a client that waits for a chosen value. With `acceptsNone`, `noneChosen` also ends its wait. */
   wait(acceptsNone: boolean, signal: AbortSignal): WaitingClient;
   readonly size: number;
   chosen(val: string): void;

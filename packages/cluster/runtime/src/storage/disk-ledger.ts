@@ -18,7 +18,7 @@ export interface DiskLedger extends Ledger {
   /** The number of bytes waiting to be written. */
   readonly waiting: number;
   compactIfLarge(): Promise<void>;
-  /** Compacts the ledger regardless of its size. */
+  /** Compacts the WAL regardless of its size. */
   compact(): Promise<void>;
 }
 
@@ -32,7 +32,10 @@ export interface DiskLedgerOptions {
   readonly compactAt: number | undefined;
 }
 
-/** A ledger on an open file that is durable up to `size`. Operations on the file are serialized. */
+/**
+ * Creates a write-ahead log (WAL) on an open file whose first `size` bytes are durable. Operations on the file are
+ * serialized.
+ */
 export function createDiskLedger(options: DiskLedgerOptions): DiskLedger {
   const { paths, entries, release, compactAt = defaultCompactAtBytes } = options;
   let { handle, size } = options;
@@ -94,7 +97,7 @@ function ledgerFullError(file: string): RuntimeError {
 }
 
 /**
- * Reads a ledger and returns its compacted bytes.
+ * Reads a WAL file and returns its compacted bytes.
  *
  * @param compactEnd the end of the part to compact; everything after it is kept
  */

@@ -2,7 +2,7 @@ import { RuntimeError } from '../error.js';
 
 /** A file that is open for writing. */
 export interface DiskFile {
-  /** @returns the number of leading bytes written, which may be fewer than all */
+  /** @returns the number of bytes written, which is less than `bytes.length` after a short write */
   write(bytes: Uint8Array, position: number): Promise<number>;
   /** Like `write`, but the bytes are durable when it resolves. Optional. */
   readonly writeThrough?: (bytes: Uint8Array, position: number) => Promise<number>;
@@ -17,7 +17,7 @@ export interface DiskReader {
   /** The file size in bytes. */
   readonly size: number;
   /**
-   * Whether something else may need the bytes: the file has another hard link, or another program has read it since it
+   * Whether the file may be in use elsewhere: the file has another hard link, or another program has read it since it
    * was written. Optional.
    */
   readonly isShared?: boolean;
@@ -28,7 +28,7 @@ export interface DiskReader {
   close(): Promise<void>;
 }
 
-/** The file system operations that a ledger needs. Tests can inject failures. Errors carry Node's `code`. */
+/** The file system operations that a write-ahead log needs. Tests can inject failures. Errors carry Node's `code`. */
 export interface Disk {
   /** Durably creates a directory if it does not exist. */
   makeFolder(folder: string): Promise<void>;
@@ -49,8 +49,8 @@ export interface Disk {
    */
   lock(folder: string): Promise<() => Promise<void>>;
   /**
-   * The file names in a directory, or none if it does not exist. Only a replicated log needs this, `remove` and
-   * `openToRead`.
+   * The file names in a directory, or an empty list if it does not exist. Only a replicated log needs `list`, `remove`
+   * and `openToRead`.
    */
   list?(folder: string): Promise<readonly string[]>;
   /** Removes a file. It may reappear after a crash. */
@@ -67,7 +67,7 @@ export type LogDisk = Disk & Required<Pick<Disk, 'list' | 'remove' | 'openToRead
 const diskFull = ['disk-full', 'Free up space and restart the node'] as const;
 const readOnly = ['read-only', 'The node needs a writable data directory for its write-ahead log'] as const;
 
-/** The system error codes that are more specific than a failed disk, each with its RuntimeError code and remedy. */
+/** Maps system error codes to a RuntimeError code and a remedy. Any other code is reported as a disk failure. */
 const knownErrors: Readonly<Record<string, readonly [code: string, remedy: string]>> = {
   ENOSPC: diskFull,
   EDQUOT: diskFull,

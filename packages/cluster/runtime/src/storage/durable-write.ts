@@ -65,7 +65,7 @@ function* coalesce(chunks: readonly Uint8Array[]): Iterable<Uint8Array> {
     batch.push(chunk);
     length += chunk.length;
   }
-  // A single chunk may be a whole ledger, so it is not copied.
+  // A single chunk may be an entire WAL, so it is not copied.
   if (length > 0) yield batch.length === 1 && batch[0] !== undefined ? batch[0] : Buffer.concat(batch);
 }
 

@@ -36,7 +36,10 @@ export async function diskSpaceOf(
   return { free: bavail * unit, total: blocks * unit };
 }
 
-/** On other systems, Node reports `frsize` as `bsize`. The two are also assumed equal if there is no `stat` program. */
+/**
+ * Queries `frsize` with the `stat` command. Returns undefined, so that `bsize` is used, if the command fails or the
+ * system is not Linux. On other systems, Node's `bsize` is already the fragment size.
+ */
 function fragmentSizeOnLinux(folder: string): Promise<number | undefined> {
   if (process.platform !== 'linux') return Promise.resolve(undefined);
   const size =
@@ -44,7 +47,7 @@ function fragmentSizeOnLinux(folder: string): Promise<number | undefined> {
     promisify(execFile)('stat', ['-f', '-c', '%S', folder], { timeout: 5000 }).then(
       ({ stdout }) => Number(stdout) || undefined,
       () => {
-        // The failure may be transient, such as no memory for a process, so the next call retries.
+        // The failure may be transient, such as too little memory to spawn a process, so the next call retries.
         fragmentSizes.delete(folder);
         return undefined;
       },

@@ -1,15 +1,15 @@
 import type { HandshakeRecord, LedgerRecord } from '@synod/roles';
 
-/** A record and the name of its instance. */
+/** A write-ahead log (WAL) record and the name of its Paxos instance. */
 export interface LedgerEntry {
   readonly instance: string;
   readonly record: LedgerRecord;
 }
 
-/** The identity of a ledger, and its handshake records. */
+/** A WAL's unique identity and its identity handshake records, with which peers detect a lost or rolled-back WAL. */
 export interface LedgerOrigin {
   readonly identity: string;
-  /** The handshake records that the ledger had when it was opened. */
+  /** The handshake records that the WAL contained when it was opened. */
   readonly acquaintances: readonly HandshakeRecord[];
   /** The number of entries ever made durable. Compaction does not lower it. */
   readonly position: number;
@@ -17,11 +17,11 @@ export interface LedgerOrigin {
   remember(record: HandshakeRecord): void;
 }
 
-/** A node's write-ahead log. */
+/** A node's write-ahead log (WAL). */
 export interface Ledger {
-  /** The entries that the ledger had when it was opened, in order. */
+  /** The entries that the WAL contained when it was opened, in order. */
   readonly entries: readonly LedgerEntry[];
-  /** Without it, the caller must ensure that the node has never lost its ledger. */
+  /** The WAL's identity. If it is omitted, the caller must ensure that the node has never lost its WAL. */
   readonly origin?: LedgerOrigin;
   /**
    * Queues an entry for the next sync.
@@ -44,7 +44,7 @@ export interface Ledger {
   close(): Promise<void>;
 }
 
-/** The maximum size of a ledger. No larger file is read or written. */
+/** The maximum size of a WAL file. No larger file is read or written. */
 export const maxLedgerBytes: number = 1024 ** 3;
 
 /** The maximum write backlog. If the disk falls further behind, the node stops before it runs out of memory. */
@@ -53,5 +53,5 @@ export const maxBacklogBytes: number = 256 * 1024 ** 2;
 /** The size of each write to the operating system, unless a single entry is larger. */
 export const writeChunkBytes: number = 1024 ** 2;
 
-/** The default size in bytes above which a ledger is compacted. */
+/** The default size in bytes above which a WAL is compacted. */
 export const defaultCompactAtBytes: number = 16 * 1024 ** 2;

@@ -21,9 +21,9 @@ const pendingSuffix = '.new';
  * Locks a directory against other processes and against other callers in this one.
  *
  * A lock is a Unix socket in the directory, on which its process listens. If the socket refuses a connection, its
- * process has exited, so a killed process need not clean up. Process IDs would not work, because a container cannot see
- * those of another. Each process first listens and then looks for other locks, so of two that race, at most one
- * succeeds.
+ * process has exited, so a killed process need not clean up. Process IDs would not work, because one container cannot
+ * see another's processes. Each process first listens and then looks for other locks, so if two processes race, at most
+ * one succeeds.
  *
  * @param listenAt lets tests simulate a file system without sockets
  * @returns a function that releases the lock
@@ -34,12 +34,12 @@ export async function lockFolder(
   listenAt: typeof listen = listen,
 ): Promise<() => Promise<void>> {
   const { pid, startTime, namespace } = await thisProcess();
-  // Older releases do not use sockets. They check the process that the name identifies.
+  // Older releases do not use sockets. They check whether the process in the lock's file name is running.
   const lockName = `lock.${pid}.${startTime}.${randomInt(2 ** 47)}`;
   const socketDir = await openSocketDirectory(resolve(folder), lockName + pendingSuffix);
   const lock = { folder, socketDir, lockName };
   const stopListening = await createLockSocket(lock, listenAt);
-  // On a file system without sockets, a plain file records the PID namespace of the process in its name.
+  // On a file system without sockets, the lock is a regular file that contains this process's PID namespace.
   if (stopListening === undefined) await writeFile(join(folder, lockName), namespace, { flag: 'wx' });
   const release = async (): Promise<void> => {
     await stopListening?.();
@@ -62,8 +62,8 @@ interface OwnLock {
 }
 
 /**
- * Creates the socket. It gets its final name only once it is listening, because others remove a socket that refuses
- * connections.
+ * Creates the socket. It gets its final name only once it is listening, because other processes remove a socket that
+ * refuses connections.
  *
  * @returns a function that closes the socket, or undefined if the file system does not support sockets
  */
@@ -88,14 +88,14 @@ async function createLockSocket(
 
 /** Checks a directory entry: removes a stale lock, and throws if the lock's process is running. */
 async function checkLock(folder: string, socketDir: SocketDirectory, name: string): Promise<void> {
-  const [, pid, startTime, isNew] = /^lock\.([1-9]\d*)\.([\w-]+)\.\d+(\.new)?$/.exec(name) ?? [];
+  const [, pid, startTime, pendingMarker] = /^lock\.([1-9]\d*)\.([\w-]+)\.\d+(\.new)?$/.exec(name) ?? [];
   const stats = await lstat(join(folder, name)).catch(() => undefined);
   if (pid === undefined || startTime === undefined || stats === undefined) return;
   const process = { pid: Number(pid), startTime, namespace: '' };
   if (stats.isSocket()) {
     if (await isListening(socketDir.path(name))) {
       // The other process has not finished locking, and will find this lock.
-      if (isNew !== undefined) return;
+      if (pendingMarker !== undefined) return;
       throw await lockedError(folder, process, 'Stop that process');
     }
   } else {
@@ -136,7 +136,8 @@ export async function thisProcess(): Promise<RunningProcess> {
 /** Whether a process is running. If that cannot be determined, it counts as running. */
 async function isRunning({ pid, startTime, namespace }: RunningProcess): Promise<boolean> {
   const self = await thisProcess();
-  if (namespace !== '' && namespace !== self.namespace) return bootOf(startTime) === bootOf(self.startTime);
+  if (namespace !== '' && namespace !== self.namespace)
+    return bootIdOf(startTime) === bootIdOf(self.startTime);
   try {
     process.kill(pid, 0);
   } catch (error) {
@@ -149,7 +150,7 @@ async function isRunning({ pid, startTime, namespace }: RunningProcess): Promise
 }
 
 /** The boot ID within `startTime`. */
-function bootOf(startTime: string): string {
+function bootIdOf(startTime: string): string {
   return startTime.slice(startTime.lastIndexOf('-') + 1);
 }
 
@@ -225,7 +226,7 @@ function isListening(path: string): Promise<boolean> {
   });
 }
 
-// Not rm(): after Node 20's rm(), a test process reloaded packages through their symbolic links.
+// Uses unlink() because on Node 20, calling rm() made a test process reload packages through their symbolic links.
 async function remove(file: string): Promise<void> {
   try {
     await unlink(file);

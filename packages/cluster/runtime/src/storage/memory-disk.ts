@@ -39,9 +39,9 @@ const optionNames = namesOf<MemoryDiskOptions>()('files fault');
 export interface CrashOptions {
   /** How many leading bytes of each file's unsynced writes survive (default: 0). */
   readonly kept?: number;
-  /** The number of zeros after them, if the file was growing (default: 0). */
+  /** The number of zero bytes that follow the surviving bytes, if the file was growing (default: 0). */
   readonly zeros?: number;
-  /** Whether creations and renames since the last directory sync survive (default: false). */
+  /** Whether file creations and renames since the last directory sync survive (default: false). */
   readonly renamed?: boolean;
 }
 
@@ -118,7 +118,7 @@ export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
         else durableNames.set(path, file);
       }
     },
-    ...logOperations(names, changed, injectFault),
+    ...replicatedLogOperations(names, changed, injectFault),
     async lock(folder) {
       await injectFault('lock', folder);
       if (locked.has(folder)) throw new RuntimeError('locked', `${folder} is in use.`);
@@ -129,7 +129,7 @@ export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
 }
 
 /** The operations that only a replicated log needs. */
-function logOperations(
+function replicatedLogOperations(
   names: Map<string, MemoryFile>,
   changed: Set<string>,
   injectFault: (type: DiskOperation['type'], path: string) => Promise<unknown>,
@@ -215,7 +215,10 @@ function memoryFile(initial: Uint8Array): MemoryFile {
   let durable = initial;
   let current = initial;
   let changes: Change[] = [];
-  /** The number of changes that the next sync skips. `hasLostWrites` records whether any was ever skipped. */
+  /**
+   * The number of changes that the next sync skips after a failed sync. `hasLostWrites` records whether any change was
+   * ever skipped.
+   */
   let skipped = 0;
   let hasLostWrites = false;
   const change = (pending: Change): void => {

@@ -32,11 +32,14 @@ export const nodeDisk: LogDisk = {
   free: async (folder) => (await diskSpaceOf(folder)).free,
 };
 
-/** How often an operation is retried while no file descriptor is free, and after how many retries a warning is emitted. */
+/** The retry interval while no file descriptor is free, and the number of retries before a warning is emitted. */
 const retryIntervalMs = 20;
 const retriesBeforeWarning = 50;
 
-/** Runs an operation that needs a file descriptor, and waits until one is free: the disk is not at fault, and nothing was written. */
+/**
+ * Runs an operation that needs a file descriptor, retrying until one is free. Running out of descriptors is not a disk
+ * failure, and nothing was written, so retrying is safe.
+ */
 async function withDescriptor<T>(path: string, operation: () => Promise<T>): Promise<T> {
   for (let retries = 0; ; retries += 1) {
     try {
@@ -66,7 +69,7 @@ async function diskFile(file: string, handle: FileHandle): Promise<DiskFile> {
   };
   // Only on Linux does O_DSYNC guarantee as much as a sync.
   if (process.platform !== 'linux') return opened;
-  // For a small write, one call instead of two takes two thirds of the elapsed and CPU time.
+  // A small O_DSYNC write takes a third less wall-clock and CPU time than a write followed by fdatasync.
   const dsyncHandle = await open(file, constants.O_WRONLY | constants.O_DSYNC).catch(
     async (error: unknown) => {
       await handle.close();
@@ -96,7 +99,8 @@ async function makeFolderDurably(folder: string): Promise<void> {
     makeFolders(path, created);
     await syncAncestors(await realpath(path));
   } catch (error) {
-    // The next attempt must create them again, because a second sync would succeed without writing anything.
+    // Remove the new directories so that the next attempt recreates them: after a failed sync, a second sync would
+    // succeed without writing anything.
     for (const directory of created.toReversed()) await rmdir(directory).catch(() => {});
     throw error;
   }
@@ -120,8 +124,8 @@ async function syncAncestors(path: string): Promise<void> {
 }
 
 /**
- * Opens a file without updating its access time, so that the node's own reads do not look like a copy in progress. Not
- * every system supports the flag, and not every user may use it.
+ * Opens a file without updating its access time, so that the node's own reads are not mistaken for another program
+ * copying the file (see `isShared`). Not every system supports O_NOATIME, and not every user may use it.
  */
 function openWithoutAtime(file: string): Promise<FileHandle> {
   return open(file, constants.O_RDONLY | constants.O_NOATIME).catch(() => open(file, 'r'));

@@ -21,13 +21,13 @@ import type { LedgerOrigin } from './ledger.js';
 import { nodeDisk } from './node-disk.js';
 
 export interface LedgerOptions {
-  /** The cluster's name. A ledger of another cluster is rejected. */
+  /** The cluster's name. Another cluster's write-ahead log (WAL) is rejected. */
   readonly cluster: string;
-  /** The node's ID. A ledger of another node is rejected. */
+  /** The node's ID. Another node's WAL is rejected. */
   readonly node: string;
   /**
-   * The digest of the cluster configuration, from `shortDigest`. A ledger with another digest is rejected (default: not
-   * checked).
+   * The digest of the cluster configuration, from `shortDigest`. A WAL with a different digest is rejected (default:
+   * not checked).
    */
   readonly configuration?: string;
   /** The size in bytes above which `compactIfLarge` compacts (default: 16 MiB). */
@@ -38,12 +38,12 @@ export interface LedgerOptions {
 
 const optionNames = namesOf<LedgerOptions>()('cluster node configuration compactAt disk');
 
-/** The name of the ledger file in a node's data directory. */
+/** The name of the WAL file in a node's data directory. */
 export const ledgerFile = 'ledger';
 
 /**
- * Opens or creates a node's ledger. It discards a torn tail and rewrites the rest, so that everything is durable when
- * this resolves.
+ * Opens or creates a node's write-ahead log. It discards a torn tail and rewrites the rest, so that everything is
+ * durable when this resolves.
  *
  * @throws RuntimeError `damaged-ledger`, `other-version`, `other-cluster`, `other-node`, `other-configuration`,
  * `locked`, `read-only`, `disk-full`, `disk-failed`, `unknown-option`
@@ -92,7 +92,7 @@ function withoutTornTail(bytes: Uint8Array, ledger: ParsedLedger): Uint8Array {
   return ledger.rest === 'whole' ? bytes : truncateTornTail(bytes, ledger);
 }
 
-/** Rejects a ledger that this node must not run on. */
+/** Rejects a WAL that this node must not use. */
 function validateLedger(
   file: string,
   ledger: ParsedLedger,
@@ -108,7 +108,7 @@ function validateLedger(
     );
   }
   if (rest === 'damaged' || header === undefined) {
-    // A ledger is renamed into place only when its header is durable, so no crash leaves one without a header.
+    // A WAL file is renamed into place only when its header is durable, so no crash leaves one without a header.
     const reason = ledger.reason ?? 'the header is incomplete';
     throw new RuntimeError(
       'damaged-ledger',
@@ -141,8 +141,8 @@ function validateLedger(
 }
 
 /**
- * Encodes a new ledger with a unique identity, or upgrades one of version 1. The node of an upgraded ledger may have
- * promised anything, so its handshake counts as complete.
+ * Encodes a new WAL with a unique identity, or upgrades a version 1 WAL. A node with an upgraded WAL may already have
+ * made promises, so its identity handshake counts as complete.
  */
 function encodeWithIdentity({
   head: header,
@@ -158,14 +158,14 @@ function encodeWithIdentity({
   return [encodedHeader, encodeHandshakeRecord({ type: 'met', assumed: true }), ...entries.map(encodeEntry)];
 }
 
-/** @throws RangeError if the ledger is of version 1 */
+/** @throws RangeError if the WAL has format version 1 */
 function originOf(ledger: ParsedLedger): Omit<LedgerOrigin, 'remember'> {
   const { head: header, acquaintances: handshakeRecords = [] } = ledger;
   if (header?.identity === undefined) throw new RangeError('a version 1 write-ahead log has no identity');
   return { identity: header.identity, acquaintances: handshakeRecords, position: ledgerPosition(ledger) };
 }
 
-/** A node's ledger as stored on disk, even if it is corrupt or torn, and whichever node owns it. */
+/** A WAL as stored on disk. It may be corrupt or torn, and may belong to any node. */
 export interface StoredLedger {
   readonly file: string;
   /** The file size in bytes. */
@@ -174,7 +174,7 @@ export interface StoredLedger {
 }
 
 /**
- * Inspects a node's ledger without modifying or locking it. If the node is running, the record being written may look
+ * Inspects a node's WAL without modifying or locking it. If the node is running, the record being written may look
  * torn.
  *
  * @throws RuntimeError `no-ledger`, `disk-failed`, `read-only`, or `damaged-ledger` if the file exceeds 1 GiB

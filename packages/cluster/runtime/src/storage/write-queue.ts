@@ -17,8 +17,8 @@ export interface WriteQueueOptions {
 
 /**
  * Queues records for the disk, with group commit. One write and its sync are in flight at a time, and everything added
- * meanwhile goes into the next. After a failed write or sync, the contents of the disk and the meaning of a later sync
- * are unknown, so nothing more is written.
+ * meanwhile goes into the next batch. After a failed write or sync, the file's contents are unknown and a later sync
+ * cannot be trusted, so nothing more is written.
  */
 export class WriteQueue {
   /** The number of durable records, and of all records ever added. */

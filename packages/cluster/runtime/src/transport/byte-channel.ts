@@ -3,13 +3,13 @@ import type { ByteChannel, ByteRequestHandler } from './transport.js';
 
 /** The handlers that the connections call. Nothing is delivered while the node is not running. */
 export interface ChannelInput {
-  /** Returns whether the node handles such messages. */
+  /** Returns whether the node has a handler for byte messages from peers. */
   readonly onReceive: (from: NodeId, bytes: Uint8Array) => boolean;
-  /** Returns whether the node handles such requests. */
+  /** Returns whether the node has a handler for byte requests from clients. */
   readonly onRequest: (...request: Parameters<ByteRequestHandler>) => boolean;
 }
 
-/** Both ends of a byte channel: the application's, and the connections'. */
+/** Both ends of a byte channel: `channel` for the application, and `input` for the transport's connections. */
 export interface ChannelEnds {
   readonly channel: ByteChannel;
   readonly input: ChannelInput;

@@ -7,18 +7,19 @@ import { createRateLimitedLog, type Log } from './logging.js';
  * Keeps inbound connections from using up the file descriptors of the process.
  *
  * An accepted socket takes one of the slots that all ports share. If none is free, it joins the overflow pool of its
- * port, because only its first bytes show whether it is a peer, a probe or an excess client. A full pool closes its
- * oldest socket, so idle sockets cannot keep a new one from being read.
+ * port, because only its first bytes show whether it is a peer, a health probe or an excess client. A full pool closes
+ * its oldest socket, so idle sockets cannot keep a new one from being read.
  */
 export interface ConnectionLimiter {
   /** The number of slots. */
   readonly limit: number;
   /** The number of slots in use. */
   readonly open: number;
-  /** The connections that were refused or evicted, by the name of the port. */
+  /** The number of refused or evicted connections, by port name. */
   readonly rejected: ReadonlyMap<string, number>;
   /**
-   * Replaces the default limit, as far as the file descriptor limit allows. Of several overrides, the lowest applies.
+   * Overrides the default limit, up to what the file descriptor limit allows. If there are several overrides, the
+   * lowest applies.
    *
    * @returns a function that removes the override
    */
@@ -42,14 +43,15 @@ export interface GuardedPort {
   /**
    * Admits or rejects a client. Call it once the protocol is able to send a rejection.
    *
-   * @returns undefined if the socket has a slot; otherwise the reason to send before closing it, already counted and logged
+   * @returns undefined if the socket has a slot; otherwise the rejection reason, to be sent before closing the socket.
+   * The rejection has already been counted and logged
    */
   refusal(socket: Socket): string | undefined;
   /** Stops counting the socket of a peer, which uses a reserved descriptor. */
   exempt(socket: Socket): void;
 }
 
-/** Each idle connection costs memory and keepalives, so the default stops growing with the descriptor limit. */
+/** Each idle connection costs memory and keepalives, so the default is capped, however high the descriptor limit is. */
 const maxDefaultLimit = 32_768;
 
 /** The native port, etcd's port, and the port for health and metrics. */
@@ -59,7 +61,7 @@ const portsPerMember = 3;
 interface DescriptorBudget {
   /** The size of each port's overflow pool. */
   readonly overflow: number;
-  /** The slots that remain after the pools and the reserve for the disk, peers and Node itself. */
+  /** The descriptors left after subtracting the overflow pools and a reserve for files, peers and Node itself. */
   readonly slots: number;
 }
 

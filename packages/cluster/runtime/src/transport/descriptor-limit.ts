@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 
-/** Used where the system reports no limit. It is OPEN_MAX of macOS, which applies there even to `unlimited`. */
+/** Used where the system reports no limit. It is macOS's OPEN_MAX, which applies even when the limit is `unlimited`. */
 const fallback = 10_240;
 
 /** Returns the number of files and sockets that this process may have open. */

@@ -8,11 +8,11 @@ export interface Limits {
   readonly connections: number;
   /** The maximum number of requests in flight per client. */
   readonly requests: number;
-  /** The timeout for connecting, for a hello, and for the rest of a frame that has started. */
+  /** The timeout for connecting, for the handshake (the hello frame), and for the rest of a partly received frame. */
   readonly patience: number;
   /** The interval between keep-alive pings. A connection that does not respond is closed. */
   readonly heartbeat: number;
-  /** The bounds of the exponential backoff, with jitter, between attempts to connect to a node. */
+  /** The minimum and maximum of the exponential backoff, with jitter, between attempts to connect to a node. */
   readonly backoff: { readonly least: number; readonly most: number };
 }
 
@@ -26,7 +26,7 @@ export const defaultLimits: Limits = {
   backoff: { least: 20, most: 2000 },
 };
 
-/** The maximum size of a hello in bytes, and of anything sent before it. */
+/** The maximum size in bytes of the hello frame that opens a connection, and of any frame sent before it. */
 export const maxHelloBytes = 4096;
 
 /** The maximum size of a cluster, instance or node name, in UTF-8 bytes. */

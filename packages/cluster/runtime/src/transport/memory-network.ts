@@ -126,7 +126,7 @@ interface MemoryContext {
   readonly delay: (from: NodeId, to: NodeId) => number | undefined;
   readonly limits: Limits;
   readonly log: Log;
-  /** Creates the node's transport in the next configuration of a log. */
+  /** Creates the node's transport for the next membership configuration of a replicated log. */
   readonly next: (members: NextMembers) => MemoryNode['transport'];
 }
 
@@ -209,7 +209,7 @@ function deliverAfter(delayMs: number | undefined, deliver: () => void): void {
 }
 
 /**
- * Sends a node's greetings.
+ * Sends a node's greetings, the messages of the identity handshake.
  *
  * @returns a function that sends a greeting if it has changed, or unconditionally with `resend`, because the last one
  * may have been lost

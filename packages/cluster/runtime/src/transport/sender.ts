@@ -39,7 +39,7 @@ export function createSender(
   };
 }
 
-/** Sends the bytes of other protocols. Frames that a peer would reject are dropped. */
+/** Sends the opaque payloads of a `ByteChannel`. Frames that a peer would reject are dropped. */
 export function createByteSender(
   channels: ReadonlyMap<NodeId, PeerChannel>,
   maxFrameBytes: number,

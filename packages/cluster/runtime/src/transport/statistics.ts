@@ -14,9 +14,9 @@ const refusalReasons = [
   'too-large',
   /** A frame is not valid msgpack, or has an unknown structure. */
   'malformed',
-  /** A frame arrived out of place: a second hello, or an envelope from a client. */
+  /** A frame is not allowed at this point: a second hello, or an envelope from a client. */
   'unexpected',
-  /** A hello or the rest of a frame timed out, or the other side missed pings or does not read. */
+  /** The handshake or a partly received frame timed out, or the other side stopped answering pings or reading. */
   'slow',
   'other-version',
   'other-cluster',
@@ -25,7 +25,7 @@ const refusalReasons = [
   'stranger',
   /** The other node has this node's ID. */
   'own-id',
-  /** Another connection with that ID is alive. */
+  /** Another live connection has the same node ID. */
   'duplicate-id',
   /** The connection limit is reached. */
   'too-many',

@@ -10,7 +10,7 @@ import type { RuntimeError } from '../error.js';
 import type { Address } from './address.js';
 import type { Statistics } from './statistics.js';
 
-/** A message between nodes, with its instance. */
+/** A message between nodes, with the name of its Paxos instance. */
 export interface Envelope {
   readonly instance: string;
   readonly message: Message;
@@ -55,17 +55,17 @@ export interface ByteChannel {
   /** Called with the bytes from another node. Set it before `start`. */
   onReceive: (from: NodeId, bytes: Uint8Array) => void;
   /**
-   * Called with the bytes from a client. Set it before `start`. Without it, a client that sends bytes is at the wrong
-   * kind of node, and is disconnected.
+   * Called with the bytes from a client. Set it before `start`. If it is unset, a client that sends bytes has connected
+   * to the wrong kind of node, and is disconnected.
    */
   onRequest: ByteRequestHandler | undefined;
 }
 
-/** The members of a log's next configuration. */
+/** The members of a replicated log's next configuration. */
 export interface NextMembers {
   readonly cluster: Cluster;
   readonly addresses: Readonly<Record<NodeId, Address>>;
-  /** Unique among all configurations of the log. */
+  /** The configuration's ID, which is unique within the log. */
   readonly logConfiguration: string;
 }
 
@@ -81,8 +81,8 @@ export interface Transport {
   /** Called with each client request. Set it before `start`; until it is set, every request fails. */
   onRequest: ClientRequestHandler;
   /**
-   * Returns this node's handshake greeting for a peer. It is sent first on every connection, and again whenever it
-   * changes. Set it before `start`; without it, peers treat this node as an older release.
+   * Returns this node's identity handshake message (greeting) for a peer. It is sent first on every connection, and
+   * again whenever it changes. Set it before `start`; without it, peers treat this node as an older release.
    */
   greeting?: ((to: NodeId) => IdentityGreeting | undefined) | undefined;
   /** Called with a peer's greeting, or with undefined if its release is too old to send one. Set it before `start`. */
@@ -92,11 +92,12 @@ export interface Transport {
    * handshake.
    */
   greet?(to: NodeId): void;
-  /** The channel for other protocols. Optional. */
+  /** The channel for protocols that are opaque to the transport, such as the replicated log's. Optional. */
   readonly channel?: ByteChannel;
   /**
-   * Creates this node's transport in the next configuration of a log. Both share one address until one of them stops,
-   * and client requests go to the newer one. Without this method, the membership cannot change.
+   * Creates this node's transport for the next configuration of a replicated log. The old and new transports share one
+   * address until one of them stops, and client requests go to the newer one. Without this method, the membership
+   * cannot change.
    */
   next?(members: NextMembers): Transport;
   /** Called if this node must stop because another process has its ID. Set it before `start`. */

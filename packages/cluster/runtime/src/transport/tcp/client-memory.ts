@@ -9,13 +9,13 @@ import type { Connection } from './connection.js';
  * therefore always leave memory for a light one, however many there are.
  */
 export interface ClientMemory {
-  /** Accounts for a client's connection until it closes. It takes over `onBuffered`. */
+  /** Accounts for a client's connection until it closes. Replaces the connection's `onBuffered` handler. */
   track(connection: Connection): ClientFlowControl;
   /** Closes connections that have stopped reading, if memory is short. Call it every `sweepIntervalMs`. */
   sweep(): void;
 }
 
-/** The budget for requests, and the one for responses. */
+/** The default memory budget. It applies separately to requests and to responses. */
 export const defaultBudgetBytes = 134_217_728;
 
 export const sweepIntervalMs = 1000;
@@ -26,7 +26,7 @@ const maxStalledSweeps = 3;
 /** A connection may always hold this much, so that small calls succeed while the budget is exhausted. */
 const guaranteedBytes = 16_384;
 
-/** The promises and bookkeeping of a request in flight. */
+/** The estimated memory overhead of an in-flight request: its promises and bookkeeping. */
 const requestOverheadBytes = 1024;
 
 interface Usage {
@@ -70,13 +70,13 @@ export function clientMemory(budget: number): ClientMemory {
         // response cheap.
         countUnread(pool, account, unread > guaranteedBytes && connection.isOpen ? unread : 0);
       };
-      return flowOf(pool, account);
+      return createFlowControl(pool, account);
     },
     sweep: () => sweep(pool),
   };
 }
 
-function flowOf({ budget, total }: Pool, account: Account): ClientFlowControl {
+function createFlowControl({ budget, total }: Pool, account: Account): ClientFlowControl {
   // The headroom keeps a series of equally large items from using up the last byte.
   const fits = (accountBytes: number, totalBytes: number, bytes: number): boolean =>
     accountBytes + bytes <= Math.max(guaranteedBytes, budget - totalBytes - Math.min(bytes, budget / 8));
@@ -130,7 +130,7 @@ function countUnread({ budget, total, sending }: Pool, account: Account, bytes: 
 }
 
 function sweep({ budget, total, sending }: Pool): void {
-  // Below this, even a response of half the budget still fits.
+  // Below this threshold, even a response as large as half the budget still fits.
   const isMemoryShort = total.unreadBytes > (3 * budget) / 8;
   for (const account of sending) {
     const { connection } = account;

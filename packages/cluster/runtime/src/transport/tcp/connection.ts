@@ -9,7 +9,7 @@ import { frameWriter } from './frame-writer.js';
 import type { InputPacer } from './input-pacer.js';
 import { type KeepAlive, startKeepAlive } from './keep-alive.js';
 
-/** A frame that a connection passes to its owner. It handles pings, pongs and malformed frames itself. */
+/** A frame that a connection passes to its owner. The connection handles pings, pongs and malformed frames itself. */
 export type ReceivedFrame = Exclude<DecodedFrame, { readonly type: 'malformed' | 'ping' | 'pong' }>;
 
 /** Why a connection closed. `reason` is set if this side rejected it. */
@@ -26,13 +26,16 @@ export interface Connection {
   onFrame: (frame: ReceivedFrame) => void;
   /** Called once, when the connection closes. */
   onClose: (closed: CloseInfo) => void;
-  /** Called when the bytes of an unfinished frame or of unsent frames may have changed, and with zeros on close. */
+  /**
+   * Called when the buffered byte counts (partly received frame, unsent frames) may have changed, and with zeros on
+   * close.
+   */
   onBuffered: (unfinished: number, unsent: number) => void;
   /** Decides when a received chunk is handled (default: immediately). */
   pace: InputPacer;
   /**
-   * Writes a frame, coalesced with the others of the same callback. If the send queue overflows, the connection is
-   * closed.
+   * Writes a frame, coalesced with other frames written in the same tick. If the send queue overflows, the connection
+   * is closed.
    */
   write(frame: Frame): void;
   /**
@@ -125,7 +128,7 @@ export function createConnection(socket: Socket, limits: Limits, counters: Count
   return connection;
 }
 
-/** The private parts of a connection that its input needs. */
+/** The internal state of a connection that its frame listener needs. */
 interface ConnectionInternals {
   readonly limits: Limits;
   readonly counters: Counters;
@@ -205,7 +208,7 @@ interface FrameListener {
 interface FrameInput {
   /** The memory that an unfinished frame occupies. */
   readonly heldBytes: number;
-  /** Drops that frame and all later input. */
+  /** Discards the unfinished frame and all later input. */
   stop(): void;
 }
 
@@ -215,7 +218,8 @@ function readFrames(socket: Socket, listener: FrameListener): FrameInput {
   const isStopped = (): boolean => reader === undefined;
   const limit = (): number => listener.limit();
   socket.on('data', (chunk: Buffer) => {
-    // Input after the stop is read and discarded. If it stayed unread, the other side could not read the last frames.
+    // After `stop`, input is still read and discarded. If it stayed unread, the other side could not read the last
+    // frames.
     if (reader === undefined) return;
     listener.onBytes(chunk.length);
     const frames = reader.read(chunk, limit);

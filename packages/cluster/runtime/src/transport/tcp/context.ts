@@ -54,7 +54,7 @@ export function validateTcpOptions(options: TcpOptions, nodes: ReadonlySet<NodeI
     throw new RuntimeError('stranger', `"${id}" is not a node in cluster "${cluster.name}".`);
   }
   for (const name of [cluster.name, ...nodes]) {
-    const problem = nameProblem(name) ?? clockProblem(name, nodes);
+    const problem = nameProblem(name) ?? vectorClockKeyProblem(name, nodes);
     if (problem !== undefined) {
       const quotedName = JSON.stringify(name.slice(0, 50));
       throw new RuntimeError('bad-name', `Invalid name ${quotedName}: ${problem}.`);
@@ -69,8 +69,8 @@ export function validateTcpOptions(options: TcpOptions, nodes: ReadonlySet<NodeI
   return effective[id] as Address;
 }
 
-/** Node IDs are keys of a vector clock, and msgpack rejects this key. */
-function clockProblem(name: string, nodes: ReadonlySet<NodeId>): string | undefined {
+/** Node IDs are keys in a vector clock, and msgpack rejects the key `__proto__`. */
+function vectorClockKeyProblem(name: string, nodes: ReadonlySet<NodeId>): string | undefined {
   return name === '__proto__' && nodes.has(name) ? 'it cannot be used as a key in a vector clock' : undefined;
 }
 
@@ -92,12 +92,12 @@ export interface TcpContext {
   /** Called for each peer whose incoming connection was admitted. */
   readonly onAdmitted: (node: NodeId) => void;
   readonly deliver: (from: NodeId, envelope: Envelope) => void;
-  /** This node's greeting for a peer, or undefined if it has none. */
+  /** This node's identity handshake message (greeting) for a peer, or undefined if it has none. */
   readonly greeting: (to: NodeId) => IdentityGreeting | undefined;
-  /** Delivers a peer's greeting, which is undefined if its release is too old to send one. */
+  /** Delivers a peer's greeting, which is undefined if the peer's release is too old to send one. */
   readonly onGreeting: (from: NodeId, greeting: IdentityGreeting | undefined) => void;
   readonly onRequest: ClientRequestHandler;
-  /** Receives the bytes of other protocols from peers and clients. */
+  /** Receives opaque `ByteChannel` payloads from peers and clients. */
   readonly channel: ChannelInput;
   readonly fail: (error: RuntimeError) => void;
 }

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 
-/** Batches the frames of one tick into a single write, because a write costs more than a small frame. */
+/** Batches the frames of one tick into a single write, because per-write overhead dominates for small frames. */
 export interface FrameWriter {
   add(frame: Buffer): void;
   /** The bytes that have not been handed to the operating system yet, apart from a small remainder in the socket. */
@@ -11,7 +11,7 @@ export interface FrameWriter {
   clear(): void;
 }
 
-/** The socket reports only completed writes. Slices make the progress of a slow reader visible. */
+/** The socket reports only completed writes. Writing in slices of this size makes a slow reader's progress visible. */
 const sliceBytes = 1_048_576;
 
 /** @param onWritten called when `unsent` may have dropped */
@@ -42,7 +42,8 @@ export function frameWriter(socket: Socket, onWritten: () => void): FrameWriter 
   socket.on('drain', writeUntilCongested);
   return {
     add(frame) {
-      // Promises that one callback settles continue before the next tick, so their frames share a write.
+      // The continuations of all promises settled by one callback run before the next tick, so their frames share a
+      // write.
       if (batch.length === 0) process.nextTick(writeUntilCongested);
       batch.push(frame);
       queued += frame.length;

@@ -3,7 +3,7 @@ import type { RefusalReason } from '../statistics.js';
 import { type ClientHello, type NodeHello, wireVersion } from '../wire/frame.js';
 import type { TcpContext } from './context.js';
 
-/** A reason for rejecting a hello. */
+/** A reason for rejecting a hello, the handshake frame that opens a connection. */
 export interface HelloProblem {
   readonly reason: RefusalReason;
   /** The message for the side that sent the hello. */

@@ -40,7 +40,7 @@ interface PortState {
  * Accepts connections with a valid hello: one per peer, and clients up to the connection limit.
  *
  * @param contexts the contexts of the transports on this port, oldest first
- * @param context the first of them
+ * @param context the context of the transport that opened the port
  */
 export function createInbound(
   contexts: readonly TcpContext[],
@@ -141,7 +141,8 @@ function admitClient(
   connection: Connection,
   { admin }: ClientHello,
 ): void {
-  // An administrative connection needs no slot. Without one it stays in the overflow pool, until newer sockets evict it.
+  // An administrative connection needs no slot. Without a slot, it stays in the overflow pool, until newer sockets
+  // evict it.
   const refusal = admin === true ? undefined : port.refusal(connection.socket);
   if (refusal === undefined) {
     connection.write(context.hello);

@@ -3,7 +3,8 @@ import type { Socket } from 'node:net';
 /**
  * Handles a chunk from a client, now or in later turns of the event loop. The socket is paused meanwhile.
  *
- * @param handle handles up to `max` more frames of the chunk, and returns their number; fewer than `max` means it is done
+ * @param handle handles up to `max` more frames of the chunk, and returns how many it handled; fewer than `max` means
+ * that the chunk is finished
  */
 export type InputPacer = (socket: Socket, chunkBytes: number, handle: (max: number) => number) => void;
 
@@ -42,7 +43,8 @@ export function inputPacer(): InputPacer {
   return (socket, chunkBytes, handle) => {
     if (chunkBytes <= smallChunkBytes) frames += handle(chunkBytes);
     else if (!advance(socket, handle)) socket.pause();
-    // The count is reset early, so that ordinary load never reaches the limit, but not in every turn, which would cost time.
+    // Schedule a reset of the frame count at a quarter of the limit, so that ordinary load never reaches the limit.
+    // Resetting it in every turn would add overhead.
     if (isScheduled || frames < maxFramesPerTurn / 4) return;
     isScheduled = true;
     setImmediate(nextTurn);

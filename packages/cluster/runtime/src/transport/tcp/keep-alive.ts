@@ -7,7 +7,7 @@ export interface KeepAlive {
   stop(): void;
 }
 
-/** The number of consecutive pings that may go unanswered. A process that was paused reads them late. */
+/** The number of consecutive pings that may go unanswered. A process that was paused answers late. */
 const maxMissedPings = 2;
 
 export function startKeepAlive(

@@ -9,16 +9,16 @@ interface Outbox {
    * @returns the number of frames dropped, oldest first, because the queue was full
    */
   push(bytes: Buffer): number;
-  /** Sends frames over this socket from now on, or over none. Frames written to an earlier one may be lost. */
+  /** Switches to this socket, or detaches if it is undefined. Frames written to the previous socket may be lost. */
   attach(socket: Socket | undefined): void;
   /** Writes the queued frames now. */
   flush(): void;
-  /** Writes the queued frames, and the one from `preamble`, once the current callback has finished. */
+  /** Schedules a write of the `preamble` frame and the queued frames for the next tick. */
   wake(): void;
 }
 
 /**
- * Coalesces the frames of one callback into one write, and writes nothing while the socket is congested.
+ * Coalesces the frames queued in one tick into one write, and writes nothing while the socket is congested.
  *
  * @param limit the maximum bytes in the queue
  * @param onWrite called with the number of frames written
@@ -54,7 +54,7 @@ export function createOutbox(
       queued.push(bytes);
       size += bytes.length;
       let dropped = 0;
-      // A smaller limit applies while disconnected: after a long absence, the node has to catch up anyway.
+      // A smaller limit applies while disconnected: after a long disconnection, the peer has to catch up anyway.
       const maxBytes = socket === undefined ? Math.min(limit, defaultLimits.queue) : limit;
       while (size > maxBytes && queued.length > dropped) {
         size -= queued[dropped]?.length ?? 0;

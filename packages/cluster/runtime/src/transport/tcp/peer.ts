@@ -28,9 +28,12 @@ export interface Peer extends PeerChannel {
   /** Dials the node, and redials whenever the connection is lost. */
   start(): void;
   stop(): void;
-  /** Dials now instead of waiting for the backoff. The node has connected to this one, so it is reachable. */
+  /**
+   * Dials now instead of waiting for the backoff. Called when the peer has connected to this node, which shows that it
+   * is reachable.
+   */
   dialNow(): void;
-  /** Sends this node's greeting if it has changed. */
+  /** Sends this node's greeting (its identity handshake message) if it has changed. */
   greet(): void;
 }
 
@@ -157,7 +160,7 @@ function acceptHello(context: TcpContext, node: NodeId, connection: Connection, 
   return false;
 }
 
-/** Logs why a node could not be connected to. */
+/** Logs why connecting to a node failed. */
 function logConnectionFailure(
   context: TcpContext,
   node: NodeId,
@@ -203,7 +206,7 @@ function createGreeter(context: TcpContext, node: NodeId): Greeter {
     hello() {
       const { hello } = context;
       sendsGreetings = context.greeting(node) !== undefined && version === greetingVersion;
-      // The node may be upgraded, so the attempt after this one tries the new version again.
+      // The peer may be upgraded at any time, so the attempt after this one tries the new version again.
       version = greetingVersion;
       return sendsGreetings ? { ...hello, version } : hello;
     },

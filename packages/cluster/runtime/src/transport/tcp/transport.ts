@@ -113,9 +113,9 @@ interface Port {
   readonly counters: Counters;
   /** The address that the node listens on. Once it is listening, it has the actual port. */
   readonly address: Address;
-  /** Accepts connections for a transport. The first one starts the listener. */
+  /** Accepts connections for a transport. The first call starts the listener. */
   open(context: TcpContext): Promise<void>;
-  /** Stops accepting connections for a transport. The last one closes the listener. */
+  /** Stops accepting connections for a transport. Detaching the last transport closes the listener. */
   detach(context: TcpContext): Promise<void>;
 }
 

@@ -39,7 +39,7 @@ export function resolveTlsPaths(file: string, { ca, cert, key }: TlsFiles): TlsF
   return { ca: from(ca), cert: from(cert), key: from(key) };
 }
 
-/** The files of one member or client, with its name substituted for `{id}`. */
+/** The TLS file paths for one member or client, with its ID substituted for `{id}`. */
 export function tlsFilesFor(id: string, { ca, cert, key }: TlsFiles): TlsFiles {
   const substitute = (path: string): string => path.replaceAll('{id}', id);
   return { ca: substitute(ca), cert: substitute(cert), key: substitute(key) };
@@ -83,31 +83,31 @@ export function credentials(
       'members and clients each need a CA certificate, a certificate and a private key.';
     throw new RuntimeError('certificate', message);
   }
-  let loadedStamp = stampOf(files);
-  let reportedStamp: string | undefined;
+  let loadedVersion = fileVersionOf(files);
+  let reportedVersion: string | undefined;
   let loaded = readCredentials(files, member);
   return () => {
-    const stamp = stampOf(files);
-    if (stamp === loadedStamp) return loaded;
-    loadedStamp = stamp;
+    const version = fileVersionOf(files);
+    if (version === loadedVersion) return loaded;
+    loadedVersion = version;
     try {
       loaded = readCredentials(files, member);
       log({ level: 'info', event: 'certificates-read', fields: { file: files.cert } });
     } catch (error) {
       const { message, cause } = error as Error;
-      // The files may be fine, so the next connection tries again.
-      if (lacksDescriptors(cause)) loadedStamp = '';
-      if (reportedStamp !== stamp) {
+      // If the process ran out of file descriptors, the files may be valid, so the next connection retries.
+      if (isOutOfDescriptors(cause)) loadedVersion = '';
+      if (reportedVersion !== version) {
         const detail = `${message} The previous certificates remain in use.`;
         log({ level: 'error', event: 'certificates-kept', fields: { detail } });
       }
-      reportedStamp = stamp;
+      reportedVersion = version;
     }
     return loaded;
   };
 }
 
-function lacksDescriptors(error: unknown): boolean {
+function isOutOfDescriptors(error: unknown): boolean {
   const code = (error as NodeJS.ErrnoException | undefined)?.code;
   return code === 'EMFILE' || code === 'ENFILE';
 }
@@ -141,9 +141,9 @@ export function tlsConnectOptions(
   };
 }
 
-/** A stamp that changes when any of the files is written or replaced. */
-function stampOf({ ca, cert, key }: TlsFiles): string {
-  const stamps = [ca, cert, key].map((file) => {
+/** A version string, built from file metadata, that changes when any of the files is written or replaced. */
+function fileVersionOf({ ca, cert, key }: TlsFiles): string {
+  const versions = [ca, cert, key].map((file) => {
     try {
       const { ino, size, mtimeMs, ctimeMs } = statSync(file);
       return `${ino} ${size} ${mtimeMs} ${ctimeMs}`;
@@ -151,7 +151,7 @@ function stampOf({ ca, cert, key }: TlsFiles): string {
       return (error as NodeJS.ErrnoException).code;
     }
   });
-  return stamps.join();
+  return versions.join();
 }
 
 function readCredentials(files: TlsFiles, member: string | undefined): Credentials {
@@ -238,8 +238,8 @@ function readText(file: string): string {
 const serverAuthOid = '1.3.6.1.5.5.7.3.1';
 
 /**
- * Checks that a certificate identifies this member, and returns the problem if not. In all messages of this file, "it"
- * is the certificate.
+ * Checks that a certificate identifies this member, and returns the problem if not. In all error messages in this
+ * module, "it" is the certificate.
  */
 export function checkMemberCertificate(
   certificate: X509Certificate | undefined,
