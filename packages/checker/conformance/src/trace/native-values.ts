@@ -4,7 +4,7 @@ import type { Pattern } from './pattern/pattern.js';
 import { readWholePattern } from './pattern/read.js';
 import type { Observation, TraceEvent } from './trace.js';
 
-/** JSON that may contain bigints, and Sets and Maps, which are compared by content. */
+/** JSON extended with bigints, Sets and Maps. Sets and Maps are compared by content. */
 export type TraceValue =
   | Json
   | bigint
@@ -13,7 +13,7 @@ export type TraceValue =
   | readonly TraceValue[]
   | { readonly [field: string]: TraceValue };
 
-/** Unlike instanceof, the tag also identifies collections from another realm, such as vitest's `vmThreads` pool. */
+/** Unlike instanceof, the toString tag works across realms, as in vitest's `vmThreads` pool. */
 function hasTag(value: unknown, tag: 'Map' | 'Set'): boolean {
   return Object.prototype.toString.call(value) === `[object ${tag}]`;
 }
@@ -31,7 +31,7 @@ export function encodeNative(value: unknown): unknown {
 }
 
 /**
- * Makes the Maps in an event compare as entire functions. The trace format compares a function only at the keys that
+ * Makes each Map in an event require an exact match. The trace format compares a function only at the keys that
  * are present, so a Map with a missing entry would otherwise pass.
  *
  * @param source the object that the event was serialized from
@@ -53,7 +53,7 @@ export function withExactMaps(event: TraceEvent, source: unknown): TraceEvent {
   };
 }
 
-/** {@link withExactMaps} for values by name. */
+/** Like {@link withExactMaps}, for a single observation. */
 export function observationWithExactMaps(values: Observation, source: unknown): Observation {
   return new Map(
     Array.from(values, ([name, pattern]) => [name, makeMapsExact(pattern, child(source, name))]),

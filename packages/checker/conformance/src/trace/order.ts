@@ -18,7 +18,7 @@ export interface EventOrder {
   /** Returns one event, materializing it if necessary. For a long trace this is cheaper than `logs`. */
   readonly event: (process: number, index: number) => TraceEvent | undefined;
   /**
-   * Returns the number of events of each process that precede an event. These include all earlier events of its own
+   * Returns an event's causal predecessors, as a count per process. They include all earlier events of the same
    * process.
    */
   readonly needs: (process: number, index: number) => Cut;
@@ -49,9 +49,7 @@ export function orderEvents(trace: Trace): EventOrder {
   }
   const processes = [...byProcess.keys()].toSorted();
   const logs = processes.map((process) =>
-    (byProcess.get(process) as TraceEvent[]).toSorted(
-      (left, other) => (left.seq as number) - (other.seq as number),
-    ),
+    (byProcess.get(process) as TraceEvent[]).toSorted((a, b) => (a.seq as number) - (b.seq as number)),
   );
   if (order === 'clock') assertNoMissingEvents(trace.events, processes, logs);
   const countBefore =
@@ -106,7 +104,7 @@ function assertNoMissingEvents(
   }
 }
 
-/** Returns the number of events of a process that precede an event of another process. */
+/** Returns how many events of `process` precede `event`. */
 type CountBefore = (event: TraceEvent, process: number) => number;
 
 /**
@@ -123,9 +121,13 @@ function clockPredecessors(processes: readonly string[], logs: EventOrder['logs'
   };
 }
 
-/** An event follows everything up to the last event that ended before it started, because `seq` orders each process. */
+/**
+ * An event e precedes f if e ended before f started. So do all earlier events of e's process, because `seq` orders
+ * them.
+ */
 function intervalPredecessors(logs: EventOrder['logs'], times: (event: TraceEvent) => Times): CountBefore {
-  // Suffix minima of the end times. They are sorted, and an event that ended late does not hide its successors.
+  // Suffix minima of the end times. Unlike the end times, they are sorted, so binary search works even if an event
+  // ended after its successors.
   const ends = logs.map((log) => {
     const earliest = log.map((event) => times(event).end as number);
     for (let i = earliest.length - 2; i >= 0; i--) {
@@ -148,7 +150,7 @@ function assertTimesFollowSeq(log: readonly TraceEvent[], countBefore: (event: T
   throw new InputError('trace-order', message, event.place);
 }
 
-/** Binary search for the first number that is not within the limit. All earlier ones must be. */
+/** Binary search for the index of the first number that fails `within`. The array must be partitioned by it. */
 export function partitionPoint(
   numbers: readonly number[],
   limit: number,
@@ -164,7 +166,7 @@ export function partitionPoint(
   return low;
 }
 
-/** Sorts the events topologically. Any that remain are part of a cycle. */
+/** Detects cycles with a topological sort: if any events cannot be sorted, the order has a cycle. */
 function assertAcyclic({ logs, needs: predecessorsOf }: Pick<EventOrder, 'logs' | 'needs'>): void {
   const cut = logs.map(() => 0);
   const isBlocked = (process: number): boolean =>

@@ -24,7 +24,8 @@ export async function readMappedLog(mapping: Mapping, source: LogSource): Promis
 }
 
 /**
- * Like `readMappedLog`, but yields each event as soon as its line is complete. Skipped lines are known only at the end.
+ * Like `readMappedLog`, but yields each event as soon as its line is complete. The skipped lines are reported only
+ * after the last event.
  */
 export function streamMappedLog(mapping: Mapping, source: LogSource): TraceStream {
   const { batches, warnings, skippedLines } = mapLog(mapping, source);
@@ -38,13 +39,13 @@ export function streamMappedLog(mapping: Mapping, source: LogSource): TraceStrea
 
 /** Parses mapped events and checks their sequence numbers. */
 function createEventReader({ header, file }: Mapping, { part: isPart }: LogSource) {
-  const values = createPatternReader();
+  const patternReader = createPatternReader();
   const sequenceChecker = isPart === true ? undefined : createSequenceChecker(header.order);
   return {
     read({ json, place, rule }: MappedLine): TraceEvent {
       let event: TraceEvent;
       try {
-        event = readEvent(json, values, place);
+        event = readEvent(json, patternReader, place);
       } catch (error) {
         if (!(error instanceof InputError)) throw error;
         const advice = /: null is not a TLA\+ value/.test(error.message)

@@ -11,9 +11,9 @@ import { type FieldPath, parsePath, replaceAt, valueAt } from './path.js';
 export interface LogLayout {
   /** Undefined for JSON, whose values may span lines. */
   readonly format: LineFormat | undefined;
-  /** The strings to parse, in order. */
+  /** The string fields that contain encoded data, with their formats, in decoding order. */
   readonly decode: readonly { readonly path: FieldPath; readonly format: LineFormat }[];
-  /** The path of each nested array, relative to an element of the previous one. */
+  /** The nested arrays to split into records. Each path is relative to an element of the previous array. */
   readonly split: readonly FieldPath[];
 }
 
@@ -45,7 +45,7 @@ export interface RecordReader {
   end(): readonly LogItem[];
 }
 
-/** @param arraysAreRecords whether a line that is an array is one record rather than a list of them */
+/** @param arraysAreRecords whether a line that is an array is a single record rather than a list of records */
 export function createRecordReader(layout: LogLayout, arraysAreRecords: boolean): RecordReader {
   const { format, decode, split } = layout;
   const outer: RecordReader =
@@ -95,7 +95,7 @@ function textOf(json: Json | undefined): string | undefined {
   return isBytes ? new TextDecoder().decode(Uint8Array.from(json)) : undefined;
 }
 
-/** The innermost elements. A value without the array is passed on unchanged, so that it is never dropped silently. */
+/** Flattens the nested arrays at the given paths. A value with no array there is kept, so it is not silently lost. */
 function elements(json: Json, [path, ...rest]: readonly FieldPath[]): readonly Json[] {
   const array = path && valueAt(json, path);
   if (array === undefined || !isArray(array)) return [json];

@@ -1,4 +1,4 @@
-/** Regular expressions are not run on longer strings, because some take extremely long on them. */
+/** Regular expressions are not run on longer strings, because backtracking could take extremely long. */
 export const maxRegexInputLength = 10_000;
 
 /** A regular expression in a mapping. */
@@ -11,7 +11,7 @@ export interface Regex {
 /**
  * Compiles a JavaScript regular expression with the `u` flag.
  *
- * @returns an error message if it is invalid
+ * @returns the compiled expression, or an error message if it is invalid
  */
 export function readRegex(text: string): Regex | string {
   try {

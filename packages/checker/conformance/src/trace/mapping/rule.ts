@@ -12,7 +12,7 @@ import type { Template, TemplateContext } from './template.js';
 export interface Rule {
   /** The name in messages, such as `rule 3 (Vote)`. */
   readonly title: string;
-  /** The conditions that a line must all satisfy. */
+  /** A line matches the rule if it satisfies all of these conditions. */
   readonly conditions: readonly Condition[];
   readonly ignore: boolean;
   /** The templates for the fields of the resulting event. */
@@ -50,7 +50,7 @@ export function describeNonMatch({ title }: Rule, { path, text }: Condition, lin
 /**
  * Builds a line's event as trace JSON, without `seq` if that is assigned automatically.
  *
- * @throws InputError at the line if it lacks a required value
+ * @throws InputError, with the line's location, if the line lacks a required value
  */
 export function buildEvent(
   { title, fields }: Rule,
@@ -79,7 +79,7 @@ export interface Condition {
   holds(value: Json | undefined): ConditionResult;
 }
 
-/** Whether a condition holds or, for a regular expression, its named groups. */
+/** Whether a condition holds. A matching regular expression returns its named groups, if any, instead of `true`. */
 export type ConditionResult = boolean | 'too long' | { readonly [group: string]: string | undefined };
 
 /**

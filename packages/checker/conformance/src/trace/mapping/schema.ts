@@ -4,7 +4,7 @@ import { type CommonFields, type MappingFile } from './file.js';
 // The mapping file format, version 1 (docs/log-mapping.md). Both the parser and the published JSON Schema use these
 // schemas.
 
-/** The schemas of the parts that dedicated functions compile and validate. */
+/** Schemas for the parts of a mapping that the parser validates separately, when it compiles them. */
 export interface PartSchemas {
   readonly template: z.ZodType;
   readonly condition: z.ZodType;
@@ -13,7 +13,7 @@ export interface PartSchemas {
   readonly observed: z.ZodType;
 }
 
-const object = 'must be an object';
+const mustBeObject = 'must be an object';
 const comment = z.unknown().optional().describe('A free-form comment. Ignored.');
 
 /** The schema of a mapping file. */
@@ -27,12 +27,12 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
       comment,
       spec: z.string('must be a string').describe('The TLA+ module that the trace should conform to.'),
       constants: z
-        .record(z.string(), value, object)
+        .record(z.string(), value, mustBeObject)
         .optional()
         .describe("The module's constants, as in a trace header."),
       model: z.string('must be a string').optional().describe('The bounded model to validate against.'),
       init: z
-        .record(z.string(), observed, object)
+        .record(z.string(), observed, mustBeObject)
         .optional()
         .describe('Values of variables in the initial state, keyed by name.'),
       hidden: z
@@ -51,16 +51,19 @@ export function mappingSchema(parts: PartSchemas): z.ZodType<MappingFile> {
         .describe('How events are ordered: by line (the default), by vector clock, or by time interval.'),
       ...layoutFields(parts.format),
       tables: z
-        .record(z.string(), z.record(z.string(), value, object), object)
+        .record(z.string(), z.record(z.string(), value, mustBeObject), mustBeObject)
         .optional()
         .describe(
           'Named lookup tables for "map". Each maps input values, as strings, to their replacements.',
         ),
       let: z
-        .record(z.string().regex(/^[A-Za-z_]\w*$/), template, object)
+        .record(z.string().regex(/^[A-Za-z_]\w*$/), template, mustBeObject)
         .optional()
         .describe('Named values, referenced as $<name>. Each may refer to earlier ones.'),
-      every: z.strictObject(common, object).optional().describe('Defaults for rules that omit these fields.'),
+      every: z
+        .strictObject(common, mustBeObject)
+        .optional()
+        .describe('Defaults for rules that omit these fields.'),
       lines: z
         .array(ruleSchema(parts, common), 'must be an array of rules')
         .min(1, 'must have at least one rule')
@@ -83,16 +86,18 @@ function ruleSchema({ template, condition }: PartSchemas, common: ReturnType<typ
     .strictObject({
       comment,
       when: z
-        .record(z.string(), condition, object)
+        .record(z.string(), condition, mustBeObject)
         .optional()
         .describe(
-          'Conditions that a line must all satisfy, keyed by path: $.a.b[0], $["a.b"]. Default: matches every line.',
+          'A line must satisfy all of these conditions, keyed by path: $.a.b[0], $["a.b"]. Default: matches every line.',
         ),
       ignore: z.literal(true, 'must be true').optional().describe('Matching lines produce no event.'),
       action: template.optional().describe('The name of the action.'),
       params: template
         .optional()
-        .describe("The action's parameters: an object keyed by name, or an array of all of them."),
+        .describe(
+          "The action's parameters: an object keyed by name, or an array of all parameters in order.",
+        ),
       ...common,
     })
     .meta({
@@ -106,11 +111,11 @@ function layoutFields(format: z.ZodType) {
   return {
     format: format.optional().describe('The format of the lines. Default: "json".'),
     decode: z
-      .record(z.string(), format, object)
+      .record(z.string(), format, mustBeObject)
       .optional()
-      .describe('Strings inside a line to parse, in order: their formats, keyed by path.'),
+      .describe('The formats of string fields that contain encoded data, keyed by path. Decoded in order.'),
     split: text.describe('A path with [*] that selects several records in one line.'),
-    timeZone: text.describe('The zone of timestamps that have none: "UTC", "+02:00" or "Europe/Paris".'),
+    timeZone: text.describe('The default time zone for timestamps: "UTC", "+02:00" or "Europe/Paris".'),
   };
 }
 

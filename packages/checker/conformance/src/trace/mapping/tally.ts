@@ -9,11 +9,12 @@ import { fieldNames, undecodedAdvice } from './path.js';
 import { maxRegexInputLength } from './regex.js';
 import { describeNonMatch, matchRule, type Rule } from './rule.js';
 
-/** A group of skipped lines: their count, and the numbers of the first few. */
+/** A group of skipped lines: their count, and the first few line numbers. */
 interface LineGroup {
   readonly reason: string;
   count: number;
   readonly lines: number[];
+  /** The number of the first line that looks corrupt. */
   damaged?: number;
 }
 
@@ -34,7 +35,7 @@ export class LogTally {
   readonly #tooLongLines = group('too long for regular expressions');
   readonly #batches = group('OTLP batch that is not split');
   #batchPath = '';
-  /** The example in the warning, which is never an ignored line. */
+  /** The unreadable line that the warning quotes. Unlike `unreadable`, it is never an ignored line. */
   #warningExample: NonJsonLine | undefined;
 
   constructor(mapping: Mapping, file: string) {
@@ -118,7 +119,8 @@ export class LogTally {
  * Returns the warnings for a log that has been read to its end.
  *
  * @param tallies one for each file of the log; the last is the current file
- * @param usedRules receives the rules that matched, instead of a warning about the others
+ * @param usedRules if given, collects the titles of the rules that matched, and suppresses the warning about unused
+ * rules
  * @throws InputError if no line is an event
  */
 export function finishLog(
@@ -224,8 +226,8 @@ function linesText({ count, lines: listed }: LineGroup): string {
 }
 
 /**
- * Describes an unreadable line by its cause or its first characters, as in `; line 17: panic: oh`. Omits the number if
- * it is the only line.
+ * Describes an unreadable line by its cause or its first characters, as in `; line 17: panic: oh`. Omits the line
+ * number if no other line is unreadable.
  */
 function describeUnreadable(line: NonJsonLine, count: number): string {
   const { place, cause, text, isTruncated } = line;

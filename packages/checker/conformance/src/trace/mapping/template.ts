@@ -26,12 +26,12 @@ export interface Scope {
   readonly tables: ReadonlyMap<string, ValueTable>;
   /** Whether the template is inside an `each`, so that `@` is defined. */
   readonly inEach: boolean;
-  /** The zone of timestamps that have none. */
+  /** The default time zone, for timestamps without one. */
   readonly timeZone?: TimeZone | undefined;
   readonly fail: Fail;
 }
 
-/** Replacement values, keyed by the text of the original. */
+/** Replacement values, keyed by the original value as a string. */
 export type ValueTable = ReadonlyMap<string, Json>;
 
 const tags = ['#from', '#constant', '#set', '#contains', '#tup', '#map', '#bigint'] as const;
@@ -87,7 +87,7 @@ function compileTagged(
   };
 }
 
-/** A sequence, which is absent if any of its elements is. */
+/** Builds a sequence template. The result is absent if any element is absent. */
 function arrayOf(elements: readonly Template[]): Template {
   return (context) => {
     const values: Json[] = [];
@@ -100,7 +100,7 @@ function arrayOf(elements: readonly Template[]): Template {
   };
 }
 
-/** Drops optional absent values. Returns the first required one that is absent, if any. */
+/** Drops absent optional values. If a required value is absent, returns that `Absent` instead. */
 function dropOptionalAbsent(values: readonly (Json | Absent)[]): readonly Json[] | Absent {
   const result: Json[] = [];
   for (const value of values) {
@@ -111,11 +111,12 @@ function dropOptionalAbsent(values: readonly (Json | Absent)[]): readonly Json[]
 }
 
 /**
- * An object whose fields were all optional and absent. The enclosing object omits it, because it is not a logged `{}`.
+ * Sentinel for an object whose fields were all optional and absent. Unlike a logged `{}`, it is omitted from the
+ * enclosing object.
  */
 const allOmitted: Json = {};
 
-/** Compiles an object. If its field names come from the line, the result is a function. */
+/** Compiles an object. If its field names come from the line, the result is a TLA+ function. */
 function compileObject(
   object: { readonly [name: string]: unknown },
   mappingPath: string,
@@ -143,12 +144,12 @@ function compileObject(
 }
 
 /** The syntax of paths and names. Any other string is literal text, possibly with names interpolated. */
-const reference = /^\$(?:$|[.[])/;
+const lineReference = /^\$(?:$|[.[])/;
 const elementReference = /^@(?:$|[.[])/;
 const nameReference = /\$<(\w*)>/;
 
 function compileText(text: string, mappingPath: string, scope: Scope): Template {
-  if (reference.test(text) || (scope.inEach && elementReference.test(text)))
+  if (lineReference.test(text) || (scope.inEach && elementReference.test(text)))
     return compilePath(text, mappingPath, scope);
   const parts = text.split(nameReference);
   if (parts.length === 1) return () => text;
@@ -192,7 +193,7 @@ function compilePath(text: string, mappingPath: string, scope: Scope): Template 
   };
 }
 
-/** The fields allowed next to `#from`, in the order in which they apply. The last two apply if there is no value. */
+/** The fields allowed next to `#from`, in evaluation order. `else` and `optional` apply if the value is absent. */
 export const transformNames = ['match', 'each', 'map', 'as', 'else', 'optional'] as const;
 
 type Step = (json: Json, context: TemplateContext) => Json | Absent;
@@ -214,20 +215,20 @@ function compileFrom(
     const message = `unknown field ${JSON.stringify(unknown)} next to #from${didYouMean(unknown, transformNames)}; expected one of ${transformNames.join(', ')}.`;
     return scope.fail(mappingPath, message);
   }
-  const part = <T>(
+  const readOption = <T>(
     name: string,
     read: (json: unknown, mappingPath: string, scope: Scope) => T,
   ): T | undefined =>
     from[name] === undefined ? undefined : read(from[name], `${mappingPath}.${name}`, scope);
   const source = compileTemplate(from['#from'], `${mappingPath}.#from`, scope);
   const pipeline = [
-    part('match', matchStep),
-    part('each', (json, path) => eachStep(compileTemplate(json, path, { ...scope, inEach: true }))),
-    part('map', mapStep),
+    readOption('match', matchStep),
+    readOption('each', (json, path) => eachStep(compileTemplate(json, path, { ...scope, inEach: true }))),
+    readOption('map', mapStep),
   ].filter((step) => step !== undefined);
-  const conversion = part('as', asStep);
-  const fallback = part('else', compileTemplate);
-  const optional = part('optional', readTrue) === true;
+  const conversion = readOption('as', asStep);
+  const fallback = readOption('else', compileTemplate);
+  const optional = readOption('optional', readTrue) === true;
   if (optional && fallback !== undefined)
     return scope.fail(mappingPath, '"else" and "optional" are mutually exclusive.');
   return (context) => {

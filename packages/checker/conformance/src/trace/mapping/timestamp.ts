@@ -1,4 +1,7 @@
-/** Returns the instants, in milliseconds since the epoch, at which a zone's clocks show a time given as if in UTC. */
+/**
+ * Converts a local time, parsed as if it were UTC, to milliseconds since the epoch. Around a daylight saving change
+ * there may be zero or two results.
+ */
 export type TimeZone = (local: number) => readonly number[];
 
 const [minuteMs, dayMs] = [60_000, 86_400_000];
@@ -31,11 +34,11 @@ const timestampPattern =
   /^(\d{4}[-/]\d\d[-/]\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,12}))?(?: ?(Z|UTC|[+-]\d\d(?::?\d\d)?))?$/;
 
 /**
- * Converts a timestamp to an integer since the Unix epoch, with the given number of fractional digits. Extra digits are
+ * Converts a timestamp to Unix time in units of 10^-`digits` seconds. Further fractional digits are
  * truncated, which never reverses the order of two times.
  *
  * @param defaultZone applies if the timestamp has no zone
- * @returns the number, or the rest of an error message, such as `is not a timestamp`
+ * @returns the time, or an error message without its subject, such as `is not a timestamp`
  */
 export function parseTimestamp(text: string, digits: number, defaultZone?: TimeZone): bigint | string {
   const invalid = 'is not a timestamp like "2024-05-01T12:00:00.123456Z"';

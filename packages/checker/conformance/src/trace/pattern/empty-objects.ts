@@ -1,5 +1,6 @@
 // `{}` is a partial function without entries, so it matches every function. `JSON.stringify` also writes it for every
-// Map, which makes such a match suspect. It is detected by matching again with `{}` restricted to empty values.
+// Map, so such a match may be accidental. To detect this, the trace is validated again with `{}` restricted to empty
+// values.
 
 import {
   formatError,
@@ -46,18 +47,18 @@ export function exactChecks(checks: readonly Check[]): readonly Check[] {
   return checks.map((check) => ({ ...check, pattern: withoutWildcards(check.pattern) }));
 }
 
-/** The event kind with each `{}` restricted to empty values; the same object if it has none. */
+/** Restricts each `{}` in an event kind to empty values. Returns the same object if it contains no `{}`. */
 export function exactKind(kind: EventKind): EventKind {
   const { steps, checks } = kind;
   if (steps.parameters.some(hasWildcard)) {
     const parameters = steps.parameters.map((pattern) => pattern && withoutWildcards(pattern));
     return { ...kind, steps: { ...steps, parameters }, checks: exactChecks(checks) };
   }
-  // Spaces cache their results by query object, so the query is reused.
+  // Reuse the `steps` object, because state spaces cache query results by object identity.
   return checks.some(({ pattern }) => hasWildcard(pattern)) ? { ...kind, checks: exactChecks(checks) } : kind;
 }
 
-/** The trace with each `{}` restricted to empty values; undefined if it has none. */
+/** Restricts each `{}` in a trace to empty values. Returns undefined if the trace contains no `{}`. */
 export function exactTrace({ header, events, warnings }: Trace): Trace | undefined {
   const fields = [...wildcardFields('init', header.init), ...events.flatMap(eventWildcards)];
   if (fields.length === 0) return undefined;
@@ -127,8 +128,8 @@ export function countAmbiguous(logged: TlaValue): number {
 }
 
 /**
- * The values that a logged value may denote, with each `{}` as the empty function or set, and keys such as `"1"` as
- * strings or integers. Undefined if there are too many.
+ * Lists the values that a logged value may denote: each `{}` may be the empty function or the empty set, and a key
+ * such as `"1"` may be a string or an integer. Returns undefined if there are too many combinations.
  */
 export function interpretations(logged: TlaValue): readonly TlaValue[] | undefined {
   return countAmbiguous(logged) > maxAmbiguousObjects ? undefined : expand(logged);
@@ -143,7 +144,7 @@ function expand(logged: TlaValue): readonly TlaValue[] {
   return Array.from(product([...domain, ...values].map(expand)), (parts) =>
     mapping(domain.map((_, i) => [parts[i] as TlaValue, parts[domain.length + i] as TlaValue])),
   ).flatMap((value) => {
-    const onIntegers = withIntegerKeys(value);
-    return onIntegers === undefined ? [value] : [value, onIntegers];
+    const integerKeyed = withIntegerKeys(value);
+    return integerKeyed === undefined ? [value] : [value, integerKeyed];
   });
 }

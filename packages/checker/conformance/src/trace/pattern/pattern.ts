@@ -21,7 +21,7 @@ export type Pattern =
       readonly type: 'whole';
       readonly value: TlaValue;
       readonly key: string;
-      /** Its key without the type suffixes that Apalache adds to names, if it has any. */
+      /** `key` without the type suffixes that Apalache adds to names. Set only if there are any. */
       readonly untyped?: string;
       /** The JSON contains `{}`, which equals both the empty set and the empty function. */
       readonly hasEmptyObject?: true;
@@ -39,7 +39,7 @@ export type Pattern =
 /** A pattern for the value of a function at one argument. */
 export interface PatternEntry {
   readonly argument: TlaValue;
-  /** The argument's loose key. */
+  /** The argument's canonical text; see {@link looseKey}. */
   readonly key: string;
   readonly pattern: Pattern;
 }
@@ -126,7 +126,7 @@ export function countIntegerKeyed(logged: TlaValue): number {
   return countParts(logged, (part) => withIntegerKeys(part) !== undefined);
 }
 
-/** The integer that a key of a JSON object stands for, if any. JSON has no other way to write such a key. */
+/** Parses an object key such as `"1"` as an integer, if possible. JSON can write integer keys only as strings. */
 export function integerKey(argument: TlaValue): number | undefined {
   return typeof argument === 'string' && /^(?:0|-?[1-9]\d{0,14})$/.test(argument)
     ? Number(argument)
@@ -159,8 +159,8 @@ function isEmpty(value: TlaValue): boolean {
 }
 
 /**
- * Structural equality in which each `{}` of the logged value equals the empty set and the empty function, and keys may
- * be integers.
+ * Structural equality in which each `{}` of the logged value equals the empty set and the empty function, and a key
+ * such as `"1"` may match an integer.
  */
 function equalsLogged(logged: TlaValue, value: TlaValue): boolean {
   if (typeof logged !== 'object' || typeof value !== 'object') return looseKey(logged) === looseKey(value);
@@ -199,7 +199,7 @@ export function entriesOf(value: Exclude<TlaValue, number | bigint | boolean | s
   return { domain: entries.map(([field]) => field), values: entries.map(([, inner]) => inner) };
 }
 
-/** The value of a function at a logged argument or, failing that, at the integer that it stands for. */
+/** Applies a function to a logged argument. If a key such as `"1"` is not in the domain, tries the integer. */
 function valueAt(value: TlaValue, entry: Omit<PatternEntry, 'pattern'>): TlaValue | undefined {
   const entryValue = valueAtExactKey(value, entry);
   const integer = entryValue === undefined ? integerKey(entry.argument) : undefined;
@@ -278,9 +278,9 @@ export function untypedKey(value: TlaValue): string {
 const maxAmbiguousNames = 6;
 
 /**
- * Lists the values that a loose value may denote: each string that names a model value may be either. With many
- * occurrences, all those of one name are resolved alike. The last result has only model values. Returns undefined if
- * there are too many names.
+ * Lists the values that a logged value may denote: a string that names a model value may be the string or the model
+ * value. If there are many such strings, all occurrences of a name are resolved the same way. In the last result, all
+ * are model values. Returns undefined if there are too many distinct names.
  */
 export function resolveModelValues(
   value: TlaValue,
@@ -294,13 +294,13 @@ export function resolveModelValues(
   const names = [...new Set(occurrences)];
   const perOccurrence = occurrences.length <= maxAmbiguousNames;
   if (names.length > maxAmbiguousNames) return undefined;
-  return Array.from({ length: 2 ** (perOccurrence ? occurrences : names).length }, (_, chosen) => {
+  return Array.from({ length: 2 ** (perOccurrence ? occurrences : names).length }, (_, mask) => {
     let occurrence = 0;
     return mapNames(value, (name) => {
       const model = modelValue(name);
       if (model === undefined) return name;
       const bit = perOccurrence ? occurrence++ : names.indexOf(name);
-      return (chosen >> bit) % 2 === 1 ? model : name;
+      return (mask >> bit) % 2 === 1 ? model : name;
     });
   });
 }

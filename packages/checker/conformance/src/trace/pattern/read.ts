@@ -89,7 +89,7 @@ export function readWhole(json: Json, field: string, place: Place): TlaValue {
   }
 }
 
-/** Replacement messages with advice, by the start of the original message. */
+/** More helpful error messages, keyed by the prefix of the message that they replace. */
 const errorAdvice = [
   ['#exact', '#exact is not allowed inside a value that is already compared in full; remove the tag'],
   [
@@ -100,7 +100,7 @@ const errorAdvice = [
   ['#unserializable', '#unserializable marks a value that a model checker could not serialize; omit it'],
 ] as const;
 
-/** Whether a value is nested more deeply than this. A tag object and its array count as one level. */
+/** Whether a value is nested more than `levels` deep. A tag object and its array count as one level. */
 function nestsDeeper(json: Json, levels: number): boolean {
   if (typeof json !== 'object' || json === null) return levels < 1;
   if (levels < 1) return true;
@@ -118,9 +118,9 @@ function invalidValue(message: string, field: string, place: Place, cause?: unkn
 
 /** Parses the patterns in one file. */
 export interface PatternReader {
-  /** Parses the value under a name or index of a field. */
+  /** Parses one member of a field. `step` is its name or index, for messages. */
   pattern(json: Json, field: string, step: PropertyKey, place: Place): Pattern;
-  /** Parses values by name. */
+  /** Parses an object that maps names to values. */
   observation(values: Values | undefined, field: string, place: Place): Observation;
 }
 
@@ -144,7 +144,7 @@ export function createPatternReader(): PatternReader {
     if (cached !== undefined) return cached;
     const read = readPattern(json, fieldStep(field, step), place);
     if (text === undefined) return read;
-    // Frequent values are soon cached again.
+    // Clear the whole cache when it is full: frequent values are soon cached again.
     if (cache.size >= maxCacheSize) cache.clear();
     cache.set(text, read);
     return read;
@@ -164,14 +164,14 @@ export function createPatternReader(): PatternReader {
 
 /** A cache key that equal values share; undefined if a value should not be cached. */
 function memoKey(json: Json): unknown {
-  // The keys of arrays and objects start with a bracket, so a string that does must not be cached.
+  // A string that starts with a bracket is not cached: it could collide with the key of an array or object.
   if (typeof json === 'string') return json.length > maxCachedLength || /^[[{]/.test(json) ? undefined : json;
   if (typeof json !== 'object' || json === null) return json ?? undefined;
   try {
     const text = JSON.stringify(json);
     return text.length > maxCachedLength ? undefined : text;
   } catch {
-    // It is nested too deeply, and will be rejected.
+    // The value is nested too deeply, and will be rejected.
     return undefined;
   }
 }

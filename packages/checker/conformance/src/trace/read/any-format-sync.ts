@@ -7,8 +7,8 @@ import { TraceParser } from './parser.js';
 /**
  * The synchronous equivalent of {@link readExecution}, for content that is already in memory.
  *
- * @param file its name in messages
- * @throws InputError with the file and, if the format has lines, the line
+ * @param file the file name, for messages
+ * @throws InputError with the file name and, where available, the line number
  */
 export function readExecutionSync(content: Uint8Array | string, file: string): Trace {
   const head =

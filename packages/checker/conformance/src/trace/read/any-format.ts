@@ -8,20 +8,20 @@ import type { TraceSource } from './stream.js';
  * Reads a trace in any supported format: Synod's trace format, the Informal Trace Format, or an error trace from TLC's
  * `-dumpTrace json`. The format is detected from the content.
  *
- * @throws InputError with the file and, if the format has lines, the line, if the format is unknown or the content is
- * invalid
+ * @throws InputError if the format is unknown or the content is invalid. It includes the file name and, where
+ * available, the line number
  */
 export async function readExecution(source: TraceSource): Promise<Trace> {
   const { file } = source;
   const { kind, chunks } = await recogniseExecution(source.chunks, file);
   if (kind === 'trace') return readTrace({ ...source, chunks });
   const text = await readAllText(chunks, file);
-  // Readers for the other formats are loaded on demand, because most traces use Synod's.
+  // Readers for the other formats are loaded on demand, because most traces are in Synod's format.
   const { readItf, readTlcTrace } = await import('./checker-traces.js');
   return kind === 'itf' ? readItf(text, file) : readTlcTrace(text, file);
 }
 
-/** The limit for formats that are read into memory at once. Model checkers' traces are far smaller. */
+/** The size limit for formats that are read into memory in full. Model checkers' traces are far smaller. */
 const maxDocumentBytes = 64 * 1024 * 1024;
 
 /**
@@ -77,7 +77,7 @@ export async function recogniseExecution(chunks: Chunks, file: string): Promise<
   return { kind: detectFormat(head, { file }), chunks: allChunks };
 }
 
-/** The length of the start of a file that format detection examines. */
+/** The length of the file prefix that format detection examines. */
 export const lookaheadLength = 65_536;
 
 /** Decodes the start of a file without consuming it. */
@@ -113,7 +113,7 @@ async function* iterate(chunks: Chunks): AsyncGenerator<Uint8Array | string> {
 /** Fields of a trace header, or of an event if the header is missing. */
 const traceFields = ['trace', 'spec', 'action', 'params', 'state', 'derived', 'process', 'seq', 'clock'];
 
-/** Matches the header's version field anywhere, because a prefix may have braces too: `{req=7} {"trace":1,…}`. */
+/** Matches the header's version field anywhere, because a line prefix may contain braces: `{req=7} {"trace":1,…}`. */
 const headerPattern = /"trace"\s*:\s*\d+\s*[,}]/;
 
 /** Detects the format from the start of a file; see {@link recogniseExecution}. */
@@ -127,7 +127,7 @@ export function detectFormat(head: string, place: Place): ExecutionKind {
   if (!isGraph && (has('counterexample') || isArray('action') || isArray('state'))) return 'tlc';
   if (has('#meta', 'vars', 'states') && !isGraph) return 'itf';
   if (has(...traceFields)) return 'trace';
-  // Lines with a prefix, in an array, or after other lines. The trace reader reports anything wrong with them.
+  // The JSON may follow a line prefix or other lines, or be inside an array. The trace reader reports any errors.
   const first = fields.length > 0 ? -1 : head.indexOf('{');
   if (first > 0 && members(head.slice(first)).some(({ name }) => traceFields.includes(name))) return 'trace';
   if (!isGraph && headerPattern.test(head)) return 'trace';

@@ -13,8 +13,8 @@ import {
 import type { Zod } from './line-schema.js';
 
 /**
- * The parts of zod that trace lines need. Browser bundles resolve `#zod` to this file, because they cannot load it
- * lazily.
+ * The parts of zod needed to validate trace lines. Browser bundles resolve `#zod` to this file, because they
+ * cannot load zod lazily.
  */
 export function zod(): Zod {
   return { array, enum: oneOf, int, literal, number, record, strictObject, string, union, unknown };

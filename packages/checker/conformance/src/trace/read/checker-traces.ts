@@ -16,7 +16,7 @@ import { elements, linesOf, members } from './scan-json.js';
 
 /**
  * Reads a trace in the Informal Trace Format. The first state is the initial state, and each later state becomes an
- * event without an action that observes all variables. A lasso gets one more event, which closes the cycle.
+ * event that has no action and observes all variables. A lasso gets one more event, which closes the cycle.
  *
  * @throws InputError if the text is not in that format
  */
@@ -56,10 +56,11 @@ export function readItf(text: string, file: string): Trace {
 }
 
 /**
- * Returns a lookup of the tool that added a variable to those of the specification. Quint adds `mbt::` variables for
- * the action taken and its choices. In a temporal counterexample, Apalache adds `__InLoop`, a copy `__saved_x` of each
- * variable `x` at the start of the loop, and others that start with `__`. A specification's own `__` variable is
- * recognized by its copy.
+ * Returns a function that tells which tool, if any, added a variable to the trace. Quint adds `mbt::` variables for
+ * the action taken and its nondeterministic choices.
+ *
+ * In a temporal counterexample, Apalache adds `__InLoop`, a copy `__saved_x` of each variable `x` at the start of the
+ * loop, and other variables that start with `__`. A `__` variable belongs to the specification if it has such a copy.
  */
 function addedByTool(variables: readonly string[]): (name: string) => 'Quint' | 'Apalache' | undefined {
   const all = new Set(variables);
@@ -160,12 +161,12 @@ function parse(text: string, place: Place): Json {
   try {
     return parseExactly(text);
   } catch (cause) {
-    const fault = findJsonSyntaxError(text);
-    const [line] = fault === undefined ? [] : linesOf(text, [fault.at]);
+    const syntaxError = findJsonSyntaxError(text);
+    const [line] = syntaxError === undefined ? [] : linesOf(text, [syntaxError.at]);
     const message =
-      fault?.cause === undefined
+      syntaxError?.cause === undefined
         ? 'this is not JSON, or it is truncated.'
-        : `this is not JSON: ${fault.cause}.`;
+        : `this is not JSON: ${syntaxError.cause}.`;
     throw new InputError('json', message, { ...place, line }, { cause });
   }
 }
@@ -179,7 +180,7 @@ function stateLocations(text: string, { file }: Place): readonly Place[] {
 
 /**
  * Reads an error trace from TLC's `-dumpTrace json`. Its JSON is lossy, so its values become patterns that are matched
- * against the specification's. It does not name a module, because its actions may come from any.
+ * against the specification's values. The result names no module, because its actions may come from any module.
  *
  * @throws InputError if the text is not such a trace
  */
@@ -261,8 +262,11 @@ function toTrace({ format, spec, constants, initial, steps, place, warnings }: C
     order: 'total',
     place,
   };
-  const only = { action: undefined, parameters: undefined, state: initial, place };
-  const events = (steps.length === 0 ? [only] : steps).map((step) => ({ ...eventDefaults, ...step }));
+  const stutteringStep = { action: undefined, parameters: undefined, state: initial, place };
+  const events = (steps.length === 0 ? [stutteringStep] : steps).map((step) => ({
+    ...eventDefaults,
+    ...step,
+  }));
   return { header, events, warnings };
 }
 

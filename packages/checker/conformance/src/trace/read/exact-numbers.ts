@@ -60,24 +60,24 @@ export function longNumberText(json: unknown): string | undefined {
 }
 
 /**
- * Replaces times that are too precise for a number with approximations for the schema, and returns their exact digits
- * separately. Nanoseconds since 1970 have 19 digits.
+ * Rounds `start` and `end` to JavaScript numbers so that they pass schema validation, and returns their exact digits
+ * separately. This is needed for Unix time in nanoseconds, which has 19 digits.
  */
 export function splitTimes(json: unknown): { readonly line: unknown; readonly exact?: ExactTimes } {
   if (typeof json !== 'object' || json === null) return { line: json };
   const { start, end } = json as { readonly start?: unknown; readonly end?: unknown };
   if (start === undefined || end === undefined) return { line: json };
-  const [first, last] = [longNumberText(start), longNumberText(end)];
-  if (first === undefined && last === undefined) return { line: json };
+  const [startText, endText] = [longNumberText(start), longNumberText(end)];
+  if (startText === undefined && endText === undefined) return { line: json };
   const line = {
     ...json,
-    start: first === undefined ? start : Number(first),
-    end: last === undefined ? end : Number(last),
+    start: startText === undefined ? start : Number(startText),
+    end: endText === undefined ? end : Number(endText),
   };
-  return { line, exact: { start: first ?? textOf(start), end: last ?? textOf(end) } };
+  return { line, exact: { start: startText ?? textOf(start), end: endText ?? textOf(end) } };
 }
 
-/** The schema rejects anything that is not a number. */
+/** Formats a time. The fallback is irrelevant, because the schema rejects a time that is not a number. */
 function textOf(time: unknown): string {
   return typeof time === 'number' ? String(time) : '0';
 }

@@ -33,7 +33,7 @@ export function firstViolation(
 ): { readonly issue: z.core.$ZodIssue; readonly actual: string } | undefined {
   const { success, error } = schema.safeParse(json);
   if (success) return undefined;
-  // A misspelled name also explains why the real field is missing.
+  // Report an unknown field first: if it is a typo, it also explains why a required field is missing.
   const issue = error.issues.find(({ code }) => code === 'unrecognized_keys') ?? error.issues[0];
   if (issue === undefined) throw error;
   let actual = json;

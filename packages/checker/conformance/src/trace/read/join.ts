@@ -75,9 +75,9 @@ function checkAgreement(first: TraceHeader, part: TraceHeader): void {
   if (partSpec !== firstSpec)
     throw disagreement(['spec'], `${partSpec} here, but ${firstSpec} in ${firstFile}; ${agree}`, place);
   for (const name of new Set([...first.constants.keys(), ...part.constants.keys()])) {
-    const [value, before] = [constantText(part, name), constantText(first, name)];
-    if (value === before) continue;
-    const message = `${printable(value)} here, but ${printable(before)} in ${firstFile}; ${agree}`;
+    const [value, firstValue] = [constantText(part, name), constantText(first, name)];
+    if (value === firstValue) continue;
+    const message = `${printable(value)} here, but ${printable(firstValue)} in ${firstFile}; ${agree}`;
     throw disagreement(['constants', name], message, place);
   }
 }

@@ -46,7 +46,7 @@ const maxValueLength = 16 * 1024 * 1024;
 const maxArrayDepth = 10;
 
 /**
- * The maximum number of times that a line is rescanned after a value that seemed to contain it turns out to be invalid.
+ * When a multi-line value turns out to be invalid, its lines are rescanned. This limits the rescans per line.
  */
 const maxRescans = 3;
 
@@ -60,7 +60,7 @@ export class JsonValueScanner {
   #arrayDepth = 0;
   #pending: PendingValue | undefined;
   /**
-   * The indentation of an invalid value. More deeply indented lines belonged to it, and are not values of their own.
+   * The indentation of an invalid value. More deeply indented lines belonged to it, and are not separate values.
    */
   #invalidValueIndent: { readonly prefix: string; readonly depth: number } | undefined;
   #last: Line | undefined;
@@ -75,7 +75,7 @@ export class JsonValueScanner {
     return this.#arrayDepth > 0 || this.#pending !== undefined || this.#invalidValueIndent !== undefined;
   }
 
-  /** Consumes a line. Returns the values that end in it, and the lines now known to have none. */
+  /** Consumes a line. Returns the values that end in it, and any lines now known to contain no value. */
   line(line: Line): readonly LogItem[] {
     this.#last = line;
     return this.#consume(line, 0);
@@ -104,7 +104,7 @@ export class JsonValueScanner {
     return this.#search(line, rescans);
   }
 
-  /** Returns a value or, for a possibly nested array of objects, the objects. */
+  /** Flattens a possibly nested array of objects into its objects. Any other value is returned as a single item. */
   #expand(json: Json, place: Place): readonly LogItem[] {
     const elements =
       this.#flattenArrays && isArray(json) ? (json as readonly unknown[]).flat(maxArrayDepth) : [];
@@ -203,12 +203,12 @@ function indentation(text: string, prefix: string): number {
 /** Reports an invalid value at the line of its error if the cause is recognized, or else at its first line. */
 function invalidValueLine({ lines, parts }: PendingValue, isEnd: boolean): NonJsonLine {
   const text = parts.join('\n');
-  const fault = findJsonSyntaxError(text);
-  const index = fault?.cause === undefined ? 0 : text.slice(0, fault.at).split('\n').length - 1;
+  const syntaxError = findJsonSyntaxError(text);
+  const index = syntaxError?.cause === undefined ? 0 : text.slice(0, syntaxError.at).split('\n').length - 1;
   const line = (lines[index] ?? lines[0]) as Line;
-  const isTruncated = isEnd && fault?.cut === true;
-  const isCorrupt = looksLikeJson(text.slice(0, fault?.at));
-  return { place: line.place, text: line.text, isCorrupt, isTruncated, cause: fault?.cause };
+  const isTruncated = isEnd && syntaxError?.cut === true;
+  const isCorrupt = looksLikeJson(text.slice(0, syntaxError?.at));
+  return { place: line.place, text: line.text, isCorrupt, isTruncated, cause: syntaxError?.cause };
 }
 
 /** Reports a line in which no value starts. */
@@ -216,12 +216,18 @@ function nonJsonLine({ text, place }: Line, isEnd: boolean): NonJsonLine {
   const offset = text.indexOf('{');
   const isCorrupt = looksLikeJson(text);
   const isComment = /^\s*(?:\/[/*]|#)/.test(text);
-  const fault = isComment
+  const syntaxError = isComment
     ? findJsonSyntaxError(text)
     : offset < 0 || !isCorrupt
       ? undefined
       : findJsonSyntaxError(text, offset);
-  return { place, text, isCorrupt, isTruncated: isEnd && (fault?.cut ?? false), cause: fault?.cause };
+  return {
+    place,
+    text,
+    isCorrupt,
+    isTruncated: isEnd && (syntaxError?.cut ?? false),
+    cause: syntaxError?.cause,
+  };
 }
 
 /** Whether non-JSON text contains a fragment of an object. Prose such as `open "a.txt": no such file` does not. */
@@ -261,8 +267,8 @@ function startAfterPrefix(text: string, from: number): number | undefined {
 }
 
 /**
- * Whether an object is followed only by whitespace or further objects. An empty object followed by anything is a
- * prefix.
+ * Whether an object is followed only by whitespace or further objects. An empty object followed by any text is
+ * treated as part of the line prefix.
  */
 function isFollowedByValues(text: string, start: number, offset: number): boolean {
   if (/^\{\s*\}$/.test(text.slice(start, Math.min(offset, start + 100))))

@@ -16,7 +16,7 @@ export interface HeaderLine {
   readonly meta?: unknown;
 }
 
-/** Any later line. */
+/** A line after the header, as JSON. */
 export interface EventLine {
   readonly action?: string | undefined;
   readonly params?: ValuesByName | readonly unknown[] | undefined;
@@ -30,7 +30,7 @@ export interface EventLine {
   readonly meta?: unknown;
 }
 
-/** Values by name. */
+/** Values keyed by name. */
 interface ValuesByName {
   readonly [name: string]: unknown;
 }
@@ -41,7 +41,7 @@ interface ValueSchemas {
   readonly observed: z.ZodType;
 }
 
-/** The parts of zod used here. It is loaded only when a schema is needed. */
+/** The parts of zod used here. zod is loaded only when a schema is needed. */
 export type Zod = Pick<
   typeof z,
   'array' | 'enum' | 'int' | 'literal' | 'number' | 'record' | 'strictObject' | 'string' | 'union' | 'unknown'
@@ -57,7 +57,7 @@ function sharedFields(z: Zod) {
   };
 }
 
-/** The schema of the first line. */
+/** The schema of the header line. */
 export function headerSchema(z: Zod, { complete, observed }: ValueSchemas): z.ZodType<HeaderLine> {
   const { name, byName, meta } = sharedFields(z);
   return z
@@ -98,7 +98,7 @@ export function headerSchema(z: Zod, { complete, observed }: ValueSchemas): z.Zo
 /** The fields that constrain a step. An event needs at least one. */
 const payloadFields = ['action', 'state', 'derived'] as const;
 
-/** The schema of every later line. */
+/** The schema of an event line. */
 export function eventSchema(z: Zod, { observed }: ValueSchemas): z.ZodType<EventLine> {
   const { name, byName, meta } = sharedFields(z);
   const count = z.int('must be an integer').min(0, 'must not be negative').max(Number.MAX_SAFE_INTEGER);

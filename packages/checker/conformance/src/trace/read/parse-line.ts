@@ -8,7 +8,7 @@ import { splitTimes } from './exact-numbers.js';
 import { checkFields, describeValue, fieldText } from './field-errors.js';
 import { type EventLine, eventSchema, type HeaderLine, headerSchema } from './line-schema.js';
 
-// Valid lines are recognized without the zod schema, which is slow to load. The schema decides everything else and
+// Valid lines are recognized without the zod schema, which is slow to load. All other lines go to the schema, which
 // provides the error messages. A test checks that the two agree.
 
 type Check = (value: unknown) => boolean;
@@ -44,12 +44,12 @@ const eventFields: { readonly [field: string]: Check } = {
   meta: isAnything,
 };
 
-/** Whether the schema would certainly accept this as a header. */
+/** Fast check for a valid header. If it returns true, the schema would accept the line too. */
 export function isPlainHeader(json: unknown): json is HeaderLine {
   return hasValidFields(json, headerFields) && 'trace' in json && 'spec' in json;
 }
 
-/** Whether the schema would certainly accept this as an event. */
+/** Fast check for a valid event. If it returns true, the schema would accept the line too. */
 export function isPlainEvent(json: unknown): json is EventLine {
   if (!hasValidFields(json, eventFields)) return false;
   const { action, params, state = {}, derived = {} } = json as EventLine;

@@ -75,7 +75,7 @@ export class TraceParser {
     if (line !== undefined) this.#parse(line, start, buffer[last - 1] === 44 ? last - 1 : last);
   }
 
-  /** Fully parses a line. Its event is cached if it is exactly the buffer from `start` to `end`. */
+  /** Fully parses a line. Its event is cached for the fast path if it spans exactly the bytes `start` to `end`. */
   #parse(line: Line, start: number, end: number): void {
     const events = this.#reader.line(line);
     const { header } = this.#reader;
@@ -101,6 +101,7 @@ const empty = new Uint8Array();
 
 /** Stores a file's events as columns of numbers, and materializes objects on demand. */
 class EventColumns implements EventLog {
+  /** The distinct event payloads. `saidBy` returns an event's index in this array. */
   readonly said: readonly EventPayload[];
   readonly #file: string;
   readonly #payloadIds = new IntList();

@@ -3,7 +3,7 @@ import { getOrCreate } from '../../memoize.js';
 import type { TraceEvent, TraceOrder } from '../trace.js';
 import { printable } from './field-errors.js';
 
-/** Checks the sequence numbers and own clock entries of each process's events. */
+/** Checks each process's sequence numbers, and its own entry in the vector clocks of its events. */
 export interface SequenceChecker {
   /**
    * Adds the next event, from one file or several.
@@ -27,7 +27,7 @@ export function createSequenceChecker(order: TraceOrder, find: FindEvent = () =>
   return order === 'total' ? totalOrderChecker() : partialOrderChecker(order, find);
 }
 
-/** In a total order, lines are sorted by `seq`. A line without one may or may not have been counted. */
+/** In a total order, lines are sorted by `seq`. A line without `seq` may or may not have consumed a number. */
 function totalOrderChecker(): SequenceChecker {
   const sequences = new Map<string, { last: number; withoutSeq: number; place: Place | undefined }>();
   return {
@@ -53,7 +53,7 @@ function totalOrderChecker(): SequenceChecker {
   };
 }
 
-/** An event's own clock entry and source location. */
+/** An event's source location, and the vector clock entry of the process that logged it. */
 interface Position {
   readonly ownClock: number | undefined;
   readonly place: Place;

@@ -20,7 +20,7 @@ const newline = 10;
 /**
  * Yields the non-blank lines of a file as their newlines arrive. Memory is bounded by the maximum line length.
  *
- * @param file its name, for messages
+ * @param file the file name, for messages
  * @throws InputError with the line number if a line is too long or not UTF-8
  */
 export async function* readLines(chunks: Chunks, file: string): AsyncGenerator<Line> {
@@ -32,14 +32,14 @@ export async function* readLines(chunks: Chunks, file: string): AsyncGenerator<L
 /** The push-based equivalent of `readLines`. */
 export const splitLines = (file: string): LineSplitter => new LineSplitter(file);
 
-/** A chunk, recognized by identity, that marks a log rotation: the following chunks belong to a new file. */
+/** A sentinel chunk, compared by identity, that marks a log rotation: the following chunks belong to a new file. */
 export const rotation: Uint8Array = new Uint8Array();
 
 /** Like `splitLines`, but restarts the line numbers at each {@link rotation}. */
 export function rotatingLines(file: string): Pick<LineSplitter, 'push' | 'end'> {
   let splitter = splitLines(file);
   let isFirst = false;
-  /** The incomplete last line of the previous file. A rotation by size may have split it. */
+  /** The incomplete last line of the previous file. Size-based rotation may have split it. */
   let fragment: Line | undefined;
   function* firstAfterRotation(line: Line): Generator<Line> {
     const previousFragment = fragment;
@@ -88,7 +88,7 @@ function endsInObject(text: string): boolean {
 
 /** Splits chunks of a file into lines, at the byte level. */
 export class LineSplitter {
-  // All lines are ranges of one array of a fixed class, which keeps the code that reads them monomorphic.
+  // Every line is a range of this plain Uint8Array, never a Buffer, which keeps the reading code monomorphic.
   buffer: Uint8Array = new Uint8Array(64 * 1024);
   /** The current line: its range in the buffer, and its number, from 1. */
   from = 0;
@@ -172,7 +172,7 @@ export class LineSplitter {
     if (this.#length === 0) return [];
     this.line += 1;
     const bytes = this.buffer.subarray(0, this.#length);
-    // A split character means that the line is truncated. The replacement character keeps it from parsing.
+    // An incomplete UTF-8 sequence means that the line is truncated. Appending U+FFFD keeps it from parsing as JSON.
     const complete = this.#decode(bytes);
     const decoded = complete ?? this.#decode(bytes, { stream: true });
     if (decoded === undefined) throw encodingError(this.place());

@@ -30,7 +30,7 @@ export interface TraceStream {
 }
 
 /**
- * Streams a trace, holding only the current value in memory.
+ * Streams a trace, holding only the current JSON value in memory.
  *
  * @throws InputError for an invalid header. Iterating the events throws for an invalid line and, at the end, for
  * missing sequence numbers or a trace without events

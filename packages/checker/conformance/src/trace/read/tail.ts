@@ -10,14 +10,14 @@ import { rotation } from './split-lines.js';
 export interface TailListener {
   /** Called each time that everything written so far has been read. */
   readonly onIdle?: () => void;
-  /** Called if a rotation may have hidden lines. */
+  /** Called if lines may have been missed because of a log rotation. */
   readonly onLoss?: (message: string) => void;
 }
 
 const pollIntervalMs = 100;
 const chunkBytes = 65_536;
 
-/** The last bytes read identify a file's content: they reveal a file that was truncated and has grown again. */
+/** The last bytes read serve as a fingerprint, to detect a file that was truncated and has grown again. */
 const fingerprintBytes = 1024;
 
 /**
@@ -44,7 +44,7 @@ export async function* tail(
   }
 }
 
-/** One generation of a log. */
+/** One generation of a log: the current file, or an archive left by log rotation. */
 interface OpenFile {
   readonly handle: FileHandle;
   /** An archive is no longer written, so it is read only to its end. */
@@ -188,7 +188,7 @@ function unreadable(file: string, cause: unknown): InputError {
 }
 
 /**
- * Reads up to the size that the file has now, so that a fast writer cannot keep it from returning.
+ * Reads up to the size that the file has now, so that a fast writer cannot keep the reader here forever.
  *
  * @returns false if the file was truncated or overwritten
  */
@@ -207,8 +207,8 @@ async function* readToEnd(file: OpenFile): AsyncGenerator<Uint8Array, boolean> {
 }
 
 /**
- * The next bytes, or undefined if the bytes before them have changed. A single read sees both, so a truncation cannot
- * occur between the check and the read.
+ * Reads the next chunk. Returns undefined if the fingerprint no longer matches. One read call fetches both the
+ * fingerprint and the chunk, so a truncation cannot occur between the check and the read.
  */
 async function readChunk(file: OpenFile): Promise<Uint8Array | undefined> {
   const { handle, position, fingerprint } = file;
@@ -229,20 +229,18 @@ interface Archive {
 
 /** The uncompressed archives next to a log, oldest first: `app.log.1`, `app.log-20260301`, `app-2026-03-01T12.log`. */
 function archivesOf(path: string): readonly Archive[] {
-  const [folder, name, extension] = [dirname(path), basename(path), extname(path)];
+  const [directory, name, extension] = [dirname(path), basename(path), extname(path)];
   const stem = basename(path, extension);
-  const archives = namesIn(folder).flatMap((other) => {
+  const archives = namesIn(directory).flatMap((other) => {
     const isSuffixed = other.startsWith(name) && /^[._-]\d[\dT:._-]*$/.test(other.slice(name.length));
     // Before the extension only a date counts: `node-1.log` is more likely another process's log than an archive of `node.log`.
     const isDated =
       other.startsWith(stem) &&
       /^[._-]\d{4}-?\d\d-?\d\d[\dT:._-]*$/.test(basename(other, extension).slice(stem.length));
-    const stats = isSuffixed || isDated ? statOf(join(folder, other)) : undefined;
-    return stats?.isFile() === true ? [{ path: join(folder, other), stats }] : [];
+    const stats = isSuffixed || isDated ? statOf(join(directory, other)) : undefined;
+    return stats?.isFile() === true ? [{ path: join(directory, other), stats }] : [];
   });
-  return archives.toSorted(
-    (a, other) => Number(a.stats.mtimeNs - other.stats.mtimeNs) || byName(a.path, other.path),
-  );
+  return archives.toSorted((a, b) => Number(a.stats.mtimeNs - b.stats.mtimeNs) || byName(a.path, b.path));
 }
 
 /** Breaks ties between modification times: an earlier date is older, and so is a higher generation number. */
@@ -271,11 +269,11 @@ function statOf(path: string): BigIntStats | undefined {
   }
 }
 
-function namesIn(folder: string): readonly string[] {
+function namesIn(directory: string): readonly string[] {
   try {
-    return readdirSync(folder);
+    return readdirSync(directory);
   } catch {
-    // A log can be readable in a folder that cannot be listed.
+    // A log can be readable in a directory that cannot be listed.
     return [];
   }
 }

@@ -8,7 +8,7 @@ import { nameEnd, parseCount, scanValue, skipBlanks } from './scan.js';
 /** The size limit of each cache: parameters, observations and values. */
 const maxCacheBytes = 48 * 1024 * 1024;
 
-/** Lines up to this many bytes are cached in full, because a sparse trace has few distinct lines. */
+/** Lines up to this many bytes are cached whole, because a trace that logs little has few distinct lines. */
 const maxCachedLineBytes = 64;
 
 const noObservation: Observation = new Map();
@@ -83,14 +83,14 @@ export class FastEventParser {
   cacheEvent(bytes: Uint8Array, start: number, end: number, event: TraceEvent): number {
     const { action, parameters, state, derived, process } = event;
     if (!this.#fields.find(bytes, start, end, this.#lookUpCached)) return this.#addUncached(event);
-    const numbers = [
+    const ids = [
       this.#add(fieldIndex.action, bytes, this.#texts, action),
       this.#add(fieldIndex.params, bytes, this.#parameters, parameters),
       this.#add(fieldIndex.state, bytes, this.#observations, state),
       this.#add(fieldIndex.derived, bytes, this.#observations, derived),
     ] as const;
     this.#add(fieldIndex.process, bytes, this.#texts, process);
-    return numbers.some((number) => number < -1) ? this.#addUncached(event) : this.#payloadId(...numbers);
+    return ids.some((id) => id < -1) ? this.#addUncached(event) : this.#payloadId(...ids);
   }
 
   /** Returns the ID of a field's value; -1 if the event lacks the field, -2 if the value is not cached. */
@@ -99,20 +99,20 @@ export class FastEventParser {
     if (start < 0) return -1;
     const cachedId = this.#fields.cachedIds[field] as number;
     if (cachedId >= 0) return cachedId;
-    const number = this.#table(field).find(bytes, start, this.#fields.spans[field] as ByteSpan);
-    return number < 0 ? -2 : number;
+    const id = this.#table(field).find(bytes, start, this.#fields.spans[field] as ByteSpan);
+    return id < 0 ? -2 : id;
   }
 
   #add<T>(field: number, bytes: Uint8Array, table: ByteMemo<T>, value: T | undefined): number {
     const cachedId = this.#find(field, bytes);
     if (cachedId !== -2 || value === undefined) return cachedId;
-    const number = table.add(
+    const id = table.add(
       bytes,
       this.#fields.starts[field] as number,
       this.#fields.spans[field] as ByteSpan,
       value,
     );
-    return number < 0 ? -2 : number;
+    return id < 0 ? -2 : id;
   }
 
   #table(field: number): Pick<ByteMemo<unknown>, 'find' | 'again'> {
@@ -124,21 +124,21 @@ export class FastEventParser {
     field > fieldIndex.derived ? -1 : this.#table(field).again(bytes, start, span);
 
   #payloadId(action: number, params: number, state: number, derived: number): number {
-    // `set` and `fill` would be calls out of optimized code on every line.
+    // Assign the elements one by one: `set` and `fill` are not inlined, and this runs for every line.
     const tuple = this.#tuple;
     tuple[0] = action;
     tuple[1] = params;
     tuple[2] = state;
     tuple[3] = derived;
-    const number = this.#tuples.add(tuple);
-    if (number < this.payloads.length) return number;
+    const id = this.#tuples.add(tuple);
+    if (id < this.payloads.length) return id;
     this.payloads.push({
       action: action < 0 ? undefined : this.#texts.at(action),
       parameters: params < 0 ? undefined : this.#parameters.at(params),
       state: state < 0 ? noObservation : this.#observations.at(state),
       derived: derived < 0 ? noObservation : this.#observations.at(derived),
     });
-    return number;
+    return id;
   }
 
   /** Assigns a payload ID to an event whose fields could not be cached. */
@@ -160,8 +160,8 @@ export class FastEventParser {
     const span = this.#fields.spans[field] as ByteSpan;
     const observation = this.#members(bytes, start, span.end);
     if (observation === undefined) return -2;
-    const number = this.#observations.add(bytes, start, span, observation);
-    return number < 0 ? -2 : number;
+    const id = this.#observations.add(bytes, start, span, observation);
+    return id < 0 ? -2 : id;
   }
 
   #members(bytes: Uint8Array, start: number, end: number): Observation | undefined {
@@ -236,8 +236,7 @@ class EventFields {
   /**
    * Locates the fields of the line from `start` to `end`.
    *
-   * @returns whether it is an object with only these fields and no duplicates, as far as is visible without parsing
-   * values
+   * @returns whether the line is an object with only known fields and no duplicates. The values are not validated
    */
   find(bytes: Uint8Array, start: number, end: number, lookUpCached: CachedValueLookup): boolean {
     for (let field = 0; field < fieldNames.length; field++) this.starts[field] = -1;
@@ -266,12 +265,12 @@ class EventFields {
 }
 
 function fieldOf(bytes: Uint8Array, start: number, end: number): number {
-  for (let number = 0; number < names.length; number++) {
-    const name = names[number] as Uint8Array;
+  for (let index = 0; index < names.length; index++) {
+    const name = names[index] as Uint8Array;
     if (name.length !== end - start || name[0] !== bytes[start]) continue;
     let i = 1;
     while (i < name.length && name[i] === bytes[start + i]) i += 1;
-    if (i === name.length) return number;
+    if (i === name.length) return index;
   }
   return -1;
 }

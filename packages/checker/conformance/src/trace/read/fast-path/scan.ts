@@ -1,7 +1,7 @@
 import type { ByteSpan } from '@synod/tla';
 
 // Locates the parts of a JSON line in its bytes without parsing them. The parts are not validated: callers look them up
-// among values that were parsed before.
+// in a cache of previously parsed values.
 
 const quote = 34;
 const backslash = 92;
@@ -68,7 +68,7 @@ export function skipBlanks(bytes: Uint8Array, offset: number): number {
   return i;
 }
 
-/** Returns the closing quote of the name whose opening quote is at `offset`, or -1 if it is not plain ASCII. */
+/** Returns the index of the closing quote of the field name at `offset`, or -1 if the name is not plain ASCII. */
 export function nameEnd(bytes: Uint8Array, offset: number, limit: number): number {
   for (let i = offset + 1; i < limit; i++) {
     const c = bytes[i] as number;
