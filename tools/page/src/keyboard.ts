@@ -1,10 +1,10 @@
 /** The lists in which the up and down arrows move the focus between buttons. */
 const listSelector =
-  '.run, .choices, .story, .disabled-steps, .board, .network, .message-list, .index, .valence-graph';
+  '.run, .choices, .story, .disabled-steps, .ballot-diagram, .network, .message-list, .index, .valence-graph';
 
 /**
- * Handles a key press: left and right step through the current view, up and down move within a list. Returns whether
- * the key was handled.
+ * Handles a key press: the left and right arrows step through the current view, and the up and down arrows move the
+ * focus within a list. Returns whether the key was handled.
  */
 export function handleKey({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): boolean {
   const element = target instanceof Element ? target : undefined;

@@ -22,10 +22,10 @@ function readEmbeddedJson(id: string): unknown {
 }
 
 const bundled = new BundledContent(readEmbeddedJson('files') as BundledFiles);
-/** The content that a command has embedded in the page. */
+/** The content that a CLI command has embedded in the page. */
 const content = (readEmbeddedJson('content') ?? {}) as PageContent;
 
-/** The views in the navigation bar. A command's report comes first. */
+/** The views in the navigation bar. An embedded coverage report or counterexample comes first. */
 const views = {
   ...(content.coverage !== undefined && { coverage: 'Coverage' }),
   ...(content.specification?.violation !== undefined && { counterexample: 'Counterexample' }),
@@ -75,8 +75,8 @@ function initialSpecification(view: ViewName, route: readonly string[]): Specifi
 }
 
 /**
- * Applies a route to the open specification view. A URL cannot carry a user's own or edited source, so that source is
- * kept.
+ * Applies a route to the open specification view. If the route names the same root module, the current source is kept,
+ * because a URL cannot hold files that the user has opened or edited.
  */
 function applyRoute(
   current: SpecificationViewState,
@@ -182,7 +182,7 @@ interface FileTargets {
   readonly setTraces: (selection: TraceSelection) => void;
 }
 
-/** Opens files in the view that suits them. `openCount` changes each time, which resets that view's state. */
+/** Opens files in the appropriate view. `openCount` is incremented on every open, which resets that view's state. */
 function useFileOpener({ openScenario, openSpecification, setTraces }: FileTargets): {
   readonly open: (files: readonly OpenedFile[]) => void;
   readonly openError: string | undefined;
@@ -301,7 +301,7 @@ function useWindowEvents(
 }
 
 /**
- * Parses a saved schedule of either kind.
+ * Parses a saved simulator schedule, for either single-decree Paxos or the replicated log.
  *
  * @throws ScheduleError
  */

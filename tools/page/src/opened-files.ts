@@ -4,6 +4,7 @@ import type { OpenedFile } from './types.js';
 export interface FileGroups {
   readonly modules: readonly OpenedFile[];
   readonly cfgs: readonly OpenedFile[];
+  /** The file that maps the lines of an application log to trace events. */
   readonly mapping: OpenedFile | undefined;
   readonly traces: readonly OpenedFile[];
 }
@@ -29,7 +30,7 @@ function isMapping({ name, text }: OpenedFile): boolean {
 }
 
 /**
- * Picks the root module and its cfg file. A module with a cfg file of the same name comes first, and then one that no
+ * Picks the root module and its cfg file. Prefers a module with a cfg file of the same name, then a module that no
  * other module imports.
  *
  * @throws Error if several cfg files could apply

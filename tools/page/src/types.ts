@@ -12,7 +12,7 @@ export interface ModelSource {
   readonly cfg: string;
   /**
    * Constants that were copied from a trace header as strings, because a name such as `node-1` cannot be a model value.
-   * They are not compared with that header again.
+   * They are skipped when the model's constants are checked against the header.
    */
   readonly quotedConstants?: readonly string[];
 }
@@ -23,7 +23,7 @@ export interface EnabledStep {
   readonly label: string;
   /** A description taken from the comment on the action. */
   readonly description?: string;
-  /** Its index among the enabled steps with the same label. Omitted for the first. */
+  /** The index of this step among the enabled steps with the same label. Omitted for the first. */
   readonly occurrence?: number;
   /** The id of the successor state. */
   readonly to: number;
@@ -64,18 +64,19 @@ export interface SearchResult {
   /** The number of states explored. */
   readonly states: number;
   readonly isComplete: boolean;
-  /** Describes the last state of the counterexample, without a full stop. */
+  /** What is wrong in the last state of the counterexample, such as `TypeOK is violated`. */
   readonly outcome?: string;
   /** The id of the initial state, followed by the labels of the steps. */
   readonly labels?: readonly string[];
 }
 
-/** A state in the valence graph. */
+/** A state in the valence graph. Its valence is the set of values that can still be decided from it. */
 export interface ValenceNode {
+  /** The id of the state. */
   readonly to: number;
-  /** Its predecessors in the previous level. */
+  /** The ids of its predecessors in the previous level of the graph. */
   readonly from: readonly number[];
-  /** The labels of a path to it from the root of the graph. */
+  /** The step labels on a path from the root of the graph to this state. */
   readonly labels: readonly string[];
   readonly valence: readonly string[];
 }
@@ -94,7 +95,7 @@ export interface SpecificationViewState {
   readonly states?: readonly StateText[];
   /** Whether to search for a counterexample. */
   readonly find?: boolean;
-  /** A caption. */
+  /** A caption, such as the model checker's result line. */
   readonly says?: string;
   /** Set if the path is a counterexample. `states` then has all of its states. */
   readonly violation?: Violation;
@@ -106,9 +107,9 @@ export interface Violation {
   readonly headline: string;
   /** The subformulas that are false in the last state or step. */
   readonly conditions: readonly Conjunct[];
-  /** Further explanations, one sentence each. They number states from 1. */
+  /** Further explanations, one sentence each. State numbers in them are 1-based. */
   readonly reasons: readonly string[];
-  /** For an infinite behaviour: the index of the state that follows the last one, and the action that leads there. */
+  /** For a lasso: the index of the state that the last state loops back to, and the action of that step. */
   readonly loop?: {
     readonly start: number;
     readonly stuttering: boolean;
@@ -120,7 +121,7 @@ export interface Violation {
 export interface TraceStep {
   readonly file?: string;
   readonly line?: number;
-  /** The step's label, such as `Phase1b(a1)`, as far as the trace records it. */
+  /** The step's label, such as `Phase1b(a1)`, with only the parts that the trace records. */
   readonly text: string;
   readonly process?: string;
   /**
@@ -140,11 +141,11 @@ export interface ValidatedTrace {
   readonly steps: readonly TraceStep[];
   /** The number of steps that the specification allows. The next step, if any, is the divergence. */
   readonly allowed: number;
-  /** For a mapped log, the diverging line as the program wrote it. */
+  /** If the trace was converted from an application log by a mapping, the original text of the diverging line. */
   readonly loggedLine?: string;
 }
 
-/** Content that a command embeds in the page. */
+/** Content that a CLI command embeds in the page. */
 export interface PageContent {
   /** Traces that the command has already validated. The page shows these results without validating again. */
   readonly judged?: readonly ValidatedTrace[];

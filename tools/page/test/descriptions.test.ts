@@ -8,9 +8,9 @@ import { layOutRun } from '../src/components/run-folds.js';
 import { actionSentence } from '../src/describe/action.js';
 import { describeStep, explainDisabledStep } from '../src/describe/step.js';
 import { explainDivergence, stateAfter, traceFolds, traceRows, verdictText } from '../src/describe/trace.js';
-import { simulate, withSyncs } from '../src/simulation/paxos.js';
+import { appendMove, simulate } from '../src/simulation/paxos.js';
 import { storyBranches, storyItems } from '../src/simulation/story.js';
-import { toBallotBoard } from '../src/state/ballot-board.js';
+import { toBallotState } from '../src/state/ballot-state.js';
 import { ModelSession } from '../src/worker/model-session.js';
 import { validateTraceFiles } from '../src/worker/validate-trace.js';
 import { doors, longForgottenPromise } from './long-traces.js';
@@ -34,7 +34,7 @@ it('explains a broken promise, and points to the promise and to the vote that br
   const result = await validate('paxos-forgotten-promise.ndjson');
   const state = stateAfter(result, result.allowed) ?? {};
   const explanation =
-    result.report.divergence && explainDivergence(result.report.divergence, toBallotBoard(state));
+    result.report.divergence && explainDivergence(result.report.divergence, toBallotState(state));
   expect(explanation?.text).toBe('a2 voted in ballot 0 after it had promised ballot 1.');
   const rows = traceRows(result, explanation);
   const diverging = rows[result.allowed];
@@ -53,7 +53,7 @@ async function layOutFolded(text: string, modelSource: Parameters<typeof validat
   const { divergence } = result.report;
   const rows = traceRows(
     result,
-    divergence && explainDivergence(divergence, toBallotBoard(stateAfter(result, result.allowed) ?? {})),
+    divergence && explainDivergence(divergence, toBallotState(stateAfter(result, result.allowed) ?? {})),
   );
   const { items } = layOutRun(rows.length, traceFolds(result, rows), [], result.allowed);
   return {
@@ -102,7 +102,7 @@ it('reports that a trace is allowed only if it conforms', async () => {
 
 it('explains a proposal of an unsafe value', async () => {
   const { report, ...result } = await validate('paxos-other-value.ndjson');
-  const board = toBallotBoard(stateAfter({ report, ...result }, result.allowed) ?? {});
+  const board = toBallotState(stateAfter({ report, ...result }, result.allowed) ?? {});
   expect(report.divergence && explainDivergence(report.divergence, board).text).toBe(
     'Ballot 1 proposed v2 although a promise reported a vote for another value.',
   );
@@ -126,8 +126,8 @@ it('finds a shortest counterexample, and lists enabled and disabled steps', asyn
 
 it('replays a schedule in a simulated cluster', () => {
   const cluster = clusterOf(['a1', 'a2', 'a3'], { proposers: ['p0'], learners: ['p0'] });
-  const proposed = withSyncs({ cluster }, [], { move: 'propose', node: 'p0', value: 'A' });
-  const delivered = withSyncs({ cluster }, proposed, {
+  const proposed = appendMove({ cluster }, [], { move: 'propose', node: 'p0', value: 'A' });
+  const delivered = appendMove({ cluster }, proposed, {
     move: 'deliver',
     from: 'p0',
     to: 'a1',

@@ -11,7 +11,7 @@ interface IndexProps {
   readonly onSelect: (name: string) => void;
 }
 
-/** A button that opens an index, with one column per group. */
+/** A button that opens a popover menu, with one column of entries per group. */
 export function GroupedIndex({ label, groups, current, onSelect }: IndexProps): JSX.Element {
   const id = useId();
   const panel = useRef<HTMLDivElement>(null);

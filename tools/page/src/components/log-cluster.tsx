@@ -2,44 +2,44 @@ import type { LogMove, LogWorld } from '@synod/simulator';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import {
-  type LogBoard,
+  advanceTime,
+  appendLogMoves,
+  deliverAll,
   type LogScenario,
+  type MemberLogs,
   simulateLog,
-  toLogBoard,
-  withAllDelivered,
-  withLogSyncs,
-  withTicks,
+  toMemberLogs,
 } from '../simulation/log.js';
 import { Panel } from './common.js';
 import { MemberNetwork } from './member-network.js';
 
-interface LogStageProps {
+interface LogClusterProps {
   readonly scenario: LogScenario;
   readonly setScenario: (scenario: LogScenario) => void;
 }
 
-/** Only the first messages, and the last slots and steps, are shown. */
+/** Display limits: the view shows the first in-flight messages, and the most recent log slots and steps. */
 const [maxMessages, maxSlots, maxSteps] = [24, 12, 12];
 
-/** Draws a replicated-log cluster: one row per member with its slots and its store, then the in-flight messages. */
-export function LogStage({ scenario, setScenario }: LogStageProps): JSX.Element {
+/** Draws a replicated-log cluster: one row per member with its log and key-value store, then the in-flight messages. */
+export function LogClusterDiagram({ scenario, setScenario }: LogClusterProps): JSX.Element {
   const world = useMemo(() => simulateLog(scenario), [scenario]);
   const [partitioned, setPartitioned] = useState<readonly string[]>([]);
   const togglePartition = (node: string): void =>
     setPartitioned(
       partitioned.includes(node) ? partitioned.filter((member) => member !== node) : [...partitioned, node],
     );
-  const board = toLogBoard(world);
-  const shownSlots = board.slots.slice(-maxSlots);
-  const applyMoves = (...moves: readonly LogMove[]): void => setScenario(withLogSyncs(scenario, ...moves));
+  const logs = toMemberLogs(world);
+  const shownSlots = logs.slots.slice(-maxSlots);
+  const applyMoves = (...moves: readonly LogMove[]): void => setScenario(appendLogMoves(scenario, ...moves));
   return (
-    <div class="log-stage">
+    <div class="log-cluster">
       <LogToolbar
         {...{ scenario, setScenario, applyMoves, partitioned }}
-        leader={board.leader}
+        leader={logs.leader}
         isNetworkEmpty={world.network.flights.length === 0}
       />
-      <MemberNetwork {...{ world, partitioned }} members={scenario.cluster.acceptors} leader={board.leader} />
+      <MemberNetwork {...{ world, partitioned }} members={scenario.cluster.acceptors} leader={logs.leader} />
       <div class="scroll">
         <table class="slots">
           <thead>
@@ -55,7 +55,7 @@ export function LogStage({ scenario, setScenario }: LogStageProps): JSX.Element 
             {scenario.cluster.acceptors.map((node) => (
               <MemberRow
                 key={node}
-                {...{ node, board, shownSlots, applyMoves, togglePartition }}
+                {...{ node, logs, shownSlots, applyMoves, togglePartition }}
                 isPartitioned={partitioned.includes(node)}
                 isUp={world.node(node).up}
               />
@@ -71,7 +71,7 @@ export function LogStage({ scenario, setScenario }: LogStageProps): JSX.Element 
 
 type ApplyMoves = (...moves: readonly LogMove[]) => void;
 
-interface ToolbarProps extends LogStageProps {
+interface ToolbarProps extends LogClusterProps {
   readonly leader: string | undefined;
   readonly isNetworkEmpty: boolean;
   readonly partitioned: readonly string[];
@@ -108,14 +108,14 @@ function LogToolbar({
       >
         {leader === undefined ? 'No leader yet' : isProposed ? 'Already submitted' : `Submit to ${leader}`}
       </button>
-      <button type="button" class="btn" onClick={() => setScenario(withTicks(scenario))}>
+      <button type="button" class="btn" onClick={() => setScenario(advanceTime(scenario))}>
         Advance time
       </button>
       <button
         type="button"
         class="btn"
         disabled={isNetworkEmpty}
-        onClick={() => setScenario(withAllDelivered(scenario, partitioned))}
+        onClick={() => setScenario(deliverAll(scenario, partitioned))}
       >
         Deliver all
       </button>
@@ -129,7 +129,7 @@ interface MemberProps {
   readonly isPartitioned: boolean;
   /** Partitions the member, or heals the partition. */
   readonly togglePartition: (node: string) => void;
-  readonly board: LogBoard;
+  readonly logs: MemberLogs;
   readonly shownSlots: readonly number[];
   readonly applyMoves: ApplyMoves;
 }
@@ -138,16 +138,16 @@ function MemberRow({
   node,
   isUp,
   isPartitioned,
-  board,
+  logs,
   shownSlots,
   applyMoves,
   togglePartition,
 }: MemberProps): JSX.Element {
-  const store = [...(board.stores.get(node) ?? [])].map(([name, value]) => `${name}=${value}`);
+  const store = [...(logs.stores.get(node) ?? [])].map(([name, value]) => `${name}=${value}`);
   return (
     <tr class={isUp ? '' : 'down'}>
       <th scope="row">
-        <span>{node}</span> {node === board.leader && <small>leader</small>}{' '}
+        <span>{node}</span> {node === logs.leader && <small>leader</small>}{' '}
         <button
           type="button"
           class="link"
@@ -160,7 +160,7 @@ function MemberRow({
         </button>
       </th>
       {shownSlots.map((slot) => {
-        const entry = board.entries.get(node)?.get(slot);
+        const entry = logs.entries.get(node)?.get(slot);
         return (
           <td key={slot} class={entry?.isExecuted === true ? 'executed' : ''}>
             {entry?.command}{' '}
@@ -232,7 +232,7 @@ function InFlightMessages({
   );
 }
 
-/** Lists the latest steps of ReplicatedLog.tla that the moves produced. */
+/** Lists the most recent trace events, as steps of ReplicatedLog.tla. */
 function LogSteps({ world }: { world: LogWorld }): JSX.Element | null {
   const { events } = world.run();
   if (events.length === 0) return null;

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { describeStep, explainDisabledStep } from '../describe/step.js';
 import type { EnabledStep, StateText } from '../types.js';
 import type { StateDetails } from '../views/use-specification.js';
-import { ValueMark } from './board.js';
+import { ValueMark } from './ballot-diagram.js';
 import { ConditionLine, Panel, Progress } from './common.js';
 
 interface NextStepsProps {
@@ -12,7 +12,7 @@ interface NextStepsProps {
   readonly takeStep: (step: EnabledStep) => void;
 }
 
-/** Lists the enabled steps. For a step that narrows the valence, shows the values that remain. */
+/** Lists the enabled steps. If a step narrows the valence (the set of decidable values), shows the remaining values. */
 export function NextSteps({ current, details, values, takeStep }: NextStepsProps): JSX.Element {
   const { next, valences } = details;
   const changingSteps = next?.filter(({ to }) => to !== current.to) ?? [];

@@ -3,10 +3,10 @@ import type { InFlight, Move, World } from '@synod/simulator';
 import { Fragment, type JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageSelector, messageText, type Simulation } from '../simulation/paxos.js';
-import { type BallotBoard, toBallotBoard } from '../state/ballot-board.js';
-import { BallotDiagram, BallotLegend, colourClass, ValueMark } from './board.js';
+import { type BallotState, toBallotState } from '../state/ballot-state.js';
+import { BallotDiagram, BallotLegend, colourClass, ValueMark } from './ballot-diagram.js';
 
-interface StageProps {
+interface DiagramProps {
   readonly cluster: Cluster;
   readonly simulation: Simulation;
   readonly applyMove: (move: Move) => void;
@@ -15,7 +15,7 @@ interface StageProps {
 }
 
 /** The data that all parts of the diagram share. */
-interface Stage {
+interface DiagramContext {
   readonly world: World;
   readonly values: readonly string[];
   /** Partitioned nodes. Messages to and from them cannot be delivered. */
@@ -24,19 +24,24 @@ interface Stage {
 }
 
 /** Draws a running cluster: a proposer on each side, the acceptors between them, and clickable in-flight messages. */
-export function ClusterStage({ cluster, simulation, applyMove, isLesson = false }: StageProps): JSX.Element {
+export function PaxosClusterDiagram({
+  cluster,
+  simulation,
+  applyMove,
+  isLesson = false,
+}: DiagramProps): JSX.Element {
   const { world, values, ballots } = simulation;
   const [selected, setSelected] = useState<Sides>([undefined, undefined]);
   const [partitioned, setPartitioned] = useState<ReadonlySet<NodeId>>(new Set());
   const sides = shownProposers(cluster, world, selected);
-  const board = currentBoard(simulation);
-  const chosen = [...new Set(board?.chosen.values())];
-  const stage: Stage = { world, values, partitioned, applyMove };
+  const ballotState = currentBallotState(simulation);
+  const chosen = [...new Set(ballotState?.chosen.values())];
+  const context: DiagramContext = { world, values, partitioned, applyMove };
   const otherMessages = world.messages.filter(
     (packet) => !cluster.acceptors.some((node) => sides.some((side) => isBetween(packet, side, node))),
   );
   return (
-    <div class={isLesson ? 'stage lesson' : 'stage'}>
+    <div class={isLesson ? 'paxos-cluster lesson' : 'paxos-cluster'}>
       {chosen.length > 1 && (
         <p class="error">Agreement is violated: {chosen.join(' and ')} are both chosen.</p>
       )}
@@ -45,7 +50,7 @@ export function ClusterStage({ cluster, simulation, applyMove, isLesson = false 
           (node, side) =>
             node !== undefined && (
               <div key={side}>
-                <ProposerPanel node={node} stage={stage} />
+                <ProposerPanel node={node} context={context} />
                 {cluster.proposers.length > 2 && (
                   <select
                     aria-label="Proposer to show"
@@ -64,10 +69,10 @@ export function ClusterStage({ cluster, simulation, applyMove, isLesson = false 
         )}
       </div>
       <Network
-        {...{ cluster, sides, stage }}
+        {...{ cluster, sides, context }}
         togglePartition={(acceptor) => setPartitioned(toggled(partitioned, acceptor))}
       />
-      {board !== undefined && <BallotDiagram {...{ board, ballots, values }} />}
+      {ballotState !== undefined && <BallotDiagram {...{ ballotState, ballots, values }} />}
       <BallotLegend />
       {otherMessages.length > 0 && (
         <div class="message-list">
@@ -77,7 +82,7 @@ export function ClusterStage({ cluster, simulation, applyMove, isLesson = false 
               <small>
                 {nameText(packet.from)} to {nameText(packet.to)}
               </small>
-              <MessageToken packet={packet} stage={stage} pointsLeft={false} />
+              <InFlightMessage packet={packet} context={context} pointsLeft={false} />
             </span>
           ))}
         </div>
@@ -86,7 +91,7 @@ export function ClusterStage({ cluster, simulation, applyMove, isLesson = false 
   );
 }
 
-/** In the stories, node `l` is a dedicated learner. */
+/** In the scripted scenarios, node `l` is a dedicated learner. */
 const nameText = (node: NodeId): string => (node === 'l' ? 'the learner' : node);
 
 /** The left and the right proposer. */
@@ -96,30 +101,30 @@ function isBetween({ from, to }: InFlight, side: NodeId | undefined, acceptor: N
   return (from === side && to === acceptor) || (from === acceptor && to === side);
 }
 
-/** The board of the specification's state, with the promises that the running acceptors actually remember. */
-function currentBoard({ world, rows, start }: Simulation): BallotBoard | undefined {
-  const board = toBallotBoard(rows.at(-1)?.state ?? start);
-  if (board === undefined) return undefined;
-  const promised = new Map(board.promised);
+/** The current promises and votes. If a running acceptor has forgotten a promise, uses its lower in-memory ballot. */
+function currentBallotState({ world, rows, start }: Simulation): BallotState | undefined {
+  const ballotState = toBallotState(rows.at(-1)?.state ?? start);
+  if (ballotState === undefined) return undefined;
+  const promised = new Map(ballotState.promised);
   for (const acceptor of world.cluster.acceptors) {
     const { up, state } = world.node(acceptor);
     if (up && state.acceptor !== undefined)
       promised.set(acceptor, Math.min(state.acceptor.maxBal, promised.get(acceptor) ?? -1));
   }
-  return { ...board, promised };
+  return { ...ballotState, promised };
 }
 
 interface NetworkProps {
   readonly cluster: Cluster;
   readonly sides: Sides;
-  readonly stage: Stage;
+  readonly context: DiagramContext;
   /** Partitions an acceptor, or heals the partition. */
   readonly togglePartition: (acceptor: NodeId) => void;
 }
 
-/** Draws the nodes and their links. Each in-flight message sits on its link. */
-function Network({ cluster: { acceptors }, sides, stage, togglePartition }: NetworkProps): JSX.Element {
-  const { world, partitioned } = stage;
+/** Draws the nodes and their links. Each in-flight message is drawn on its link. */
+function Network({ cluster: { acceptors }, sides, context, togglePartition }: NetworkProps): JSX.Element {
+  const { world, partitioned } = context;
   return (
     <div class={sides[1] === undefined ? 'network single' : 'network'} style={`--rows: ${acceptors.length}`}>
       {sides.map(
@@ -147,7 +152,7 @@ function Network({ cluster: { acceptors }, sides, stage, togglePartition }: Netw
           ),
       )}
       {acceptors.map((acceptor, row) => (
-        <AcceptorRow key={acceptor} {...{ acceptor, row, sides, stage, togglePartition }} />
+        <AcceptorRow key={acceptor} {...{ acceptor, row, sides, context, togglePartition }} />
       ))}
     </div>
   );
@@ -157,10 +162,10 @@ function AcceptorRow({
   acceptor,
   row,
   sides,
-  stage,
+  context,
   togglePartition,
 }: Omit<NetworkProps, 'cluster'> & { acceptor: NodeId; row: number }): JSX.Element {
-  const { world, partitioned, applyMove } = stage;
+  const { world, partitioned, applyMove } = context;
   const { up } = world.node(acceptor);
   const style = `grid-row: ${row + 1}`;
   const messages = (side: 0 | 1): JSX.Element => {
@@ -169,10 +174,10 @@ function AcceptorRow({
     return (
       <span class={`channel side-${side}`} style={style}>
         {packets.map((packet, index) => (
-          <MessageToken
+          <InFlightMessage
             // A key that survives the delivery of other messages, so that only a new message is animated.
             key={`${texts[index]} ${texts.slice(0, index).filter((text) => text === texts[index]).length}`}
-            {...{ packet, stage }}
+            {...{ packet, context }}
             pointsLeft={(packet.to === acceptor) === (side === 1)}
           />
         ))}
@@ -231,8 +236,8 @@ function phaseText(phase: Phase | undefined, ballot: number): string {
 }
 
 /** Shows a proposer's state and its controls. */
-function ProposerPanel({ node, stage }: { node: NodeId; stage: Stage }): JSX.Element {
-  const { world, values, applyMove } = stage;
+function ProposerPanel({ node, context }: { node: NodeId; context: DiagramContext }): JSX.Element {
+  const { world, values, applyMove } = context;
   const view = world.node(node);
   const { up } = view;
   const { proposer, learner } = view.state;
@@ -298,18 +303,18 @@ function toggled(nodes: ReadonlySet<NodeId>, node: NodeId): ReadonlySet<NodeId> 
   return next;
 }
 
-interface TokenProps {
+interface MessageProps {
   readonly packet: InFlight;
-  readonly stage: Stage;
+  readonly context: DiagramContext;
   readonly pointsLeft: boolean;
 }
 
 /** An in-flight message. A click delivers it. */
-function MessageToken({
+function InFlightMessage({
   packet,
-  stage: { values, applyMove, partitioned },
+  context: { values, applyMove, partitioned },
   pointsLeft,
-}: TokenProps): JSX.Element {
+}: MessageProps): JSX.Element {
   const { message, from, to } = packet;
   const text = messageText(message);
   const value = 'val' in message ? message.val : message.type === '1b' ? message.mval : undefined;

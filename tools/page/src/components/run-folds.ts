@@ -4,7 +4,7 @@ export interface Fold {
   readonly last: number;
 }
 
-/** The layout of a run list. */
+/** The layout of a `RunList`, which has one row per step. */
 export interface RunLayout {
   /** Row indexes and folds, from top to bottom. An open fold precedes its rows. */
   readonly items: readonly (number | Fold)[];
@@ -15,7 +15,7 @@ export interface RunLayout {
 /** A shorter range is not worth folding. */
 const minFoldRows = 4;
 
-/** Folds the ranges between the rows that must stay visible. */
+/** Returns the collapsible ranges between the rows that must stay visible. */
 export function foldsBetween(visible: Iterable<number>, count: number): readonly Fold[] {
   const edges = [-1, ...[...visible].filter((row) => row >= 0 && row < count), count];
   edges.sort((a, b) => a - b);
@@ -25,7 +25,7 @@ export function foldsBetween(visible: Iterable<number>, count: number): readonly
     .filter(({ first, last }) => last - first + 1 >= minFoldRows);
 }
 
-/** Lays out a run. The current row is visible even in a closed fold, so that the user can step through the fold. */
+/** Lays out `count` rows. The current row is visible even in a closed fold, so that the user can step through it. */
 export function layOutRun(
   count: number,
   folds: readonly Fold[],

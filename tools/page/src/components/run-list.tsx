@@ -2,7 +2,7 @@ import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Marker } from '../describe/step.js';
-import { colourClass } from './board.js';
+import { colourClass } from './ballot-diagram.js';
 import { type Fold, isOpen, layOutRun } from './run-folds.js';
 
 export interface RunRow {
@@ -15,7 +15,7 @@ export interface RunRow {
   readonly value?: string | undefined;
   /** The indexes of the rows whose messages this step read. */
   readonly reads: readonly number[];
-  /** The index of the row whose promise this step breaks. */
+  /** If this step breaks a Paxos promise, the index of the row in which that promise was made. */
   readonly brokenPromiseRow?: number | undefined;
 }
 
@@ -27,7 +27,7 @@ interface RunProps {
   /** The processes, in lane order. By default they are sorted by name. */
   readonly laneOrder?: readonly string[] | undefined;
   readonly folds?: readonly Fold[];
-  /** The index of the row to which the last row returns, in an infinite behaviour. */
+  /** For a lasso-shaped behaviour, the index of the row at which the loop starts. */
   readonly loopStart?: number | undefined;
   readonly goTo: (position: number) => void;
 }
@@ -36,7 +36,7 @@ const rowHeight = 31;
 const laneWidth = 22;
 /** Extra rows rendered above and below the viewport, so that scrolling shows no gap. */
 const overscanRows = 12;
-/** A longer run gets its own scroll bar. */
+/** A list with more rows than this gets its own scroll bar. */
 export const maxUnscrolledRows = 40;
 const noFolds: readonly Fold[] = [];
 

@@ -13,14 +13,14 @@ interface EditorProps {
   readonly onChange: (text: string) => void;
 }
 
-/** Long enough not to interrupt a word, and short enough to keep up with typing. */
+/** The delay before `onChange` is called: longer than the gap between keystrokes, but still responsive. */
 const debounceMs = 500;
 
-/** An editor for one file, which marks an error at its line. */
+/** An editor for one file, which highlights the location of an error. */
 export function TextEditor({ file, text, problem, onChange }: EditorProps): JSX.Element {
   const container = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
-  // The editor outlives the initial callback, which would not see later changes to other files.
+  // Always call the latest `onChange`: the initial closure would hold stale contents of the other files.
   const latestOnChange = useRef(onChange);
   latestOnChange.current = onChange;
   useEffect(() => {

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { ValenceNode } from '../types.js';
-import { colourClass } from './board.js';
+import { colourClass } from './ballot-diagram.js';
 
 interface ValenceGraphProps {
   readonly levels: readonly (readonly ValenceNode[])[];
@@ -11,8 +11,8 @@ interface ValenceGraphProps {
 const [columnWidth, rowHeight] = [118, 26];
 
 /**
- * Draws the next few levels of the state graph. Each state has the colours of the values that can still be decided from
- * it.
+ * Draws the next few levels of the state graph. Each state is coloured by its valence: the values that can still be
+ * decided from it.
  */
 export function ValenceGraph({ levels, values, onSelect }: ValenceGraphProps): JSX.Element {
   const rows = Math.max(...levels.map((level) => level.length));

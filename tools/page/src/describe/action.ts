@@ -4,7 +4,7 @@ import { key } from '@synod/tla';
 
 /** A longer sentence does not fit in a list. */
 const maxSentenceLength = 100;
-/** A shorter comment is a heading for several actions, such as `The coordinator.` */
+/** A comment with fewer words is taken to be a section heading, such as `The coordinator.` */
 const minSentenceWords = 3;
 
 /**

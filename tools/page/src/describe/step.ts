@@ -1,5 +1,5 @@
 import { InputError, parseActionLabel } from '@synod/tla';
-import { type BallotBoard, toBallotBoard } from '../state/ballot-board.js';
+import { type BallotState, toBallotState } from '../state/ballot-state.js';
 import { plainText } from '../state/values.js';
 import type { StateText } from '../types.js';
 
@@ -33,9 +33,9 @@ export function describeStep(
   const [firstArg = ''] = args;
   const lane = acceptorActions.has(name) ? firstArg : '';
   const generic = { label, description: fallback, lane, marker: 'other' } as const;
-  const board = after && toBallotBoard(after);
-  if (board === undefined) return generic;
-  const ballot = board.promised.get(firstArg) ?? Number(firstArg);
+  const ballotState = after && toBallotState(after);
+  if (ballotState === undefined) return generic;
+  const ballot = ballotState.promised.get(firstArg) ?? Number(firstArg);
   // An event may omit the parameters that a description needs.
   if (firstArg === '' || Number.isNaN(ballot)) return generic;
   const ballotStep = { ...generic, lane: `p${ballot}`, ballot };
@@ -45,7 +45,7 @@ export function describeStep(
     case 'Phase1b':
       return { ...generic, description: `${firstArg} promises ballot ${ballot}`, marker: 'promise', ballot };
     case 'Phase2a': {
-      const value = args[1] ?? board.proposed.get(ballot);
+      const value = args[1] ?? ballotState.proposed.get(ballot);
       return {
         ...ballotStep,
         description: `ballot ${firstArg} proposes ${value}`,
@@ -62,7 +62,7 @@ export function describeStep(
       };
     case 'Phase2b':
     case 'VoteFor': {
-      const value = currentVote(board, firstArg);
+      const value = currentVote(ballotState, firstArg);
       if (value === undefined) return generic;
       return {
         ...generic,
@@ -78,15 +78,15 @@ export function describeStep(
 }
 
 /** The value that an acceptor voted for in its current ballot. */
-function currentVote(board: BallotBoard, acceptor: string): string | undefined {
-  const ballot = board.promised.get(acceptor);
-  return board.votes.find((vote) => vote.acceptor === acceptor && vote.ballot === ballot)?.value;
+function currentVote(ballotState: BallotState, acceptor: string): string | undefined {
+  const ballot = ballotState.promised.get(acceptor);
+  return ballotState.votes.find((vote) => vote.acceptor === acceptor && vote.ballot === ballot)?.value;
 }
 
 /** The actions of Paxos and Voting whose first argument is the acceptor that takes them. */
 const acceptorActions = new Set(['Phase1b', 'Phase2b', 'IncreaseMaxBal', 'VoteFor']);
 
-/** Splits a label into its action and arguments. An event's label need not be TLA+, because its strings are unquoted. */
+/** Splits a label into action and arguments. A trace event's label may not parse as TLA+: its strings are unquoted. */
 function splitLabel(label: string): { readonly name: string; readonly args: readonly string[] } {
   try {
     const { name, parameters = [] } = parseActionLabel(label);
@@ -98,7 +98,7 @@ function splitLabel(label: string): { readonly name: string; readonly args: read
   }
 }
 
-/** For each step, finds the earlier steps whose messages it read, based on their markers and ballots. */
+/** For each step, finds the earlier steps whose messages it read, by matching step kinds and ballots. */
 export function messageSources(
   steps: readonly { readonly marker: string; readonly ballot?: number | undefined }[],
 ): readonly (readonly number[])[] {
@@ -118,25 +118,25 @@ export function messageSources(
 
 /** Explains why a step of Paxos or Voting is disabled in a state. Returns undefined for other specifications. */
 export function explainDisabledStep(label: string, state: StateText): string | undefined {
-  const board = toBallotBoard(state);
-  if (board === undefined) return undefined;
+  const ballotState = toBallotState(state);
+  if (ballotState === undefined) return undefined;
   const { name, args } = splitLabel(label);
   const [firstArg = '', second = '', third = ''] = args;
-  const promised = board.promised.get(firstArg) ?? -1;
-  const proposed = board.proposed.get(Number(firstArg));
-  const promises = [...board.promised.values()].filter((ballot) => ballot >= Number(firstArg)).length;
+  const promised = ballotState.promised.get(firstArg) ?? -1;
+  const proposed = ballotState.proposed.get(Number(firstArg));
+  const promises = [...ballotState.promised.values()].filter((ballot) => ballot >= Number(firstArg)).length;
   switch (name) {
     case 'Phase1b':
-      return board.started.size === 0
+      return ballotState.started.size === 0
         ? `${firstArg} has no ballot to promise`
         : `${firstArg} has promised ballot ${promised}, and no higher ballot has started`;
     case 'Phase2a':
       if (proposed !== undefined) return `ballot ${firstArg} has already proposed ${proposed}`;
-      if (2 * promises <= board.acceptors.length)
+      if (2 * promises <= ballotState.acceptors.length)
         return `ballot ${firstArg} cannot propose ${second} without a quorum of promises`;
       return `ballot ${firstArg} cannot propose ${second}: a promise reports a vote for another value`;
     case 'Phase2b':
-      return board.proposed.size === 0
+      return ballotState.proposed.size === 0
         ? `${firstArg} has no proposal to vote for`
         : `${firstArg} cannot vote: it has promised ballot ${promised}`;
     case 'IncreaseMaxBal':

@@ -3,7 +3,7 @@ import { firstMismatch } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import { type Fold, foldsBetween } from '../components/run-folds.js';
 import type { RunRow } from '../components/run-list.js';
-import type { BallotBoard, BoardVote } from '../state/ballot-board.js';
+import type { BallotState, Vote } from '../state/ballot-state.js';
 import type { StateText, TraceStep, ValidatedTrace } from '../types.js';
 import { describeStep, messageSources } from './step.js';
 
@@ -13,12 +13,12 @@ type InvariantReport = NonNullable<TraceReport['invariants']>[number];
 export interface DivergenceExplanation {
   /** A full sentence. */
   readonly text: string;
-  /** The possible consequence. */
+  /** A sentence that says what could go wrong as a result. */
   readonly consequence?: string;
   /** The text of the event's row in the run list. */
   readonly row: string;
-  /** The illegal vote, to draw on the board. */
-  readonly illegalVote?: BoardVote | undefined;
+  /** The illegal vote, to show in the ballot diagram. */
+  readonly illegalVote?: Vote | undefined;
   /** The acceptor that broke its promise, and the ballot that it had promised. */
   readonly brokenPromise?: { readonly acceptor: string; readonly ballot: number } | undefined;
 }
@@ -28,7 +28,7 @@ export function verdictLabel(verdict: TraceReport['verdict']): string {
   return verdict === 'could not tell' ? 'inconclusive' : verdict;
 }
 
-/** The first invariant that the trace violates, whether or not that decides the verdict. */
+/** The first invariant that the trace violates, even if the violation does not affect the verdict. */
 export function violatedInvariant({ invariants }: TraceReport): InvariantReport | undefined {
   return invariants?.find(({ status }) => status === 'violated');
 }
@@ -62,15 +62,15 @@ export function falseConjuncts({ divergence }: TraceReport): readonly Conjunct[]
  */
 export function explainDivergence(
   { first }: { readonly first: EventReport },
-  board: BallotBoard | undefined,
+  ballotState: BallotState | undefined,
 ): DivergenceExplanation {
   const { text, line, index, action, params } = first;
   const location = line === undefined ? `Step ${index + 1}` : `Line ${line}`;
   const generic = { text: `${location} diverges from the specification: ${text}.`, row: text };
   const args = Object.values(typeof params === 'object' && params !== null ? params : {}).map(String);
   const [firstArg = '', second = '', third = ''] = args;
-  if (board === undefined) return generic;
-  const promised = board.promised.get(firstArg) ?? -1;
+  if (ballotState === undefined) return generic;
+  const promised = ballotState.promised.get(firstArg) ?? -1;
   const brokenPromise = { acceptor: firstArg, ballot: promised };
   if (action === 'Phase1b' || action === 'IncreaseMaxBal') {
     const ballot = recordedValue(first, 'maxBal', firstArg) ?? second;
@@ -87,7 +87,7 @@ export function explainDivergence(
         recordedValue(first, 'maxBal', firstArg) ??
         (second || Number.NaN),
     );
-    const value = recordedValue(first, 'maxVal', firstArg) ?? (third || board.proposed.get(ballot));
+    const value = recordedValue(first, 'maxVal', firstArg) ?? (third || ballotState.proposed.get(ballot));
     if (Number.isNaN(ballot) || value === undefined) return generic;
     const row = `${firstArg} votes for ${value} in ballot ${ballot}`;
     const illegalVote = { acceptor: firstArg, ballot, value };
@@ -99,7 +99,7 @@ export function explainDivergence(
         brokenPromise,
         consequence: `The proposer of ballot ${promised} relies on that promise and may propose a different value, so two values could be chosen.`,
       };
-    const proposed = board.proposed.get(ballot);
+    const proposed = ballotState.proposed.get(ballot);
     if (action === 'Phase2b' && proposed !== value)
       return {
         text: `${firstArg} voted for ${value} in ballot ${ballot}, which had proposed ${proposed ?? 'nothing'}.`,
@@ -114,11 +114,11 @@ export function explainDivergence(
   }
   if (action !== 'Phase2a') return generic;
   const row = `ballot ${firstArg} proposes ${second}`;
-  const proposed = board.proposed.get(Number(firstArg));
+  const proposed = ballotState.proposed.get(Number(firstArg));
   if (proposed !== undefined)
     return { text: `Ballot ${firstArg} proposed ${second} after it had proposed ${proposed}.`, row };
-  const promises = [...board.promised.values()].filter((ballot) => ballot >= Number(firstArg)).length;
-  const lacksQuorum = 2 * promises <= board.acceptors.length;
+  const promises = [...ballotState.promised.values()].filter((ballot) => ballot >= Number(firstArg)).length;
+  const lacksQuorum = 2 * promises <= ballotState.acceptors.length;
   return {
     text: `Ballot ${firstArg} proposed ${second} ${lacksQuorum ? 'without a quorum of promises' : 'although a promise reported a vote for another value'}.`,
     row,
@@ -197,7 +197,8 @@ export function traceFolds(result: ValidatedTrace, rows: readonly RunRow[]): rea
 const isRecorded = ({ isHidden }: TraceStep): boolean => isHidden !== true;
 
 /**
- * The state after `position` steps, if it was retained. After a hidden step, this is the state after the last recorded event.
+ * The state after `position` steps, if it was retained. Hidden (unlogged) steps have no state, so the state after the
+ * last recorded event is returned for them.
  */
 export function stateAfter(
   { start, steps, allowed }: ValidatedTrace,

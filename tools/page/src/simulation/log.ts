@@ -8,7 +8,7 @@ import {
   openLogWorld,
 } from '@synod/simulator';
 
-/** A replicated-log cluster and the moves made in it. */
+/** A replicated-log cluster and its schedule of moves (simulator inputs such as deliveries, ticks and crashes). */
 export interface LogScenario {
   readonly cluster: Cluster;
   readonly timing: LogWorldOptions['timing'];
@@ -20,12 +20,12 @@ export interface LogScenario {
 export interface SlotEntry {
   readonly command: string;
   readonly ballot: number;
-  /** Whether the member has executed it, and so knows that it is chosen. */
+  /** Whether the member has executed the entry, and therefore knows that it is chosen. */
   readonly isExecuted: boolean;
 }
 
 /** Each member's log, and the store that results from executing it. */
-export interface LogBoard {
+export interface MemberLogs {
   readonly slots: readonly number[];
   readonly entries: ReadonlyMap<NodeId, ReadonlyMap<number, SlotEntry>>;
   readonly stores: ReadonlyMap<NodeId, ReadonlyMap<string, string>>;
@@ -55,7 +55,7 @@ export function simulateLog({ cluster, timing, limits, moves }: LogScenario): Lo
 }
 
 /** Appends moves, each followed by a sync of every disk that has pending writes. */
-export function withLogSyncs(scenario: LogScenario, ...newMoves: readonly LogMove[]): LogScenario {
+export function appendLogMoves(scenario: LogScenario, ...newMoves: readonly LogMove[]): LogScenario {
   const world = simulateLog(scenario);
   const moves = [...scenario.moves];
   const apply = (move: LogMove): void => {
@@ -70,13 +70,13 @@ export function withLogSyncs(scenario: LogScenario, ...newMoves: readonly LogMov
 }
 
 /** Advances the clock until a member sends a message, by at most 20 ticks. */
-export function withTicks(scenario: LogScenario): LogScenario {
+export function advanceTime(scenario: LogScenario): LogScenario {
   const { acceptors } = scenario.cluster;
   let next = scenario;
   for (let tick = 0; tick < 20; tick++) {
     const sent = simulateLog(next).network.flights.length;
     // Give each member a different election timeout, as randomization would.
-    next = withLogSyncs(
+    next = appendLogMoves(
       next,
       ...acceptors.map((node, index): LogMove => ({ move: 'tick', node, chance: index / acceptors.length })),
     );
@@ -86,7 +86,7 @@ export function withTicks(scenario: LogScenario): LogScenario {
 }
 
 /** Delivers all in-flight messages and any that they trigger, except those from or to partitioned members. */
-export function withAllDelivered(scenario: LogScenario, partitioned: readonly NodeId[] = []): LogScenario {
+export function deliverAll(scenario: LogScenario, partitioned: readonly NodeId[] = []): LogScenario {
   let next = scenario;
   for (let count = 0; count < 200; count++) {
     const world = simulateLog(next);
@@ -94,13 +94,13 @@ export function withAllDelivered(scenario: LogScenario, partitioned: readonly No
       ({ from, to }) => world.node(to).up && !partitioned.includes(from) && !partitioned.includes(to),
     );
     if (packet === undefined) return next;
-    next = withLogSyncs(next, { move: 'deliver', ...world.network.nameOf(packet) });
+    next = appendLogMoves(next, { move: 'deliver', ...world.network.nameOf(packet) });
   }
   return next;
 }
 
 /** Reconstructs each member's log from the trace events. */
-export function toLogBoard(world: LogSimulation): LogBoard {
+export function toMemberLogs(world: LogSimulation): MemberLogs {
   const { events } = world.run();
   const { acceptors } = world.cluster;
   const entries = new Map(acceptors.map((node) => [node, new Map<number, SlotEntry>()]));
@@ -125,7 +125,7 @@ export function toLogBoard(world: LogSimulation): LogBoard {
   return { slots: [...slots].toSorted((a, b) => a - b), entries, stores, leader };
 }
 
-/** The sentences of a replicated-log story, each with the moves that lead up to it. */
+/** The narration of a story (a scripted scenario), each sentence paired with the moves that precede it. */
 export function logStoryItems(
   story: LogStory,
 ): readonly { readonly text: string; readonly scenario: LogScenario }[] {

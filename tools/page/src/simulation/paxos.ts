@@ -3,7 +3,7 @@ import { type InFlight, type Move, openWorld, type Protocol, type World } from '
 import { fromJson, key } from '@synod/tla';
 import type { RunRow } from '../components/run-list.js';
 import { describeStep, messageSources, type StepDescription } from '../describe/step.js';
-import { toBallotBoard } from '../state/ballot-board.js';
+import { toBallotState } from '../state/ballot-state.js';
 import type { StateText } from '../types.js';
 
 /** A row of a simulation: a step of the specification, or a stuttering step such as a lost message. */
@@ -14,20 +14,21 @@ export interface SimulationRow extends RunRow {
   readonly state: StateText;
 }
 
-/** A single-decree cluster after a sequence of moves. */
+/** A single-decree Paxos cluster after a sequence of moves (simulator inputs such as deliveries and crashes). */
 export interface Simulation {
   readonly world: World;
   readonly rows: readonly SimulationRow[];
   readonly start: StateText;
-  /** The proposed values, which determine the colours. `ballots` determines the columns. */
+  /** The proposed values, which determine the colours in the ballot diagram. */
   readonly values: readonly string[];
+  /** The number of columns in the ballot diagram. */
   readonly ballots: number;
 }
 
 /** A row that has not been numbered or linked to earlier rows yet. */
 type DraftRow = Omit<SimulationRow, 'number' | 'reads'> & Pick<StepDescription, 'ballot'>;
 
-/** A single-decree cluster, and the implementation that it runs if that is not the production code. */
+/** A single-decree Paxos cluster. `protocol`, if set, replaces the production implementation. */
 export interface ClusterSetup {
   readonly cluster: Cluster;
   readonly protocol?: Protocol | undefined;
@@ -84,18 +85,18 @@ export function simulate({ cluster, protocol }: ClusterSetup, moves: readonly Mo
     const owner = row.lane.startsWith('p') ? owners.get(row.ballot) : undefined;
     return { ...row, lane: owner ?? row.lane, number: index + 1, reads: reads[index] ?? [] };
   });
-  const board = toBallotBoard(rows.at(-1)?.state ?? start);
+  const ballotState = toBallotState(rows.at(-1)?.state ?? start);
   return {
     world,
     rows,
     start,
     values: world.run().proposed.toSorted(),
-    ballots: Math.max(1, ...(board?.started ?? []), ...(board?.promised.values() ?? [])) + 1,
+    ballots: Math.max(1, ...(ballotState?.started ?? []), ...(ballotState?.promised.values() ?? [])) + 1,
   };
 }
 
 /** Appends a move, followed by a sync of every disk that has pending writes. */
-export function withSyncs(setup: ClusterSetup, moves: readonly Move[], move: Move): readonly Move[] {
+export function appendMove(setup: ClusterSetup, moves: readonly Move[], move: Move): readonly Move[] {
   const { world } = simulate(setup, [...moves, move]);
   const waiting = world.nodes.filter((node) => world.node(node).up && world.node(node).waiting > 0);
   return [...moves, move, ...waiting.map((node): Move => ({ move: 'sync', node }))];

@@ -1,11 +1,11 @@
 import type { Move, Part, Story } from '@synod/simulator';
 import { simulate } from './paxos.js';
 
-/** A paragraph, a step or a heading of a story. */
+/** A paragraph, a step or a heading of a story (a scripted, narrated Paxos scenario). */
 export interface StoryItem {
   readonly type: 'text' | 'step' | 'title';
   readonly text: string;
-  /** The moves made up to this item. */
+  /** The simulator moves applied up to this item. */
   readonly moves: readonly Move[];
 }
 
@@ -47,7 +47,7 @@ function partItems(
       items.push({ type: 'text', text: part.text, moves: applied });
     if (part.type !== 'moves') continue;
     const { rows, world } = simulate(story, [...applied, ...part.moves]);
-    // The schedule omits moves that were impossible, and so do the move counts of the rows.
+    // The schedule omits moves that were not enabled, and `row.moves` does not count them either.
     const scheduled = world.run().schedule.moves;
     for (const row of rows.filter(({ moves }) => moves > applied.length))
       items.push({ type: 'step', text: row.description, moves: scheduled.slice(0, row.moves) });

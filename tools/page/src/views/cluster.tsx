@@ -4,20 +4,20 @@ import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { Panel, ViewHeader } from '../components/common.js';
 import { saveFile } from '../components/files.js';
-import { LogStage } from '../components/log-cluster.js';
-import { ClusterStage } from '../components/paxos-cluster.js';
+import { LogClusterDiagram } from '../components/log-cluster.js';
+import { PaxosClusterDiagram } from '../components/paxos-cluster.js';
 import { RunList } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
 import { type LogScenario, simulateLog } from '../simulation/log.js';
-import { type ClusterSetup, simulate, withSyncs } from '../simulation/paxos.js';
-import { toBallotBoard } from '../state/ballot-board.js';
+import { appendMove, type ClusterSetup, simulate } from '../simulation/paxos.js';
+import { toBallotState } from '../state/ballot-state.js';
 
-/** A single-decree cluster and the moves made in it, by the user or by a story. */
+/** A single-decree Paxos cluster and its schedule of moves (simulator inputs), from the user or a scripted scenario. */
 export interface PaxosScenario extends ClusterSetup {
   readonly moves: readonly Move[];
 }
 
-/** A single-decree or replicated-log cluster and the moves made in it. */
+/** A single-decree or replicated-log cluster and its schedule of moves. */
 export type Scenario =
   | ({ readonly kind: 'paxos' } & PaxosScenario)
   | ({ readonly kind: 'log' } & LogScenario);
@@ -31,7 +31,7 @@ export const newCluster: Scenario = {
   moves: [],
 };
 
-const newLog: Scenario = {
+const newLogCluster: Scenario = {
   kind: 'log',
   cluster: clusterOf(['m1', 'm2', 'm3'], { name: 'play' }),
   timing: {},
@@ -76,7 +76,11 @@ export function ClusterView(props: ClusterProps): JSX.Element {
           >
             Single-decree Paxos
           </button>
-          <button type="button" aria-pressed={scenario.kind === 'log'} onClick={() => startScenario(newLog)}>
+          <button
+            type="button"
+            aria-pressed={scenario.kind === 'log'}
+            onClick={() => startScenario(newLogCluster)}
+          >
             Replicated log
           </button>
         </div>
@@ -105,13 +109,16 @@ export function ClusterView(props: ClusterProps): JSX.Element {
           applyMove={(move) =>
             setScenario((current) =>
               current.kind === 'paxos'
-                ? { ...current, moves: withSyncs(current, current.moves, move) }
+                ? { ...current, moves: appendMove(current, current.moves, move) }
                 : current,
             )
           }
         />
       ) : (
-        <LogStage scenario={scenario} setScenario={(next) => setScenario({ ...next, kind: 'log' })} />
+        <LogClusterDiagram
+          scenario={scenario}
+          setScenario={(next) => setScenario({ ...next, kind: 'log' })}
+        />
       )}
     </>
   );
@@ -168,7 +175,7 @@ function PaxosCluster({ cluster, protocol, moves, setScenario, applyMove }: Paxo
       </Panel>
       <div class="current">
         <Panel title="Current state">
-          <ClusterStage {...{ cluster, simulation, applyMove }} />
+          <PaxosClusterDiagram {...{ cluster, simulation, applyMove }} />
         </Panel>
         {last !== undefined && (
           <Panel title="Latest specification step" aside={last.label}>
@@ -189,7 +196,7 @@ function laneOrder({ proposers: allProposers, acceptors }: Cluster): readonly st
 function paxosHeadline(scenario: PaxosScenario): string {
   const { world, rows, start } = simulate(scenario, scenario.moves);
   const learned = new Set(world.run().learned.map(({ val }) => val));
-  const [value, other] = new Set(toBallotBoard(rows.at(-1)?.state ?? start)?.chosen.values());
+  const [value, other] = new Set(toBallotState(rows.at(-1)?.state ?? start)?.chosen.values());
   if (other !== undefined) return `Agreement is violated: both ${value} and ${other} are chosen.`;
   if (learned.size === 1) return `${[...learned].join('')} is chosen.`;
   return value === undefined

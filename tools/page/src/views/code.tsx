@@ -12,7 +12,7 @@ export interface ActionTexts {
   readonly module: string;
   readonly name: string;
   readonly summary: string;
-  /** The file that contains the action's transcription. */
+  /** The file that contains the action's line-by-line TypeScript transcription. */
   readonly typeScript: string;
   readonly rows: readonly {
     readonly description: string;

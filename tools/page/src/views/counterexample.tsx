@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { BallotDiagram, BallotLegend } from '../components/board.js';
+import { BallotDiagram, BallotLegend } from '../components/ballot-diagram.js';
 import { ConditionLine, Panel, Stepper, ViewHeader } from '../components/common.js';
 import { RunList, type RunRow } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
 import { describeStep } from '../describe/step.js';
-import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
+import { diagramExtent, toBallotState } from '../state/ballot-state.js';
 import type { SpecificationViewState, Violation } from '../types.js';
 
 interface CounterexampleProps {
@@ -16,7 +16,7 @@ interface CounterexampleProps {
 
 /**
  * Shows a counterexample that `synod explore` found. It uses the embedded states and does not compile the
- * specification, so it also works for one that the page cannot evaluate.
+ * specification, so it also works for specifications that the page cannot evaluate.
  */
 export function CounterexampleView({
   viewState,
@@ -30,7 +30,7 @@ export function CounterexampleView({
   // The row that closes a loop leads back to an earlier state.
   const index = position > states.length ? (loop?.start ?? 0) : position - 1;
   const state = states[index];
-  const board = state && toBallotBoard(state);
+  const ballotState = state && toBallotState(state);
   return (
     <>
       <ViewHeader
@@ -64,9 +64,9 @@ export function CounterexampleView({
           <ViolationReasons violation={violation} />
           {state !== undefined && (
             <Panel title={`State ${index + 1}`} aside={source.root}>
-              {board !== undefined && (
+              {ballotState !== undefined && (
                 <>
-                  <BallotDiagram board={board} {...boardExtent(states)} />
+                  <BallotDiagram ballotState={ballotState} {...diagramExtent(states)} />
                   <BallotLegend />
                 </>
               )}
@@ -104,7 +104,7 @@ function ViolationReasons({
 }
 
 function counterexampleSummary(root: string, length: number, { loop }: Violation): string {
-  if (length === 0) return `No behaviour of ${root} is involved.`;
+  if (length === 0) return `The violation does not depend on any behaviour of ${root}.`;
   if (loop === undefined) return `${root} can reach state ${length} by these steps.`;
   if (loop.start === length - 1) return `${root} can stay in state ${length} forever.`;
   return `${root} can repeat states ${loop.start + 1} to ${length} forever.`;

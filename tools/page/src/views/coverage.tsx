@@ -124,7 +124,7 @@ function percentText({ taken: covered, total }: CoverageCount): string {
   return total === 0 ? '100' : (Math.floor((covered * 1000) / total) / 10).toFixed(1);
 }
 
-/** One bar per row: covered, then possibly covered. */
+/** Draws one stacked bar per row: the covered fraction, followed by the possibly covered fraction. */
 function CountTable({
   rows,
 }: {
@@ -152,7 +152,7 @@ function CountTable({
               <td>{percentText(count)}%</td>
               <td>
                 {thousands(covered)} of {thousands(total)}
-                {possiblyCovered > 0 && `, ${thousands(possiblyCovered)} possibly`}
+                {possiblyCovered > 0 && `, ${thousands(possiblyCovered)} possibly covered`}
               </td>
             </tr>
           );

@@ -2,7 +2,7 @@ import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { BundledContent } from '../bundled-files.js';
-import { BallotDiagram, BallotLegend, ValueMark } from '../components/board.js';
+import { BallotDiagram, BallotLegend, ValueMark } from '../components/ballot-diagram.js';
 import { ConditionLine, ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
 import { GroupedIndex } from '../components/grouped-index.js';
 import { DisabledSteps, NextSteps } from '../components/next-steps.js';
@@ -11,14 +11,14 @@ import { StateTables } from '../components/state-tables.js';
 import { TextEditor } from '../components/text-editor.js';
 import { ValenceGraph } from '../components/valence-graph.js';
 import { describeStep, messageSources } from '../describe/step.js';
-import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
+import { diagramExtent, toBallotState } from '../state/ballot-state.js';
 import type { EnabledStep, ModelSource, Problem, SearchResult, SpecificationViewState } from '../types.js';
 import { type SpecificationExplorer, toPath, useSpecification } from './use-specification.js';
 
 interface SpecificationProps {
   readonly bundled: BundledContent;
   readonly viewState: SpecificationViewState;
-  /** Records the current path in the URL, without rendering again. */
+  /** Records the current path in the URL, without a re-render. */
   readonly onPathChange: (target: SpecificationViewState) => void;
   readonly setViewState: (viewState: SpecificationViewState) => void;
 }
@@ -115,8 +115,8 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
       ),
     [run, position, isViolated],
   );
-  const { values, ballots } = useMemo(() => boardExtent(run.map((step) => step.state)), [run]);
-  const board = toBallotBoard(state.state);
+  const { values, ballots } = useMemo(() => diagramExtent(run.map((step) => step.state)), [run]);
+  const ballotState = toBallotState(state.state);
   const valence = valences?.[0];
   const colours = values.length > 0 ? values : [...new Set(valences?.flat())].toSorted();
   return (
@@ -136,13 +136,13 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
             ))}
           </Panel>
         ))}
-        {board !== undefined && (
+        {ballotState !== undefined && (
           <Panel title="Current state">
-            <BallotDiagram {...{ board, values, ballots }} />
+            <BallotDiagram {...{ ballotState, values, ballots }} />
             <BallotLegend />
           </Panel>
         )}
-        <Panel title={board === undefined ? 'Current state' : 'Variables'} aside={openedModel?.name}>
+        <Panel title={ballotState === undefined ? 'Current state' : 'Variables'} aside={openedModel?.name}>
           <StateTables state={state.state} before={position > 0 ? run[position - 1]?.state : undefined} />
           {valence !== undefined && (
             <p class="valence">
@@ -174,7 +174,7 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
 
 const maxInitialStates = 12;
 
-/** Lists the other initial states by the variables in which they differ from the current one. */
+/** Lists the other initial states. Each shows only the variables that differ from the current initial state. */
 function InitialStates({
   explorer: { openedModel, run, replay },
 }: {

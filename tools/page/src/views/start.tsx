@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { BallotDiagram, BallotLegend } from '../components/board.js';
+import { BallotDiagram, BallotLegend } from '../components/ballot-diagram.js';
 import { ConditionLine, Stepper } from '../components/common.js';
 import { explainDivergence, falseConjuncts, stateAfter, traceRows } from '../describe/trace.js';
-import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
+import { diagramExtent, toBallotState } from '../state/ballot-state.js';
 import type { ValidatedTrace } from '../types.js';
 
 const entryPoints = [
@@ -22,12 +22,12 @@ export function StartView({ result }: { result: ValidatedTrace }): JSX.Element {
   const [position, setPosition] = useState(allowed + 1);
   const { explanation, rows, values, ballots } = useMemo(() => {
     const last = stateAfter(result, allowed) ?? {};
-    const explained = divergence && explainDivergence(divergence, toBallotBoard(last));
-    return { explanation: explained, rows: traceRows(result, explained), ...boardExtent([last]) };
+    const explained = divergence && explainDivergence(divergence, toBallotState(last));
+    return { explanation: explained, rows: traceRows(result, explained), ...diagramExtent([last]) };
   }, [result]);
   const isAtDivergence = position > allowed;
   const state = stateAfter(result, Math.min(position, allowed));
-  const board = state && toBallotBoard(state);
+  const ballotState = state && toBallotState(state);
   const [condition] = conditions;
   return (
     <div class="start">
@@ -57,9 +57,9 @@ export function StartView({ result }: { result: ValidatedTrace }): JSX.Element {
           </p>
           <Stepper position={position} lastPosition={allowed + 1} goTo={setPosition} />
         </figcaption>
-        {board !== undefined && (
+        {ballotState !== undefined && (
           <BallotDiagram
-            board={board}
+            ballotState={ballotState}
             values={values}
             ballots={ballots}
             illegalVote={isAtDivergence ? explanation?.illegalVote : undefined}

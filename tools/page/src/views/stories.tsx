@@ -4,19 +4,19 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { BundledContent } from '../bundled-files.js';
 import { Panel, Stepper, ViewHeader } from '../components/common.js';
 import { GroupedIndex } from '../components/grouped-index.js';
-import { LogStage } from '../components/log-cluster.js';
-import { ClusterStage } from '../components/paxos-cluster.js';
+import { LogClusterDiagram } from '../components/log-cluster.js';
+import { PaxosClusterDiagram } from '../components/paxos-cluster.js';
 import { logStoryItems } from '../simulation/log.js';
-import { simulate, withSyncs } from '../simulation/paxos.js';
+import { appendMove, simulate } from '../simulation/paxos.js';
 import { type StoryItem, storyBranches, storyItems } from '../simulation/story.js';
 import type { Scenario } from './cluster.js';
 
 interface StoriesProps {
-  /** The story's name, the position in it, and the chosen branch. */
+  /** The name of the story (a scripted scenario), the position in it, and the selected branch. */
   readonly route: readonly string[];
   readonly bundled: BundledContent;
   readonly navigate: (route: readonly string[]) => void;
-  /** Continues in the cluster view, where the user makes the moves. */
+  /** Continues in the cluster view, where the user controls the simulation. */
   readonly takeOver: (scenario: Scenario) => void;
   readonly showCounterexample: (root: string) => void;
 }
@@ -27,8 +27,8 @@ const lessons = stories.filter(({ title }) => title.startsWith('Lesson '));
 const isLesson = (name: string): boolean => lessons.some((lesson) => lesson.name === name);
 
 /**
- * Narrates well-known Paxos scenarios next to a cluster in the matching state. If the user makes a move, the run
- * continues in the cluster view.
+ * Narrates well-known Paxos scenarios next to a diagram of the cluster at the current step. If the user interacts
+ * with the diagram, the run continues in the cluster view.
  */
 export function StoriesView({
   route,
@@ -38,7 +38,7 @@ export function StoriesView({
   showCounterexample,
 }: StoriesProps): JSX.Element {
   const [name = 'one-proposer', requestedPosition = '0', branch] = route;
-  // For these algorithms, the specification view finds and shows a counterexample.
+  // The last group holds incorrect algorithms. Selecting one opens its counterexample in the specification view.
   const failingAlgorithms = bundled.modelGroups.at(-1) ?? { group: '', models: [] };
   const logStory = logStories.find((story) => story.name === name);
   const { title } = logStory ??
@@ -145,11 +145,11 @@ function PaxosStory({
       </Panel>
       <div class="current">
         <Panel title="Current state">
-          <ClusterStage
+          <PaxosClusterDiagram
             {...{ cluster, simulation }}
             isLesson={isLesson(name)}
             applyMove={(move: Move) =>
-              takeOver({ kind: 'paxos', cluster, protocol, moves: withSyncs(story, moves, move) })
+              takeOver({ kind: 'paxos', cluster, protocol, moves: appendMove(story, moves, move) })
             }
           />
         </Panel>
@@ -177,7 +177,7 @@ function LogStory({ name, requestedPosition, goTo, takeOver }: StoryProps): JSX.
       </Panel>
       <div class="current">
         <Panel title="Current state">
-          <LogStage
+          <LogClusterDiagram
             scenario={item.scenario}
             setScenario={(scenario) => takeOver({ kind: 'log', ...scenario })}
           />

@@ -3,7 +3,7 @@ import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { BundledContent } from '../bundled-files.js';
-import { BallotDiagram, BallotLegend } from '../components/board.js';
+import { BallotDiagram, BallotLegend } from '../components/ballot-diagram.js';
 import { ConditionLine, ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
 import { DivergencePanels } from '../components/divergence.js';
 import { maxUnscrolledRows, RunList, type RunRow } from '../components/run-list.js';
@@ -22,12 +22,12 @@ import {
   violatingStep,
 } from '../describe/trace.js';
 import { groupFiles } from '../opened-files.js';
-import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
+import { diagramExtent, toBallotState } from '../state/ballot-state.js';
 import type { ModelSource, OpenedFile, Problem, SpecificationViewState, ValidatedTrace } from '../types.js';
 import { problemOf, WorkerClient } from '../worker/client.js';
 import type { TraceFile } from '../worker/validate-trace.js';
 
-/** The trace files to validate, or the results of a command that has already validated them. */
+/** The trace files to validate, or the results of a CLI command that has already validated them. */
 export interface TraceSelection {
   readonly files?: readonly OpenedFile[];
   readonly results?: readonly ValidatedTrace[];
@@ -40,10 +40,13 @@ interface TracesProps {
   readonly openSpecification: (viewState: SpecificationViewState) => void;
 }
 
-/** The time allowed for finding missing events. The verdict is shown first, because this search can be slow. */
+/**
+ * The time limit of the search for missing events that would explain a divergence. The verdict is shown first, because
+ * this search can be slow.
+ */
 const suggestTimeoutMs = 3000;
 
-/** Validates the opened files in the worker, unless a command has already done so. */
+/** Validates the opened files in the worker, unless a CLI command has already done so. */
 function useValidation(
   bundled: BundledContent,
   selection: TraceSelection,
@@ -96,7 +99,7 @@ export function TracesView({ bundled, selection, openSpecification }: TracesProp
   const first = results.findIndex(({ report }) => report.verdict === 'diverges');
   const position = selected ?? Math.max(first, 0);
   const result = results[position];
-  // A report does not include its specification, so only a bundled model can be explored from it.
+  // A report does not include its specification, so "Explore from here" works only if the model is bundled.
   const source: ModelSource =
     files === undefined ? bundled.source(result?.report.against ?? '') : bundled.sourceForFiles(files);
   return (
@@ -162,7 +165,7 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
   const [position, setPosition] = useState(divergence === undefined ? violatingStep(result) + 1 || end : end);
   const derived = useMemo(() => {
     const last = stateAfter(result, allowed);
-    const explanation = divergence && explainDivergence(divergence, last && toBallotBoard(last));
+    const explanation = divergence && explainDivergence(divergence, last && toBallotState(last));
     const rows = traceRows(result, explanation);
     const folds = rows.length > maxUnscrolledRows ? traceFolds(result, rows) : [];
     return {
@@ -170,7 +173,7 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
       rows,
       folds,
       causes: causeIndexes(result),
-      ...boardExtent(last === undefined ? [] : [last]),
+      ...diagramExtent(last === undefined ? [] : [last]),
     };
   }, [result]);
   const { explanation, rows, folds, causes, values } = derived;
@@ -254,15 +257,15 @@ function CurrentState({ result, position, explanation, rows, values, ballots }: 
   const isAtDivergence = divergence !== undefined && position > allowed;
   const stepCount = Math.min(position, allowed);
   const state = stateAfter(result, stepCount);
-  const board = state && toBallotBoard(state);
+  const ballotState = state && toBallotState(state);
   const conditions = isAtDivergence ? falseConjuncts(report) : [];
   const title = position === 0 ? 'Before the first line' : `After line ${rows[position - 1]?.number}`;
   return (
     <div class="current">
-      {board !== undefined && (
+      {ballotState !== undefined && (
         <Panel title={isAtDivergence ? 'State at the divergence' : title}>
           <BallotDiagram
-            {...{ board, values, ballots }}
+            {...{ ballotState, values, ballots }}
             illegalVote={isAtDivergence ? explanation?.illegalVote : undefined}
           />
           <BallotLegend />

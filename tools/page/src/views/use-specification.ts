@@ -14,7 +14,7 @@ import { problemOf, WorkerClient } from '../worker/client.js';
 /** What the worker has computed about the current state. The fields arrive one at a time. */
 export interface StateDetails extends Partial<StateInfo> {
   readonly disabled?: readonly FalseFormula[];
-  /** The valence of the current state, followed by the valence after each enabled step. */
+  /** The valence (decidable values) of the current state, followed by the valence after each enabled step. */
   readonly valences?: readonly (readonly string[])[] | undefined;
   readonly valenceLevels?: readonly (readonly ValenceNode[])[] | undefined;
 }
@@ -23,7 +23,7 @@ export interface StateDetails extends Partial<StateInfo> {
 export interface SpecificationExplorer {
   readonly openedModel: OpenedModel | undefined;
   readonly problem: Problem | undefined;
-  /** The states on the path, each with the step that led to it, including those that the user has stepped back from. */
+  /** The states on the path, each with the step that led to it, including any states after `position`. */
   readonly run: readonly EnabledStep[];
   readonly position: number;
   readonly details: StateDetails;
@@ -72,7 +72,7 @@ export function useSpecification(
   useEffect(() => {
     setSearchResult(undefined);
     setActivity(`Compiling ${viewState.source.root}…`);
-    // Restart a busy worker, because the previous model may never finish.
+    // Restart a busy worker, because evaluation of the previous model may never finish.
     const { isBusy } = worker.current;
     if (isBusy) worker.current.stop();
     runTask(async () => {
@@ -169,8 +169,8 @@ function replayProblem(reached: number, { path }: Path): Problem | undefined {
 const unquoted = (label: string): string => label.replaceAll('"', '');
 
 /**
- * Replays a path for as long as its steps are enabled. Starts from the initial state that the path names, or else from
- * the first.
+ * Replays a path for as long as its steps are enabled. Starts from the initial state that the path names, or by
+ * default from the first initial state.
  */
 async function replayPath(
   worker: WorkerClient,

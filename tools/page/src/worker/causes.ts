@@ -10,7 +10,7 @@ type Projection = (values: readonly TlaValue[]) => unknown;
  * Finds the steps that the diverging step depends on: for each part of the state that disables it, the last step that
  * changed that part.
  *
- * @param states the states of the behaviour up to the divergence; step 0 leads from the first to the second
+ * @param states the states of the behaviour up to the divergence; step `i` leads from `states[i]` to `states[i + 1]`
  */
 export function findCauses(
   divergence: DivergenceReport,
@@ -35,8 +35,8 @@ export function findCauses(
 
 /**
  * Selects the variables that appear in the false conjuncts or differ from the trace, or all variables if there are
- * none. If a function has entries for the step's arguments, only those entries count. For a message that the step read,
- * its membership in a set counts.
+ * none. If a function has entries for the step's arguments, only those entries are selected. For a set element that the
+ * conjuncts bind, such as a received message, the projection is its membership in the set.
  */
 function relevantProjections(
   divergence: DivergenceReport,

@@ -1,6 +1,6 @@
 import { type Config, InputError, parseConfig } from '@synod/tla';
 
-/** Compiles a model with a cfg file. If there is none and that fails, the error says which file to open. */
+/** Compiles a model with a cfg file. If compilation fails and no cfg file was opened, the error asks for one. */
 export function withConfig<T>(root: string, cfg: string, compile: (config: Config) => T): T {
   try {
     return compile(parseConfig(cfg, `${root}.cfg`));

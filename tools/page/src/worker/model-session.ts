@@ -23,12 +23,12 @@ import type {
 import { withConfig } from './config.js';
 
 /**
- * The smaller search collects the action labels of the model. The larger one computes valence and looks for
- * counterexamples.
+ * State limits for two searches: one that collects the action labels of the model, and one that computes valence (the
+ * values that can still be decided) and looks for counterexamples.
  */
 const [maxLabelSearchStates, maxSearchStates] = [2000, 20_000];
 
-/** The limits on the disabled steps that are explained and on the enabled steps that are listed. */
+/** The maximum numbers of disabled and enabled steps that are listed for a state. */
 const [maxDisabledSteps, maxEnabledSteps] = [60, 200];
 
 /** The maximum number of states in a column of the valence graph. */
@@ -104,7 +104,7 @@ export class ModelSession {
     };
   }
 
-  /** Explains why steps that the model takes elsewhere are disabled in this state. */
+  /** For each step that is enabled in some other state but not in this one, returns its false guards. */
   disabledSteps(from: number): readonly FalseFormula[] {
     const enabled = new Set(this.#stepsFrom(from).map(({ label }) => label.key));
     const labels = new Map<string, Label>();
@@ -135,8 +135,8 @@ export class ModelSession {
   }
 
   /**
-   * Returns a state and its successors up to three steps ahead, by level, each with its valence. Returns undefined when
-   * `valences` does.
+   * Returns a state and its successors up to three steps ahead, by level, each with its valence. Returns undefined in
+   * the same cases as `valences`.
    */
   valenceLevels(start: number): readonly (readonly ValenceNode[])[] | undefined {
     const valence = (state: number): readonly string[] => this.valences([state])?.[0] ?? [];
@@ -167,15 +167,15 @@ export class ModelSession {
   findCounterexample(): SearchResult {
     const { incoming, isComplete } = this.#explore();
     const { invariants } = this.#model.engine;
-    const searched = { states: incoming.size, isComplete };
+    const searchStats = { states: incoming.size, isComplete };
     for (const state of incoming.keys()) {
       const violated = invariants.find(({ holds }) => !holds(this.#words(state), 0));
       if (violated !== undefined)
-        return { ...searched, outcome: `${violated.name} is violated`, labels: this.#labelsTo(state) };
+        return { ...searchStats, outcome: `${violated.name} is violated`, labels: this.#labelsTo(state) };
     }
     const stuck = [...incoming.keys()].find((state) => this.valences([state])?.[0]?.length === 0);
     const outcome = 'No value can ever be decided';
-    return stuck === undefined ? searched : { ...searched, outcome, labels: this.#labelsTo(stuck) };
+    return stuck === undefined ? searchStats : { ...searchStats, outcome, labels: this.#labelsTo(stuck) };
   }
 
   /** Formats the values of a state as TLA+. */
@@ -232,7 +232,7 @@ export class ModelSession {
     return occurrence === 0 ? name : `${name}~${occurrence}`;
   }
 
-  /** The values that are decided in a state, or undefined if the specification has no such notion. */
+  /** The values that are decided in a state, or undefined if the specification has no set `answers` or `chosen`. */
   #decidedIn(state: number): readonly string[] | undefined {
     const { engine } = this.#model;
     const values = this.#valuesOf(state);

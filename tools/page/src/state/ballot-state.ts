@@ -2,18 +2,18 @@ import { isTuple, type TlaValue } from '@synod/tla';
 import type { StateText } from '../types.js';
 import { elementsOf, entriesOf, fieldsOf, parseCached, plainText } from './values.js';
 
-export interface BoardVote {
+export interface Vote {
   readonly acceptor: string;
   readonly ballot: number;
   readonly value: string;
 }
 
 /** The promises and votes of all acceptors in a state of Paxos or Voting. */
-export interface BallotBoard {
+export interface BallotState {
   readonly acceptors: readonly string[];
   /** The highest ballot that each acceptor has promised, or -1. */
   readonly promised: ReadonlyMap<string, number>;
-  readonly votes: readonly BoardVote[];
+  readonly votes: readonly Vote[];
   /** The ballots that have started. */
   readonly started: ReadonlySet<number>;
   readonly proposed: ReadonlyMap<number, string>;
@@ -22,7 +22,7 @@ export interface BallotBoard {
 }
 
 /** Returns undefined if the state does not have the variables of Paxos or Voting. */
-export function toBallotBoard(state: StateText): BallotBoard | undefined {
+export function toBallotState(state: StateText): BallotState | undefined {
   const { maxBal, msgs, votes } = state;
   if (maxBal === undefined || (msgs === undefined && votes === undefined)) return undefined;
   const promised = new Map<string, number>();
@@ -44,11 +44,11 @@ export function toBallotBoard(state: StateText): BallotBoard | undefined {
 /** The name of an acceptor, from its TLA+ text. */
 const nameOf = (text: string): string => plainText(parseCached(text));
 
-type Ballots = Pick<BallotBoard, 'votes' | 'started' | 'proposed'>;
+type Ballots = Pick<BallotState, 'votes' | 'started' | 'proposed'>;
 
 /** Paxos: derives the ballots from the set of sent messages. */
 function fromMessages(sent: TlaValue): Ballots | undefined {
-  const votes: BoardVote[] = [];
+  const votes: Vote[] = [];
   const started = new Set<number>();
   const proposed = new Map<number, string>();
   for (const message of elementsOf(sent)) {
@@ -64,7 +64,7 @@ function fromMessages(sent: TlaValue): Ballots | undefined {
 
 /** Voting: derives the ballots from each acceptor's votes. */
 function fromVotes(votesByAcceptor: TlaValue): Ballots | undefined {
-  const votes: BoardVote[] = [];
+  const votes: Vote[] = [];
   for (const [acceptor, acceptorVotes] of entriesOf(votesByAcceptor) ?? []) {
     for (const vote of elementsOf(acceptorVotes)) {
       const [ballot, value] = isTuple(vote) ? vote : [];
@@ -75,25 +75,25 @@ function fromVotes(votesByAcceptor: TlaValue): Ballots | undefined {
   return { votes, started: new Set(votes.map(({ ballot }) => ballot)), proposed: new Map() };
 }
 
-function chosenBallots(votes: readonly BoardVote[], acceptorCount: number): ReadonlyMap<number, string> {
-  const isChosen = ({ ballot, value }: BoardVote): boolean =>
+function chosenBallots(votes: readonly Vote[], acceptorCount: number): ReadonlyMap<number, string> {
+  const isChosen = ({ ballot, value }: Vote): boolean =>
     2 * votes.filter((vote) => vote.ballot === ballot && vote.value === value).length > acceptorCount;
   return new Map(votes.filter(isChosen).map(({ ballot, value }) => [ballot, value]));
 }
 
 /**
- * The values and the number of ballots in a whole run, so that colours and columns stay fixed while the user steps
- * through it.
+ * Collects the values and the number of ballots over all states of a run, so that the ballot diagram keeps the same
+ * colours and columns while the user steps through the run.
  */
-export function boardExtent(states: readonly StateText[]): {
+export function diagramExtent(states: readonly StateText[]): {
   readonly values: readonly string[];
   readonly ballots: number;
 } {
-  const boards = states.map(toBallotBoard).filter((board) => board !== undefined);
-  const values = boards.flatMap(({ proposed, votes }) => [
+  const ballotStates = states.map(toBallotState).filter((state) => state !== undefined);
+  const values = ballotStates.flatMap(({ proposed, votes }) => [
     ...proposed.values(),
     ...votes.map(({ value }) => value),
   ]);
-  const ballotNumbers = boards.flatMap(({ started, promised }) => [...started, ...promised.values()]);
+  const ballotNumbers = ballotStates.flatMap(({ started, promised }) => [...started, ...promised.values()]);
   return { values: [...new Set(values)].toSorted(), ballots: Math.max(1, ...ballotNumbers) + 1 };
 }

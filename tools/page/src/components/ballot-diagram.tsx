@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { BallotBoard, BoardVote } from '../state/ballot-board.js';
+import type { BallotState, Vote } from '../state/ballot-state.js';
 
 /** The CSS class that gives a value its colour. */
 export function colourClass(value: string, values: readonly string[]): string {
@@ -21,13 +21,13 @@ export function ValueMark(props: { value: string; values: readonly string[]; rin
 
 interface DiagramProps {
   /** The promises and votes to draw. */
-  readonly board: BallotBoard;
+  readonly ballotState: BallotState;
   /** All values of the run, so that each keeps its colour. */
   readonly values: readonly string[];
   /** The number of ballot columns. */
   readonly ballots: number;
   /** A vote that the specification does not allow. */
-  readonly illegalVote?: BoardVote | undefined;
+  readonly illegalVote?: Vote | undefined;
 }
 
 /** More ballots than this do not fit side by side. */
@@ -36,10 +36,10 @@ const maxColumns = 6;
 const ascending = (numbers: Iterable<number>): number[] => [...new Set(numbers)].toSorted((a, b) => a - b);
 
 /** The ballots to draw: all of them if they fit, and otherwise the highest ones in use. */
-function ballotColumns({ board, ballots, illegalVote }: DiagramProps): readonly number[] {
+function ballotColumns({ ballotState, ballots, illegalVote }: DiagramProps): readonly number[] {
   if (ballots <= maxColumns && (illegalVote?.ballot ?? 0) < ballots)
     return Array.from({ length: ballots }, (_, ballot) => ballot);
-  const usedBallots = ascending([...board.started, ...board.promised.values()]).filter(
+  const usedBallots = ascending([...ballotState.started, ...ballotState.promised.values()]).filter(
     (ballot) => ballot >= 0,
   );
   return ascending(
@@ -51,18 +51,18 @@ type TrackProps = DiagramProps & { readonly columns: readonly number[] };
 
 /** Draws a grid with one row per acceptor and one column per ballot. A promise excludes all lower ballots, to its left. */
 export function BallotDiagram(props: DiagramProps): JSX.Element {
-  const { board } = props;
+  const { ballotState } = props;
   const columns = ballotColumns(props);
   return (
     <div
-      class="board"
+      class="ballot-diagram"
       style={`--columns: ${Math.max(columns.length, 1)}`}
       role="img"
-      aria-label={describeDiagram(board)}
+      aria-label={describeDiagram(ballotState)}
     >
       <BallotHeader {...props} columns={columns} />
-      {board.acceptors.map((acceptor) => (
-        <div class="board-row" key={acceptor}>
+      {ballotState.acceptors.map((acceptor) => (
+        <div class="ballot-row" key={acceptor}>
           <span class="row-label" title={acceptor}>
             {acceptor}
           </span>
@@ -74,9 +74,9 @@ export function BallotDiagram(props: DiagramProps): JSX.Element {
 }
 
 /** The header row: ballot numbers, in bold once started, with their proposed values. */
-function BallotHeader({ board: { started, proposed }, values, columns }: TrackProps): JSX.Element {
+function BallotHeader({ ballotState: { started, proposed }, values, columns }: TrackProps): JSX.Element {
   return (
-    <div class="board-row header-row">
+    <div class="ballot-row header-row">
       <span class="row-label">ballot</span>
       <span class="track">
         {columns.map((ballot) => (
@@ -92,8 +92,8 @@ function BallotHeader({ board: { started, proposed }, values, columns }: TrackPr
 
 /** An acceptor's promise and its votes. */
 function AcceptorTrack(props: TrackProps & { readonly acceptor: string }): JSX.Element {
-  const { board, acceptor, values, illegalVote, columns } = props;
-  const { promised, votes, chosen } = board;
+  const { ballotState, acceptor, values, illegalVote, columns } = props;
+  const { promised, votes, chosen } = ballotState;
   const promise = promised.get(acceptor) ?? -1;
   const columnStyle = (ballot: number): string =>
     `--column: ${columns.filter((other) => other < ballot).length}`;
@@ -144,7 +144,7 @@ export function BallotLegend(): JSX.Element {
 }
 
 /** Describes the diagram for screen readers. */
-function describeDiagram({ acceptors, promised, votes, chosen }: BallotBoard): string {
+function describeDiagram({ acceptors, promised, votes, chosen }: BallotState): string {
   const rows = acceptors.map((acceptor) => {
     const promise = promised.get(acceptor) ?? -1;
     const acceptorVotes = votes.filter((vote) => vote.acceptor === acceptor);
