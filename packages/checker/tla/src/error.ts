@@ -15,7 +15,7 @@ export interface Place {
   readonly line?: number | undefined;
   readonly column?: number | undefined;
   /**
-   * Set if the text is embedded in a single line of the file with its newlines escaped, so they do not advance `line`.
+   * Whether the text is embedded in one line of the file. Its newlines are then escaped and do not advance `line`.
    */
   readonly inOneLine?: boolean | undefined;
 }
@@ -44,7 +44,7 @@ export function formatError(error: InputError | EvaluationError): string {
 /** A TLA+ expression has no value, such as a function applied outside its domain. As in TLC, this stops evaluation. */
 export class EvaluationError extends SynodError {
   override readonly name = 'EvaluationError';
-  /** The location in the module. It is empty for a transcribed specification. */
+  /** The location in the module. It is empty if the specification is written in TypeScript. */
   readonly place: Place;
 
   constructor(message: string, place: Place = {}, options?: ErrorOptions) {

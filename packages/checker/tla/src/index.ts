@@ -33,8 +33,10 @@ export { counted, thousands } from './text/format.js';
 export {
   findJsonSyntaxError,
   JsonScanner,
+  /** A JSON syntax error. */
   type JsonSyntaxError as JsonFault,
   parseJson,
+  /** The result of scanning one line of a JSON text. */
   type ScanResult as Scanned,
 } from './text/json-scanner.js';
 export { type DumpHandler, readDump } from './tlc-output/dump.js';
@@ -51,6 +53,7 @@ export { type PrintedHandler, readPrinted, readPrintedBytes } from './tlc-output
 export { PrintedColumn, type ValueInterner } from './tlc-output/printed-column.js';
 export {
   readTransitions,
+  /** An action instance that a transition satisfies. */
   type TransitionAction as ExplainingAction,
   type TransitionCounts,
   type TransitionHandler,

@@ -13,6 +13,7 @@ export interface NodeStatement {
   /** The label, if it differs from the state in the tooltip. */
   readonly alias: string | undefined;
   readonly initial: boolean;
+  /** Whether a CONSTRAINT excludes the state. */
   readonly outside: boolean;
 }
 

@@ -2,7 +2,7 @@ import type { Place } from '../error.js';
 import type { ReadOptions } from '../text/chunks.js';
 import type { DotEdgeKind } from './statement.js';
 
-/** Further attributes of a node. */
+/** A node's attributes other than its id and state. */
 export interface DotNode {
   /** The node's label if it differs from the state, which happens with ALIAS. */
   readonly alias: string | undefined;
@@ -40,15 +40,16 @@ export interface DotCounts {
 
 /** A summary of the file. */
 export interface DotSummary {
-  /** The TLC version that wrote the file: a 1.7 release, or a later one (`head`). */
+  /** The TLC version that wrote the file: a 1.7 release, or a later development build (`head`). */
   readonly writer: '1.7' | 'head';
   readonly nodes: number;
   readonly initial: number;
   /** The number of edges, not counting stuttering edges and edges that a constraint excludes. */
   readonly edges: number;
   readonly stuttering: number;
-  /** The number of states that a constraint excludes. `excluded` counts the edges to them. */
+  /** The number of states that a constraint excludes. */
   readonly outside: number;
+  /** The number of edges that a constraint excludes. */
   readonly excluded: number;
   /** The number of states without outgoing edges. If TLC checked for deadlock, these states were never expanded. */
   readonly terminal: number;

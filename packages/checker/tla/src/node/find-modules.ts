@@ -10,7 +10,7 @@ import { readArchive } from './zip.js';
 export interface ModuleFile {
   readonly text: string;
   readonly file: string;
-  /** Whether the module has a Java override for TLC. If so, its TLA+ text may not describe all that TLC does. */
+  /** Whether the module has a Java override for TLC. If so, its TLA+ text may not fully describe TLC's behaviour. */
   readonly hasJava?: boolean;
 }
 
@@ -63,7 +63,7 @@ function directoryFinder(dir: string): FindModule {
   };
 }
 
-/** A module may be anywhere in an archive: TLC's jar has some in `tla2sany/StandardModules`. */
+/** A module may be anywhere in an archive: TLC's jar keeps the standard modules in `tla2sany/StandardModules`. */
 function archiveFinder(file: string): FindModule {
   const archive = readFile(file).then((bytes) => readArchive(bytes, file));
   // Avoid an unhandled rejection. The error is reported when a module is looked up.
@@ -82,7 +82,7 @@ function archiveFinder(file: string): FindModule {
  * Resolves a module or another specification file that is referenced from `dir`. Looks in `dir` first, and then in the
  * project's `specs/` directory, which is the nearest ancestor that contains `models.json`.
  *
- * @returns the path in `dir` if the file does not exist
+ * @returns the file's path, or the path in `dir` if the file exists in neither directory
  */
 export function specFile(dir: string, name: string): string {
   const local = join(dir, name);

@@ -1,5 +1,5 @@
 /**
- * Low-level API. The parts of `synod/tla` that need Node: files, exports and the worker pool.
+ * Low-level API. The parts of `synod/tla` that need Node: file I/O, exported TLC state graphs and the worker pool.
  *
  * @packageDocumentation
  */
@@ -13,6 +13,7 @@ export { readExportFile, verifyManifest, verifySources } from './export/verify.j
 export {
   type FindModule,
   findModules,
+  /** The text and path of a module. */
   type ModuleFile as FoundModule,
   readModuleText,
   specFile,

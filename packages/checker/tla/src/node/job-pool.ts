@@ -22,7 +22,7 @@ export interface JobPoolOptions<Job> {
   readonly worker: URL;
   /** Passed to each thread as `workerData`. */
   readonly data?: unknown;
-  /** The maximum number of threads. A thread is started when a job finds none idle. */
+  /** The maximum number of threads. A new thread is started only if a job is submitted while no thread is idle. */
   readonly most: number;
   /** The size of V8's young generation, in megabytes. Allocation-heavy jobs run faster with a larger one. */
   readonly nursery?: number;
@@ -181,7 +181,7 @@ function startThread<Job, Result, Progress>(
  *
  * @param transferList returns the buffers of a result to transfer instead of copying
  */
-// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- They mirror those of the pool.
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- They match the type parameters of JobPool.
 export function serveJobs<Job, Result, Progress = never>(
   work: (job: Job, report: (progress: Progress) => void) => Result | Promise<Result>,
   transferList: (result: Result) => readonly Transferable[] = () => [],

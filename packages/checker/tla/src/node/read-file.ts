@@ -98,7 +98,7 @@ export function fileError(error: unknown, file: string): unknown {
 /**
  * Reads a UTF-8 or UTF-16 text file and strips the byte-order mark. Use it for every file that users edit.
  *
- * @throws InputError `encoding`, with the line, for any other encoding. File system errors are not wrapped.
+ * @throws InputError `encoding`, with the line number, for any other encoding. File system errors are not wrapped.
  */
 export async function readText(path: string): Promise<string> {
   return decodeText(await readFile(path), { file: path });
@@ -136,7 +136,8 @@ export async function* utf8Bytes(
 }
 
 /**
- * Creates a streaming converter to UTF-8 for the encoding that `start` shows. Call it without an argument to flush it.
+ * Creates a streaming converter to UTF-8 for the encoding detected in `start`. Call the converter without an argument
+ * to flush it.
  */
 function converter(start: Uint8Array, file: string): (bytes?: Uint8Array) => Uint8Array {
   const { name } = detectEncoding(start);

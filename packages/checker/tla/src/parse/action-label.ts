@@ -19,7 +19,7 @@ export interface ActionLabel {
 export function parseActionLabel(label: string, place: Place = {}): ActionLabel {
   const cursor = valueCursor(label, place);
   let name = readWord(cursor);
-  // An action of an instance: `I!Next`.
+  // An action of an instantiated module, such as `I!Next`.
   while (name !== '' && consume(cursor, '!')) name += `!${readWord(cursor)}`;
   if (name === '' || name.endsWith('!')) throw unexpected(cursor, 'an action name');
   if (cursor.offset === label.length) return { name, parameters: undefined };

@@ -21,7 +21,7 @@ export function skipWhitespace(cursor: Cursor): number {
   }
 }
 
-/** Whether a character may occur in an identifier. Non-ASCII characters may, because TLC prints them unescaped. */
+/** Whether a character may occur in an identifier. Non-ASCII characters are allowed: TLC prints them unescaped. */
 function isWordCharacter(c: number): boolean {
   return (
     (c >= 97 && c <= 122) || // a-z
@@ -149,8 +149,8 @@ interface Name {
   readonly modelValue: ModelValue;
 }
 
-// A direct-mapped cache of identifiers. All states use the same few, and without the cache most of the parsing time
-// goes to allocating strings and calling Symbol.for.
+// A direct-mapped cache of identifiers. All states use the same few identifiers, and without the cache most of the
+// parsing time is spent allocating strings and calling Symbol.for.
 const nameCache: (Name | undefined)[] = Array.from({ length: 1024 }, () => undefined);
 
 /** Reads an identifier, or returns undefined if there is none. */

@@ -9,7 +9,7 @@ import { key, TlaFunction, type TlaRecord, TlaSet, type TlaValue } from '../valu
 export interface Budget {
   /** The number of elements that may still be created. */
   elements: number;
-  /** The number of characters that their keys may still use. */
+  /** The number of characters still available for the elements' keys (their canonical text). */
   characters: number;
 }
 
@@ -94,11 +94,11 @@ function combinations(
   overhead: number,
 ): TlaValue[][] {
   const size = factors.reduce((product, { size: factor }) => product * factor, 1);
-  const average = factors.reduce(
+  const charactersEach = factors.reduce(
     (sum, factor) => sum + factor.key.length / Math.max(1, factor.size) + 4,
     overhead,
   );
-  charge(budget, name, size, average);
+  charge(budget, name, size, charactersEach);
   return Array.from({ length: size }, (_, index) => {
     let rest = index;
     return factors.map((factor) => {

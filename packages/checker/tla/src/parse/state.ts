@@ -8,15 +8,15 @@ import { type ValueReader, valueReader } from './value-reader.js';
 export interface StateReader {
   /** The values of the variables, in the order of {@link StateReader.variables}. */
   (text: string, place?: Place): readonly TlaValue[];
-  /** Like calling the reader, but returns each value with its key. */
+  /** Like calling the reader, but returns each value with its key (its canonical text). */
   entries(text: string, place?: Place): readonly ValueEntry[];
   /** The variables passed to {@link stateReader}, or else those of the first state, in TLC's order. */
   variables(): readonly string[];
 }
 
 /**
- * Creates a reader for the states of one export. It caches values by their text, so a recurring value costs one lookup
- * and is the same object.
+ * Creates a reader for the states of one model. It caches values by their text, so a recurring value costs one lookup
+ * and returns the same object.
  *
  * @param variables the expected variables, in the order in which to return their values
  * @throws InputError from the reader, if a state is malformed or has different variables
@@ -67,7 +67,7 @@ export interface StateComponent {
 
 /**
  * Splits a state that TLC printed into its variables. Each is a conjunct `/\ x = value`, or just `x = value` if there
- * is only one. No line within a value starts with `/\ `, because strings contain no newlines and TLC indents
+ * is only one variable. No line within a value starts with `/\ `, because strings contain no newlines and TLC indents
  * continuation lines.
  *
  * @param place the source location of the text, for error messages

@@ -1,7 +1,7 @@
 import { InputError, type Place } from '../error.js';
 import type { ValueEntry } from '../values/constructors.js';
 import { type Cursor, consume, readWord, skipWhitespace, stringEnd, unexpected } from './cursor.js';
-import { isBracket, scanBrackets } from './value-cache.js';
+import { isOpeningBracket, scanBrackets } from './value-cache.js';
 import { type ValueReader, valueReader } from './value-reader.js';
 
 /**
@@ -41,7 +41,7 @@ function skipElement(cursor: Cursor): void {
   const end = c === 34 ? stringEnd(text, offset, text.length) : -1;
   if (end >= 0) cursor.offset = end;
   if (end >= 0 || skipBrackets(cursor)) return;
-  if (c === 34 || isBracket(c)) {
+  if (c === 34 || isOpeningBracket(c)) {
     throw new InputError('syntax', 'The tuple ends in the middle of a value.', cursor.place);
   }
   while (consume(cursor, 'SUBSET ')) {
@@ -69,7 +69,7 @@ export type TupleReader = (text: string, place?: Place) => readonly ValueEntry[]
 
 /**
  * Creates a reader for the tuples that a specification prints with `PrintT(<<…>>)`. A recurring element costs one
- * lookup and is the same object.
+ * lookup and returns the same object.
  */
 export function tupleReader(): TupleReader {
   const read = elementsReader();

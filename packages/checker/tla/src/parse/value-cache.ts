@@ -7,7 +7,7 @@ export interface CachedValue extends ValueEntry {
 }
 
 /** The end offset of a bracketed value, and the hash of its text. */
-export interface Span {
+export interface BracketScan {
   end: number;
   hash: number;
 }
@@ -15,11 +15,11 @@ export interface Span {
 /** Longer values rarely recur. The limit also bounds the cost of scanning for the end of each value. */
 const maxCachedLength = 256;
 
-// A direct-mapped cache of parsed values, indexed by the hash of their text. The states of an export contain the same
-// messages and votes many times.
+// A direct-mapped cache of parsed values, indexed by the hash of their text. The same values, such as Paxos messages
+// and votes, recur in many states.
 const valueCache: (CachedValue | undefined)[] = Array.from({ length: 16_384 }, () => undefined);
 
-/** Character classes: 1 opens a bracket, 2 closes one, 3 and 4 open and close one when doubled, 5 starts a string. */
+/** Character classes: 1 is an opening bracket, 2 a closing bracket, 3 is `<`, 4 is `>`, and 5 is a double quote. */
 const characterClasses = new Uint8Array(128);
 for (const c of '{[(') characterClasses[c.charCodeAt(0)] = 1;
 for (const c of '}])') characterClasses[c.charCodeAt(0)] = 2;
@@ -28,7 +28,7 @@ characterClasses[62] = 4;
 characterClasses[34] = 5;
 
 /** Whether this character opens a bracketed value. */
-export function isBracket(c: number): boolean {
+export function isOpeningBracket(c: number): boolean {
   return c === 123 || c === 91 || c === 40 || c === 60;
 }
 
@@ -40,10 +40,10 @@ export function isBracket(c: number): boolean {
 export function scanBrackets(
   text: string,
   offset: number,
-  span: Span,
+  span: BracketScan,
   maxLength: number = maxCachedLength,
 ): boolean {
-  if (!isBracket(text.charCodeAt(offset))) return false;
+  if (!isOpeningBracket(text.charCodeAt(offset))) return false;
   const limit = Math.min(text.length, offset + maxLength);
   let hash = 0;
   let depth = 0;
@@ -73,7 +73,11 @@ export function scanBrackets(
 }
 
 /** Looks up a value that {@link scanBrackets} has delimited. */
-export function findCached(text: string, offset: number, { end, hash }: Span): CachedValue | undefined {
+export function findCached(
+  text: string,
+  offset: number,
+  { end, hash }: BracketScan,
+): CachedValue | undefined {
   const cached = valueCache[hash & 16_383];
   return cached !== undefined && cached.text.length === end - offset && text.startsWith(cached.text, offset)
     ? cached

@@ -3,7 +3,7 @@ import { entryOf, type ValueEntry } from '../values/constructors.js';
 import { detach } from './cursor.js';
 import { readCompleteValue, valueCursor } from './value.js';
 
-/** Parses a value, and returns it with its key. */
+/** Parses a value, and returns it with its key (its canonical text). */
 export type ValueReader = (text: string, place?: Place) => ValueEntry;
 
 /** Caching is disabled if a window of this many lookups has fewer than `minHits` hits. */

@@ -19,12 +19,12 @@ import {
   expandRecords,
   expandSubsets,
 } from './expand-sets.js';
-import { cacheValue, findCached, isBracket, type Span, scanBrackets } from './value-cache.js';
+import { type BracketScan, cacheValue, findCached, isOpeningBracket, scanBrackets } from './value-cache.js';
 
 /** The nesting limit of a value. No real state comes close, and unbounded nesting would overflow the stack. */
 export const maxValueDepth = 500;
 
-/** The cache is not used below this depth. */
+/** Values nested more deeply than this bypass the cache. */
 const maxCachedDepth = 100;
 
 /** A cursor with the state of the value parser. */
@@ -32,7 +32,7 @@ export interface ValueCursor extends Cursor {
   depth: number;
   readonly budget: Budget;
   /** Scratch space for {@link scanBrackets}. */
-  readonly span: Span;
+  readonly span: BracketScan;
 }
 
 export function valueCursor(text: string, place: Place = {}): ValueCursor {
@@ -264,7 +264,7 @@ function hasNextElement(cursor: ValueCursor, close: '}' | '>>'): boolean {
   throw unexpected(cursor, `"," or "${close}"`);
 }
 
-/** Reads a value with its key, using the cache if the same text was parsed before. */
+/** Reads a value with its key (its canonical text), using the cache if the same text was parsed before. */
 function readEntry(cursor: ValueCursor): ValueEntry {
   skipWhitespace(cursor);
   const { text, offset, span } = cursor;
@@ -286,5 +286,5 @@ function readEntry(cursor: ValueCursor): ValueEntry {
 
 /** Reads a value, using the cache only for bracketed values. */
 function readCached(cursor: ValueCursor): TlaValue {
-  return isBracket(skipWhitespace(cursor)) ? readEntry(cursor).value : readValue(cursor);
+  return isOpeningBracket(skipWhitespace(cursor)) ? readEntry(cursor).value : readValue(cursor);
 }

@@ -126,7 +126,7 @@ export class ByteTable {
       this.#bytes = larger;
       this.#view = viewOf(larger);
     }
-    // A view costs more than copying a short string, such as a node id.
+    // For a short string, such as a node id, a copy loop is faster than allocating a subarray.
     if (end - start > 32) this.#bytes.set(bytes.subarray(start, end), from);
     else for (let i = start; i < end; i++) this.#bytes[from + i - start] = bytes[i] as number;
     const id = this.#size++;

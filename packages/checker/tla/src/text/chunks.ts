@@ -10,7 +10,7 @@ export interface ReadOptions {
   readonly file?: string | undefined;
 }
 
-/** Far longer than any line that TLC writes. It rejects a file without newlines before it exhausts memory. */
+/** Far longer than any line that TLC writes. The limit keeps a file without newlines from exhausting memory. */
 const maxLineBytes = 128 * 1024 * 1024;
 
 const newline = 10;

@@ -31,7 +31,7 @@ export function detectEncoding(start: Uint8Array): TextEncoding {
   return { name, bomLength };
 }
 
-const encodings: readonly (readonly [first: RegExp, name: TextEncoding['name'], mark: number])[] = [
+const encodings: readonly (readonly [firstBytes: RegExp, name: TextEncoding['name'], bomLength: number])[] = [
   [/^efbbbf/, 'utf-8', 3],
   [/^fffe0000/, 'utf-32', 4],
   [/^fffe/, 'utf-16le', 2],
@@ -62,7 +62,7 @@ export function decodeText(bytes: Uint8Array, place: Place = {}): string {
 /**
  * Creates a streaming UTF-16 decoder. Call it without an argument to flush it.
  *
- * @throws InputError `encoding` for UTF-32; the decoder throws it for a truncated character
+ * @throws InputError `encoding` for UTF-32; the returned decoder throws the same error for a truncated character
  */
 export function utf16Decoder(name: TextEncoding['name'], place: Place): (bytes?: Uint8Array) => string {
   if (name === 'utf-32') throw encodingError('UTF-32 is not supported: save the file as UTF-8.', place);

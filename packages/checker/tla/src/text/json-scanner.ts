@@ -5,8 +5,8 @@ import type { Json } from '../values/json.js';
 /**
  * JSON.parse with better errors. Skips a byte-order mark.
  *
- * @throws InputError with the location of the syntax error, and its cause if it is a common one, such as a comment, a
- * trailing comma or Python's NaN
+ * @throws InputError with the location of the syntax error, and an explanation for common mistakes such as a comment,
+ * a trailing comma or Python's NaN
  */
 export function parseJson(text: string, place: Place = {}): Json {
   const content = text.startsWith('\ufeff') ? text.slice(1) : text;

@@ -12,8 +12,9 @@ export interface TraceState {
 
 /** A step of an error trace. */
 export interface TraceStep {
-  /** The number of the source state. In the last step of a lasso, `to` is an earlier state. */
+  /** The number of the source state. */
   readonly from: number;
+  /** The number of the target state. The last step of a lasso leads back to the start of the cycle. */
   readonly to: number;
   readonly action: string;
   /** The action's arguments by parameter name, where TLC knows them. */
@@ -146,15 +147,15 @@ export function resembles(value: TlaValue, json: Json): boolean {
   if (typeof value === 'symbol') return json === nameOf(value);
   if (typeof value === 'bigint') return json === Number(value);
   if (typeof value !== 'object') return json === value;
-  if (value instanceof TlaSet) return isArray(json) && sameElements(value.elements, json);
+  if (value instanceof TlaSet) return isArray(json) && resemblesSet(value.elements, json);
   if (value instanceof TlaFunction) return resemblesFunction(value.domain, value.values, json);
-  if (isTuple(value)) return isArray(json) && inOrder(value, json);
+  if (isTuple(value)) return isArray(json) && resemblesSequence(value, json);
   return resemblesFunction(Object.keys(value), Object.values(value), json);
 }
 
 function resemblesFunction(domain: readonly TlaValue[], values: readonly TlaValue[], json: Json): boolean {
   if (isArray(json)) {
-    return domain.every((argument, index) => argument === index + 1) && inOrder(values, json);
+    return domain.every((argument, index) => argument === index + 1) && resemblesSequence(values, json);
   }
   if (typeof json !== 'object' || json === null || Object.keys(json).length !== domain.length) return false;
   return domain.every((argument, index) => {
@@ -164,7 +165,7 @@ function resemblesFunction(domain: readonly TlaValue[], values: readonly TlaValu
   });
 }
 
-function inOrder(values: readonly TlaValue[], json: readonly Json[]): boolean {
+function resemblesSequence(values: readonly TlaValue[], json: readonly Json[]): boolean {
   return (
     values.length === json.length && values.every((value, index) => resembles(value, json[index] as Json))
   );
@@ -174,7 +175,7 @@ function inOrder(values: readonly TlaValue[], json: readonly Json[]): boolean {
  * Whether there is a perfect bipartite matching between the elements and the JSON items. Several elements may resemble
  * the same item.
  */
-function sameElements(elements: readonly TlaValue[], json: readonly Json[]): boolean {
+function resemblesSet(elements: readonly TlaValue[], json: readonly Json[]): boolean {
   if (elements.length !== json.length) return false;
   const candidates = elements.map((element) =>
     json.flatMap((item, i) => (resembles(element, item) ? [i] : [])),

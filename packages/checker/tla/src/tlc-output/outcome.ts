@@ -5,8 +5,8 @@ export interface TlcVersion {
   /** The whole line, `TLC2 Version 2.18 of 20 March 2023`. */
   readonly line: string;
   /**
-   * `release`: version 2.N with a date. `isNightly`: version 2.N with a placeholder date. `head`: a date as the version
-   * number.
+   * `release`: version 2.N with a date. `nightly`: version 2.N with a placeholder date. `head`: a development build
+   * whose version number is a date.
    */
   readonly kind: 'release' | 'nightly' | 'head';
   /** `2.18`, or `2026.02.17.123456`. */
@@ -116,7 +116,7 @@ function parseCount(text: string | undefined): number {
 
 /**
  * Whether TLC explored the whole state space: it exited with code 0, reported no error and left no state on the queue.
- * Otherwise its statistics and any export are partial.
+ * Otherwise its statistics and any exported state graph are incomplete.
  */
 export function isComplete(outcome: TlcOutcome, exitCode: number): boolean {
   return exitCode === 0 && outcome.success && outcome.errors.length === 0 && outcome.counts?.left === 0;

@@ -11,7 +11,7 @@ export type ValueInterner = (text: string, place: Place) => number;
  * then recognized by its bytes.
  */
 export class PrintedColumn {
-  /** The end offset of the value that was read last, or -1 if there was no value. */
+  /** The end offset of the most recently read value, or -1 if there was no value. */
   end = -1;
   readonly #parse: ValueInterner;
   readonly #file: string | undefined;

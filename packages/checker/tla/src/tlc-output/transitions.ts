@@ -14,7 +14,7 @@ export interface TransitionAction {
 
 /** Callbacks of {@link readTransitions}. */
 export interface TransitionHandler {
-  /** `<<"S", <<variables…>>, operators…>>`: a state, and the values of the operators in it. */
+  /** `<<"S", <<variables…>>, operators…>>`: a state, and the operators' values in that state. */
   state?(state: readonly ValueEntry[], operators: readonly ValueEntry[], place: Place): void;
   /**
    * `<<"T", <<variables…>>, {<<"Action", <<arguments…>>>>, …}, <<variables'…>>>>`: a transition, and all actions that
@@ -38,7 +38,7 @@ export interface TransitionCounts {
  * Reads the `PrintT` output of a wrapper module (`-userFile FILE`): one line per state with its operator values, and
  * one line per transition with its actions. A state may occur more than once.
  *
- * @throws InputError if a line is of neither kind, or its number of variables or operators differs from the first
+ * @throws InputError if a line is of neither kind, or its number of variables or operators differs from earlier lines
  */
 export async function readTransitions(
   chunks: Chunks,
@@ -87,7 +87,7 @@ function sameLength<Text>(
   };
 }
 
-/** Parses sets of actions. It caches them, because there are few distinct ones. */
+/** Creates a parser for sets of actions. It caches its results, because there are few distinct sets. */
 function actionReader(): (text: string, place: Place) => readonly TransitionAction[] {
   const read = valueReader();
   const cache = new WeakMap<object, readonly TransitionAction[]>();

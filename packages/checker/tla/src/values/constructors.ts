@@ -1,6 +1,6 @@
 import { compareByKey, key, TlaFunction, type TlaRecord, TlaSet, type TlaValue } from './value.js';
 
-/** A value paired with its key, so that the key is computed only once. */
+/** A value paired with its key (its canonical text), so that the key is computed only once. */
 export interface ValueEntry<T extends TlaValue = TlaValue> {
   readonly value: T;
   readonly key: string;
@@ -40,7 +40,7 @@ function compare(left: ValueEntry, right: ValueEntry): number {
   return compareByKey(left.value, left.key, right.value, right.key);
 }
 
-/** An entry with the hash of its key and its rank in set order. The rank is NaN for an unranked entry. */
+/** An entry with the hash of its key and its rank in canonical order. The rank is NaN for an unranked entry. */
 export interface RankedEntry extends ValueEntry {
   readonly hash: number;
   rank: number;

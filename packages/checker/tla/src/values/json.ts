@@ -8,8 +8,8 @@ import { isTuple, modelValue, nameOf, TlaFunction, TlaSet, type TlaValue } from 
 export type Json = string | number | boolean | null | readonly Json[] | { readonly [name: string]: Json };
 
 /**
- * Encodes a value as JSON in Apalache's Informal Trace Format (ITF), which traces use. Model values become strings, so
- * {@link fromJson} needs their names to restore them.
+ * Encodes a value as JSON in Apalache's Informal Trace Format (ITF), the format used in trace files. Model values
+ * become strings, so {@link fromJson} needs their names to restore them.
  */
 export function toJson(value: TlaValue): Json {
   if (typeof value === 'symbol') return nameOf(value);

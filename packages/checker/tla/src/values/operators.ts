@@ -2,7 +2,7 @@ import { EvaluationError } from '../error.js';
 import { entryOf, set, setOf } from './constructors.js';
 import { binarySearch, hashOfKey, isTuple, key, TlaFunction, TlaSet, type TlaValue } from './value.js';
 
-/** Set equality. Faster than `equal`, which builds the sets' long keys. */
+/** Set equality. Faster than `equal`, which builds each set's key (its full canonical text). */
 export function equalSets(left: TlaSet, right: TlaSet): boolean {
   if (left === right) return true;
   if (left.size !== right.size || left.hash !== right.hash) return false;
@@ -10,7 +10,7 @@ export function equalSets(left: TlaSet, right: TlaSet): boolean {
   return true;
 }
 
-/** `within \cup {value}`. Returns the same object if the value is already an element. */
+/** `source \cup {value}`. Returns the same object if the value is already an element. */
 export function including<T extends TlaValue>(source: TlaSet<T>, value: T): TlaSet<T> {
   const valueKey = key(value);
   const position = binarySearch(source, value, valueKey);
@@ -38,7 +38,7 @@ export function difference<T extends TlaValue>(left: TlaSet<T>, right: TlaSet): 
   return filter(left, (element) => !right.has(element));
 }
 
-/** `{x \in within : condition(x)}` */
+/** `{x \in source : condition(x)}` */
 export function filter<T extends TlaValue, U extends T>(
   source: TlaSet<T>,
   condition: (element: T) => element is U,
@@ -48,7 +48,7 @@ export function filter<T extends TlaValue>(source: TlaSet<T>, condition: (elemen
   return source.filter(condition);
 }
 
-/** `{image(x) : x \in within}` */
+/** `{image(x) : x \in source}` */
 export function map<T extends TlaValue, U extends TlaValue>(
   source: TlaSet<T>,
   image: (element: T) => U,

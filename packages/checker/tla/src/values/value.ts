@@ -98,7 +98,7 @@ function recordKey(record: TlaRecord): string {
 }
 
 interface Fields {
-  /** Sorted. */
+  /** The field names, sorted. */
   readonly names: readonly string[];
   /** The text before each field's value. Undefined unless all names are identifiers, as record syntax requires. */
   readonly prefixes: readonly string[] | undefined;

@@ -1,6 +1,6 @@
 import { InputError } from '@synod/tla';
 
-/** The size of an export: the nodes and edges in the DOT file, and the state lines. */
+/** The size of an exported state graph: the numbers of nodes and edges in `steps.dot`, and of lines in `states.txt`. */
 export interface ExportCounts {
   nodes: number;
   edges: number;
@@ -12,7 +12,7 @@ const minus = '-'.charCodeAt(0);
 const edgeMarker = Buffer.from(' -> ');
 const labelMarker = Buffer.from(' [label="');
 
-/** Counts the nodes and edges in the lines of TLC's DOT output, and checks that every edge has one of the labels. */
+/** Counts the nodes and edges in the lines of TLC's DOT output, and checks that every edge has a label in `labels`. */
 export function dotCounter(
   labels: Iterable<string>,
   counts: Pick<ExportCounts, 'nodes' | 'edges'>,

@@ -27,10 +27,10 @@ export interface ExportOptions {
    */
   readonly raw?: boolean;
   /**
-   * The number of TLC workers, or `auto` for one per core. Unless `raw` is set, it applies only to the checking run.
+   * The number of TLC workers, or `auto` for one per core. Unless `raw` is set, the export run uses one worker.
    */
   readonly workers?: number | 'auto';
-  /** `false` skips the checking run, which checks the model's invariants and properties. */
+  /** Whether TLC checks the model's invariants and properties in a separate run before the export. Default: true. */
   readonly judge?: boolean;
   /** Receives TLC's `Progress` lines. */
   readonly onProgress?: (text: string) => void;
@@ -41,12 +41,12 @@ export interface ExportOptions {
  * Checks a model with TLC, and then exports its state graph to a directory as `steps.dot.gz`, `states.txt.gz` and
  * `manifest.json`. The output is reproducible, and the directory is replaced only once it is complete.
  *
- * Both TLC runs must finish with exactly the statistics that the plan expects. With several workers, TLC's depth is not
- * exact and is not compared.
+ * Both TLC runs (the checking run and the export run) must finish with exactly the statistics that the plan expects.
+ * With several workers, TLC's search depth is not exact and is not compared.
  *
  * @throws InputError `no-model`, `cfg`, `syntax`, `inexact`, `unsupported-cfg`, `unknown-constant`, `violation` (with
- * TLC's message), `tlc-failed`, `unexpected-figures` (the statistics differ), `unnamed-steps` or `incomplete-export`. If TLC ran, `cause` is
- * its `TlcOutcome`.
+ * TLC's message), `tlc-failed`, `unexpected-figures` (the statistics differ), `unnamed-steps` or `incomplete-export`.
+ * If TLC ran, `cause` is its `TlcOutcome`.
  * @throws SynodError `interrupted`
  */
 export async function exportModel(
@@ -181,10 +181,10 @@ function compareStatistics(
   const actual = statisticsOf(outcome);
   const hasSameCounts = actual.distinct === expected.distinct && actual.generated === expected.generated;
   if (hasSameCounts && (!isDepthExact || actual.depth === expected.depth)) return undefined;
-  return `TLC reported ${formatStatistics(actual)} (distinct / generated / depth), expected ${formatStatistics(expected)}: fix the model or its expected statistics; "synod check ${model} --tlc" shows where the TypeScript differs`;
+  return `TLC reported ${formatStatistics(actual)} (distinct / generated / depth), expected ${formatStatistics(expected)}: fix the model or its expected statistics; "synod check ${model} --tlc" shows where the TypeScript transcription differs`;
 }
 
-/** Checks that the action instances together generate the same counts as Next. */
+/** Checks that the action instances together yield the same state counts as Next. */
 function assertCoversNext(
   { model, specsFolder }: ExportPlan,
   nextOutcome: TlcOutcome,
@@ -228,7 +228,7 @@ async function collectOutput(job: Job, outcome: TlcOutcome): Promise<Manifest['f
   };
   for (const kind of ['nodes', 'edges', 'states'] as const) {
     if (actual[kind] === expected[kind]) continue;
-    const message = `TLC wrote ${actual[kind]} ${kind} of ${plan.model}, but its statistics imply ${expected[kind]}: export again, and report a bug if this persists`;
+    const message = `TLC wrote ${actual[kind]} ${kind} for ${plan.model}, but its statistics imply ${expected[kind]}: export again, and report a bug if this persists`;
     throw new InputError('incomplete-export', message, {}, { cause: outcome });
   }
   return files;

@@ -15,13 +15,13 @@ export interface ExportPlan {
   /** The initial predicate, if the cfg does not name one. Default: `Init`. Likewise, `next` defaults to `Next`. */
   readonly init?: string;
   readonly next?: string;
-  /** Every action with every combination of parameters. Their disjunction must equal Next. */
+  /** The action instances: every action with every combination of arguments. Their disjunction must equal Next. */
   readonly instances: readonly ExportedInstance[];
   readonly operators: readonly ExportedOperator[];
   /**
-   * The statistics that TLC must report, if known. As in TLC, `generated` includes initial states. Without them, the
-   * export run must match the checking run. If that run is skipped too, the consumer of the export must verify that the
-   * instances cover all of Next.
+   * The statistics that TLC must report, if known. As in TLC, `generated` includes initial states. If omitted, the
+   * statistics of the export run must match those of the preceding run that checks the model. If that run is skipped
+   * too, the consumer of the export must verify that the instances cover all of Next.
    */
   readonly expected?: SearchStatistics;
 }

@@ -14,9 +14,9 @@ export interface SearchStatistics {
 
 /** An operator whose value is written for every state. */
 export interface ExportedOperator {
-  /** `TypeOK`, or `V!SafeAt`. */
+  /** The operator's name, such as `TypeOK` or `V!SafeAt`. */
   readonly name: string;
-  /** An operator with formals must be a predicate. The export lists the argument tuples for which it is TRUE. */
+  /** An operator with formal parameters must be a predicate. The export lists the arguments that satisfy it. */
   readonly formals: readonly ExportedFormal[];
 }
 
@@ -26,7 +26,7 @@ export interface ExportedFormal {
   readonly constant: string;
 }
 
-/** `Phase2a(0, v1)` */
+/** An action applied to arguments, such as `Phase2a(0, v1)`. */
 export interface ActionInstance {
   readonly action: string;
   readonly parameters: readonly string[];
@@ -67,7 +67,7 @@ export interface Manifest {
   readonly checked: { readonly invariants: readonly string[]; readonly properties: readonly string[] };
   readonly counts: SearchStatistics;
   readonly variables: readonly string[];
-  /** In the order of their values in `states.txt`. */
+  /** The exported operators, in the order in which `states.txt` lists their values. */
   readonly operators: readonly ExportedOperator[];
   /** Every label of `steps.dot`. */
   readonly labels: readonly StepLabel[];
@@ -89,7 +89,7 @@ export function manifestText(manifest: Manifest): string {
  * Reads the manifest of an export.
  *
  * @param dir the export's directory, such as `traces/tlc/MCPaxosTiny`
- * @throws InputError `no-export`, or `wrong-manifest` with the invalid field
+ * @throws InputError `no-export`, or `wrong-manifest` with a message that names the invalid field
  */
 export async function readManifest(dir: string): Promise<Manifest> {
   const file = join(dir, manifestFile);
@@ -126,7 +126,7 @@ class ValidationError extends Error {}
 /**
  * Validates the value at a path in the manifest.
  *
- * @throws Mismatch
+ * @throws ValidationError
  */
 type Validator<T> = (value: unknown, path: string) => T;
 

@@ -10,7 +10,7 @@ import { fileError } from '../read-file.js';
 import { type ExportFile, exportFiles, type FileDigest, type Manifest, readManifest } from './manifest.js';
 
 /**
- * Checks that an export is up to date with its specification. This is cheap: it hashes a few small files.
+ * Checks that an exported state graph is up to date with its specification. This only hashes a few small files.
  *
  * @param specsDir the directory of the model's modules and cfg file
  * @param exportCommand the command that regenerates the export, for the error message
