@@ -23,7 +23,7 @@ import { transcriptionOf } from './transcriptions.js';
 /** A model whose `LiveSpec` is checked: `specs/<name>.tla` and its cfg file. */
 export interface LiveEntry {
   readonly name: string;
-  /** The module that it instantiates. */
+  /** The module that the model instantiates. */
   readonly module: string;
 }
 
@@ -40,7 +40,7 @@ const claims: {
   },
 };
 
-/** Each module with a claim has one liveness model. */
+/** Each module in `claims` has one liveness model. */
 const liveModels: readonly LiveEntry[] = Object.keys(claims).map((module) => ({
   name: `MC${module}Live`,
   module,
@@ -94,7 +94,7 @@ export async function openLiveModel(project: Project, entry: LiveEntry): Promise
 /** The result of checking a model's liveness claim. */
 export interface CheckedLiveModel {
   readonly graph: StateGraph;
-  /** The verdict on the whole `LiveSpec`, and one for each dropped conjunct. */
+  /** One verdict for the whole `LiveSpec`, and one for each variant that omits a single conjunct. */
   readonly rows: readonly LivenessRow[];
 }
 

@@ -9,6 +9,7 @@ export interface MatchResult {
   readonly matched: number;
   /** If the run diverges: the candidates for the next event, and why each is disabled. */
   readonly disabled: readonly DisabledEvent[];
+  /** If the run diverges: each process's events around that point. */
   readonly lanes: readonly LaneExcerpt[];
   /** The files that were not read completely, because the run diverged long before their end. */
   readonly unread: readonly string[];

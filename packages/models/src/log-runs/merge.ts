@@ -26,8 +26,9 @@ export interface DisabledEvent {
 /** The events of a process around the point of divergence. */
 export interface LaneExcerpt {
   readonly process: string;
-  /** The number of applied events. `earlier` counts those that are omitted from `context`. */
+  /** The number of applied events. */
   readonly appliedCount: number;
+  /** The number of events before `context`. */
   readonly earlier: number;
   readonly context: readonly RecordedEvent[];
   /** The number of events read after `context`. */
@@ -45,7 +46,7 @@ const contextEvents = 20;
  * step that changes this state, and these events are totally ordered; runs that break this rule are rejected. The second kind
  * tests membership in `msgs`, which only grows, so such a guard stays true once it holds. `Allows(b, Q, s, v)` is of this kind,
  * because an acceptor promises each ballot only once. The one negative guard is `~ Named(b, s)`. A ballot has a single leader, and
- * if two processes propose for the same slot in it, every order rejects one of them.
+ * if two processes propose for the same slot and ballot, every order rejects one of them.
  *
  * An enabled event therefore stays enabled, and applying it disables no other. A disabled event waits while others are applied. If
  * events remain at the end, no order can apply them all.
@@ -169,7 +170,7 @@ export class EventMerger {
     throw new InputError('window', message, { file, line });
   }
 
-  /** The process that an event waits for, because its clock covers a pending event of that process. */
+  /** The process that an event must wait for, because the event causally depends on an unapplied event of that process. */
   #awaitedProcess({ process, clock, file, line }: RecordedEvent): string | undefined {
     for (const other in clock) {
       const required = clock[other] as number;

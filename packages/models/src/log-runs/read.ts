@@ -35,6 +35,7 @@ export interface TraceFile {
   readonly file: string;
   readonly header: TraceHeader;
   readonly warnings: readonly string[];
+  /** The lines that the reader skipped. */
   readonly leftOut: readonly SkippedLines[];
   /** The next events, or undefined at the end of the file. */
   next(): Promise<readonly RecordedEvent[] | undefined>;
@@ -182,7 +183,7 @@ function clockSumOf(clock: unknown, process: string): number | undefined {
   return Object.hasOwn(clock, process) ? clockSum : undefined;
 }
 
-/** Whether an action has exactly its parameters, and each is of the right kind. */
+/** Whether `params` has exactly the action's formal parameters, each with a value of the right type. */
 function hasValidParams(action: string, params: unknown): boolean {
   if (!Object.hasOwn(formals, action) || typeof params !== 'object' || params === null) return false;
   const names = formals[action as LogEvent['action']];
@@ -204,7 +205,7 @@ function isCount(value: unknown): value is number {
 /**
  * Converts an event from the general reader.
  *
- * @throws InputError if it lacks a field that the window needs, or has one that the window does not check
+ * @throws InputError if it lacks a field that the window engine needs, or has one that the engine does not check
  */
 function convertEvent(event: TraceEvent, index: number, isTotal: boolean): RecordedEvent {
   const { action, parameters, state, derived, place } = event;

@@ -34,7 +34,9 @@ export function boundariesOf(
 export function reconfigurationReports(
   configurations: readonly ConfigurationBoundaries[],
 ): readonly TraceReport[] {
-  const sorted = configurations.toSorted((one, other) => numberOf(one) - numberOf(other));
+  const sorted = configurations.toSorted(
+    (one, other) => configurationNumberOf(one) - configurationNumberOf(other),
+  );
   return sorted
     .slice(1)
     .map((later, at) => checkReconfiguration(sorted[at] as ConfigurationBoundaries, later));
@@ -42,7 +44,7 @@ export function reconfigurationReports(
 
 function checkReconfiguration(earlier: ConfigurationBoundaries, later: ConfigurationBoundaries): TraceReport {
   const started = performance.now();
-  const [from, to] = [numberOf(earlier), numberOf(later)];
+  const [from, to] = [configurationNumberOf(earlier), configurationNumberOf(later)];
   const events = earlier.ends.length + later.starts.length;
   const report = {
     files: [...earlier.files, ...later.files],
@@ -70,7 +72,7 @@ function checkReconfiguration(earlier: ConfigurationBoundaries, later: Configura
   return { ...report, verdict: 'diverges', reason, matched: 0 };
 }
 
-function numberOf({ starts }: ConfigurationBoundaries): number {
+function configurationNumberOf({ starts }: ConfigurationBoundaries): number {
   return starts[0]?.number ?? 0;
 }
 

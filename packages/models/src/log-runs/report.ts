@@ -10,7 +10,8 @@ export interface ModuleText {
 }
 
 /**
- * Reports a divergence in the format of the other engines, but without states, because the window never holds a complete one.
+ * Reports a divergence in the same format as the other validation engines, but without states, because the window engine
+ * keeps only a sliding window of slots and never has a complete state.
  *
  * @param eventOffset the number of events in the files that precede the given file
  */

@@ -14,7 +14,7 @@ import {
   selectRecoveryProposer,
 } from '@synod/roles';
 import { findMessage, type InFlight, type Move } from '../paxos/run.js';
-import type { StoryEvent, TimedEvent, Vote } from './event.js';
+import type { DescribedEvent, StoryEvent, Vote } from './event.js';
 import { lastVote, type NodeView, type View } from './view.js';
 
 /**
@@ -29,7 +29,7 @@ export function applyAndDescribe(
   cluster: Cluster,
   move: Move,
   next: Move | undefined,
-): { readonly described: TimedEvent | undefined; readonly synced: boolean } | undefined {
+): { readonly described: DescribedEvent | undefined; readonly synced: boolean } | undefined {
   const node = 'node' in move ? move.node : move.to;
   const message = 'type' in move ? view.world.messages[findMessage(view.world.messages, move)] : undefined;
   const before = view.inspect(node);
@@ -240,7 +240,7 @@ function proposerEvent(
     : undefined;
 }
 
-/** Describes a learner's request for a proposal that does not start a ballot. */
+/** Describes how a proposer handled a learner's `finish` request, if it did not start a new ballot. */
 function finishRequestEvent(node: NodeId, from: NodeId, { phase }: ProposerState): StoryEvent | undefined {
   if (phase.type === 'decided')
     return { type: 'tells', who: node, to: from, vote: undefined, chosen: phase.val };

@@ -13,11 +13,14 @@ export interface AcceptorPromise {
   readonly vote: Vote | undefined;
 }
 
-/** The fields of each kind of event, apart from `type` and `who`. The keys are the values of `type`. */
+/**
+ * The fields of each kind of event, apart from `type` and `who`. The keys are the values of `type`; they are part of
+ * the public API.
+ */
 interface EventFields {
   /**
-   * A proposer starts a ballot, because a client proposed `value`, its backoff expired, or a learner requested it
-   * (`asker`).
+   * A proposer starts a ballot, because a client proposed `value` (`client`), its backoff expired (`time`), or a
+   * learner requested a proposal (`asker`).
    */
   readonly begins: Ballot & { readonly why: 'client' | 'time' | 'asker'; readonly value: string | undefined };
   /** A learner requests a proposal from a proposer that is already running a ballot. */
@@ -45,7 +48,7 @@ interface EventFields {
   readonly votes: Vote & { readonly again: boolean };
   /** A vote arrives, but there is no quorum yet. */
   readonly counts: From & Vote;
-  /** A learner learns the chosen value, by counting the votes of `voters` or from a `chosen` message of `from`. */
+  /** A learner learns the chosen value, by counting the votes of `voters` or from a `chosen` message sent by `from`. */
   readonly learns: From & Vote & { readonly voters: readonly NodeId[] | undefined };
   /**
    * A proposer backs off for `delay` milliseconds, after a rejection with the ballot `higher`, or after a timeout
@@ -77,15 +80,17 @@ interface EventFields {
   /** The node crashes. `forgotten` lists its unsynced records; the other fields are those of the `crash` move. */
   readonly crashes: {
     readonly forgotten: readonly LedgerRecord[];
+    /** The number of unsynced bytes that reached the disk. */
     readonly kept: number;
+    /** The last write before the crash: to the WAL (`ledger`) or to the trace. */
     readonly between: 'ledger' | 'trace' | undefined;
     readonly sync?: 'failed' | undefined;
   };
-  /** The node's ledger is wiped. */
+  /** The node's write-ahead log (WAL) is wiped. */
   readonly 'is emptied': object;
   /** The identity handshake shows that the node has lost its state, and it stops. */
   readonly 'is outcast': object;
-  /** The node ignores an input, because it is not a voter until its peers know its new ledger. */
+  /** The node ignores an input, because it is not a voter until its peers have acknowledged its new WAL. */
   readonly 'stands by': object;
   /** The node restarts and recovers these records. */
   readonly restarts: { readonly records: readonly LedgerRecord[] };
@@ -104,8 +109,8 @@ export type StoryEvent = {
   [T in keyof EventFields]: { readonly type: T; readonly who: NodeId } & EventFields[T];
 }[keyof EventFields];
 
-/** An event with its ledger records and their sync status. */
-export interface TimedEvent {
+/** An event with its WAL records and their sync status. */
+export interface DescribedEvent {
   readonly event: StoryEvent;
   /** The records that the move wrote. */
   readonly records: readonly LedgerRecord[];

@@ -75,13 +75,15 @@ export interface LogStoryState {
   readonly world: LogWorld;
   /** The command that was proposed for a slot in a ballot, or `no-op`. */
   readonly named: (bal: number, slot: number) => string | undefined;
-  /** The slots in which an acceptor has voted in a ballot. `chosen` lists those in which a quorum has. */
+  /** The slots in which an acceptor has voted in a ballot. */
   readonly votes: (acceptor: NodeId, bal: number) => readonly number[];
+  /** The slots in which a quorum has voted in a ballot. */
   readonly chosen: (bal: number) => readonly number[];
   /** The slots for which a node has received the votes of a quorum in a ballot. */
   readonly knows: (node: NodeId, bal: number) => readonly number[];
-  /** The acceptors whose promises for a ballot a node has received. `reported` lists the slots of the votes in them. */
+  /** The acceptors from which a node has received a promise for a ballot. */
   readonly promised: (node: NodeId, bal: number) => readonly NodeId[];
+  /** The slots for which the promises that a node received in a ballot report a vote. */
   readonly reported: (node: NodeId, bal: number) => readonly number[];
 }
 

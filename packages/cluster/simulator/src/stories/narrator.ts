@@ -3,15 +3,15 @@ import { validateOptions } from '../errors.js';
 import type { Move, Run, Schedule } from '../paxos/run.js';
 import type { Protocol } from '../simulation/protocols.js';
 import { applyAndDescribe } from './describe-move.js';
-import type { StoryEvent, TimedEvent } from './event.js';
+import type { DescribedEvent, StoryEvent } from './event.js';
 import { wrap } from './layout.js';
 import { parliamentVocabulary } from './parliament-vocabulary.js';
 import { paxosVocabulary } from './paxos-vocabulary.js';
 import { canMerge, list, mergePhrases, type Phrase, type Vocabulary } from './phrases.js';
-import { openView, type View } from './view.js';
+import { createView, type View } from './view.js';
 
 export interface NarrateOptions {
-  /** The vocabulary: that of Paxos.tla (the default), or that of "The Part-Time Parliament". */
+  /** The terminology to use: from Paxos.tla (the default), or from "The Part-Time Parliament". */
   readonly words?: 'paxos' | 'parliament' | undefined;
   readonly protocol?: Protocol | undefined;
   /** The line width in characters. Default: 96. */
@@ -29,7 +29,7 @@ export function narrateSchedule(schedule: Schedule, options: NarrateOptions = {}
   validateOptions(options, optionNames, 'narrateSchedule');
   const { words: vocabulary = 'paxos', width = 96, protocol } = options;
   const { cluster, moves, seed } = schedule;
-  const view = openView(cluster, { protocol });
+  const view = createView(cluster, { protocol });
   let reported = 0;
   const extraSentences = (): readonly string[] => {
     const newViolations = view.world.violations.slice(reported);
@@ -63,7 +63,7 @@ function describeOutcome({ learned, violations }: Run): string {
   return violations.length === 0 ? summary : `${summary} Violations: ${violations.length}.`;
 }
 
-/** A ledger record and the node that wrote it. */
+/** A write-ahead log record and the node that wrote it. */
 export interface Entry {
   readonly node: NodeId;
   readonly record: LedgerRecord;
@@ -101,7 +101,7 @@ export function createNarrator(
 ): Narrator {
   const { onEvent, extraSentences } = options;
   // For each node, the events that are waiting for a sync.
-  const waiting = new Map<NodeId, readonly TimedEvent[]>();
+  const waiting = new Map<NodeId, readonly DescribedEvent[]>();
   return {
     narrate(moves) {
       const parts: NarratedPart[] = [];
@@ -123,13 +123,13 @@ export function createNarrator(
 /** The phrases for one move. An event that waits for a sync is narrated when the sync completes. */
 function phrasesOf(
   move: Move,
-  timed: TimedEvent | undefined,
-  waiting: Map<NodeId, readonly TimedEvent[]>,
+  described: DescribedEvent | undefined,
+  waiting: Map<NodeId, readonly DescribedEvent[]>,
   vocabulary: Vocabulary,
 ): readonly NarratedPart[] {
   if (move.move === 'sync') return flushWaiting(move.node, waiting, vocabulary);
-  if (timed === undefined) return [];
-  const { event, records, visibility } = timed;
+  if (described === undefined) return [];
+  const { event, records, visibility } = described;
   const { who: node } = event;
   if (event.type === 'crashes') waiting.delete(node);
   const pending = waiting.get(node);
@@ -137,26 +137,26 @@ function phrasesOf(
     visibility === 'after sync' ||
     (pending !== undefined && records.length === 0 && observableEvents.has(event.type))
   ) {
-    waiting.set(node, [...(pending ?? []), timed]);
+    waiting.set(node, [...(pending ?? []), described]);
     return records.length === 0 ? [] : [{ phrase: vocabulary.describeUnsynced(node, records), entries: [] }];
   }
   // This sync also covers the node's earlier writes, so narrate their events first.
   const earlier = records.length > 0 ? flushWaiting(node, waiting, vocabulary) : [];
-  return [...earlier, { phrase: vocabulary.describe(event, records), entries: entriesOf(timed) }];
+  return [...earlier, { phrase: vocabulary.describe(event, records), entries: entriesOf(described) }];
 }
 
 function flushWaiting(
   node: NodeId,
-  waiting: Map<NodeId, readonly TimedEvent[]>,
+  waiting: Map<NodeId, readonly DescribedEvent[]>,
   vocabulary: Vocabulary,
 ): readonly NarratedPart[] {
   const held = waiting.get(node) ?? [];
   waiting.delete(node);
-  return held.map((timed) => {
-    const { singular } = vocabulary.describe(timed.event, timed.records);
+  return held.map((described) => {
+    const { singular } = vocabulary.describe(described.event, described.records);
     return {
       phrase: { subject: `${vocabulary.afterSyncPrefix} ${node}`, singular },
-      entries: entriesOf(timed),
+      entries: entriesOf(described),
     };
   });
 }
@@ -177,7 +177,7 @@ const observableEvents: ReadonlySet<StoryEvent['type']> = new Set<StoryEvent['ty
   'hears of nothing',
 ]);
 
-function entriesOf({ event, records }: TimedEvent): readonly Entry[] {
+function entriesOf({ event, records }: DescribedEvent): readonly Entry[] {
   return records.map((record) => ({ node: event.who, record }));
 }
 

@@ -2,7 +2,7 @@ import type { LedgerRecord, Message } from '@synod/roles';
 import type { StoryEvent } from './event.js';
 import { list, type Phrases, phraseOf, possessive, type Vocabulary } from './phrases.js';
 
-/** The vocabulary of Paxos.tla and the roles. */
+/** Narrates in the standard Paxos terminology, as used in Paxos.tla and `@synod/roles`. */
 export const paxosVocabulary: Vocabulary = {
   describe: (event) => phraseOf(paxosPhrases, event, ''),
   describeUnsynced: (node, records) => ({
@@ -75,7 +75,8 @@ export const paxosPhrases: Phrases = {
   },
   inquires({ client, helper }) {
     if (client) return 'receives a client query. It has not learned a value, so it queries all nodes.';
-    const finish = helper === undefined ? '' : `, and asks ${helper} for a proposal in case none has`;
+    const finish =
+      helper === undefined ? '' : `, and asks ${helper} for a proposal in case no node has learned one`;
     return `has still not learned a value. It queries all nodes again${finish}.`;
   },
   knows: ({ val }) => `receives a client query and returns the chosen value, ${val}.`,
@@ -167,7 +168,7 @@ function describeMessage(message: Message): string {
     : `the ${type} for ${bal}`;
 }
 
-/** Describes a ledger record. */
+/** Describes a WAL record. */
 function recordText(entry: LedgerRecord): string {
   switch (entry.type) {
     case 'ballot':

@@ -23,22 +23,22 @@ export interface Vocabulary {
 }
 
 /**
- * For each kind of event, a function that returns the sentence without its subject. `ledger` describes the records
- * written.
+ * For each kind of event, a function that returns the sentence without its subject. `recordsText` describes the
+ * write-ahead log records that the event wrote.
  */
 export type Phrases = {
   readonly [T in StoryEvent['type']]: (
     event: StoryEvent & { readonly type: T },
-    ledger: string,
+    recordsText: string,
   ) => string | Omit<Phrase, 'subject'>;
 };
 
-export function phraseOf(phrases: Phrases, event: StoryEvent, ledger: string): Phrase {
+export function phraseOf(phrases: Phrases, event: StoryEvent, recordsText: string): Phrase {
   const phrase = phrases[event.type] as (
     event: StoryEvent,
-    ledger: string,
+    recordsText: string,
   ) => string | Omit<Phrase, 'subject'>;
-  const result = phrase(event, ledger);
+  const result = phrase(event, recordsText);
   return { subject: event.who, ...(typeof result === 'string' ? { singular: result } : result) };
 }
 

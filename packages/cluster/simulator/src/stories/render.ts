@@ -9,7 +9,7 @@ import { parliamentVocabulary } from './parliament-vocabulary.js';
 import { paxosVocabulary } from './paxos-vocabulary.js';
 import { storyState } from './state.js';
 import type { Part, Story } from './story.js';
-import { openView, type View } from './view.js';
+import { createView, type View } from './view.js';
 
 const width = 96;
 
@@ -62,7 +62,7 @@ function mergeMoves<P extends Part>(parts: readonly P[]): readonly P[] {
 }
 
 function startNarration(story: Story, options: { readonly protocol?: Protocol }): Narration {
-  const view = openView(story.cluster, {
+  const view = createView(story.cluster, {
     protocol: options.protocol ?? story.protocol ?? productionProtocol,
   });
   const events: StoryEvent[] = [];
@@ -112,12 +112,15 @@ function heading(title: string, line: string): string {
   return `${title}\n${line.repeat(title.length)}`;
 }
 
-/** The records written during one sentence. */
+/** The records written by the moves that one sentence describes. */
 interface NarratedStep {
   readonly entries: readonly Entry[];
 }
 
-/** Tabulates each ledger's records, with the number of the sentence in which each was written. */
+/**
+ * Tabulates each node's write-ahead log (its "ledger" in Lamport's parable). Each record is listed with the number of
+ * the narrated step that wrote it.
+ */
 function ledgerTable(steps: readonly NarratedStep[], { acceptors }: Cluster): string {
   const lines = acceptors.flatMap((node) => {
     const written = steps.flatMap(({ entries }, i) =>

@@ -4,9 +4,9 @@ import { lastVote, type View } from './view.js';
 
 /** Queries on the current state of a story, for its claims. */
 export interface StoryState {
-  /** The last vote in an acceptor's ledger. */
+  /** The last vote in an acceptor's write-ahead log. */
   readonly vote: (acceptor: NodeId) => Vote | undefined;
-  /** The highest ballot in which an acceptor has promised or voted, or -1. */
+  /** The highest ballot that an acceptor has promised or voted in, or -1. */
   readonly maxBal: (acceptor: NodeId) => number;
   /** All values for which a quorum has voted in one ballot. */
   readonly chosen: readonly string[];
@@ -63,7 +63,7 @@ function reported(vote: Vote | undefined): { readonly mbal: number; readonly mva
   return { mbal: vote?.bal ?? -1, mval: vote?.val };
 }
 
-/** The chosen values, computed from the durable votes in all ledgers. */
+/** The chosen values, computed from the durable votes in all write-ahead logs. */
 function chosenValues(
   view: View,
   { acceptors }: Cluster,

@@ -13,7 +13,7 @@ export interface Story {
   readonly cluster: Cluster;
   /** An implementation with a seeded bug, for a story that shows its effect. Default: the production code. */
   readonly protocol?: Protocol;
-  /** The vocabulary: that of Paxos.tla, or that of "The Part-Time Parliament". */
+  /** The terminology to use: from Paxos.tla, or from "The Part-Time Parliament". */
   readonly words: 'paxos' | 'parliament';
   readonly parts: readonly Part[];
 }
@@ -24,7 +24,7 @@ export type Part =
   | { readonly type: 'moves'; readonly moves: readonly Move[] }
   /** A table of the acceptors' promises and votes. */
   | { readonly type: 'holdings' }
-  /** A table of each ledger's records, and when they were written. */
+  /** A table of each node's write-ahead log records, and when they were written. */
   | { readonly type: 'ledgers' }
   /** Saves the current state under a name, for a later claim. */
   | { readonly type: 'remember'; readonly name: string }

@@ -22,9 +22,9 @@ export interface View {
 }
 
 /** Creates a simulated cluster for narration. */
-export function openView(cluster: Cluster, options: WorldOptions = {}): View {
+export function createView(cluster: Cluster, options: WorldOptions = {}): View {
   const world = openWorld(cluster, options);
-  // Cache each ledger's decoded records until a move may have changed them.
+  // Cache each node's decoded WAL records until a move may have changed them.
   const recordCache = new Map<
     NodeId,
     { readonly length: number; readonly records: readonly LedgerRecord[] }

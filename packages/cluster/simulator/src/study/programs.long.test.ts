@@ -8,7 +8,7 @@ import { studyPrograms } from './programs.js';
 import { findStudyFailure, type StudyFailure } from './run.js';
 import {
   enabledMoves,
-  openStudy,
+  initialStudyState,
   type StudyMove,
   type StudySystem,
   type StudyWorld,
@@ -74,7 +74,7 @@ function firstDifference(graph: StateGraph, system: StudySystem): unknown {
   const seen = new Map<number, StudyWorld>();
   for (const initial of graph.initial) {
     const proposed = keysOf(stateValues(graph, initial)['proposed']);
-    seen.set(initial, openStudy(system, proposed));
+    seen.set(initial, initialStudyState(system, proposed));
   }
   for (const [state, world] of seen) {
     const expected = stepsOf(graph, state);

@@ -42,7 +42,7 @@ const failover: StudyProgram<ReplicaState> = {
 interface ExchangeState {
   /** The node's own proposal (`says` in FixedRule.tla). */
   readonly proposal?: string;
-  /** The proposals that it has received, by proposer. */
+  /** The proposals that the node has received, by proposer. */
   readonly values: { readonly [node: string]: string };
 }
 
@@ -87,7 +87,7 @@ function viewServer({ confirmsReads, maySuspectSlow }: ViewServerOptions): Study
     propose(state, value, { me: self, cluster, up }) {
       const [primary, backup] = primaryAndBackup(cluster);
       if (state.value !== undefined || !(self === primary || self === backup)) return state;
-      const isForwarded = self === backup && state.soleServer === undefined && isPaired(up(primary));
+      const isForwarded = self === backup && state.soleServer === undefined && isReplicating(up(primary));
       return state.soleServer === self || isForwarded ? { ...state, value } : state;
     },
     hear(state, remote, from, { me: self, cluster }) {
@@ -112,7 +112,7 @@ function viewServer({ confirmsReads, maySuspectSlow }: ViewServerOptions): Study
       if (confirmsReads && !hasViewServer) return [];
       return [primary, backup].map((node) => {
         const state = up.get(node);
-        const serves = isPaired(state) ? node === primary : state?.soleServer === node;
+        const serves = isReplicating(state) ? node === primary : state?.soleServer === node;
         return serves ? state?.value : undefined;
       });
     },
@@ -123,7 +123,8 @@ function primaryAndBackup({ nodes }: StudyCluster): readonly [string, string] {
   return [nodes[0] as string, nodes[1] as string];
 }
 
-function isPaired(state: Server | undefined): boolean {
+/** Whether a server is up and still acts as one of a primary-backup pair. */
+function isReplicating(state: Server | undefined): boolean {
   return state !== undefined && state.soleServer === undefined;
 }
 
@@ -218,7 +219,7 @@ interface PaxosState {
 }
 
 /**
- * A minimal Paxos for the study; the production implementation is `@synod/roles`. Proposers use the current time as the
+ * A minimal Paxos, for comparison with the other algorithms; the production implementation is `@synod/roles`. Proposers use the current time as the
  * ballot number, so a higher ballot always exists.
  */
 const paxos: StudyProgram<PaxosState> = {
@@ -252,7 +253,7 @@ function onProposerMessage(state: PaxosState, { ballot, proposal }: PaxosState):
   return { ...state, ballot, vote: { ballot, value: proposal } };
 }
 
-/** The algorithms of the study as programs, by the names of their models in `specs/study`. */
+/** Executable versions of the consensus algorithms in `specs/study`, keyed by model name. */
 export const studyPrograms: { readonly [model: string]: StudyProgram<unknown> } = {
   HardCoded: hardCoded,
   PlainVariable: plainVariable,

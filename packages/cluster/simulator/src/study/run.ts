@@ -2,7 +2,7 @@ import { seededRandom } from '../simulation/random.js';
 import { reduce } from '../simulation/shrink.js';
 import {
   enabledMoves,
-  openStudy,
+  initialStudyState,
   queryResults,
   type StudyMove,
   type StudySystem,
@@ -10,7 +10,7 @@ import {
   successor,
 } from './world.js';
 
-/** The properties that an algorithm of the study can violate. */
+/** The properties that the consensus algorithms in `specs/study` can violate. */
 export type StudyFailure =
   /** Agreement: two clients received different values. */
   | 'two answers'
@@ -27,7 +27,7 @@ export interface StudyRun {
   readonly world: StudyWorld;
 }
 
-/** The limit on the search for a reachable result. */
+/** The maximum number of states that `canReturnResult` explores. */
 const maxSearchStates = 20_000;
 
 /** Replays moves. Skips those that are not enabled. */
@@ -36,7 +36,7 @@ export function replayStudy(
   proposed: readonly string[],
   moves: readonly StudyMove[],
 ): StudyRun {
-  let world = openStudy(system, proposed);
+  let world = initialStudyState(system, proposed);
   const applied: StudyMove[] = [];
   for (const move of moves) {
     const next = successor(system, world, move);
@@ -82,7 +82,7 @@ export function simulateStudy(system: StudySystem, seed: number, maxMoves: numbe
   const { values } = system.cluster;
   const drawn = values.filter(() => random.below(4) > 0);
   const proposed = drawn.length === 0 ? values.slice(0, 1) : drawn;
-  let world = openStudy(system, proposed);
+  let world = initialStudyState(system, proposed);
   const moves: StudyMove[] = [];
   while (moves.length < maxMoves && world.answers.length < 2) {
     const enabled = enabledMoves(system, world);
@@ -100,8 +100,8 @@ export interface StudyFinding extends StudyRun {
 }
 
 /**
- * Tries successive seeds to find the given failure, and shrinks the failing runs. Returns the shortest of up to eight,
- * because shrinking finds only a local minimum.
+ * Tries successive seeds to find the given failure, and shrinks the failing runs. Returns the shortest of up to eight
+ * such runs, because shrinking finds only a local minimum.
  */
 export function findStudyFailure(
   system: StudySystem,

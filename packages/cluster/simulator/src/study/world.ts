@@ -18,9 +18,9 @@ export interface StepContext<S> {
 }
 
 /**
- * An executable version of one of the study's algorithms, with one handler per event. A handler returns the next state,
- * or the same state to ignore the event. Nodes never retract information, so a message is modelled as the sender's
- * current state, and a delayed message as a state that has not been received yet.
+ * An executable version of a consensus algorithm in `specs/study`, with one handler per event. A handler returns the
+ * next state, or the same state to ignore the event. Nodes never retract information, so a message is modelled as the
+ * sender's current state, and a delayed message as a state that has not been received yet.
  */
 export interface StudyProgram<S> {
   start(self: string, cluster: StudyCluster): S;
@@ -52,7 +52,7 @@ export function firstValue(
   return values.find((value) => candidates.includes(value));
 }
 
-/** An event in a run of the study, named after the action in its specification. */
+/** An event in a run, named after the action in the algorithm's specification. `Hear` is the receipt of a message. */
 export interface StudyMove {
   readonly type: 'Propose' | 'Hear' | 'TimeOut' | 'Query' | 'Crash';
   /** The affected node. For a query, the result. */
@@ -80,7 +80,7 @@ export interface StudySystem<S = unknown> {
 }
 
 /** The initial state: the clients have selected their proposals, and no node has received any. */
-export function openStudy<S>(
+export function initialStudyState<S>(
   { program, cluster }: StudySystem<S>,
   proposed: readonly string[],
 ): StudyWorld<S> {

@@ -6,7 +6,10 @@ import type { Entry, FilePosition } from './reader.js';
 
 type HeaderEntry = Entry & { readonly type: 'header' };
 
-/** Older restarts are not compared with the peers' clocks, because their messages were delivered long ago. */
+/**
+ * The number of restarts kept per member. Older ones are not compared with the peers' clocks, because the messages sent
+ * before them were delivered long ago.
+ */
 const maxRestarts = 16;
 
 /**
@@ -23,9 +26,10 @@ export class ContinuityCheck {
   }
 
   /**
-   * Consumes the header at the head of a lane.
+   * Consumes the segment header that is next in a member's trace.
    *
-   * @returns the reason if it is rejected. If `lane.recoverySteps` is set, the events of other members may still enable it
+   * @returns the reason if the header is rejected. If `lane.recoverySteps` is set, it may still be accepted after other
+   * members' events have been applied
    */
   consumeHeader(lane: Lane, entry: HeaderEntry): Problem | undefined {
     const { header } = entry;
@@ -61,7 +65,7 @@ export class ContinuityCheck {
     return problem;
   }
 
-  /** Reports a gap if a peer's clock refers to an event that the member's trace lacks before a restart. */
+  /** Reports a gap if a peer's clock refers to an event that preceded a restart but is missing from the member's trace. */
   checkObservedClock(lane: Lane, observedClock: number, position: FilePosition): void {
     for (const restart of lane.restarts)
       if (observedClock > restart.clockBefore && observedClock < (restart.header.clock[lane.index] as number))
@@ -136,7 +140,7 @@ export class ContinuityCheck {
   #markRestartAsGap(lane: Lane, restart: Restart, reason: string): void {
     if (restart.isGap) return;
     restart.isGap = true;
-    // Its votes were checked at the restart.
+    // The checkpoint's votes were checked at the restart.
     this.#window.trust(lane.member, checkpointOf(restart.header));
     lane.trustedHeader = restart.header;
     this.#reportGap(lane, restart, reason);

@@ -5,7 +5,7 @@ import type { FilePosition } from './reader.js';
 
 type Execute = SegmentEvent & { readonly action: 'Execute' };
 
-/** The first digest that a member reported for a slot or an index. */
+/** The first digest that a member reported for a slot or a command index. */
 interface Digest extends FilePosition {
   readonly member: string;
   readonly digest: number;
@@ -22,7 +22,7 @@ interface SlotRecord {
 const maxStateDigests = 1024;
 
 /**
- * Checks two properties outside the window's model: that a slot is executed only after its votes are durable, and that all members
+ * Checks two properties that `CheckpointWindow` does not model: that a slot is executed only after its votes are durable, and that all members
  * execute the same bytes and reach the same state.
  */
 export class ExecutionCheck {
@@ -70,7 +70,7 @@ export class ExecutionCheck {
     );
   }
 
-  /** Applies any accepted event. */
+  /** Applies an accepted event of any type. */
   apply(lane: Lane, event: SegmentEvent, { file, line }: FilePosition): void {
     const { member } = lane;
     if (event.action === 'Phase2b')
@@ -145,7 +145,7 @@ function isUnchosen(violation: Violation | undefined, s: number): boolean {
   return guards.length === 1 && guards[0]?.because === `nothing is chosen for slot ${s}`;
 }
 
-/** Reads ahead, so the lane cannot continue afterwards. */
+/** Consumes entries from the reader, so this member's trace cannot be validated further afterwards. */
 function hasUpcomingVote(lane: Lane, { s, v }: Execute): boolean {
   for (
     let entry = lane.head, read = 0;

@@ -19,6 +19,7 @@ export function segmentName(file: string): SegmentName | undefined {
 /** A vector clock, in the order of the header's `members`. */
 type Clock = readonly number[];
 
+/** Run-length encoded votes for the slots `from` to `to`. `origin` is the ballot of the first proposal, or -1 for no-ops. */
 type VoteRun = readonly [from: number, to: number, bal: number, origin: number];
 
 /** The first line of a segment. See docs/production-traces.md. */
@@ -33,6 +34,7 @@ export interface SegmentHeader {
   readonly before?: number;
   readonly members: readonly string[];
   readonly member: string;
+  /** The identity of the member's data directory. */
   readonly disk: string;
   readonly time: string;
   readonly cause: 'start' | 'rotation' | 'gap';

@@ -6,7 +6,7 @@ import { type Entry, type FilePosition, SegmentReader } from './reader.js';
 export interface Violation {
   readonly module: 'ReplicatedLog' | 'Reads';
   readonly problem: Problem;
-  /** Set if the module has no line for the condition, because it abstracts from commands and states. */
+  /** Set if the module has no line for the condition, because it does not model command contents or application state. */
   readonly isUnspecified?: true;
 }
 
@@ -14,17 +14,17 @@ export function falseGuard(module: Violation['module'], guard: string, because: 
   return { module, problem: { type: 'refused', guards: [{ guard, because }] } };
 }
 
-/** The clock entries that a member skipped when it restarted. No peer's clock may refer to one of them. */
+/** A restart, at which the member's own clock entry jumps. No peer's clock may refer to one of the skipped values. */
 export interface Restart extends FilePosition {
   readonly clockBefore: number;
   readonly header: SegmentHeader;
   isGap: boolean;
 }
 
-/** One member's position in the validation of a configuration. */
+/** A cursor over one member's trace in one configuration, with the validation state for that member. */
 export class Lane {
   readonly member: string;
-  /** Its position in vector clocks. */
+  /** The member's index in vector clocks. */
   readonly index: number;
   readonly reader: SegmentReader = new SegmentReader();
   /** The next entry, if it has been read. */
@@ -54,7 +54,7 @@ export class Lane {
   isCorrupt = false;
   /** Why the validator stopped waiting for this member's events. Set only while the member is absent. */
   absenceReason: string | undefined;
-  /** A peer received a message without a clock from this member, after this clock entry. */
+  /** Set if a peer received a message without a clock, which this member sent after its clock entry was `after`. */
   untracedMessage: (FilePosition & { readonly after: number }) | undefined;
 
   constructor(member: string, index: number) {

@@ -40,18 +40,18 @@ export class SegmentReader {
   #partialLine = '';
   #lineNumber = 0;
   #memberCount: number | undefined;
-  /** The end of the part that must be read. A running member keeps appending. */
+  /** The position up to which the trace must be read. A limit is needed because a running member keeps appending. */
   #readLimit: { readonly number: number; readonly size: number } | undefined;
   #chunkStart = 0;
   readonly #chunk = Buffer.allocUnsafe(chunkBytes);
 
   /**
    * @param segments the member's segments that exist now, in order
-   * @param isLast whether to record their current end as the read limit
+   * @param setsReadLimit whether to record the current end of the last segment as the read limit
    */
-  update(segments: readonly SegmentName[], isLast = false): void {
+  update(segments: readonly SegmentName[], setsReadLimit = false): void {
     this.#segments = segments;
-    if (!isLast) return;
+    if (!setsReadLimit) return;
     const last = segments.at(-1);
     const size = last && statSync(last.file, { throwIfNoEntry: false })?.size;
     this.#readLimit = { number: last?.number ?? 0, size: size ?? 0 };

@@ -4,7 +4,7 @@ import { falseGuard, type Lane, type Violation } from './lane.js';
 
 type Answer = SegmentEvent & { readonly action: 'Answer' };
 
-/** A `Confirm`: the member's own clock entry, and its entry for the ballot's leader. */
+/** Two entries of a `Confirm` event's vector clock: those of the confirming member and of the ballot's leader. */
 interface Confirmation {
   readonly ownClock: number;
   readonly leaderClock: number;
@@ -14,12 +14,14 @@ interface Confirmation {
 const maxConfirmations = 10_000;
 
 /**
- * Checks the guards of Reads.tla. The specification has one read, and a trace has many, which share confirmations. A
- * member is in a read's `yes` if one of its `Confirm` events happens after the read arrived and before the `Answer`.
+ * Checks the guards of Reads.tla. The specification models a single read, whereas a trace has many, which share leadership
+ * confirmations. A member has confirmed a read (is in `read.yes`) if one of its `Confirm` events happens after the read
+ * arrived and before the response (`Answer`).
  */
 export class ReadCheck {
-  /** The numbers of responses that were checked completely, and of those that depend on missing events. */
+  /** The number of responses that were checked completely. */
   checkedCount = 0;
+  /** The number of responses that are assumed to be correct, because they depend on missing events. */
   assumedCount = 0;
   readonly #lanes: readonly Lane[];
   readonly #window: CheckpointWindow;
@@ -133,7 +135,7 @@ export class ReadCheck {
     if (lane === leader) return false;
     if (absenceReason !== undefined) return true;
     if (trustedHeader === undefined) return false;
-    // A restart resets the member's entry for the leader, and before the restart the member may have had no clock at all.
+    // A restart resets the leader's entry in the member's clock, and before the restart the member may have had no clock at all.
     if (trustedHeader.cause === 'rotation' && (clock[lane.index] as number) >= (trustedHeader.started ?? 0))
       return (trustedHeader.clock[leader.index] as number) >= asked;
     return asked < (this.#firstDependentClocks.get(trustedHeader)?.[leader.index] ?? Infinity);

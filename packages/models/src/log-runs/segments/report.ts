@@ -152,7 +152,7 @@ function mismatchOf(
       };
 }
 
-/** The `Look` and `Answer` actions of Reads.tla are recorded as one event, so its guards are looked up in all conjuncts of the module. */
+/** The `Look` and `Answer` actions of Reads.tla are recorded as one event, so a guard is looked up in the whole module. */
 function readsLineOf(text: string, guard: string): number {
   return text.split('\n').findIndex((line) => line.startsWith('   /\\ ') && line.includes(guard)) + 1;
 }

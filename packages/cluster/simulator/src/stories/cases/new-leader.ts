@@ -10,7 +10,7 @@ const quorums = [
   ['a2', 'a3'],
 ];
 
-/** The acceptors that receive the 2a of ballot 0, for the slots from 11 on. */
+/** For slots 11 and up: the acceptors that receive ballot 0's 2a. An unlisted slot reaches none. */
 const receivers: Readonly<Record<number, readonly string[]>> = {
   13: ['a1', 'a2'],
   14: ['a3'],
