@@ -31,14 +31,14 @@ export interface TraceFile {
 export interface ValidationOptions {
   /** A mapping file, if the files are application logs. */
   readonly mapping?: OpenedFile | undefined;
-  /** Also searches for missing events, for at most this long. The result may lack other details if the time runs out. */
+  /** Enables the search for missing events, and sets its timeout. After a timeout, the report may be incomplete. */
   readonly suggestTimeoutMs?: number;
 }
 
-/** The length to which a logged line is truncated. */
+/** The length to which a line of an application log is truncated. */
 const maxLoggedLength = 2000;
 
-/** States are sent to the page for this many final events, and around the steps that caused a divergence. */
+/** The page gets the states of the last N events, and those before and after each step that caused a divergence. */
 const retainedStates = 500;
 
 /**
@@ -112,8 +112,8 @@ export function withLoggedLine(
 }
 
 /**
- * Prepares a validation result for the page. Lists the matched events in the order of a behaviour, followed by the
- * unmatched events.
+ * Prepares a validation result for the page. Lists the matched events in the order in which the matching behaviour
+ * takes them, followed by the unmatched events.
  */
 export function toValidatedTrace(
   report: TraceReport,

@@ -12,8 +12,8 @@ import { specificMutationsFor } from './operators/specific.js';
 import { analyzeReach, type Reach } from './reach.js';
 
 /**
- * Lists all mutants of the transcriptions: each mutation operator at each place where it applies, plus the
- * definition-specific mutations. They are ordered by module, file and position.
+ * Lists all mutants of the transcriptions (the TypeScript versions of the TLA+ modules). Applies every mutation operator
+ * wherever it fits, and adds the definition-specific mutations. The mutants are ordered by module, file and position.
  *
  * @throws InputError if a transcription has not been built
  */

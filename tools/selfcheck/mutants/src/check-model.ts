@@ -26,9 +26,9 @@ export interface Kill {
   readonly model: string;
   /** The kind of divergence, or `error` if the mutated code throws or violates a rule of TLA+. */
   readonly kind: Divergence['type'] | 'error';
-  /** The action with its parameters, the operator, the invariant or the refinement. For an error, its message. */
+  /** What diverges: an action with its parameters, an operator, an invariant or a refinement. For an error, the message. */
   readonly what: string;
-  /** For a transition or an initial state, the side that has it. */
+  /** Set if only one side, TLC or the mutated code, produces the diverging transition or initial state. */
   readonly onlyIn?: 'TLC' | 'the code';
   /** The distance from an initial state to `state`. Both are absent for an error. */
   readonly depth?: number;
@@ -41,8 +41,8 @@ export interface Kill {
 
 /**
  * Compares the mutated code with TLC's results for a model, and returns undefined if they conform. States and
- * transitions are compared first, because evaluating all operators takes most of the time. Whatever the mutation cannot
- * affect is skipped.
+ * transitions are compared first, because evaluating all operators takes most of the time. Comparisons that the mutation
+ * cannot affect are skipped.
  */
 export async function checkMutantOnModel(
   model: HostedModel,
@@ -57,7 +57,7 @@ export async function checkMutantOnModel(
     divergence = firstDivergence(mutated.system, model, mutant);
   } catch (error) {
     rethrowUnlessFromMutant(error);
-    if (mutated === undefined) await checkOpens(model);
+    if (mutated === undefined) await assertLoadsUnmutated(model);
     return { model: model.name, kind: 'error', what: (error as Error).message, decides: [] };
   }
   if (divergence === undefined) return undefined;
@@ -69,8 +69,8 @@ export async function checkMutantOnModel(
   };
 }
 
-/** A model that fails to open is evidence against a mutant only if it opens with the original specification. */
-async function checkOpens(model: HostedModel): Promise<void> {
+/** Throws unless the model loads without the mutant. Only then does a failure to load it count as a kill. */
+async function assertLoadsUnmutated(model: HostedModel): Promise<void> {
   const { specification, url } = transcriptionOf(model.module);
   try {
     await model.open(specification, url);
@@ -170,7 +170,10 @@ function pathSummary({
   return { depth: path.steps.length, state: Object.fromEntries(values), count };
 }
 
-/** A conjunct in a copy is reported at its original location. In an installed package, source maps lead to `packages`. */
+/**
+ * Maps a conjunct's path in the temporary copy back to the repository. In an installed package, the source maps yield
+ * `node_modules/packages/…` instead of `node_modules/@synod/…`.
+ */
 function toOriginalLocation({ text, file, line }: Conjunct): Kill['decides'][number] {
   const inTree = /synod-mutant-\w+\/node_modules\/(?:@synod|packages)\/(\w+\/src\/.+)$/.exec(file)?.[1];
   return { text, file: inTree === undefined ? file : `packages/${inTree}`, line };

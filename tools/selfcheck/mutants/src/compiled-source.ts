@@ -7,7 +7,7 @@ import { type TranscriptionName, transcriptions } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { type AnyNode, type Comment, type Program, parse } from 'acorn';
 
-/** A parsed compiled file of a transcription, linked to its TypeScript source. */
+/** A compiled JavaScript file of a transcription (a TLA+ module in TypeScript), with its AST and source locations. */
 export interface SourceFile {
   readonly transcription: TranscriptionName;
   /** For example `Phase2b.js`, or `MultiPaxos/actions.js` in a package with several modules. */
@@ -91,7 +91,7 @@ function withoutComments(text: string, comments: readonly Comment[], { start, en
 export interface Definition {
   readonly name: string;
   readonly node: AnyNode;
-  /** Whether it is an object that assembles definitions into a specification for the engines. */
+  /** Whether the definition is an object literal, which assembles other definitions into a `Specification`. */
   readonly isSpecObject: boolean;
 }
 

@@ -19,7 +19,7 @@ export async function copyPackages(
   const scope = join(modules, '@synod');
   for (const name of names) {
     const from = packageFolder(name);
-    // Keep the source maps, which locate a guard in the TypeScript.
+    // Keep the source maps, which are needed to report the TypeScript line of a failed guard.
     await cp(join(from, 'dist'), join(scope, name, 'dist'), {
       recursive: true,
       filter: (file) => !/\.d\.ts(?:\.map)?$|\.tsbuildinfo$/.test(file),
@@ -39,8 +39,8 @@ export async function copyPackages(
 }
 
 /**
- * In the installed `synod` package, the packages are directories of `dist` that import each other by relative path. Their manifests
- * have no name and do not list these dependencies.
+ * In an installed `synod` package, symlinks the packages that were not copied. There, each package is a subdirectory
+ * of `dist` that imports the others by relative path, and its manifest has no name and omits these dependencies.
  */
 async function linkSiblings(copied: readonly string[], scope: string): Promise<void> {
   const sample = packageFolder('tla');

@@ -11,9 +11,9 @@ export interface Task {
   readonly mutant: Mutant;
   /** The names of the models that can kill it. */
   readonly models: readonly string[];
-  /** The witness to evaluate if no model kills the mutant. */
+  /** A test case that distinguishes the mutant from the original. It is evaluated if no model kills the mutant. */
   readonly witness?: StateWitness | TestWitness | undefined;
-  /** The mutant that the witness's `beneath` field names. */
+  /** A second mutant (the witness's `beneath`), applied to both the original and the mutated code for the witness. */
   readonly baseMutant?: Mutant | undefined;
 }
 

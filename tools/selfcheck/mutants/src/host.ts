@@ -4,7 +4,7 @@ import { type Specification, type TransitionSystem } from '@synod/spec';
 /** A bounded model that mutants are tested on. */
 export interface HostedModel {
   readonly name: string;
-  /** The module that it instantiates. */
+  /** The TLA+ module that the model instantiates. */
   readonly module: string;
   /** TLC's results for the model. */
   readonly expected: TlcExport;
@@ -25,8 +25,8 @@ export interface MutatedModel {
 }
 
 /**
- * Provides the models. {@link runMutants} takes the URL of a module that exports one as `host`, because each worker
- * thread must load its own.
+ * Provides the models. {@link runMutants} takes the URL of a module that exports a `Host` named `host`, because
+ * each worker thread must load its own instance.
  */
 export interface Host {
   /** @throws InputError if the project has no such model, or no TLC export of it */

@@ -1,5 +1,5 @@
 /**
- * Low-level API. Mutation testing of the transcriptions, and seeded bugs in the protocol.
+ * Low-level API. Mutation testing of the TypeScript transcriptions of the TLA+ modules, and seeded protocol bugs.
  *
  * @packageDocumentation
  */

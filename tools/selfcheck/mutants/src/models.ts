@@ -6,7 +6,7 @@ export const mutationModels: readonly { readonly name: string; readonly module: 
   { name: 'MCPaxosTiny', module: 'Paxos' },
   { name: 'MCLog', module: 'Log' },
   { name: 'MCMultiPaxosOne', module: 'MultiPaxos' },
-  // The module extends MultiPaxos, so its models have the operators of both.
+  // MultiPaxosLeader extends MultiPaxos, so its model covers the operators of both modules.
   { name: 'MCMultiPaxosLeader', module: 'MultiPaxos' },
   { name: 'MCMultiPaxosLeader', module: 'MultiPaxosLeader' },
   { name: 'MCReplicatedLogAlone', module: 'ReplicatedLog' },

@@ -10,7 +10,7 @@ export interface Change {
   readonly text: string;
 }
 
-/** A transcription with one mutation. */
+/** A transcription (the TypeScript version of a TLA+ module) with one mutation. */
 export interface Mutant {
   /** For example, `Paxos!Phase2b:m.bal>=→>`. It depends on the mutated text and not on its position. */
   readonly id: string;

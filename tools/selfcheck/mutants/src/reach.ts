@@ -3,20 +3,20 @@ import type { AnyNode } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { definitions, moduleOf, type SourceFile } from './compiled-source.js';
 
-/** What a mutation of a definition can affect. */
+/** The impact of mutating a definition: which parts of the specification can change. */
 export interface Reach {
   /**
    * `steps`: states, transitions and refinement mappings. `constants`: only which constants are accepted. `operators`:
    * only the values of operators.
    */
   readonly what: 'steps' | 'constants' | 'operators';
-  /** The definition itself and all that use it, directly or indirectly, in the form `Voting!SafeAt`. */
+  /** The definition and its transitive dependents, in the form `Voting!SafeAt`. */
   readonly definitions: readonly string[];
 }
 
 /**
- * Computes the reach of each definition from the names that definitions mention. A shadowed name can only cause an
- * overestimate.
+ * Computes the impact of mutating each definition, from a dependency graph based on identifier names. Shadowed names can
+ * only cause an overapproximation.
  */
 export function analyzeReach(files: readonly SourceFile[]): (definition: string) => Reach {
   const stepDefinitions = new Set<string>();

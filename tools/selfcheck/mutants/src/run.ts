@@ -19,14 +19,14 @@ export type Outcome = Verdict | { readonly type: 'undecided'; readonly reason: s
 export interface Result {
   readonly mutant: Mutant;
   readonly outcome: Outcome;
-  /** The witness that distinguishes the mutant if no model does. */
+  /** A test case that distinguishes the mutant from the original, for a mutant that no model kills. */
   readonly witness?: Witness;
 }
 
 /** The results for all mutants. */
 export interface Report {
   readonly results: readonly Result[];
-  /** The ids that a witness names but that belong to no mutant. */
+  /** Mutant ids that a witness refers to but that do not exist. */
   readonly unknown: readonly string[];
   readonly seconds: number;
 }
@@ -103,7 +103,7 @@ export async function runMutants(options: RunOptions): Promise<Report> {
   };
 }
 
-/** Fills in the fields that a caller's witness lacks. */
+/** Converts either kind of caller-supplied witness to a `Witness`, by filling in the missing fields. */
 function completeWitness(witness: StateWitness | TestWitness, mutant: Mutant, outcome: Outcome): Witness {
   if ('call' in witness) return withTestFile(witness);
   const [module = '', call = ''] = mutant.definition.split('!');
@@ -151,8 +151,8 @@ function modelsFor(mutant: Pick<Mutant, 'transcription' | 'file'>): readonly str
 }
 
 /**
- * Whether a specification is the given module, or refines it and compares its operators. A refinement that compares
- * only steps kills no more than the module's own models do.
+ * Whether a specification is the given module, or has a refinement check that also compares that module's operators.
+ * A refinement check that compares only steps kills no more mutants than the module's own models do.
  */
 function refines({ name, refinements }: Specification, module: string): boolean {
   if (name === module) return true;

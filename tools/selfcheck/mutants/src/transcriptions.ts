@@ -1,5 +1,5 @@
 /**
- * Low-level API. The table of specifications in TypeScript, re-exported for compatibility.
+ * Low-level API. The list of TLA+ modules that are transcribed to TypeScript, re-exported for compatibility.
  *
  * @packageDocumentation
  */
@@ -13,4 +13,7 @@ export {
   transcriptionOf,
   transcriptions,
 } from '@synod/models/internal';
-export { mutationModels as triedModels } from './models.js';
+export {
+  /** The bounded models that mutants are tested against. */
+  mutationModels as triedModels,
+} from './models.js';

@@ -10,8 +10,8 @@ import { notEvaluated } from './errors.js';
 import type { Mutant } from './mutant.js';
 
 /**
- * A temporary directory with mutated copies of the transcriptions. Their other imports resolve to the original
- * packages.
+ * A temporary directory with mutated copies of the transcriptions (the TypeScript versions of the TLA+ modules). The
+ * copies import each other; all other imports resolve to the original packages.
  */
 export interface MutatedTree {
   readonly folder: string;
@@ -21,8 +21,8 @@ export interface MutatedTree {
 }
 
 /**
- * Copies the compiled transcriptions and applies the mutants. It copies the most abstract mutated package and all that
- * refine it, so that, for example, the copied Paxos refines the mutated Voting.
+ * Copies the compiled transcriptions and applies the mutants. It copies the most abstract mutated package and every package
+ * that refines it, so that, for example, the copied Paxos refines the mutated Voting.
  *
  * @param scratch the parent directory of the copy
  */
@@ -54,7 +54,7 @@ export function identityMutant(mutant: Mutant): Mutant {
   return { ...mutant, change: { ...mutant.change, text: mutant.change.before } };
 }
 
-/** Creates a tree for the duration of a call. */
+/** Creates a mutated copy, passes it to `use`, and removes it afterwards. */
 export async function withTree<T>(
   mutants: readonly Mutant[],
   scratch: string | undefined,

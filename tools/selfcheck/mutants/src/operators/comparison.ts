@@ -42,7 +42,7 @@ const numberLiteral: MutationOperator = {
   *mutate({ node, parent, text }) {
     const value = integer(node);
     if (value === undefined || parent === undefined) return;
-    // Skip the operand of a sign, which is handled with the sign, and an offset, which `arithmetic` mutates.
+    // Skip the 1 in `-1`, which is mutated as a whole, and the 1 in `b - 1`, which `arithmetic` mutates.
     if (parent.type === 'UnaryExpression') return;
     if (parent.type === 'BinaryExpression' && ['+', '-', '**'].includes(parent.operator)) return;
     const other = parent.type === 'MemberExpression' ? 1 - value : value + 1;

@@ -36,13 +36,13 @@ function messageTypeOf(record: AnyNode, text: Site['text']): string {
   return first?.type === 'Property' ? `${text(first.value)} ` : '';
 }
 
-/** Leaves one variable unchanged in a next state or a mapped state. */
+/** Leaves one variable unchanged in a successor state or in the result of a refinement mapping. */
 const unchanged: MutationOperator = {
   name: 'a variable left as it was',
   *mutate({ node, ancestors, text }) {
     if (node.type !== 'Property' || node.key.type !== 'Identifier' || node.computed) return;
     const enclosingType = ancestors.at(-3)?.type ?? '';
-    // The state parameter is called `state` where `s` is a slot.
+    // The state parameter is usually `s`, but it is `state` in definitions that use `s` for a slot.
     const state = ['state', 's'].find((name) => hasParameter(ancestors, name));
     if (!['YieldExpression', 'ReturnStatement'].includes(enclosingType) || state === undefined) return;
     const unchangedValue = `${state}.${node.key.name}`;
@@ -152,7 +152,7 @@ function namesInScope(ancestors: readonly AnyNode[]): ReadonlySet<string> {
   return names;
 }
 
-/** Mutation operators for next states and the names in them. */
+/** Mutation operators that change the effect of an action, or substitute a similar identifier. */
 export const effectOperators: readonly MutationOperator[] = [
   except,
   send,

@@ -48,7 +48,7 @@ const negation: MutationOperator = {
   name: 'a negation dropped',
   *mutate({ node, text }) {
     if (node.type !== 'UnaryExpression' || node.operator !== '!') return;
-    // A negated comparison is covered by the comparison operator.
+    // Negated comparisons are covered by the mutation operator in comparison.ts.
     if (node.argument.type !== 'CallExpression') return;
     const inner = text(node.argument);
     yield { node, text: `(${inner})`, from: text(node), to: 'not negated' };
@@ -103,7 +103,7 @@ const constant: MutationOperator = {
     }
     const isQuantified = parent?.type === 'CallExpression' && callee(parent) !== 'implies';
     if (node.type !== 'ArrowFunctionExpression' || !isQuantified) return;
-    // Other operators cover junctions, comparisons and nested formulas.
+    // Other mutation operators cover conjunctions, disjunctions, comparisons and nested formulas.
     const { body } = node;
     if (body.type !== 'CallExpression' || !isFormula(body) || compoundFormulas.has(callee(body) ?? ''))
       return;

@@ -5,7 +5,7 @@ export interface Mutation {
   /** The node to replace, and the text to replace it with. */
   readonly node: AnyNode;
   readonly text: string;
-  /** The texts on the left and the right of the arrow in the mutant's id. */
+  /** Short descriptions of the change, used in the mutant's id: `definition:from→to`. */
   readonly from: string;
   readonly to: string;
 }

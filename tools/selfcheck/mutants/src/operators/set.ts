@@ -2,8 +2,8 @@ import type { AnyNode } from 'acorn';
 import { argumentsOf, callee, type MutationOperator } from './operator.js';
 
 /**
- * Restricts a loop or a quantifier to the first element of its domain. Quantifiers over a constant are left to
- * `quantifier`.
+ * Restricts a loop or a quantifier to the first element of its domain. Quantifiers over a CONSTANT are skipped, because
+ * the `quantifier` mutation operator in logic.ts covers them.
  */
 const firstElementOnly: MutationOperator = {
   name: 'one element for all',
@@ -100,7 +100,7 @@ const inclusion: MutationOperator = {
   },
 };
 
-/** Removes one level of sets from the declared shape of a constant. */
+/** Removes one level of nesting from a constant's declared type: `setOf(T)` becomes `T`. */
 const shape: MutationOperator = {
   name: 'another shape of a constant',
   *mutate({ node, parent, text }) {

@@ -3,7 +3,7 @@ import { full } from 'acorn-walk';
 import type { Definition, SourceFile } from '../compiled-source.js';
 import type { Mutation } from './operator.js';
 
-/** A mutation that applies to only one definition. `find` must be the text of exactly one node in it. */
+/** A mutation that applies to only one definition. `find` must match exactly one of its AST nodes. */
 export interface SpecificMutation {
   readonly definition: string;
   /** See `MutationOperator.name`. */

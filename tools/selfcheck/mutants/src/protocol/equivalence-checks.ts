@@ -14,7 +14,7 @@ export const equivalenceChecks: ReadonlyMap<string, EquivalenceCheck> = new Map<
   ['host/picks-what-is-ready', compare(releases)],
 ]);
 
-/** Enumerates the results of the code. The cases and their order do not depend on the code. */
+/** Runs a fixed sequence of test cases against an implementation, and yields the name and result of each. */
 type Cases = (roles: Roles) => Iterable<readonly [name: string, result: unknown]>;
 
 function compare(cases: Cases): EquivalenceCheck {
@@ -72,27 +72,27 @@ function* choices({ safeValue }: Roles): Iterable<readonly [string, unknown]> {
 }
 
 /**
- * The effects that a queue releases, for every short sequence of persisting, sending and releasing as records become
- * durable.
+ * The effects that a queue releases, for every short sequence of four operations: persist a record (0), send a
+ * message (1), sync one record (2) and sync all records (3).
  */
 function* releases(roles: Roles): Iterable<readonly [string, unknown]> {
   const length = 7;
   for (let code = 0; code < 4 ** length; code += 1) {
-    const moves = Array.from({ length }, (_, i) => Math.floor(code / 4 ** i) % 4);
-    yield [moves.join(' '), runMoves(roles, moves)];
+    const operations = Array.from({ length }, (_, i) => Math.floor(code / 4 ** i) % 4);
+    yield [operations.join(' '), runOperations(roles, operations)];
   }
 }
 
-function runMoves(roles: Roles, moves: readonly number[]): unknown {
+function runOperations(roles: Roles, operations: readonly number[]): unknown {
   let written = 0;
   let durable = 0;
   const queue: EffectQueue<number> = roles.effectQueue<number>(() => (written += 1));
   const send = { type: 'send', to: 'n1', message: { type: 'ask' } } as const;
-  return moves.map((move, i) => {
-    if (move === 0) queue.push(i, [{ type: 'persist', record: { type: 'promise', bal: i } }]);
-    if (move === 1) queue.push(i, [send]);
-    if (move < 2) return queue.size;
-    durable = move === 2 ? Math.min(durable + 1, written) : written;
+  return operations.map((operation, i) => {
+    if (operation === 0) queue.push(i, [{ type: 'persist', record: { type: 'promise', bal: i } }]);
+    if (operation === 1) queue.push(i, [send]);
+    if (operation < 2) return queue.size;
+    durable = operation === 2 ? Math.min(durable + 1, written) : written;
     return queue.release(durable).map(({ of }) => of);
   });
 }

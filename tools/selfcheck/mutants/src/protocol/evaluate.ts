@@ -55,11 +55,11 @@ export async function evaluateBug(
   return { trial: result, ...(equivalenceCheck && { witness: equivalenceCheck(roles, productionRoles) }) };
 }
 
-/** The time limit for a check of the services. */
+/** The timeout for one service check (see services/checks.ts). */
 const checkTimeoutMs = 20_000;
 
 /**
- * Runs one check of the services. Only a failed assertion, or an error that the service returns to a client, kills the
+ * Runs one service check. Only a failed assertion, or an error that the service returns to a client, kills the
  * bug.
  */
 async function runServiceCheck(internals: ServiceInternals, name: string): Promise<SimulationResult> {

@@ -106,8 +106,8 @@ function functionRange(text: string, name: string): readonly [start: number, end
 export type Roles = typeof productionRoles;
 
 /**
- * Makes nodes restart from compacted ledgers. Missing trace events are still derived from the full ledger, as they are
- * written before compaction.
+ * Makes nodes restart from a compacted WAL. Missing trace events are still derived from the full WAL, because they are
+ * written to the trace before compaction.
  */
 export function withCompaction(roles: Roles): Protocol {
   const fullLedgers = new WeakMap<LedgerRecord, readonly LedgerRecord[]>();

@@ -53,7 +53,7 @@ export interface ProtocolRunOptions {
 }
 
 /**
- * The number of runs for which a killed bug keeps running, to find out whether the agreement check alone would kill it.
+ * After a bug is killed, simulation continues up to this many runs, to show whether the agreement check alone kills it.
  */
 const agreementRuns = 100;
 
@@ -111,7 +111,7 @@ function outcomeOf(
   return witness?.difference === undefined ? 'hidden' : 'refuted';
 }
 
-/** Runs the unmodified code in each scenario, for as many runs as the scenario's hardest bug needed. */
+/** Runs the unmodified code in each scenario, with as many seeds as were needed to kill all of its bugs. */
 async function runControls(
   pool: Pool,
   results: readonly ProtocolResult[],

@@ -12,12 +12,12 @@ export interface Scenario {
   readonly values: readonly string[];
   /** Defaults to all faults. */
   readonly faults?: readonly FaultName[];
-  /** Whether nodes restart from compacted ledgers. */
+  /** Whether nodes restart from a compacted WAL. */
   readonly compacted?: boolean;
-  /** Whether the cluster runs a replicated log. Its bugs patch `@synod/replica`. */
+  /** Whether the cluster runs a replicated log. If so, the scenario's bugs patch `@synod/replica`. */
   readonly log?: boolean;
   /**
-   * The name of a check of the services. Its bugs patch `@synod/services`, and the scenario's other fields are ignored.
+   * The name of a service check. If set, the scenario's bugs patch `@synod/services`, and the other fields are ignored.
    */
   readonly check?: string;
 }
@@ -84,14 +84,14 @@ const definitions: readonly Scenario[] = [
     name: 'three nodes whose disks fail',
     faults: ['loss', 'delay', 'reordering', 'slow-disk', 'crash', 'failed-sync'],
   },
-  // Message loss leaves the nodes with little shared knowledge when one of them loses its ledger.
+  // One node loses its WAL. Message loss makes it likelier that its peers have not seen the lost state.
   { ...threeNodes, name: 'three nodes, one without its ledger', faults: ['loss', 'crash', 'lost-ledger'] },
   log,
   // Leaders are partitioned and replaced.
   { ...log, name: 'a log on three nodes that are cut off and crash', faults: ['partition', 'crash'] },
   // Two of four votes are not a quorum.
   { ...scenario('a log on four nodes', 4), values: [], log: true },
-  // One scenario for each check of the services.
+  // One scenario per service check.
   ...Object.keys(checks).map((check) => ({ ...threeNodes, name: check, values: [], check })),
 ];
 

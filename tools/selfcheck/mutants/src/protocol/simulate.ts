@@ -45,8 +45,8 @@ export interface RunLimits {
   /** The maximum number of runs. */
   readonly seeds: number;
   /**
-   * Continue to this many runs after only one of trace validation and the simulator's checks has failed, to see whether
-   * the other would too.
+   * If either trace validation or the simulator's checks detect the bug, but not both, simulation continues up to this
+   * many runs to see whether the other detects it too.
    */
   readonly agreementRuns: number;
 }

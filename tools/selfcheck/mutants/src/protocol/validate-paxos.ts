@@ -30,7 +30,7 @@ export interface TraceMismatch {
   readonly decides: readonly { readonly text: string; readonly file: string; readonly line: number }[];
 }
 
-/** A longer description of a divergence is truncated. */
+/** The length to which a divergence message is truncated. */
 const maxMessageLength = 200;
 
 /** State spaces are cached for this many runs, so that later runs reuse the states of earlier ones. */
@@ -88,8 +88,8 @@ function differenceText({ path, trace, specification = 'nothing' }: Difference):
 }
 
 /**
- * Merges each learner's observation into the preceding event. In a total order the state is the same there, whereas an
- * event without an action could match any step.
+ * Converts the events to a totally ordered trace, and merges each learner's observation into the preceding event. Both
+ * describe the same state, and a separate event without an action could match any step.
  */
 function inTotalOrder(events: readonly SimulatedEvent[]): readonly object[] {
   const lines: TraceEvent[] = [];

@@ -49,7 +49,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     verify((await client.get('late')) === undefined, 'a command from an expired session was executed');
   },
 
-  /** Only the leader tracks session TTLs, and a new leader must restart them. */
+  /** Only the leader tracks session TTLs, and a new leader must reset the timers. */
   'times of sessions'({ createLeaseExpiry }) {
     const member = { isLeading: true, expiries: 0 };
     const leaseExpiry = createLeaseExpiry({
@@ -82,7 +82,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     let acknowledged = 5;
     let applied = 4;
     const pendingReplies: (() => void)[] = [];
-    /** Resolves later with the current value. */
+    /** Captures the value now, and resolves with it when the test delivers the reply. */
     const deferred = <T>(value: T): Promise<T> =>
       new Promise((resolve) => {
         pendingReplies.push(() => resolve(value));
@@ -119,7 +119,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
 
   ...memberChecks,
 
-  /** A transaction must be one revision, and be observed atomically. */
+  /** A transaction must create exactly one revision, and be observed atomically. */
   async transactions(internals) {
     const { client } = createMemoryService(internals);
     const { revision: before } = await client.put('a', '1');
@@ -137,7 +137,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     await changes.return?.();
   },
 
-  /** A watcher must receive every revision from the one that it asked for. */
+  /** A watcher must receive every revision, starting at the requested one. */
   async watches(internals) {
     const { client } = createMemoryService(internals);
     const { revision: first } = await client.put('k', '1');

@@ -41,7 +41,7 @@ export interface ServiceInternals {
   };
 }
 
-/** Throws if it observes a violation that a client of the services could observe. */
+/** A test of the services. Throws if it finds a client-visible violation. */
 export type ServiceCheck = (internals: ServiceInternals) => Promise<void> | void;
 
 /** A client's connection to a member. */

@@ -19,7 +19,7 @@ interface Cluster {
   stop(): Promise<void>;
 }
 
-/** The time limit for something that must happen, and the time to wait for something that must not. */
+/** How long to wait for an expected event, and how long to wait to confirm that an event does not occur. */
 const [timeoutMs, quietMs] = [4000, 300];
 
 function idOf(member: Member): string {
@@ -167,7 +167,7 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
         const newLeader = await cluster.leader(oldLeader);
         await newLeader.execute(put('k', 'new'));
         const seen: Promise<string | undefined>[] = [];
-        // The second member has closed its connection, so the first of these reads reconnects.
+        // The member that confirms the reads has closed its connection, so the first of these reads reconnects.
         for (let i = 0; i < 10; i += 1) {
           seen.push(read(connection));
           await delay(5);

@@ -13,10 +13,10 @@ export interface MemoryService {
   /**
    * Executes an entry.
    *
-   * @returns its index, which is also the id of a session that it opens
+   * @returns the entry's log index, which is also the session id if the entry opens a session
    */
   readonly applyEntry: (entry: Entry) => number;
-  /** Replaces the member with a new one that is restored from a snapshot. */
+  /** Replaces the state machine with a new one, restored from a snapshot. */
   restoreFromSnapshot(): Promise<void>;
 }
 

@@ -6,7 +6,7 @@ import { identityMutant, loadSpecification, type MutatedTree, withTree } from '.
 import type { Difference, StateWitness } from './witness.js';
 
 /**
- * Evaluates a witness's call with and without a mutant.
+ * Evaluates a witness (an operator or action call that should distinguish the mutant) with and without the mutant.
  *
  * @param baseMutant another mutant, which is applied in both evaluations
  * @returns the two results, if they differ
@@ -61,7 +61,7 @@ function checkConstants(specification: Specification, constants: Constants): str
 }
 
 function valueOf(witness: StateWitness, specification: Specification, constants: Constants): string {
-  // A witness may violate the module's assumptions, which have witnesses of their own.
+  // Skip the ASSUME checks: a witness's constants may violate them, and separate witnesses cover them.
   const unchecked = { ...specification, constants: (assignment: Constants) => assignment };
   const system: TransitionSystem = instantiate(unchecked, constants);
   const state = values(witness.state ?? {});

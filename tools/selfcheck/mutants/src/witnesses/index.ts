@@ -13,7 +13,7 @@ import { replicatedLogTypes } from './table/replicated-log-types.js';
 import { voting } from './table/voting.js';
 import { type Witness, withTestFile } from './witness.js';
 
-/** The witnesses for all mutants that no bounded model distinguishes from the specification. */
+/** The witnesses: test cases for the mutants that no bounded model distinguishes from the specification. */
 export const witnesses: readonly Witness[] = [
   ...consensus,
   ...assumptions,

@@ -1,6 +1,6 @@
 import { parseBugs, type SeededBug } from '../bug.js';
 
-/** Seeded bugs in a running acceptor. */
+/** Seeded bugs in how an acceptor handles messages. */
 export const acceptorBugs: readonly SeededBug[] = parseBugs(`
 acceptor/vote-below-promise (three nodes): Ignores its promise, and votes in any ballot above that of its last vote.
 @ acceptor.js vote
@@ -69,12 +69,12 @@ acceptor/reports-ballot-without-value (three nodes): Reports maxVBal but not max
 - mval: state.maxVal
 + mval: undefined
 
-acceptor/reports-promise-as-vote (three nodes): Reports its last vote in a promise with maxBal instead of maxVBal.
+acceptor/reports-promise-as-vote (three nodes): In a promise, reports maxBal instead of maxVBal as the ballot of its last vote.
 @ acceptor.js promise
 - mbal: state.maxVBal
 + mbal: state.maxVal === undefined ? -1 : state.maxBal
 
-acceptor/tells-promise-as-vote (five nodes): Reports its last vote to a learner with maxBal instead of maxVBal.
+acceptor/tells-promise-as-vote (five nodes): In a reply to a learner, reports maxBal instead of maxVBal as the ballot of its last vote.
 @ acceptor.js reportLastVote
 - maxVBal: bal
 + maxBal: bal

@@ -60,7 +60,7 @@ learner/tells-one-vote (one distinguished learner): The distinguished learner an
 +     const notifications = context.cluster.learners.filter((other) => other !== context.id).map((to) => ({ type: 'send', to, message: { type: 'chosen', bal, val } }));
 +     return { ...waiting, effects: [...waiting.effects, ...notifications] };
 
-learner/stale-chosen (five nodes): If queried before it has learned a value, reports the last vote it received as chosen, and the other learner accepts it.
+learner/stale-chosen (five nodes): If another learner queries it before it has learned a value, replies that the last vote it received is chosen, and that learner accepts the value.
 @ learner.js
 - if (state.chosen === undefined || from === context.id)
 + const last = [...state.votes].at(-1);
@@ -68,7 +68,7 @@ learner/stale-chosen (five nodes): If queried before it has learned a value, rep
 +             return { state, effects: [{ type: 'send', to: from, message: { type: 'chosen', bal: last[0], val: last[1].val } }] };
 +         if (state.chosen === undefined || from === context.id)
 
-# The order of effects, and completing the trace after a crash
+# Effect ordering, and recovery of missing trace events after a crash
 
 host/does-not-wait (three nodes): Sends messages before the records they depend on are durable.
 @ effect-queue.js

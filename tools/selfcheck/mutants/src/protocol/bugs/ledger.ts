@@ -1,6 +1,6 @@
 import { parseBugs, type SeededBug } from '../bug.js';
 
-/** Seeded bugs in persistence: what is written to the ledger, when it is written, and what a restart recovers. */
+/** Seeded bugs in persistence: what is written to the WAL (`ledger`), when it is written, and what a restart recovers. */
 export const ledgerBugs: readonly SeededBug[] = parseBugs(String.raw`
 # Missing and late WAL records
 

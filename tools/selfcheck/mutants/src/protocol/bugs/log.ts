@@ -147,7 +147,7 @@ log-execution/over-a-gap (a log on three nodes): Executes the next slot known to
 - const slot = state.executed + 1;
 + const slot = Math.min(...[...state.decided.keys()].filter((at) => at > state.executed));
 
-log-execution/any-vote-is-chosen (a log on three nodes): When the leader announces how far the log is chosen, also treats votes from older ballots as chosen.
+log-execution/any-vote-is-chosen (a log on three nodes): When the leader announces its commit index, also treats votes from older ballots as chosen.
 @ catch-up.js advanceChosen
 - vote?.bal !== bal
 + vote === undefined

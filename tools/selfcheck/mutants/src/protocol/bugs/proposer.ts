@@ -39,7 +39,7 @@ proposer/ballot-zero-is-none (three nodes): Treats a vote in ballot 0 as no vote
 - highest.mbal >= 0 ?
 + highest.mbal > 0 ?
 
-proposer/value-of-nobody (three nodes with slow disks): When it is only checking whether a value was chosen, proposes a value that no client submitted.
+proposer/value-of-nobody (three nodes with slow disks): In a recovery ballot, which only determines whether a value was chosen, proposes a value that no client submitted.
 @ proposer/proposer.js
 - safeValue(reported, state.value)
 + safeValue(reported, state.value ?? 'Z')
@@ -102,7 +102,7 @@ proposer/value-changed-in-retry (three nodes with slow disks): Retransmits the 2
 - val: phase.val
 + val: state.value ?? phase.val
 
-proposer/tells-proposal-as-chosen (three nodes with slow disks): When a learner asks it to finish the instance, reports the value that it has only proposed as chosen.
+proposer/tells-proposal-as-chosen (three nodes with slow disks): When a learner requests a recovery ballot, replies that its proposed value is chosen without waiting for a quorum.
 @ proposer/proposer.js
 - if (message.type === 'finish'
 + if (message.type === 'finish' && state.phase.type === 'proposing')

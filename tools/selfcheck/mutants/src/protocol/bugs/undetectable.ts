@@ -9,7 +9,7 @@ Proof: All 2a messages of a ballot carry the same value (Inv and Phase2a in Paxo
 + bal === state.maxVBal && val === state.maxVal
 
 acceptor/promises-after-voting (three nodes): Replies to a duplicate 1a after voting in that ballot, and reports the new vote.
-Proof: The acceptor has voted in the ballot, so the ballot's 2a has been sent. From then on, the proposer ignores promises for that ballot, and a restarted proposer starts a higher one, so the message is never used. The simulator, which compares messages with steps, does detect that no step sent it.
+Proof: The acceptor has voted in the ballot, so the ballot's 2a has been sent. From then on, the proposer ignores promises for that ballot, and a restarted proposer starts a higher one, so the message is never used. The simulator does detect that the message corresponds to no traced step.
 @ acceptor.js
 - state.maxVBal < bal ? [send] : []
 + [send]
@@ -45,7 +45,7 @@ Proof: Each effect waits for all records appended before it, so no effect waits 
 + waiting.filter(({ requiredRecords }) => requiredRecords > durable)
 `) as readonly UndetectableBug[];
 
-/** Bugs that affect only liveness. Whatever they omit, the steps that remain are a behaviour of Paxos.tla. */
+/** Bugs that affect only liveness. Their executions are still behaviours of Paxos.tla. */
 const livenessOnly = parseBugs(`
 acceptor/votes-only-as-promised (three nodes): Votes only in a ballot that it has promised.
 Proof: Some votes are not cast, and Phase2b allows those that are.
@@ -78,7 +78,7 @@ Proof: The specification does not constrain when a ballot starts.
 + return 0 *
 
 learner/asks-nobody (three nodes): Does not request the votes that it missed.
-Proof: The only effect is that it learns less.
+Proof: The only effect is that the learner may never learn the chosen value.
 @ learner.js
 - return withRetryTimer(context, next, [
 + return withRetryTimer(context, next, []); void ([
