@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** Vitest starts with the largest files, so some of these slow ones would come last. */
+/** The slowest test files. Vitest runs the largest files first, so by default some of these would start last. */
 const slowest = /\/(?:install|installed|publish|example-pages|pages|check|models)\.long\.test\.ts$/;
 
 const isSlow = ({ moduleId }: TestSpecification): boolean => slowest.test(moduleId);
@@ -14,7 +14,7 @@ class SlowestFirst extends BaseSequencer {
   }
 }
 
-// npm and pnpm export their configuration to scripts, which would change the behaviour of the ones that tests start.
+// npm and pnpm export their configuration to scripts, which would change the behaviour of npm and pnpm processes spawned by tests.
 for (const name of Object.keys(process.env)) if (/^npm_/i.test(name)) delete process.env[name];
 
 // A `*.long.test.ts` file runs when it is named, with `--mode all`, or with `--mode long`, which skips the quick tests.
@@ -28,15 +28,15 @@ export default defineConfig(({ mode }) => {
       exclude: [...configDefaults.exclude, ...(runsLongTests ? [] : ['**/*.long.test.ts'])],
       setupFiles: ['./tools/dev/setup/seed.mjs'],
       globalSetup: runsLongTests ? ['./tools/dev/setup/quick-java.mjs'] : [],
-      // Starting a process per file takes as long as many tests. Files therefore share a process, and a test must compare open
+      // Starting a process per file takes as long as running many of the tests. Files therefore share a process, and a test must compare open
       // handles and environment variables with their initial state, and restore what it changes.
       isolate: false,
-      // By default vitest leaves one core idle, even out of two. Long tests often wait for disks and processes.
+      // By default vitest leaves one core idle, even on a two-core machine. Long tests often wait for disks and processes.
       maxWorkers: availableParallelism() + (runsLongTests ? 1 : 0),
       sequence: { sequencer: SlowestFirst },
       // Built packages need no transform, and Node loads them faster by itself.
       server: { deps: { external: [/\/(?:packages|tools)\/(?:[^/]+\/){1,2}dist\//] } },
-      // The timeouts only end tests that hang; the speed of the machine must not decide a result.
+      // The timeouts are long because they only catch hangs; results must not depend on machine speed.
       testTimeout: 300_000,
       hookTimeout: 300_000,
     },

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The `synod` launcher. Every version of Node can parse this file, so an old one reports the required version instead of a syntax error.
+// The `synod` launcher. Every version of Node can parse this file, so users of an old version see the required version instead of a syntax error.
 'use strict';
 
 var version = process.versions.node.split('.').map(Number);
@@ -8,7 +8,7 @@ if (version[0] > 20 || (version[0] === 20 && version[1] >= 19)) {
   void import('./dist/bundle/main.js').then(function () {
     return (hasFinished = true);
   });
-  // Node detects an unsettled top-level `await` only in the entry module. In an imported module, it would exit with code 0.
+  // Node detects an unsettled top-level `await` only in the entry module. If an imported module has one, Node exits with code 0.
   process.once('beforeExit', function () {
     if (hasFinished) return;
     console.error('synod: internal error: the command exited without a result');

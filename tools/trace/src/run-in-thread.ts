@@ -3,7 +3,7 @@ import { SHARE_ENV, Worker } from 'node:worker_threads';
 /** The `workerData` of the command thread. */
 export interface ThreadData {
   readonly argv: readonly string[];
-  /** Shared counter of the signal requests that the main thread has handled. */
+  /** Shared counter of the `listen` and `ignore` messages that the main thread has handled. */
   readonly ackCount: Int32Array;
 }
 
@@ -40,7 +40,7 @@ export function runInThread(): Promise<number> {
       process.on(message.signal, forward);
       acknowledge();
     } else {
-      // Forward any signal that has already arrived first. Node polls for signals between the two callbacks.
+      // Forward pending signals before removing the listener. Node polls for signals between the two callbacks.
       setImmediate(() =>
         setImmediate(() => {
           process.off(message.signal, forward);
@@ -54,7 +54,7 @@ export function runInThread(): Promise<number> {
   });
   return new Promise((resolve, reject) => {
     thread.on('exit', (exitCode) => {
-      // The worker awaits a promise that never settles. Leave ours pending too, so that Node or synod.cjs reports it.
+      // The worker exited with an unsettled `await`. Leave this promise pending, so that Node or synod.cjs reports the bug.
       if (exitCode === unsettledAwaitExitCode) return;
       if (failure === undefined) return resolve(exitCode);
       const { error } = failure;

@@ -9,7 +9,7 @@ import {
 import { describeFileError, InputError } from '@synod/tla';
 import { readTextSync } from '@synod/tla/node';
 
-/** About the size of a schedule with the maximum number of moves. */
+/** The approximate size of a schedule with the maximum number of moves (simulator steps). */
 const maxFileBytes = 256 * 1024 * 1024;
 
 /**

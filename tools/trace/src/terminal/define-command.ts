@@ -32,7 +32,7 @@ export function applyHelpText(
     if (term.startsWith('-')) {
       const option = createOption(term, description);
       command.addOption(overrides[option.name()]?.(option) ?? option);
-      // TLC's name for this option.
+      // TLC calls this option `-config`, so accept that name too.
       if (term === '--cfg <file>')
         command.addOption(new Option('--config <file>', 'alias of --cfg').hideHelp());
     } else if (/^[<[]/.test(term)) command.argument(term, description);
@@ -122,7 +122,7 @@ function parseSeconds(text: string): number {
   return parseDuration(text, 'seconds');
 }
 
-/** Parses a positive number of seconds, or 0 for none. */
+/** Parses a non-negative number of seconds. */
 export function parseSecondsOrZero(text: string): number {
   return Number(text) === 0 && text.trim() !== '' ? 0 : parseSeconds(text);
 }

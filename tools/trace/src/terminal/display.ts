@@ -39,11 +39,11 @@ export const width = (text: string): number => stripVTControlCharacters(text).le
 export type { Colours };
 
 /**
- * Returns the colour functions. They are active only if enabled, stdout is a terminal and the environment allows
- * colour.
+ * Returns the colour functions. They add colour only if `enabled` is true, stdout is a terminal and the environment
+ * allows it.
  */
 export function colours(enabled: boolean): Colours {
-  // Decided here because picocolors would also colour a pipe when CI is set.
+  // Do not use picocolors' own detection: it enables colour for a pipe if the CI variable is set.
   const { NO_COLOR, TERM } = process.env;
   if (!enabled || !process.stdout.isTTY || NO_COLOR || TERM === 'dumb') return pc.createColors(false);
   return pc.createColors(true);

@@ -18,8 +18,8 @@ export function plainTable(
 }
 
 /**
- * Formats rows of two or more cells without aligning them. If a row would overflow a narrow terminal, each row has its
- * first cell on one line and the others below it.
+ * Formats rows of two or more cells without aligning them. If a row would overflow a narrow terminal, each row is
+ * printed with its first cell on one line and its other cells below.
  */
 export function plainList(
   rows: readonly (readonly string[])[],

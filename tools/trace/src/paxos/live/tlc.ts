@@ -5,7 +5,7 @@ import { isComplete, SynodError } from '@synod/tla';
 import { exitMeaning, type Tlc } from '@synod/tlc';
 import { checkWithTlc, withScratch } from '@synod/tlc/internal';
 
-/** TLC's verdict on a model's `Success`. */
+/** TLC's verdict on a model's liveness property, `Success`. */
 export type TlcVerdict = {
   readonly exitCode: number;
   readonly seconds: number;
@@ -16,7 +16,7 @@ export type TlcVerdict = {
 );
 
 /**
- * Runs TLC on a model with at most one conjunct dropped.
+ * Checks a model's liveness with TLC. If `dropped` names a conjunct of `LiveSpec`, that conjunct is omitted.
  *
  * @throws SynodError if TLC reaches no verdict
  */

@@ -6,7 +6,7 @@ import { colours } from '../../terminal/display.js';
 import { printResult } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
 
-/** Runs `synod models`, which lists the bundled models and the counts that TLC must find for each. */
+/** Runs `synod models`, which lists the bundled models and their expected state counts. */
 export async function modelsCommand(
   project: Project,
   options: { readonly json?: boolean; readonly color: boolean },

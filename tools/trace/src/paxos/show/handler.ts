@@ -10,9 +10,9 @@ import { stateJson } from '../../terminal/divergence-json.js';
 import { doneJson } from '../../terminal/json-result.js';
 
 /**
- * Runs `synod show MODEL STATE`, which prints a state from TLC's export, its incoming and outgoing transitions, and its
- * derived operators. The state is selected by its number, as in `synod graph`, or by conjuncts in TLC's notation, such
- * as `maxBal = (a1 :> 0 @@ …)`. The first state that satisfies all conjuncts is shown.
+ * Runs `synod show MODEL STATE`, which prints a state from TLC's export, its incoming and outgoing transitions, and the
+ * value of each definition. The state is selected by its number, as in `synod graph`, or by conjuncts in TLC's
+ * notation, such as `maxBal = (a1 :> 0 @@ …)`. The first state that satisfies all conjuncts is shown.
  */
 export async function showCommand(
   project: Project,
@@ -33,7 +33,7 @@ export async function showCommand(
 
 interface StateView {
   readonly exported: TlcExport;
-  /** Each state's index in search order. */
+  /** Each state's displayed number: its index in breadth-first order. */
   readonly numbers: Int32Array;
   readonly state: number;
 }

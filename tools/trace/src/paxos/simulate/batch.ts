@@ -87,6 +87,7 @@ export async function openSuite(plan: SimulationPlan): Promise<RunContext['suite
 /** Statistics of a set of runs. */
 export interface Tally {
   readonly runs: number;
+  /** The number of simulator steps, such as message deliveries, timeouts and crashes. */
   readonly moves: number;
   readonly events: number;
   /** The number of runs in which a learner learned a value. */
@@ -102,7 +103,7 @@ export interface Tally {
 /** The result of a range of seeds. */
 export interface BatchResult<T = Tally> {
   readonly seeds: Seeds;
-  /** Covers the runs up to and including the first failure. */
+  /** Statistics of the runs up to and including the first failure. */
   readonly tally: T;
   /** The seed of the first failed run. */
   readonly failedSeed: number | undefined;
@@ -151,8 +152,9 @@ export interface ShrunkRun<R> {
   readonly seed: number;
   /** The kind of failure. */
   readonly failure: string;
-  /** The number of moves before shrinking. `replays` is the number of replays that shrinking took. */
+  /** The number of moves before shrinking. */
   readonly moves: number;
+  /** The number of candidate schedules replayed during shrinking. */
   readonly replays: number;
   readonly run: R;
 }

@@ -23,7 +23,7 @@ interface RunVerdict {
   readonly validation: Validation | undefined;
 }
 
-/** Checks a run. @throws InputError if the trace matches too many states */
+/** Checks a run. @throws InputError if too many specification states are consistent with the trace */
 export type RunChecker = (run: Run) => RunVerdict;
 
 /**
@@ -69,10 +69,10 @@ function failureKind({ violations }: Run, validation: Validation | undefined): s
 
 type Header = Run['header'] & { readonly model?: string };
 
-/** The header of a run's trace, with all constants. If there is a model, they are the model's. */
+/** The header of a run's trace, with all constants. If the plan has a model, the model's constants are used. */
 function traceHeader(run: Run, { model, values }: Pick<SimulationPlan, 'model' | 'values'>): Header {
   const { constants } = run.header;
-  // A model has all its values, whether or not they were proposed.
+  // A model's `Value` set is fixed, so it also includes values that the run did not propose.
   const Value = model === undefined ? run.proposed : values;
   return {
     ...run.header,
@@ -118,7 +118,7 @@ export function traceForValidation(
 
 type TraceEvent = Omit<SimulatedEvent, 'process' | 'seq' | 'clock'>;
 
-/** Merges the values that two learners have learned. All of them must be chosen. */
+/** Merges the values that two learners have learned. Validation then requires that each of these values is chosen. */
 function mergeObservations(
   a: TraceEvent['derived'] = {},
   b: TraceEvent['derived'] = {},

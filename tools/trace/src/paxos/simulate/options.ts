@@ -31,13 +31,14 @@ export interface SimulationPlan {
   /** The values that clients propose. */
   readonly values: readonly string[];
   readonly faults: readonly FaultName[];
+  /** Whether each event records only the acting node's state (`own`) or the full cluster state (`all`). */
   readonly observe: 'own' | 'all';
-  /** The maximum number of moves in a run. */
+  /** The maximum number of moves (simulator steps) in a run. */
   readonly moves: number | undefined;
   readonly project: Project;
   /** The bounded model that the runs stay within. They are validated against its exported graph. */
   readonly model: string | undefined;
-  /** Whether to measure the runs' coverage of that graph. */
+  /** Whether to measure the runs' coverage of the model's state graph. */
   readonly coverage: boolean;
   /** The directory to which each run's trace is written. */
   readonly record: string | undefined;
@@ -132,8 +133,8 @@ export function rejectOptions(message: string): never {
 }
 
 /**
- * Each proposer has only one ballot, so it should rarely give up. Retries are slow because fast ones would fill the
- * gaps left by lost messages, and most of the model's states have such gaps.
+ * Each proposer has only one ballot, so it should rarely give up. The retransmission interval is long because
+ * most of the model's states are reached only while some messages remain undelivered.
  */
 const singleBallotTiming: Timing = { retry: 2000, tries: 1000, backoff: { least: 50, most: 2000 } };
 

@@ -12,7 +12,7 @@ interface SimulatedRun {
   readonly schedule: { readonly moves: readonly AnyMove[] };
 }
 
-/** Formats a shrunk run: its remaining moves and their outcome. */
+/** Formats a shrunk run: its remaining moves (simulator steps) and their outcome. */
 export function shrunkText(
   { seed, moves, replays, run: { schedule } }: ShrunkRun<SimulatedRun>,
   outcome: readonly string[],

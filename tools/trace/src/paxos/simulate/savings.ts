@@ -4,12 +4,12 @@ import { printResult } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
 import { rejectOptions } from './options.js';
 
-/** More runs do not change the first decimal place. */
+/** Enough runs for the averages to be stable to one decimal place. */
 const runs = 200;
 
 const headers = ['optimisation', 'messages', 'optimised', 'delays', 'optimised', 'scenario'];
 
-/** The usual names of the optimisations, by the value of `optimisation` in the JSON. */
+/** The standard name of each optimisation, keyed by its `optimisation` value in the JSON output. */
 const labels: Readonly<Record<string, string>> = {
   'one proposer for all clients': 'distinguished proposer',
   'acceptors that refuse': 'explicit rejections',

@@ -12,7 +12,7 @@ const batchSize = 50;
 
 /** The combined result of all seeds. */
 export interface Outcome<T = Tally> {
-  /** Covers the runs up to and including the first failure. */
+  /** Statistics of the runs up to and including the first failure. */
   readonly tally: T;
   /** The lowest seed that failed. */
   readonly failedSeed: number | undefined;
@@ -68,7 +68,7 @@ export async function runSeeds<T extends { readonly runs: number }>(
 
 /** Simulates and checks runs, in worker threads or in this thread. */
 export interface RunPool<T = Tally> {
-  /** The number of batches that it runs concurrently. */
+  /** The number of batches that the pool runs concurrently. */
   readonly size: number;
   run(seeds: Seeds): Promise<BatchResult<T>>;
   /** Collects each worker's coverage report, which is undefined if coverage was not requested. */
@@ -126,7 +126,7 @@ export function workerCount({ workers }: Pick<SimulateOptions, 'workers'>, runs:
   return Math.min(workers ?? availableParallelism(), 64, Math.ceil(runs / 50));
 }
 
-/** The combined result of all seeds, with the time and the number of workers used. */
+/** The combined result of all seeds, with the elapsed time and the number of workers used. */
 export interface TimedOutcome<T = Tally> {
   readonly seeds: Seeds;
   readonly outcome: Outcome<T>;

@@ -4,7 +4,7 @@ import { openRunContext, type RunContext, runBatch } from './batch.js';
 import { type LogPlan, runLogBatch } from './log/batch.js';
 import type { Seeds, SimulationPlan } from './options.js';
 
-/** Asks a worker to run a range of seeds, or for the coverage report of all its runs. */
+/** A worker job: simulate a range of seeds, or return the coverage report of the worker's runs. */
 export type SimulateJob = { readonly type: 'seeds'; readonly seeds: Seeds } | { readonly type: 'coverage' };
 
 let context: Promise<RunContext> | undefined;

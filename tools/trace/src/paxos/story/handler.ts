@@ -121,7 +121,7 @@ export function findStory(name: string, otherStories: readonly { readonly name: 
   );
 }
 
-/** Serializes a log story's schedule. @throws InputError if a branch is named, because log stories have none */
+/** Serializes a replicated-log story's schedule. @throws InputError if a branch is named: these stories have none */
 function logStoryScheduleText(story: LogStory, branch: string | undefined): string {
   if (branch === undefined) return logScheduleText(logStorySchedule(story));
   throw new InputError('branch', `story ${story.name} has no branches: use --schedule without a value`);
@@ -173,7 +173,7 @@ export interface CounterexampleStory {
   readonly narrate: (paint: Colours) => Promise<string>;
 }
 
-/** The stories of how algorithms fail, in the order of the study. */
+/** Builds the counterexample stories, with the algorithms in the order in which `synod study` lists them. */
 async function counterexampleStories(project: Project): Promise<readonly CounterexampleStory[]> {
   const [algorithms, models] = await Promise.all([readAlgorithms(project), readStoryModels(project)]);
   return [
@@ -199,5 +199,5 @@ async function counterexampleStories(project: Project): Promise<readonly Counter
   ];
 }
 
-/** Loaded lazily, because it imports the compiler. */
+/** The narrator is loaded lazily, because it imports the compiler. */
 const loadNarrator = (): Promise<typeof import('./narrate.js')> => import('./narrate.js');

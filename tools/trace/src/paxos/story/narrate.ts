@@ -32,7 +32,7 @@ const propertiesByPriority: readonly AlgorithmProperty[] = [
   ...algorithmProperties,
 ];
 
-/** Narrates the shortest counterexample for an algorithm of the study. */
+/** Narrates the shortest counterexample for one of the algorithms that `synod study` compares. */
 export async function narrateAlgorithm(algorithm: Algorithm, colours: Colours): Promise<string> {
   const { openedEngine, graph, failures } = await checkAlgorithm(algorithm);
   const property = propertiesByPriority.find((item) => failures[item] !== undefined);
@@ -98,7 +98,7 @@ function markCycle(lines: readonly string[], prefixLength: number, cycleLength: 
 
 type OpenedEngine = Awaited<ReturnType<typeof openEngine>>;
 
-interface Run {
+interface GraphPath {
   readonly start: number;
   readonly steps: readonly number[];
 }
@@ -128,7 +128,7 @@ function finalState({ initial, steps }: ReturnType<typeof resolveSteps>): RunSte
 
 function resolveSteps(
   graph: StateGraph,
-  { start, steps }: Run,
+  { start, steps }: GraphPath,
 ): { readonly initial: RunStep['state']; readonly steps: readonly RunStep[] } {
   const valuesOf = (state: number): RunStep['state'] => namedValues(graph.variables, graph.values(state));
   return {
@@ -185,7 +185,7 @@ interface DefinitionInfo {
 /** The width of a line that ends in a source location. */
 const width = 78;
 
-/** Descriptions up to this length are repeated at each step. */
+/** An action's description is printed at every occurrence if it is at most this long, and otherwise only once. */
 const maxRepeatedLength = 75;
 
 /**

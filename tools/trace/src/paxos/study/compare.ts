@@ -32,7 +32,7 @@ export interface StudyResult {
   readonly seconds: number;
 }
 
-/** Compares the results with the committed counts, and with the behaviour of the algorithm's implementation. */
+/** Compares the results with the expected state counts and verdicts, and with the behaviour of the algorithm's implementation. */
 export function compareWithExpected(checked: CheckedAlgorithm, entry: ModelEntry | undefined): StudyRow {
   const { algorithm, graph, depth, failures } = checked;
   const { model, fails } = algorithm;
@@ -59,7 +59,7 @@ export function compareWithExpected(checked: CheckedAlgorithm, entry: ModelEntry
   return { checked, differences };
 }
 
-/** How often to repeat a cycle before concluding that the implementation loops too. */
+/** How many times to repeat a cycle before concluding that the implementation loops too. */
 const cycleRepetitions = 5;
 
 /** The algorithm's implementation, configured with the model's constants, or undefined if there is none. */
@@ -102,7 +102,8 @@ function implementationFails(
   const run = replayStudy(system, proposed, moves);
   if (run.moves.length < moves.length) return false;
   if (failure.type !== 'endless') return hasFailed(system, run, expectedFailure(property));
-  // A decision may be visible briefly, but not when a client queries, so each cycle must have a state without one.
+  // A decision may be visible briefly and still be missed by every client query. It is therefore enough that one state
+  // of the cycle has no visible decision.
   return cycle.some((_, step) => {
     const { world } = replayStudy(system, proposed, moves.slice(0, moves.length - step));
     return world.answers.length === 0 && answersIn(system, world).length === 0;

@@ -14,7 +14,7 @@ export interface StudyOptions {
 }
 
 /**
- * Runs `synod study [MODEL…]`, which model-checks the algorithms of the study and prints one table.
+ * Runs `synod study [MODEL…]`, which model-checks the bundled consensus algorithms and compares them in a table.
  *
  * @returns the exit code
  * @throws InputError if an algorithm is unknown, or TLC is requested but unavailable

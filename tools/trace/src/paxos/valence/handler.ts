@@ -45,7 +45,7 @@ export async function valenceCommand(
   return 0;
 }
 
-/** For an algorithm of `synod study` that has a repaired variant, shows how that variant fails instead. */
+/** For an algorithm of `synod study` with a variant that fixes its flaw, finds a run in which the variant decides twice. */
 async function findVariant(
   { project, entry }: NonNullable<ResolvedModel['bundled']>,
   original: ValenceGraph,

@@ -6,13 +6,13 @@ export interface Report extends ValenceReport {
   readonly variant: Variant | undefined;
 }
 
-/** A bundled algorithm that does not wait for the deciding process, and the run in which it decides twice. */
+/** A variant of the analysed algorithm that does not wait for a slow process, and a run in which it decides two values. */
 export interface Variant extends SlowProcessRun {
   readonly name: string;
   readonly valenceGraph: ValenceGraph;
 }
 
-/** The action labels of some edges of the graph. */
+/** Returns the action labels of the given edges. */
 export function stepLabels(
   { graph }: ValenceGraph,
   steps: readonly number[],

@@ -119,7 +119,7 @@ function withoutProcessLines(
 }
 
 function boundText({ constant, last, stillCritical }: BallotBound, criticalCount: number): string {
-  const cause = `Each critical state waits for the leader of ${last}, the last ballot in ${constant}.`;
+  const cause = `Each critical state waits for the leader of ballot ${last}, the last in ${constant}.`;
   if (stillCritical === undefined)
     return `${cause} This may be an artefact of the model's bound; that was not checked.`;
   if (stillCritical === 0)

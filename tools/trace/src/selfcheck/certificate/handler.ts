@@ -29,9 +29,9 @@ export interface CertificateOptions {
 }
 
 /**
- * Runs `synod certificate [MODEL…]`, which checks the TypeScript and the compiled specification against the committed
- * certificates (graph digests). `--tlc` also checks a new TLC run. `--write` writes the certificate instead, if all
- * three agree.
+ * Runs `synod certificate [MODEL…]`, which checks the TypeScript transcription and the compiled TLA+ specification
+ * against the committed certificates (state graph digests). `--tlc` also checks a new TLC run. `--write` writes a new
+ * certificate instead, if the transcription and the compiled specification both agree with TLC.
  */
 export async function certificateCommand(
   project: Project,
@@ -56,7 +56,7 @@ export async function certificateCommand(
   return exitCode;
 }
 
-/** A certificate also covers the TypeScript. Models without it are skipped by default, and rejected if named. */
+/** The check needs a TypeScript transcription. Models without one are skipped by default, and rejected if named. */
 function selectModels(project: Project, names: readonly string[]): readonly ModelEntry[] {
   const entries = chooseModels(project, names, (model) => !model.committed);
   if (names.length > 0) return entries;
@@ -65,7 +65,7 @@ function selectModels(project: Project, names: readonly string[]): readonly Mode
   return entries.filter(isTranscribed);
 }
 
-/** Returns the first difference, or undefined. */
+/** Describes how a model's state graphs differ from its certificate, or returns undefined if they match. */
 async function compare(
   project: Project,
   model: Model,

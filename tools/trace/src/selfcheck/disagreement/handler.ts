@@ -72,7 +72,7 @@ export function paxosWithoutAssumption(): TransitionSystem {
   return instantiate(unchecked, parseConfig(cfg, 'Disagreement.cfg').constants);
 }
 
-/** Explores the TypeScript for a shortest behaviour that chooses two values. Returns undefined if there is none. */
+/** Searches the TypeScript specification for a shortest behaviour that chooses two values. Returns undefined if there is none. */
 export function findPathWithExplorer(system: TransitionSystem): Path | undefined {
   const [voting] = system.refinements;
   const [consensus] = voting?.above.refinements ?? [];
@@ -87,8 +87,8 @@ export function findPathWithExplorer(system: TransitionSystem): Path | undefined
 }
 
 /**
- * Finds such a behaviour with TLC, run on copies of the modules without their QuorumAssumption. Each step is labelled
- * by matching it to a transition of the system.
+ * Runs TLC on copies of the modules without their QuorumAssumption, to find a behaviour that chooses two values. Each
+ * step is labelled by matching it to a transition of `system`.
  *
  * @throws InputError if TLC is unavailable or reports no violation
  */
@@ -158,6 +158,6 @@ function labelTrace(system: TransitionSystem, trace: readonly string[]): Path {
 function mismatchError(description: string): SynodError {
   return new SynodError(
     'strange-trace',
-    `TLC's counterexample ${description} that the TypeScript does not have`,
+    `TLC's counterexample ${description} that the TypeScript specification does not have`,
   );
 }

@@ -9,8 +9,8 @@ import { operatorLabel } from './operator-labels.js';
 import { protocolMutantsCommand } from './protocol.js';
 
 /**
- * Runs `synod mutants`, which mutates copies of the transcriptions one place at a time, and shows which check kills
- * each mutant.
+ * Runs `synod mutants`, which applies one mutation at a time to copies of the TypeScript specifications, and shows
+ * which check kills each mutant.
  *
  * @returns the exit code: 1 if a mutant survives
  */
@@ -85,7 +85,7 @@ function mutantJson({
   return { id, definition, damage: operator, ...source, conjunct, original, mutated };
 }
 
-/** Longer states are truncated. The deciding conjunct is printed next to them, and `--json` has the full state. */
+/** Longer states are truncated. The conjunct that explains the mismatch is still printed, and `--json` has the full state. */
 const maxStateLength = 160;
 
 /** Formats one mutant: the mutation, its location, and the check that killed it. */

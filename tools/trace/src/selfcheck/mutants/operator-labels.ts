@@ -29,7 +29,7 @@ const labels: Readonly<Record<string, string>> = {
   'one element for all': 'use first element only',
 };
 
-/** The label of a mutation operator in reports. Its name, `damage` in the JSON, stays the same across releases. */
+/** Returns the display label of a mutation operator. `name` is its stable identifier (`damage` in the JSON output). */
 export function operatorLabel(name: string): string {
   return labels[name] ?? name;
 }

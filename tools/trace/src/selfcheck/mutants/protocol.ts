@@ -14,8 +14,8 @@ import { plainList, plainTable } from '../../terminal/table.js';
 import type { MutantsOptions } from './command.js';
 
 /**
- * Runs `synod mutants --protocol`, which seeds known bugs into copies of the production roles, runs them in simulated
- * clusters, and shows which check detects each.
+ * Runs `synod mutants --protocol`, which seeds known bugs into copies of the production Paxos code, runs them in
+ * simulated clusters, and shows which check detects each bug.
  *
  * @returns the exit code: 1 if a mutant survives, or the unmodified protocol fails a check
  */
@@ -103,7 +103,7 @@ function outcomeText(
 ): readonly string[] {
   switch (outcome) {
     case 'caught':
-      // A check of the services runs once and has no trace.
+      // A scenario with its own `check` tests the services directly: it runs once and produces no trace.
       return bug.scenario.check === undefined
         ? checksText(simulation)
         : visibleViolations(simulation).map(([, { sentence: message }]) => `  detected: ${message}`);
@@ -152,7 +152,8 @@ function checksText(simulation: SimulationResult): readonly string[] {
 const runsText = (runs: number): string => counted(runs, 'run');
 
 /**
- * The violations visible to clients and applications. For a log, they include command order, responses and progress.
+ * The violations visible to clients and applications. For a replicated log, they include wrong command order, wrong
+ * responses and lack of progress.
  */
 function visibleViolations({
   violations,
@@ -163,7 +164,7 @@ function visibleViolations({
   );
 }
 
-/** The violations that the simulator finds in the nodes' memory and ledgers, which no trace shows. */
+/** The violations that the simulator finds in the nodes' memory and write-ahead logs, and that traces do not reveal. */
 function simulatorCheckLines({ violations }: SimulationResult): readonly string[] {
   const { durability, refinement, crash } = violations;
   return Object.entries({ durability, refinement, crash }).flatMap(([name, violation]) =>

@@ -12,8 +12,8 @@ export interface SpecrefsOptions {
 }
 
 /**
- * Runs `synod specrefs`, which checks that the transcriptions' comments quote the specifications exactly. Prints a
- * summary, or one line per problem.
+ * Runs `synod specrefs`, which checks that the comments in the TypeScript transcriptions quote the TLA+ specifications
+ * exactly. Prints a summary, or one line per problem.
  */
 export async function specrefsCommand(project: Project, options: SpecrefsOptions): Promise<number> {
   const comparison = await compareTranscriptions(project);

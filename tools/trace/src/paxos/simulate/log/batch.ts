@@ -19,6 +19,7 @@ export interface LogTally extends Omit<Tally, 'learned'> {
   /** The number of snapshots taken. `installed` counts those installed from another node. */
   readonly snapshots: number;
   readonly installed: number;
+  /** The number of client requests with each outcome. */
   readonly answers: LogRun['answers'];
 }
 
@@ -91,7 +92,7 @@ function traceText({ schedule: { cluster }, events }: LogRun): string {
 interface LogRunVerdict {
   /** The kind of failure: the type of the first violation, or the first step that ReplicatedLog.tla does not allow. */
   readonly failure: string | undefined;
-  /** That step, its 1-based position among the events, and why it is not allowed. */
+  /** The first step that ReplicatedLog.tla does not allow, with its 1-based event number and the reason. */
   readonly refused: { readonly at: number; readonly event: LogEvent; readonly problem: Problem } | undefined;
 }
 
@@ -99,10 +100,10 @@ interface LogRunVerdict {
 export function checkLogRun({ schedule: { cluster }, events, violations }: LogRun): LogRunVerdict {
   const { acceptors } = cluster;
   const quorums = quorumSystem(cluster.quorums, acceptors).smallest();
-  const window = newWindow({ acceptors, quorums });
+  const validator = newWindow({ acceptors, quorums });
   let rejectedStep: LogRunVerdict['refused'];
   for (const [index, event] of events.entries()) {
-    const problem = window.take(event);
+    const problem = validator.take(event);
     if (problem === undefined) continue;
     rejectedStep = { at: index + 1, event, problem };
     break;
@@ -112,7 +113,7 @@ export function checkLogRun({ schedule: { cluster }, events, violations }: LogRu
   return { failure: violation?.type ?? step, refused: rejectedStep };
 }
 
-/** Explains why a step is not allowed, in terms of the module's guards and invariants. */
+/** Explains why a step is not allowed, in terms of the guards and invariants of ReplicatedLog.tla. */
 export function rejectedStepLines({
   at: position,
   event,

@@ -73,7 +73,7 @@ function shrinkAndSave(
   const run = simulateLog(seed, { cluster, faults: new Set(faults), protocol });
   const { failure } = checkLogRun(run);
   if (failure === undefined) throw new Error(`the failure of seed ${seed} is not reproducible`);
-  // A progress failure shows only in the complete run, so it is not shrunk.
+  // A liveness failure (`progress`) can be detected only in the complete run, so it is not shrunk.
   const shrunk =
     failure === 'progress'
       ? { run, replays: 0 }

@@ -54,11 +54,11 @@ function tallyText(plan: LogPlan, tally: LogTally): string {
     answers: responses,
     faults,
   } = tally;
-  const nodes = `${thousands(runs)}, replicated log with ${plan.cluster.acceptors.length} nodes`;
+  const runsSummary = `${thousands(runs)}, replicated log with ${plan.cluster.acceptors.length} nodes`;
   const { executed, unknown, none } = responses;
   const outcomes = `${thousands(executed)} executed, ${thousands(responses['not-executed'])} not executed`;
   return tableText([
-    ['runs', `${nodes}; faults: ${faultNamesText(plan)}`],
+    ['runs', `${runsSummary}; faults: ${faultNamesText(plan)}`],
     ['moves', thousands(moves)],
     ['events', `${thousands(events)}, each run checked against ReplicatedLog`],
     [
