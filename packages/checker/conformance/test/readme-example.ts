@@ -19,7 +19,7 @@ export const Switch: Specification<unknown, { readonly on: boolean }> = {
   refinements: [],
 };
 
-/** Compares it with the module. On a mismatch, `text` has the first difference and a shortest path to it. */
+/** Compares `Switch` with its TLA+ module. On a mismatch, `text` has the first difference and a shortest path to it. */
 export async function conforms(module: string): Promise<boolean> {
   const { verdict, text } = await checkTranscription(Switch, module);
   if (verdict !== 'conforms') console.error(text);

@@ -1,6 +1,6 @@
 import { openSpecification, readExecution, reportTrace } from '@synod/conformance';
 
-/** Validates a trace against a module. Returns the first unmatched event and why, or undefined if it conforms. */
+/** Validates a trace against a module. Returns the first unmatched event with the reason, or undefined. */
 export async function validate(module: string, trace: string): Promise<string | undefined> {
   const execution = await readExecution({ chunks: [trace], file: 'run.ndjson' });
   const model = await openSpecification({ spec: module });

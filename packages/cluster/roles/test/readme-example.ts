@@ -27,18 +27,18 @@ export function choose(proposals: Readonly<Record<string, string>>): readonly st
   return output;
 }
 
-/** A node whose ledger is an in-memory array, so every record counts as durable immediately. */
+/** A node whose WAL is an in-memory array, so every record counts as durable immediately. */
 function start(id: string) {
   const role = node(id, cluster);
-  const ledger: LedgerRecord[] = [];
-  const queue = effectQueue<undefined>((_, record) => void ledger.push(record));
+  const wal: LedgerRecord[] = [];
+  const queue = effectQueue<undefined>((_, record) => void wal.push(record));
   let state = role.initial;
   return {
     handle(input: Input) {
       const step = role.step(state, input);
       ({ state } = step);
       queue.push(undefined, step.effects);
-      return queue.release(ledger.length).map(({ effect }) => effect);
+      return queue.release(wal.length).map(({ effect }) => effect);
     },
   };
 }

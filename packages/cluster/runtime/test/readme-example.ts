@@ -5,7 +5,7 @@ const cluster = clusterOf(['a1', 'a2', 'a3']);
 const network = memoryNetwork(cluster.acceptors);
 const disk = memoryDisk();
 
-/** Starts a node from its ledger. */
+/** Starts a node from its WAL. */
 async function start(id: string): Promise<RunningNode> {
   const ledger = await openLedger(id, { cluster: cluster.name, node: id, disk });
   return startNode({ id, cluster, ledger, transport: network.transport(id) });

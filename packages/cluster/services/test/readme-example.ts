@@ -21,7 +21,7 @@ function counter(): StateMachine<number, number, null, number> {
 const members = ['a1', 'a2', 'a3'];
 const network = memoryNetwork(members);
 
-/** Starts three members, adds on two of them, and reads from the third. */
+/** Starts three members, increments the counter on two of them, and reads from the third. */
 export async function run(): Promise<number> {
   const join = (id: string) => replicate(counter, { id, members, transport: network.transport(id) });
   const [first, second, third] = await Promise.all([join('a1'), join('a2'), join('a3')]);

@@ -2,7 +2,7 @@ import { memorySink, openRecorder, type Recorder, recorder, type VectorClock } f
 
 const header = { trace: 1, spec: 'Paxos', constants: { Acceptor: ['a1', 'a2', 'a3'] } } as const;
 
-/** An acceptor records a promise, once that is durable. The returned clock is sent with its reply. */
+/** An acceptor records a promise once it is durable. The returned clock is sent with its reply. */
 function promise(
   trace: Recorder,
   ballot: number,
