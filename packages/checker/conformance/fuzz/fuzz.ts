@@ -4,8 +4,8 @@
  *
  *   npx tsx packages/checker/conformance/fuzz/fuzz.ts --runs 100000 [--seed 1]
  *
- * Exit codes: 0 if every input was read or rejected; 1 if one was neither (its seed and run are printed); 2 for a usage
- * error.
+ * Exit codes: 0 if every input was accepted or cleanly rejected; 1 if an input caused a failure (its seed and run number
+ * are printed); 2 for a usage error.
  */
 import { parseArgs } from 'node:util';
 import { type FuzzCounts, fuzzFiles, fuzzTraces } from '../test/graph-fuzz.js';

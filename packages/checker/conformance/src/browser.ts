@@ -31,9 +31,11 @@ export type * from './trace/report.js';
 export type {
   EventLog,
   EventParameters,
+  // The payload of an event: its action, parameters and observed values.
   EventPayload as Said,
   ExactTimes,
   Observation,
+  // Input lines that were skipped, but may have been meant as events.
   SkippedLines as LeftOut,
   Trace,
   TraceEvent,

@@ -9,7 +9,14 @@ import { fail, requireString } from '../values/errors.js';
 import { formatValue, show } from '../values/format.js';
 import { internString, textOf, tupleOf } from '../values/intern-table.js';
 import { concrete } from '../values/primitives.js';
-import { type ConcreteValue, isEnumerated, isModel, isString, isTuple, type Value } from '../values/types.js';
+import {
+  type ConcreteValue,
+  isEnumerated,
+  isModelValue,
+  isString,
+  isTuple,
+  type Value,
+} from '../values/types.js';
 import { apply, requireSequence } from './functions.js';
 
 /**
@@ -19,7 +26,7 @@ import { apply, requireSequence } from './functions.js';
 function jsonOf(value: Value, span: Span): string {
   const item = concrete(value, span);
   if (typeof item !== 'object') return String(item);
-  if (isString(item) || isModel(item)) return JSON.stringify(textOf(item));
+  if (isString(item) || isModelValue(item)) return JSON.stringify(textOf(item));
   const texts = item.items.map((element) => jsonOf(element, span));
   if (isEnumerated(item) || isTuple(item)) return `[${texts.join(',')}]`;
   const keys = item.shape.domain.map((element) =>

@@ -15,8 +15,9 @@ export interface SimulationOptions
   extends Pick<EngineExploreOptions, 'check' | 'signal' | 'onPrint' | 'deadline' | 'onInterrupt'> {
   /** The same seed gives the same walks. The default is 0. */
   readonly seed?: number | undefined;
-  /** The maximum number of walks (default 1,000). `depth` is the maximum number of states per walk (default 100). */
+  /** The maximum number of walks. The default is 1,000. */
   readonly walks?: number | undefined;
+  /** The maximum number of states per walk. The default is 100. */
   readonly depth?: number | undefined;
   /** Receives the graph of each batch of finished walks, for checking temporal properties. Returning false ends the simulation. */
   readonly onWalks?: ((graph: ExploredGraph) => boolean) | undefined;
@@ -26,7 +27,7 @@ export interface SimulationOptions
 
 /** The result of a simulation. It does not cover states that no walk visited. */
 export interface Simulation {
-  /** Never `complete`. */
+  /** The outcome. It is never `complete`. */
   readonly ending: Ending;
   /** The number of walks started. */
   readonly walks: number;
@@ -77,7 +78,7 @@ class RandomWalks {
   readonly #stats = { walks: 0, states: 0, generated: 0, depth: 0 };
 
   constructor(model: Engine, { check, seed = 0, walks = 1000, depth = 100, onWalks }: SimulationOptions) {
-    // A walk continues from the actual state, not from its representative.
+    // A walk continues from the actual state, not from its representative under VIEW or SYMMETRY.
     const engine = { ...model, view: undefined, representative: undefined };
     const checks = selectChecks(engine, check);
     const rows: Rows = {

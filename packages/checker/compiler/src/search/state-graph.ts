@@ -14,7 +14,7 @@ export interface ExploredGraph {
   readonly targets: Int32Array;
   /** The engine that can decode the states. It may differ from the one that the search started with. */
   readonly engine: Engine;
-  /** The array that holds a state's words, starting at index `at(state)`. */
+  /** The array that holds the encoded state, starting at index `at(state)`. */
   words(state: number): Int32Array;
   at(state: number): number;
   /** Whether a constraint excluded a step from this state. */
@@ -26,11 +26,11 @@ export class GraphRecorder {
   #targets: Int32Array = new Int32Array(1024);
   #steps = 0;
   #offsets: Int32Array = new Int32Array(1024);
-  /** The number of states that have an offset: all up to the last source of a step. */
+  /** The number of states whose offset is set: all states up to the source of the last recorded step. */
   #sources = 0;
   /** For each state, its most recent predecessor plus one, which identifies a duplicate step in constant time. */
   #lastSources: Int32Array = new Int32Array(1024);
-  /** The bit set of the states that have a step which a constraint excludes. */
+  /** One bit per state, set if a constraint excluded a step from that state. */
   #cut: Int32Array = new Int32Array(0);
   #initial = 0;
 
@@ -57,7 +57,7 @@ export class GraphRecorder {
     this.#targets[this.#steps++] = to;
   }
 
-  /** The graph so far. Steps are only ever appended, so it shares their array with the recorder. */
+  /** The graph so far. Steps are only ever appended, so the graph shares its `targets` array with the recorder. */
   graph(engine: Engine, seen: SeenSet): ExploredGraph {
     const offsets = new Int32Array(seen.rows + 1).fill(this.#steps, this.#sources);
     offsets.set(this.#offsets.subarray(0, this.#sources));

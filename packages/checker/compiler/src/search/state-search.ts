@@ -13,7 +13,10 @@ export type SearchEnd = SearchFailure | 'complete' | 'cancelled';
 
 type Highest = NonNullable<EngineExploration['highest']>;
 
-/** An exhaustive search that advances in small steps. A subclass decides the order in which states are expanded. */
+/**
+ * An incremental exhaustive search. A subclass decides the order in which states are expanded. A state is identified by
+ * its row, which is its index in the seen set.
+ */
 export abstract class StateSearch implements StateSink {
   readonly seen: SeenSet;
   readonly limit: number;
@@ -49,12 +52,12 @@ export abstract class StateSearch implements StateSink {
   abstract step(): SearchEnd | undefined;
   abstract add(entries: Int32Array, at: number): number;
   abstract exclude(parent: number): void;
-  /** The rows of the path by which a row was found. Empty for row -1. */
+  /** The rows on the path from an initial state to `row`. Empty for row -1. */
   protected abstract rowsTo(row: number): readonly number[];
   protected abstract levelOf(row: number): number;
-  /** The last row of the deepest level among this many rows, or -1 if there are none. */
+  /** The last row of the deepest level among the first `rows` rows, or -1 if there are none. */
   protected abstract deepestRow(rows: number): number;
-  /** The memory that the paths take for each state. */
+  /** The bytes stored per state for reconstructing paths. */
   protected abstract readonly pathBytesPerState: number;
 
   /** The number of states generated so far, including initial states and duplicates. */
@@ -156,7 +159,7 @@ function hasMemory(seen: SeenSet, maxBytes = machineMemory() / 2): boolean {
   return seen.bytesAfterGrowing <= maxBytes && used < limit * 0.9;
 }
 
-/** A container may have a lower limit than its machine. Without one, Node reports 0 or a huge number. */
+/** A container's memory limit may be lower than the host's memory. If there is no limit, Node reports 0 or a huge number. */
 function machineMemory(): number {
   // Browsers do not report their memory.
   if (nodeProcess === undefined) return 2 ** 31;

@@ -4,7 +4,7 @@ import { type Checks, firstViolation } from './checks.js';
 import { failureFromError, type SearchFailure } from './failure.js';
 import type { Rows } from './seen-set.js';
 
-/** Consecutive rows of the seen set to expand or to check. `initial` checks initial states. */
+/** A range of states (rows of the seen set) to expand or check. `initial` checks initial states, and `always` all others. */
 export interface Task {
   readonly kind: 'expand' | 'initial' | 'always';
   readonly from: number;
@@ -15,7 +15,7 @@ export interface Task {
 export interface TaskResult {
   /** False if the task failed or printed. The main thread then reruns it when it reaches those rows. */
   readonly isUsable: boolean;
-  /** The warnings that it raised, by source location. Running it again might not raise them, because of memoization. */
+  /** The task's warnings, by source location. Rerunning the task might not raise them, because of memoization. */
   readonly warnings: ReadonlyMap<string, string>;
   /** For an expansion: the number of generated states, including duplicates. */
   readonly generated?: number;
@@ -25,7 +25,7 @@ export interface TaskResult {
   readonly steps?: Int32Array;
 }
 
-/** The targets of steps that are not rows: a state that a constraint excludes, or the next of the `entries`. */
+/** Sentinels for a step whose target has no row: a state that a constraint excludes, or the next state in `entries`. */
 export const stepTarget = { excluded: -1, unseen: -2 } as const;
 
 /** Checks the states of a task in order. @returns the first failure */

@@ -47,7 +47,7 @@ export class TlcRuntime {
     return this.context.registers.get('"exit"') === true;
   }
 
-  /** The fields that it contributes to the search's result. */
+  /** The fields that this runtime contributes to the search's result. */
   get resultFields(): Pick<EngineExploration, 'judged' | 'registers'> {
     const decided = this.#queueProperties
       .map(({ name }) => name)
@@ -55,7 +55,7 @@ export class TlcRuntime {
     return { judged: decided, registers: this.context.registers };
   }
 
-  /** Wraps an engine so that checks of a new state see the next level. */
+  /** Wraps an engine so that `TLCGet("level")` returns the successor's level while a successor is checked. */
   engineFor(engine: Engine): Engine {
     if (engine.hasEffects !== true) return engine;
     const atNextLevel =
@@ -149,7 +149,7 @@ function findQueueProperties({ behaviour, queueProperties }: Engine): readonly Q
       .filter(({ formula }) => formula.type === 'always' && isStateOnly(formula))
       .map(({ name, formula }) => ({ name, check: (...state) => check(formula, ...state) }));
   } catch (error) {
-    // They are reported as unchecked later.
+    // The properties are later reported as unchecked.
     if (error instanceof InputError) return [];
     throw error;
   }

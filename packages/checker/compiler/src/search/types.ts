@@ -20,7 +20,7 @@ export interface EngineExploration {
    * states on the longest path that the search took.
    */
   readonly depth: number;
-  /** With `depthFirst`: present if some state has a shorter path than the one that found it, so `depth` may not be the diameter. */
+  /** With `depthFirst`: present if some state was not found by a shortest path, so `depth` may not be the diameter. */
   readonly hasNonMinimalLevels?: true;
   /** The maximum number of threads in use. */
   readonly threads: number;
@@ -95,8 +95,8 @@ export interface EngineExploreOptions extends TimeLimit {
   /** Records the state graph, at 4 bytes per transition. Stuttering steps are omitted. */
   readonly steps?: boolean | undefined;
   /**
-   * With `steps`, receives the graph found so far, at the end of a level: first at 100,000 states, then whenever their
-   * number has grown eightfold. Returning false cancels the search. It is not called for a model with side effects.
+   * With `steps`, receives the graph found so far, at the end of a level: first at 100,000 states, then whenever the
+   * state count has grown eightfold. Returning false cancels the search. It is not called for a model with side effects.
    */
   readonly onPartialGraph?: ((graph: ExploredGraph) => boolean) | undefined;
   /** Stops the search once it has found more states than this. */
@@ -130,11 +130,11 @@ export interface ThreadOptions {
   readonly module: string;
   readonly from: unknown;
   /**
-   * The number of distinct states at which the workers start. By default they start once the estimated remaining time
-   * exceeds their warm-up cost. With 0, the search waits for them.
+   * The threshold, in distinct states, at which the workers start. By default they start once the estimated remaining time
+   * exceeds their warm-up cost. With 0, the search does not begin until they are ready.
    */
   readonly worth?: number;
 }
 
-/** Creates an engine in any thread. All of them must use the same state encoding. */
+/** Creates an engine in any thread. The engines of all threads must use the same state encoding. */
 export type LoadEngine = (from: unknown) => Engine | Promise<Engine>;

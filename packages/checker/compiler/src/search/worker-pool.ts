@@ -18,7 +18,10 @@ export interface WorkerData {
   readonly seen: SeenSetMemory;
 }
 
-/** Indices of the shared counters: the reply count, on which the main thread waits, and the rows below which results are obsolete. */
+/**
+ * Indices of the shared counters. The main thread waits on `replies`. `expanded` and `checked` are state indices (rows of
+ * the seen set) below which the main thread no longer needs results.
+ */
 export const signal = { replies: 0, expanded: 1, checked: 2 } as const;
 
 export interface WorkerRequest extends Task {
@@ -39,7 +42,7 @@ export interface Assignment extends Task {
   result: TaskResult | undefined;
 }
 
-/** Estimates the time that a thread takes for one row. */
+/** Estimates the time that a thread takes to process one state (row). */
 export class RowCost {
   msPerRow = 0.1;
 
@@ -58,11 +61,11 @@ export class RowCost {
 export interface PoolWorker {
   readonly thread: Worker;
   readonly port: MessagePort;
-  /** Its tasks, of which the first is running. */
+  /** The worker's task queue. The first task is running. */
   readonly tasks: Assignment[];
   readonly expandCost: RowCost;
   readonly checkCost: RowCost;
-  /** The capacity of the seen set that it is attached to. */
+  /** The capacity of the seen set when its memory was last sent to this worker. */
   capacity: number;
   isReady: boolean;
 }
@@ -70,7 +73,7 @@ export interface PoolWorker {
 /** Not imported statically, so that the package can be bundled for browsers, which start no workers. */
 const threads = (): typeof import('node:worker_threads') => process.getBuiltinModule('node:worker_threads');
 
-/** Worker threads that run tasks. It needs no event loop, so it also works while the initial states are generated. */
+/** A pool of worker threads. It needs no event loop, so it also works while the initial states are being generated. */
 export class WorkerPool {
   /** Resolves when all workers are ready. */
   readonly started: Promise<unknown>;
@@ -157,7 +160,7 @@ export class WorkerPool {
     }
   }
 
-  /** Waits until no worker is running a task. A worker that is terminated during a task may leave the shared values locked. */
+  /** Waits until no worker is running a task. A worker that is terminated during a task may never release the lock on the shared values. */
   async drain(): Promise<void> {
     this.skipBelow(2 ** 31 - 1, 2 ** 31 - 1);
     for (

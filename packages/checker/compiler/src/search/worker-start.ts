@@ -7,8 +7,8 @@ const intervalMs = 20;
 
 /**
  * Decides when workers pay off. Each worker has to repeat the main thread's warm-up: V8 optimizes its code anew, and it
- * fills its own memo tables. On a machine with few cores that takes time from the main thread, so the rest of the search
- * must outlast it.
+ * fills its own memo tables. On a machine with few cores that takes time from the main thread, so workers pay off
+ * only if the rest of the search takes longer than the warm-up.
  *
  * @returns a function that takes an estimator of the remaining time, and returns whether to start the workers
  */
@@ -21,8 +21,8 @@ export function workerStartTimer(): (remainingMs: (elapsedMs: number) => number)
     if (nodeProcess === undefined || now - checkedAt < intervalMs) return false;
     checkedAt = now;
     const elapsedMs = now - startedAt;
-    // CPU time beyond the elapsed time was spent in V8's compiler threads. Until they are done, the code runs slowly for
-    // about as long again.
+    // CPU time beyond the elapsed time was spent in V8's compiler threads. A worker would run unoptimized code for
+    // about the same amount of time.
     const compileMs = Math.max(0, nodeProcess.cpuUsage(startUsage).user / 1000 - elapsedMs);
     // The first estimates come from code that is not optimized yet, and are far too high.
     return elapsedMs >= loadMs && remainingMs(elapsedMs) > 2.5 * (loadMs + compileMs);

@@ -80,7 +80,7 @@ port.on('message', (first: WorkerRequest) => {
     request = receiveMessageOnPort(port)?.message as WorkerRequest | undefined;
   }
 });
-// The main thread polls the port during the search, and waits for its parent port only before the search.
+// Signal readiness on both ports: the main thread polls `port` during the search, and awaits `parentPort` only before it.
 port.postMessage({} satisfies WorkerReply);
 Atomics.add(signals, signal.replies, 1);
 parentPort?.postMessage('ready');

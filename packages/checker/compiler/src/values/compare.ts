@@ -2,14 +2,14 @@ import type { Span } from '../parse/syntax.js';
 import { fail } from './errors.js';
 import { kindName, show } from './format.js';
 import { internTable, textOf } from './intern-table.js';
-import { type ConcreteValue, InternedValue, isModel, SET, type Shape, type Value } from './types.js';
+import { type ConcreteValue, InternedValue, isModelValue, SET, type Shape, type Value } from './types.js';
 
 /**
  * TLC's order of values, by which sets are sorted: integers numerically, FALSE before TRUE, strings and model values by
- * {@link stringOrder}, sets by size and then by element, and functions likewise by argument and value in turn.
+ * {@link stringOrder}, sets by size and then by element, and functions by size, and then by each argument and its value.
  * Model values, typed or not, come before everything else. Values that TLC cannot compare are an error.
  *
- * @param isEquality whether only equality is tested, which is an error for some values that can share a set
+ * @param isEquality whether this is an equality test, which fails for some pairs of values that may be elements of one set
  */
 export function compare(left: Value, right: Value, span: Span, isEquality = false): number {
   if (left === right) return 0;
@@ -22,8 +22,10 @@ export function compare(left: Value, right: Value, span: Span, isEquality = fals
     if ((((left as InternedValue).rank | (right as InternedValue).rank) & 1) === 0) return 1;
   }
   if (typeof left === 'boolean' && typeof right === 'boolean') return left ? 1 : -1;
-  const isComparable = isEquality ? haveCompatibleTypes(left, right) : isModel(left) || isModel(right);
-  return isComparable ? (isModel(left) ? -1 : 1) : incomparable(left, right, span);
+  const isComparable = isEquality
+    ? haveCompatibleTypes(left, right)
+    : isModelValue(left) || isModelValue(right);
+  return isComparable ? (isModelValue(left) ? -1 : 1) : incomparable(left, right, span);
 }
 
 /** Compares two different strings, or two different model values. */
@@ -36,7 +38,7 @@ function compareItems(left: InternedValue, right: InternedValue, span: Span, isE
   const other = right.shape;
   let order = items.length - right.items.length;
   if (shape !== other) {
-    if (isEquality && (isRecordToTuple(shape, other) || (order === 0 && isRecordToTuple(other, shape))))
+    if (isEquality && (isRecordAndTuple(shape, other) || (order === 0 && isRecordAndTuple(other, shape))))
       return incomparable(left, right, span);
     if (order === 0) return compareAcrossDomains(left, right, span, isEquality);
   }
@@ -46,7 +48,7 @@ function compareItems(left: InternedValue, right: InternedValue, span: Span, isE
 }
 
 /**
- * Compares functions whose domains have the same size but differ. Only the domains need to be comparable, as in current TLC. The
+ * Compares functions with different domains of the same size. Only the domains need to be comparable, as in current TLC. The
  * order is that of TLC 2.18, which also looks at the values.
  */
 function compareAcrossDomains(
@@ -83,11 +85,11 @@ export function totalOrder(left: ConcreteValue, right: ConcreteValue): number {
 
 function kindRank(value: ConcreteValue): number {
   if (typeof value !== 'object') return typeof value === 'boolean' ? 1 : 2;
-  return isModel(value) ? 0 : 3 + value.kind;
+  return isModelValue(value) ? 0 : 3 + value.kind;
 }
 
 /** TLC cannot compare a record with a tuple, or a tuple with a record of the same size. */
-function isRecordToTuple(left: Shape, right: Shape): boolean {
+function isRecordAndTuple(left: Shape, right: Shape): boolean {
   return left.kind === 'record' && right.kind === 'tuple' && right.size > 0;
 }
 
@@ -96,14 +98,14 @@ function isRecordToTuple(left: Shape, right: Shape): boolean {
  * untyped ones.
  */
 function haveCompatibleTypes(left: Value, right: Value): boolean {
-  const a = typeOfModel(left);
-  const b = typeOfModel(right);
+  const a = modelValueType(left);
+  const b = modelValueType(right);
   return a === '' || b === '' || (a === b && a !== undefined);
 }
 
 /** The type of a model value, which is empty if it is untyped. Undefined for any other value. */
-export function typeOfModel(value: Value): string | undefined {
-  if (!isModel(value)) return undefined;
+export function modelValueType(value: Value): string | undefined {
+  if (!isModelValue(value)) return undefined;
   return (value.rank & 1) === 0 ? '' : textOf(value).charAt(0);
 }
 
@@ -111,7 +113,7 @@ function incomparable(left: Value | undefined, right: Value | undefined, span: S
   if (left === undefined || right === undefined) fail(span, 'a variable is used before it is assigned');
   const [a, b] = [kindName(left), kindName(right)];
   const kinds = `: their types differ (${a} and ${b})`;
-  const types = isModel(left)
+  const types = isModelValue(left)
     ? ': they are model values of different types (the letter before _ is the type)'
     : '';
   fail(span, `cannot compare ${show(left)} with ${show(right)}${a === b ? types : kinds}`);

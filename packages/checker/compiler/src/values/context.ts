@@ -39,8 +39,9 @@ export function warn({ file, line, column }: Span, message: () => string): void 
 export type InContext = <Result>(work: () => Result) => Result;
 
 /**
- * Adds the warnings that evaluation raises to a result. @param body must do all evaluation through the function that it
- * receives
+ * Runs `body`, and adds any evaluation warnings to its result.
+ *
+ * @param body must run every evaluation inside `inContext`
  */
 export async function collectWarnings<T extends object>(
   overrides: Partial<EvaluationContext>,

@@ -15,7 +15,14 @@ import type { Span } from '../parse/syntax.js';
 import { fail, nowhere, overflow } from './errors.js';
 import { internModelValue, internString, internTable, textOf, tupleOf } from './intern-table.js';
 import { concrete, functionOf, setOf } from './primitives.js';
-import { type ConcreteValue, InternedValue, isEnumerated, isModel, isString, type Value } from './types.js';
+import {
+  type ConcreteValue,
+  InternedValue,
+  isEnumerated,
+  isModelValue,
+  isString,
+  type Value,
+} from './types.js';
 
 /**
  * Interns a value of `@synod/tla`. @throws EvaluationError for an integer beyond 32 bits, or a set with incomparable
@@ -52,7 +59,7 @@ export function toTla(value: Value, span: Span = nowhere): TlaValue {
   return (internTable.decoded[stored.id] ??= decode(stored)) as TlaValue;
 }
 
-/** The converted set elements, because the same ones occur in many sets. */
+/** Caches converted set elements, because the same elements occur in many sets. */
 const entries = new WeakMap<InternedValue, RankedEntry>();
 
 /** Converts a set element, and computes its key and hash. */
@@ -68,7 +75,7 @@ function entryOf(element: ConcreteValue): RankedEntry {
 
 function decode(item: InternedValue): TlaValue {
   if (isString(item)) return textOf(item);
-  if (isModel(item)) return modelValue(textOf(item));
+  if (isModelValue(item)) return modelValue(textOf(item));
   if (isEnumerated(item)) return rankedSetOf(item.items.map(entryOf));
   const items = item.items.map((element) => toTla(element));
   const { domain, kind } = item.shape;

@@ -3,7 +3,7 @@ import { textOf } from './intern-table.js';
 import {
   type InternedValue,
   isEnumerated,
-  isModel,
+  isModelValue,
   isString,
   LazyFunction,
   LazySet,
@@ -28,7 +28,7 @@ export function formatValue(value: Value | undefined, maxLength: number = Infini
   if (typeof value === 'number') return String(value);
   if (value instanceof LazySet) return value.description.name();
   if (isString(value)) return quote(textOf(value));
-  if (isModel(value)) return textOf(value);
+  if (isModelValue(value)) return textOf(value);
   return value instanceof LazyFunction ? 'a function' : formatCompound(value, maxLength);
 }
 

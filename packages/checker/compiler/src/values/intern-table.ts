@@ -18,7 +18,7 @@ const noShape: Shape = {
   positions: undefined,
 };
 
-/** Stands for the value of a variable that is masked out. It can be copied, but not inspected. */
+/** A placeholder for the value of a variable that is masked out. It can be copied, but not inspected. */
 const masked = new InternedValue(-1, 2, 0, [], noShape);
 export const maskedWord: number = masked.id << 1;
 
@@ -32,20 +32,20 @@ export function stringOrder(orderedTexts: readonly string[]): (left: string, rig
   return (left, right) => rank(left) - rank(right) || (left < right ? -1 : left > right ? 1 : 0);
 }
 
-/** The position of a text in `orderedTexts`. All other texts share the last rank. */
+/** The position of a string in `orderedTexts`. All other strings share the last rank. */
 function stringRanks(orderedTexts: readonly string[]): (text: string) => number {
   const ranks = new Map(Array.from(new Set(orderedTexts), (text, index) => [text, index]));
   return (text) => ranks.get(text) ?? ranks.size;
 }
 
 /**
- * Holds one object for each distinct value. A state is encoded as one {@link wordOf} for each variable. Values live as
- * long as the table, and take about 100 bytes each plus 8 for every element.
+ * Holds one object for each distinct value. A state is encoded as one 32-bit word per variable (see {@link wordOf}).
+ * Values live as long as the table, and take about 100 bytes each plus 8 for every element.
  */
 export class InternTable {
   /** The interned values, by id. FALSE and TRUE come first. */
   readonly values: ConcreteValue[] = [false, true, masked];
-  /** An open-addressing hash table. A slot has an id (0 if it is free) and a hash, so that probing loads no other values. */
+  /** An open-addressing hash table. A slot holds an id (0 if free) and a hash, so probing need not load non-matching values. */
   slots: Int32Array = new Int32Array(1 << 13);
   /** The number of occupied slots. */
   count = 0;
@@ -200,6 +200,7 @@ function grow(): void {
   internTable.slots = larger;
 }
 
+/** Interns the shape of the functions with this domain. */
 export function shapeOn({ id, items }: InternedValue): Shape {
   const existing = internTable.shapes.get(id);
   if (existing !== undefined) return existing;
@@ -228,7 +229,7 @@ function positionTable(domain: readonly ConcreteValue[]): readonly number[] {
   return table;
 }
 
-/** The slot that holds this word, or else a free one, whose position is -1. */
+/** The slot that holds this word, or else a free slot (one that stores the position -1). */
 function positionSlot(table: readonly number[], word: number): number {
   const mask = table.length - 2;
   let slot = (Math.imul(word, 0x9e3779b1) >>> (Math.clz32(table.length) + 1)) & mask;

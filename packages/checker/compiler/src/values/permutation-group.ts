@@ -43,7 +43,7 @@ export class PermutationGroup {
     return this.#levels.reduce((order, { transversal }) => order * BigInt(transversal.size), 1n);
   }
 
-  /** All members. Only for a small group. */
+  /** Enumerates all members. Use it only for a small group. */
   members(): readonly Permutation[] {
     return this.#levels.reduce(
       (outer, { transversal }) =>

@@ -1,6 +1,6 @@
 import { EvaluationError, InputError } from '@synod/tla';
 import { placeOf, type Span } from '../parse/syntax.js';
-import { compare, typeOfModel } from './compare.js';
+import { compare, modelValueType } from './compare.js';
 import { fail } from './errors.js';
 import { kindName, show } from './format.js';
 import { internFunction, internTable, shapeOn, sortedSet } from './intern-table.js';
@@ -217,7 +217,7 @@ export function isIn(value: Value, set: Value, span: Span): boolean {
     return fail(span, `the right operand of \\in must be a set, got ${show(set)}`);
   if (typeof value !== 'object' || isLazy(value) || value.kind <= MODEL || !internTable.cachesMembership)
     return isInLazy(value, set, span);
-  // The ranges of a set of functions have caches too, so a type invariant rechecks only the parts of a value that are new.
+  // The codomains of a function set have caches too, so a type invariant rechecks only the parts of a value that are new.
   const members = (set.members ??= new ResultCache(1));
   const key = keyOf(value);
   return (members.get(key) ?? members.set(isInLazy(value, set, span), key)) as boolean;
@@ -227,7 +227,7 @@ function isInLazy(value: Value, { description }: LazySet, span: Span): boolean {
   const element = forceFunction(value, span);
   if (description.isComparable === undefined || description.isComparable(element))
     return description.has(element, span);
-  if (typeOfModel(element) === '') return false;
+  if (modelValueType(element) === '') return false;
   return fail(span, `cannot compare ${show(element)} with the elements of ${description.name()}`);
 }
 
@@ -262,8 +262,8 @@ function equalLazy(left: Value, right: Value, span: Span): boolean {
   if ([left, right].every((set) => set === naturals || set === integers)) return false;
   const [a, b] = [sizeOf(left), sizeOf(right)];
   if (a !== b && a < Infinity && b < Infinity) return false;
-  const [from, to] = [boundsOf(left), boundsOf(right)];
-  if (from !== undefined && to !== undefined) return from.low === to.low;
+  const [leftBounds, rightBounds] = [boundsOf(left), boundsOf(right)];
+  if (leftBounds !== undefined && rightBounds !== undefined) return leftBounds.low === rightBounds.low;
   return equal(concrete(left, span), concrete(right, span), span);
 }
 

@@ -21,7 +21,7 @@ export function withSeed<Result>(seed: number, evaluate: () => Result): Result {
   }
 }
 
-/** Draws a seed now, so that the random numbers of a later call depend only on its argument. */
+/** Wraps `compute` with a seed that is drawn now, so that the random numbers in each call depend only on the argument. */
 export function seededByArgument<Result>(compute: (argument: ConcreteValue) => Result): typeof compute {
   const seed = randomBelow(2 ** 32);
   return (argument) => withSeed(seed ^ hashOfKey(formatValue(argument)), () => compute(argument));

@@ -1,14 +1,14 @@
 import { wordOf } from './intern-table.js';
 import { type ConcreteValue, isLazy, LAZY_SET, type Value } from './types.js';
 
-/** The key of something that has no identity. A result that depends on it is not cached. */
+/** The key of an operand that cannot be identified, such as a thunk. A result that depends on it is not cached. */
 const uncacheable = -2;
 
 let lastLazyKey = uncacheable;
 
 /**
- * The cache key of an operand: the word of a concrete value, or a serial number for a lazy one. Serial numbers are even and
- * negative, so they never collide with a word.
+ * The cache key of an operand: the 32-bit encoding of a concrete value ({@link wordOf}), or a serial number for a lazy one.
+ * Serial numbers are even and negative, so they never collide with an encoded value.
  *
  * @param value may be the thunk of an argument, or undefined for an unassigned variable
  */
@@ -20,20 +20,20 @@ export function keyOf(value: Value | (() => Value) | undefined): number {
   return (lazy.key ||= lastLazyKey > -(2 ** 30) ? (lastLazyKey -= 2) : uncacheable);
 }
 
-/** The maximum number of keys of a result. */
+/** The maximum number of operand keys per cache entry. */
 export const maxKeys = 6;
 
 const minSlots = 64;
 const maxSlots = 1 << 12;
 /** A lazy result can retain any amount of memory, so few of them are kept. */
 const maxSlotsWithLazyResults = 256;
-/** The number of misses for which a cache that does not pay off stays disabled. */
-const disabledMisses = 1 << 20;
+/** A cache that was disabled for its low hit rate is enabled again after this many misses. */
+const missesWhileDisabled = 1 << 20;
 
 const noKeys = new Int32Array(0);
 
 /**
- * A direct-mapped cache for the results of one pure expression, by the {@link keyOf} its operands. It grows on misses, and
+ * A direct-mapped cache for the results of one pure expression, keyed by its operands (see {@link keyOf}). It grows on misses, and
  * is temporarily disabled if its hit rate is low at its maximum size.
  */
 export class ResultCache {
@@ -113,7 +113,7 @@ export class ResultCache {
     this.#keys = new Int32Array(slots * this.#width);
     this.#results = new Array<Value | undefined>(slots).fill(undefined);
     this.#shift = slots === 0 ? 0 : Math.clz32(slots) + 1;
-    this.#missesLeft = slots === 0 ? disabledMisses : slots === this.#maxSlots ? maxSlots : slots;
+    this.#missesLeft = slots === 0 ? missesWhileDisabled : slots === this.#maxSlots ? maxSlots : slots;
   }
 }
 

@@ -14,7 +14,7 @@ import {
   type InternedValue,
   isEnumerated,
   isFunction,
-  isModel,
+  isModelValue,
   type Shape,
   type Value,
 } from './types.js';
@@ -25,9 +25,9 @@ type Images = ReadonlyMap<ConcreteValue, ConcreteValue>;
 /** A permutation of model values, extended to the values that contain them. */
 export class Renaming {
   readonly id: number;
-  /** The images that have been computed, by the word of the value. */
+  /** The images that have been computed, keyed by the encoded value (`wordOf`). */
   readonly #images = new Map<number, ConcreteValue>();
-  /** For each function domain: its image, and for each position in that the position that is mapped to it. */
+  /** For each function domain: the permuted domain, and the original position of each of its elements. */
   readonly #shapes = new Map<Shape, { readonly shape: Shape; readonly sources: readonly number[] }>();
 
   constructor(images: Images, id: number = 0) {
@@ -105,10 +105,10 @@ export class GroupAction {
   readonly #points: readonly ConcreteValue[];
   readonly #renamings = new Map<string, Renaming>();
   readonly #choice: 'least' | 'first';
-  /** By their order. Equal subgroups are shared, so that they share their orbits. */
+  /** Interned subgroups, keyed by group order. Interning lets equal subgroups share their computed orbits. */
   readonly #subgroups = new Map<bigint, Subgroup[]>();
 
-  /** @param choice the representative of an orbit: its least member, on which threads agree, or the one that is seen first */
+  /** @param choice the representative of an orbit: its least member, which is the same in all threads, or the one that is seen first */
   constructor(symmetry: Value, choice: 'least' | 'first') {
     this.#choice = choice;
     const elements = elementsOf(requireSet('SYMMETRY', symmetry, nowhere), nowhere);
@@ -217,8 +217,8 @@ export function symmetryOfConstants(constants: ReadonlyMap<string, TlaValue>): T
   for (const value of values) {
     const elements = isEnumerated(value) ? value.items : [];
     const moved = new Set(sets.flat());
-    // Of overlapping sets only the first is permuted. The others must then be preserved by those permutations.
-    if (elements.length > 1 && elements.every((element) => isModel(element) && !moved.has(element)))
+    // If sets overlap, only the first is permuted, and its permutations must preserve the others.
+    if (elements.length > 1 && elements.every((element) => isModelValue(element) && !moved.has(element)))
       sets.push(elements);
   }
   const preservesConstants = (permutation: Images): boolean => {

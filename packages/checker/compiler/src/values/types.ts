@@ -49,7 +49,7 @@ export interface Shape {
   readonly domain: readonly ConcreteValue[];
   /** The lower bound if the domain is an interval. */
   readonly low: number;
-  /** Unless the domain is an interval: an open-addressing hash table of pairs, each an argument's word and its position. */
+  /** Unless the domain is an interval: an open-addressing hash table of pairs, each an encoded argument (`wordOf`) and its position. */
   readonly positions: readonly number[] | undefined;
 }
 
@@ -63,7 +63,7 @@ export interface SetDescription {
    */
   readonly size: () => number;
   /**
-   * Whether a value is comparable with its elements. Testing any other value for membership is an error, except for a
+   * Whether a value is comparable with the set's elements. Testing any other value for membership is an error, except for a
    * model value.
    */
   readonly isComparable?: (value: Value) => boolean;
@@ -130,7 +130,7 @@ export function isString(value: Value): value is InternedOf<typeof STRING> {
   return typeof value === 'object' && value.kind === STRING;
 }
 
-export function isModel(value: Value | undefined): value is InternedOf<typeof MODEL> {
+export function isModelValue(value: Value | undefined): value is InternedOf<typeof MODEL> {
   return typeof value === 'object' && value.kind === MODEL;
 }
 

@@ -1,6 +1,6 @@
 import type { SpaceStep } from '../trace/space/state-space.js';
 
-/** A state that the system may be in, linked to its predecessor on one path to it. */
+/** A state that the system may be in, with a link to one predecessor for reconstructing a path. */
 export interface Candidate {
   readonly state: number;
   readonly predecessor?: { readonly candidate: Candidate; readonly step: SpaceStep };

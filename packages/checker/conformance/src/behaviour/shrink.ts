@@ -11,7 +11,7 @@ const maxExhaustiveLength = 16;
 
 /**
  * Yields distinct, strictly shorter behaviours that resemble the given one, the most aggressive first: its prefixes,
- * then the behaviour without a range of steps (from half its length down to one step). For a short behaviour it then
+ * then the behaviour with a range of steps removed (from half its length down to one step). For a short behaviour it then
  * removes each pair of steps, and each single step while letting the others pass through different states. A later step
  * whose label is no longer enabled is removed too. If a label leads to several states, the step with the most similar
  * effect is chosen.
@@ -114,8 +114,8 @@ function replayLabels(
 }
 
 /**
- * Among the transitions with the planned label, picks the one with the most similar effect. Ties go to the one that
- * more of the remaining steps can follow.
+ * Among the transitions with the planned label, picks the one with the most similar effect. Ties go to the transition
+ * after which the most remaining steps can be replayed.
  */
 function mostSimilarStep(
   space: StateSpace,

@@ -4,11 +4,11 @@ import { type StateValues, stateValues } from '../state-values.js';
 import { type InitialDivergence, pathTo, type Side, type Sides, type StepDivergence } from './divergence.js';
 import { identityIds } from './operators/table.js';
 
-/** A graph to compare with the expected one. */
+/** One side of a comparison: a graph to compare with the expected graph. */
 export interface OtherSide {
   readonly side: Exclude<Side, 'expected'>;
   readonly graph: StateGraph;
-  /** The number of leading states whose transitions were fully explored. Default: all of them. */
+  /** The states with an ID below this were fully expanded. Default: all states. */
   readonly expanded?: number;
 }
 
@@ -131,7 +131,7 @@ function createStepComparer(
     // Maps each transition, encoded as `label * size + target`, to the sides that have it.
     const presentIn = new Map<number, number>();
     let compared = 0;
-    // Report the TypeScript's transitions first.
+    // Report the TypeScript specification's transitions first.
     for (let i = sides.length - 1; i >= 0; i--) {
       const { side, graph, localIds, expanded, commonIds } = sides[i] as AlignedSide;
       const localId = localIds[state] as number;
@@ -250,7 +250,7 @@ export interface GraphComparison {
  * one graph has is reported as a transition to it from a common state. For each action, the differing transition with
  * the shortest path is reported, with a count.
  *
- * @param expanded the number of leading states of `actual` whose transitions were fully explored
+ * @param expanded the states of `actual` with an ID below this were fully expanded
  */
 export function compareGraphs(
   expected: StateGraph,

@@ -3,7 +3,7 @@ import { InputError } from '@synod/tla';
 import { type OperatorDivergence, pathTo, type Side } from './divergence.js';
 import type { OperatorColumn, OperatorTable } from './operators/table.js';
 
-/** The operator values of a side that is compared with the expected one. */
+/** The operator values of one side of a comparison (see {@link Side}), to be compared with the expected values. */
 export interface OtherValues {
   readonly side: Exclude<Side, 'expected'>;
   readonly operators: OperatorTable;
@@ -143,7 +143,7 @@ function matchOperators(expected: OperatorTable, actual: OperatorTable, sideName
 }
 
 /**
- * Compares every operator in every state that both sides have.
+ * Compares every operator in every state that both graphs have.
  *
  * @param localIds maps the expected graph's state IDs to the actual graph's, or to -1
  * @throws InputError if the tables cover different operators, because the comparison would be silently incomplete

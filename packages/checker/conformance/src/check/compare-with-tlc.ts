@@ -34,7 +34,7 @@ export interface CheckOptions {
   readonly onProgress?: (phase: string) => void;
   /** Do not require initial states to map to abstract initial states. */
   readonly startsAnywhere?: boolean;
-  /** The results for the compiled specification. If given, all three sides are compared. */
+  /** The results for the compiled TLA+ specification. If given, they are compared with TLC's and the TypeScript results. */
   readonly text?: CompiledResult;
 }
 
@@ -53,7 +53,7 @@ export function check<S>(
   return compareResults(system, expected, typescript, compiled);
 }
 
-/** Compares the results for the TypeScript and the compiled specification with TLC's export and with each other. */
+/** Compares the results of the TypeScript and compiled specifications with TLC's export and with each other. */
 export function compareResults(
   { name, invariants }: Pick<TransitionSystem, 'name' | 'invariants'>,
   expected: TlcExport,

@@ -49,7 +49,7 @@ export interface StepDivergence {
   readonly expectedTargets: readonly StateValues[];
   readonly actualTargets: readonly StateValues[];
   readonly compiledTargets?: readonly StateValues[];
-  /** The number of transitions of this action, over all shared states, that the same sides have and lack. */
+  /** The number of transitions of this action, over all shared states, on which the sides differ in this way. */
   readonly count: number;
 }
 
@@ -79,7 +79,7 @@ export interface InvariantDivergence {
 /** A transition, or an initial state (`label` absent), that the abstract specification does not allow. */
 export interface RefinementDivergence {
   readonly type: 'refinement';
-  /** The instance name: `V`, or `V!C` for a refinement of the abstract specification. */
+  /** The instance name: `V`, or `V!C` if the abstract specification `V` in turn refines `C`. */
   readonly refinement: string;
   /** The name of the abstract specification. */
   readonly above: string;

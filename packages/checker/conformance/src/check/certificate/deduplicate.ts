@@ -1,9 +1,9 @@
 import { TupleTable } from '@synod/spec';
 
 export interface DeduplicatorOptions {
-  /** A state is closed after this many lines without a transition from it. */
+  /** A state is closed (its transitions are emitted) after this many input lines without a transition from it. */
   readonly window: number;
-  /** States that stay open until the end of the input. */
+  /** States whose transitions are far apart in the input. They stay open until the input ends. */
   readonly scattered: ReadonlySet<number>;
   /** Called once per distinct transition. */
   readonly onTransition: (from: number, label: number, to: number) => void;
@@ -14,7 +14,7 @@ const closed = 2;
 
 /**
  * Removes duplicate transitions from a stream in bounded memory. TLC writes the transitions of one state consecutively,
- * or close together with several workers. That assumption is checked: a state that gets a transition after it was
+ * or close together if it runs several workers. That assumption is checked: a state that gets a transition after it was
  * closed is added to `reopened`.
  */
 export class TransitionDeduplicator {

@@ -15,7 +15,7 @@ export interface CertifyEngineOptions {
 /**
  * Computes the certificate of a compiled specification while exploring it, without storing transitions.
  *
- * @throws InputError `view` or `symmetry`: with either, one state represents several and there is no exact graph
+ * @throws InputError `view` or `symmetry` if the model has a VIEW or SYMMETRY, because the reduced graph is not exact
  */
 export function certifyEngine(
   engine: Engine,

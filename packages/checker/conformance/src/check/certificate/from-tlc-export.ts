@@ -5,7 +5,7 @@ import { createLabelReader } from '../../graph/read/labels.js';
 import { Certifier, type GraphCertificate } from './certificate.js';
 import { TransitionDeduplicator } from './deduplicate.js';
 
-/** A TLC export to certify. */
+/** A state graph exported by TLC, whose certificate (an order-independent digest) is to be computed. */
 export interface CertifiedSource extends Pick<TlcExportSource, 'variables' | 'labels' | 'counts'> {
   /** The graph, as `-dump dot,actionlabels` writes it. */
   readonly steps: {
@@ -52,7 +52,7 @@ async function readOnce(
   const certifier = new Certifier(variables);
   const reader = createLabelReader(labels, file);
   const texts: string[] = [];
-  const numberOf = (text: string | undefined): number => {
+  const internLabel = (text: string | undefined): number => {
     const number = reader.intern(text);
     const { action, parameters } = reader.parsed(text);
     texts[number] ??= labelKey(action, parameters);
@@ -78,7 +78,7 @@ async function readOnce(
     {
       node: (node, values, initial) => certifier.state(node, values.map(key), initial),
       edge(source, target, text, kind) {
-        if (kind === 'step') steps.add(source, numberOf(text), target);
+        if (kind === 'step') steps.add(source, internLabel(text), target);
       },
     },
     { file, counts, variables },

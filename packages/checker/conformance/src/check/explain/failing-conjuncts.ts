@@ -68,8 +68,8 @@ export function explainContext(
 }
 
 /**
- * The constants of an abstract specification that the model refines. For example, Voting has `Value` where a log has
- * `Command`.
+ * The constants of an abstract specification that the model refines. For example, Voting's `Value` corresponds to a
+ * replicated log's `Command`.
  */
 function abstractConstants(module: string, { specification, constants }: TranscribedModel): Constants {
   const find = (
@@ -109,8 +109,8 @@ export async function explainDivergences(
 }
 
 /**
- * Finds the conjuncts that cause a divergence. If the TypeScript allows more than the specification, they are the false
- * conjuncts of the TLA+ module. If it allows less, the result is the TypeScript guard that failed.
+ * Finds the conjuncts that cause a divergence. If the TypeScript code allows more than the TLA+ module, they are the
+ * module's false conjuncts. If the code allows less, the result is the TypeScript guard that failed.
  */
 export async function explainDivergence(
   divergence: Divergence,
@@ -149,7 +149,7 @@ async function explainStep(
     const conjunct = await guard(path, label.action, label.parameters);
     return conjunct === undefined ? [] : [conjunct];
   }
-  // The TypeScript takes the step to a different state. The conjuncts that are false for that state show the
+  // In the TypeScript code, the step leads to a different state. The conjuncts that are false for that state show the
   // difference.
   const conjuncts = targets.flatMap((to) => {
     const result = specEvaluator.explainStep(label.action, label.parameters, lastState(path), to);

@@ -6,11 +6,11 @@ import { Worker } from 'node:worker_threads';
 import type { Conjunct } from '../../conjunct.js';
 
 /**
- * Finds the guard that disables a transcribed action at the end of a behaviour: the last guard that rejected anything.
- * The action runs once in a worker under V8 block coverage, so the transcription needs no instrumentation. A guard is
+ * Finds the guard that disables a TypeScript action at the end of a behaviour: the last guard that failed at least once.
+ * The action runs once in a worker under V8 block coverage, so its code needs no instrumentation. A guard is
  * `if (…) continue;` or `if (…) return;`, and its trailing comments give the TLA+ conjunct.
  *
- * @returns undefined if no guard rejected anything
+ * @returns undefined if no guard failed
  */
 export async function decidingGuard(task: GuardTask): Promise<Conjunct | undefined> {
   for (const counts of await measureInWorker(task)) {
@@ -34,7 +34,7 @@ function measureInWorker(task: GuardTask): Promise<readonly FunctionCounts[]> {
   });
 }
 
-/** The guards of a function that rejected at least once, in source order. */
+/** A function's guards that failed at least once, in source order. */
 function rejectingGuards(
   source: string,
   { ranges }: FunctionCounts,
@@ -93,7 +93,7 @@ async function originalLocation(
   return { file, line };
 }
 
-/** The worker's input: an action and the behaviour at whose end it is disabled. */
+/** The worker's input: a behaviour, and an action that is disabled in its last state. */
 export interface GuardTask {
   /** The URL of the module that exports the specification; `exportName` is the name of that export. */
   readonly module: string;

@@ -14,7 +14,7 @@ export interface ExplainedDivergence {
 /** For each side of a comparison, its name in sentences and its label in listings. */
 export type SideNames = { readonly [side in Side]: readonly [name: string, label: string] };
 
-/** The side names of `synod check`. */
+/** The names that `synod check` uses for the compared state graphs. */
 const defaultNames: SideNames = {
   expected: ['TLC', 'TLC:       '],
   compiled: ['the compiled specification', 'compiled:  '],
@@ -96,7 +96,7 @@ function verb(sides: readonly Side[], singular: string, plural: string): string 
   return sides.length === 1 ? singular : plural;
 }
 
-/** If two sides agree and the outlier is not the TypeScript, suggests the likely cause. */
+/** If two sides agree and the outlier is not the TypeScript specification, suggests the likely cause. */
 function outlierHint(...groups: readonly (readonly Side[])[]): readonly string[] {
   const [outlier] = groups.find((group) => group.length === 1) ?? [];
   if (!groups.some((group) => group.length === 2)) return [];
