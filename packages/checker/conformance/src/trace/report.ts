@@ -17,8 +17,9 @@ export interface TraceReport {
   /** With the `model` engine, the largest ballot. */
   readonly ballots?: number;
   readonly order: 'total' | 'clock' | 'interval';
-  /** The number of events. `matched` is the maximum that some behaviour matches. */
+  /** The number of events in the trace. */
   readonly events: number;
+  /** The largest number of events that any behaviour matches. */
   readonly matched: number;
   readonly warnings: readonly string[];
   /** Skipped lines that may have been meant as events. The verdict does not cover them. */
@@ -26,20 +27,20 @@ export interface TraceReport {
   readonly divergence?: DivergenceReport;
   /** Invariants that are violated along the trace, or that could not be decided. */
   readonly invariants?: readonly InvariantReport[];
-  /** For the rotating traces of a store: what the files cover. */
+  /** For a store's rotated trace files, the range of the execution that they cover. */
   readonly covered?: CoveredRange;
   readonly seconds: number;
 }
 
-/** The part of one configuration's run that the members' trace files cover. */
+/** The range of the execution that the members' trace files cover, within one cluster configuration. */
 export interface CoveredRange {
   readonly configuration: number;
   readonly members: readonly string[];
   /** The slots for which every step of every member was checked. Absent if there are none. */
   readonly slots?: { readonly from: number; readonly to: number };
   /**
-   * The members whose traces start from a checkpoint, which is assumed to be correct, with its ballot and last executed
-   * slot.
+   * The members whose traces start from a checkpoint, which is assumed to be correct. Each entry gives the checkpoint's
+   * ballot and last executed slot.
    */
   readonly trusted: readonly {
     readonly member: string;
@@ -55,13 +56,13 @@ export interface CoveredRange {
     readonly stateDigests: number;
     readonly snapshotInstalls: number;
   };
-  /** The number of events that were checked only in part, because they depend on steps that are in no file. */
+  /** The number of events that were checked only in part, because they depend on steps missing from the files. */
   readonly assumedEvents: number;
   /** A message for each gap and each missing member. */
   readonly gaps: readonly string[];
 }
 
-/** A problem with the invariants along a trace. */
+/** Invariants that a trace violates, or that could not be checked along it. */
 export interface InvariantReport {
   /** `violated`: every behaviour that matches the trace violates one of `names`. */
   readonly status: 'violated' | 'unknown';
@@ -82,7 +83,7 @@ export interface DivergenceReport {
   readonly prefixCount: number;
   /** The events of each process, sorted by process name. */
   readonly lanes: readonly LaneReport[];
-  /** A message that names a model bound that may be the cause, rather than a bug. */
+  /** A hint that the divergence may be caused by a bound of the model rather than by a bug. */
   readonly bound?: string;
   /** Advice on how to allow an unmatched event that repeats an earlier one. */
   readonly repeated?: string;
@@ -92,7 +93,7 @@ export interface DivergenceReport {
 
 /** An event as it was recorded. */
 export interface EventReport {
-  /** Its index among all events, from 0, in line order. */
+  /** The event's 0-based index in the trace, in line order. */
   readonly index: number;
   /** The process that recorded it. Absent in a total order without process names. */
   readonly process?: string;
@@ -111,7 +112,7 @@ export interface EventReport {
 export interface LaneReport {
   /** Absent for the single lane of a total order. */
   readonly process?: string;
-  /** All of its events or, if the trace has more than 10,000, those near the longest matching prefixes. */
+  /** All of the process's events or, if the trace has more than 10,000, those near the longest matching prefixes. */
   readonly events: readonly EventReport[];
   /** The number of events omitted before `events`; absent if there are none. */
   readonly earlier?: number;
@@ -126,15 +127,15 @@ export interface PrefixReport {
   readonly cut: readonly number[];
   /** The steps of a matching behaviour, including hidden ones, if one was stored. */
   readonly behaviour?: readonly BehaviourStep[];
-  /** The number of events of the prefix before `behaviour` starts; absent if it is complete. */
+  /** The number of events omitted before `behaviour`; absent if `behaviour` covers the whole prefix. */
   readonly earlier?: number;
   /** At most ten of the possible states after the prefix. */
   readonly states: readonly StateReport[];
   /** The total number of possible states. */
   readonly stateCount: number;
   /**
-   * The distinct, sorted labels that are enabled there, including after hidden steps, such as `Phase1b(a1)`. Absent if
-   * unknown.
+   * The labels, such as `Phase1b(a1)`, of the steps that are enabled after the prefix, directly or after hidden steps.
+   * They are sorted and distinct. Absent if unknown.
    */
   readonly enabled?: readonly string[];
   /** Set if there were too many enabled steps to enumerate. */
@@ -168,7 +169,7 @@ export interface MismatchReport {
   readonly message: string;
   /** The action's false conjuncts, with their lines in the TLA+ module. */
   readonly conjuncts: readonly Conjunct[];
-  /** The enabled labels of this action. */
+  /** The labels of this action's enabled steps. */
   readonly possible: readonly string[];
   /** The closest step, and how it differs from the observation. */
   readonly nearest?: NearestReport;
@@ -183,7 +184,7 @@ export interface NearestReport {
 
 /** An unrecorded step that would let the trace continue. */
 export interface SuggestionReport {
-  /** `once`: one such step before the first unmatched event. `hidden`: the action added to the hidden ones. */
+  /** `once`: insert the step before the first unmatched event. `hidden`: declare the action hidden. */
   readonly type: 'once' | 'hidden';
   /** `Phase1a(1)`, or the name of the action. */
   readonly step: string;
@@ -194,7 +195,7 @@ export interface SuggestionReport {
 
 /** A shortest subtrace that diverges at the same event for the same reason. */
 export interface ShrunkReport {
-  /** Whether it is certainly the shortest. Otherwise it is only minimal: no single event can be removed. */
+  /** Whether the subtrace is known to be the shortest. Otherwise it is only minimal: no single event can be removed. */
   readonly shortest: boolean;
   /** The remaining events. The last one does not match. */
   readonly events: readonly EventReport[];

@@ -9,8 +9,8 @@ import {
 } from './search.js';
 
 /**
- * In the priority of a pair, one hidden step cancels this many matched events, so the search backtracks that far before
- * trying one more.
+ * The priority penalty for one hidden step, in matched events. The search therefore backtracks this many events before
+ * it tries an additional hidden step.
  */
 const hiddenStepCost = 8;
 
@@ -22,7 +22,7 @@ const deadlineCheckInterval = 64;
 
 /**
  * Matches a totally ordered trace when hidden steps reach too many states to enumerate. It first expands the state that
- * has matched the most events with the fewest hidden steps since the last one, and backtracks if that fails. Each
+ * has matched the most events with the fewest hidden steps since the last event, and backtracks if that fails. Each
  * (position, state) pair is expanded once, so the search is exhaustive if no behaviour matches.
  */
 export class BestFirstSearch {
@@ -33,11 +33,11 @@ export class BestFirstSearch {
   readonly #pairs = new TupleTable(2);
   /** For each pair, the number of hidden steps since the last event. */
   readonly #hiddenStepCounts: number[] = [];
-  /** For each pair, the pair directly after the last event on its path, which may be itself. */
+  /** The origin of each pair: the pair directly after the last event on its path (possibly the pair itself). */
   readonly #origins: number[] = [];
   /**
-   * For a pair directly after an event, the pair directly after the previous event, or -1 for a start. Undefined if
-   * only hidden steps reach it.
+   * Back pointers for reconstructing a behaviour. For a pair reached by an event, the origin of its predecessor; -1 for
+   * an initial pair; undefined for a pair reached only by hidden steps.
    */
   readonly #previousOrigins: (number | undefined)[] = [];
   /** The unexpanded pairs, bucketed by priority. */
@@ -66,7 +66,7 @@ export class BestFirstSearch {
   }
 
   /**
-   * The states found directly after the matched events. They are all possible states if the next event failed to match.
+   * The states found directly after the matched events. The list is exhaustive if the next event failed to match.
    */
   get states(): readonly number[] {
     return this.#furthestPairs().map((pair) => this.#pairs.at(pair, 1));

@@ -107,7 +107,10 @@ export class Binder {
     return this.kinds.push(kind) - 1;
   }
 
-  /** A text that is equal for events that describe the same step. Undefined if the event does not identify its step. */
+  /**
+   * Returns a key that is equal for events that describe the same step. Undefined if the event does not identify its
+   * step.
+   */
   stepKey(event: BoundEvent & Pick<TraceEvent, 'process'>): string | undefined {
     const { process, parameters, state, derived } = event;
     const eventQuery = this.#query(event);
@@ -128,8 +131,9 @@ export class Binder {
   }
 
   /**
-   * Returns a function that takes the kinds of a log's events in order. It replaces the kind of an event that repeats
-   * an earlier step of a repeatable action. The event is passed lazily, because long traces materialize it on demand.
+   * Returns a function that takes the kinds of a log's events in order. If an event repeats an earlier step of a
+   * repeatable action, the function returns a variant of its kind that also matches stuttering. The event is passed
+   * lazily, because long traces materialize it on demand.
    */
   markRepeats({ repeatable = [], place }: TraceHeader): (kind: number, event: () => TraceEvent) => number {
     if (repeatable.length === 0) return (kind) => kind;
@@ -263,7 +267,7 @@ export class Binder {
   }
 }
 
-/** The name of a space in messages. A graph on its own may not name its specification. */
+/** The name of a state space in messages. A graph loaded without its module may have no name. */
 export function spaceName({
   name,
   called: fallbackName = 'the graph',
@@ -294,13 +298,19 @@ function patternKey(pattern: Pattern): unknown {
   return [shapeOf(pattern), pattern.json];
 }
 
-/** A JavaScript Map is compared in full, although it has the same JSON as a partial function. */
+/**
+ * Distinguishes patterns with the same JSON: a JavaScript Map is compared in full, but serializes like a partial
+ * observation of a function.
+ */
 function shapeOf(pattern: Pattern): unknown {
   if (pattern.type === 'at') return pattern.entries.map((entry) => shapeOf(entry.pattern));
   return pattern.type === 'contains' ? pattern.elements.map(shapeOf) : pattern.type;
 }
 
-/** Resolves an operator name, which may omit its instance path: `chosen` is `V!chosen` unless a shorter path has it. */
+/**
+ * Resolves an operator name, which may omit its instance path: `chosen` resolves to a name such as `V!chosen`. The
+ * shortest path wins.
+ */
 function qualifyOperator(name: string, operators: readonly string[]): string | undefined {
   if (operators.includes(name)) return name;
   const qualified = operators.filter((operator) => operator.endsWith(`!${name}`));

@@ -15,7 +15,7 @@ const deadlineCheckInterval = 256;
 /** The number of calls to `after` between deadline checks, even if all are cache hits. */
 const cachedDeadlineCheckInterval = 4096;
 
-/** Computes the states that events lead to in a space, including hidden steps. Results are memoized. */
+/** Computes an event's successor states in a state space, allowing for hidden steps. Results are memoized. */
 export class Matcher {
   readonly #space: StateSpace;
   readonly #kinds: readonly EventKind[];
@@ -28,7 +28,7 @@ export class Matcher {
   #calls = 0;
 
   /**
-   * @param kinds grows as further events are bound
+   * @param kinds the event kinds; the array grows as further events are bound
    * @param hidden one query for each hidden action
    * @param options the limits on the size of a result and on time
    */
@@ -44,7 +44,7 @@ export class Matcher {
     this.#options = options;
   }
 
-  /** A matcher for a restriction of the space or of the kinds, with the same hidden actions. */
+  /** Returns a matcher with the same hidden actions for a restricted state space or restricted event kinds. */
   restricted(space: StateSpace, kinds: readonly EventKind[] = this.#kinds): Matcher {
     return new Matcher(space, kinds, this.#hidden, this.#options);
   }
@@ -57,7 +57,7 @@ export class Matcher {
   /**
    * Returns a state and every state that hidden steps reach from it.
    *
-   * @throws InputError `limit`, without a location, if there are too many or time runs out
+   * @throws InputError `limit`, without a location, if there are too many states or time runs out
    */
   closure(state: number): readonly number[] {
     if (!this.hides) return [state];
@@ -96,7 +96,7 @@ export class Matcher {
   }
 
   /**
-   * Returns the states directly after an event of a kind, allowing hidden steps before it. Every search advances
+   * Returns the states directly after an event of this kind, allowing hidden steps before it. Every search advances
    * through this method, so checking the deadline here stops all of them.
    *
    * @throws InputError as `closure` does
@@ -136,7 +136,7 @@ export class Matcher {
     return reached && { after: this.#find(this.#kinds[kind] as EventKind, reached), looked: reached.size };
   }
 
-  /** Returns the states after an event of a kind, with no hidden steps before it. */
+  /** Returns the states after an event of this kind, with no hidden steps before it. */
   directly(kind: number, state: number): Iterable<number> {
     return this.#find(this.#kinds[kind] as EventKind, [state]);
   }

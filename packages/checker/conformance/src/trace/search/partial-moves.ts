@@ -35,7 +35,7 @@ export class PartialMoves {
     this.events = kinds.reduce((sum, processKinds) => sum + processKinds.length, 0);
   }
 
-  /** Returns the processes whose next events must be tried. It is empty if none is enabled. */
+  /** Returns the processes whose next events must be tried. The list is empty if no event is enabled. */
   selectProcesses(pair: Int32Array): readonly number[] {
     const enabled = this.candidates(pair).filter((process) => this.#targets(pair, process).length > 0);
     return enabled.length > 1 && this.#selector !== undefined ? this.#selector(pair, enabled) : enabled;
@@ -52,9 +52,9 @@ export class PartialMoves {
   }
 
   /**
-   * Visits each pair after a process's next event, reusing the same array.
+   * Visits each successor pair that a process's next event leads to. The `pair` array is reused for each.
    *
-   * @returns the number of pairs
+   * @returns the number of successors
    */
   forEachSuccessor(pair: Int32Array, process: number, visit: (next: Int32Array) => void): number {
     const state = pair[this.width] as number;

@@ -22,7 +22,7 @@ import { commutativity, stubbornSets } from './stubborn-sets.js';
 /**
  * Matches a partially ordered trace by searching over (cut, state) pairs. It starts depth first, which is fast if the
  * trace conforms. If that takes too long, it switches to breadth-first search with stubborn sets, so that commuting
- * events are tried in only one order: first as a beam search near the apparent order of events, and then exhaustively.
+ * events are tried in only one order: first as a beam search around the estimated event order, and then exhaustively.
  *
  * @param from the events already matched; none by default
  * @throws InputError `limit` if a limit is reached
@@ -117,7 +117,7 @@ function searchDepthFirst(
   const stack: Branch[] = [];
   const priorities = prioritiesOf(moves.order);
   let end: number | undefined;
-  /** Adds a pair if it is new. A cut with every event ends the search. */
+  /** Adds a pair if it is new. A cut that contains every event ends the search. */
   const add = (pair: Int32Array, parent: number): void => {
     const before = pairs.size;
     const id = pairs.add(pair);
@@ -180,11 +180,11 @@ function searchDepthFirst(
 function prioritiesOf({ logs }: EventOrder): readonly (readonly number[])[] {
   const files = new Set(logs.flatMap((log) => log.map(({ place }) => place.file)));
   return logs.map((log) =>
-    log.map((event) => (files.size === 1 ? (event.place.line ?? 0) : apparentTime(event))),
+    log.map((event) => (files.size === 1 ? (event.place.line ?? 0) : estimatedTime(event))),
   );
 }
 
-function apparentTime({ start, clock }: TraceEvent): number {
+function estimatedTime({ start, clock }: TraceEvent): number {
   if (start !== undefined) return start;
   let sum = 0;
   for (const entry of clock?.values() ?? []) sum += entry;
@@ -195,7 +195,7 @@ function apparentTime({ start, clock }: TraceEvent): number {
 const beamWidth = 300;
 
 /**
- * Returns a beam filter that keeps the cuts closest to the apparent order of events. A search with it can find a
+ * Returns a beam filter that keeps the cuts closest to the estimated event order. A search with it can find a
  * behaviour, but cannot prove that there is none.
  */
 function createBeamFilter(order: EventOrder): (level: TupleTable) => TupleTable {

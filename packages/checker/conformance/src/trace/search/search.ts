@@ -71,7 +71,7 @@ export function cutSize(cut: Cut): number {
 /** A cut that some behaviour matches and that no matching cut extends. */
 export interface MaximalCut {
   readonly cut: Cut;
-  /** The IDs of the possible states after it, before any hidden step. Empty if `init` matches no initial state. */
+  /** The IDs of the possible states after the cut, before any hidden step. Empty if `init` matches no initial state. */
   readonly states: readonly number[];
 }
 
@@ -108,6 +108,6 @@ export interface Walk {
 export interface SearchNode {
   readonly cut: Cut;
   readonly state: number;
-  /** Returns the path that reached it, if that was stored; only the last `maxSteps` events if given. */
+  /** Returns the path to this pair, if it was stored. `maxSteps` limits the path to its last events. */
   walk(maxSteps?: number): Walk | undefined;
 }

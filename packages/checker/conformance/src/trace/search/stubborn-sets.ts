@@ -1,7 +1,7 @@
 import type { Matcher } from './matcher.js';
 import type { PartialEvents, StubbornSetSelector } from './partial-moves.js';
 
-/** The maximum number of (kind, state) results computed to find the states in which commutativity is checked. */
+/** The budget, in (event kind, state) lookups, for enumerating the states in which commutativity is checked. */
 const maxRegionResults = 5_000_000;
 
 /** After this many (kind, state) lookups, the remaining pairs of kinds are assumed to be dependent. */
@@ -30,7 +30,7 @@ export function commutativity(
   const width = Math.max(...kinds) + 1;
   const cache = new Map<number, boolean>();
   let lookups = 0;
-  /** The states after a second event. Undefined if it was enabled before the first event and no longer is. */
+  /** The states after both events. Undefined if the first event disables the second. */
   const afterBoth = (
     afterFirst: readonly number[],
     second: number,
@@ -70,8 +70,8 @@ const maxIndexEntries = 25_000_000;
 
 /**
  * Partial-order reduction with stubborn sets (Valmari 1989), which preserves every cut at which the search gets stuck.
- * For each of its events, the set also contains every non-commuting event that may precede it and, if the event is
- * blocked, its missing predecessors.
+ * If a stubborn set contains an event, it also contains every non-commuting event that may precede that event, and any
+ * of the event's predecessors that are not yet matched.
  */
 export function stubbornSets({ order, kinds }: PartialEvents, commute: Commute): StubbornSetSelector {
   /** For a kind and a process, maps each index to the next index whose event does not commute with the kind. */

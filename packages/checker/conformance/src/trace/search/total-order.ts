@@ -25,7 +25,7 @@ export class TotalSearch {
   readonly #frontierIds: Map<string, number>;
   /** For each event kind, the successor of each frontier; -1 if there is none. */
   readonly #next: Map<number, number>[] = [];
-  /** The frontier after each number of events. */
+  /** The frontier ID at each position in the trace. */
   readonly #layers = new IntList();
   readonly #kinds = new IntList();
   #current = 0;
@@ -61,7 +61,7 @@ export class TotalSearch {
   /**
    * Returns the states of one matching behaviour, one after each event.
    *
-   * @param maxSteps if given, only the last ones
+   * @param maxSteps limits the result to this many steps at the end
    */
   walk(maxSteps: number = this.matched): Walk | undefined {
     const tail = this.#bestFirst?.walk();
@@ -82,7 +82,7 @@ export class TotalSearch {
   }
 
   /**
-   * Matches one more event. Returns false if no behaviour does.
+   * Matches one more event. Returns false if no behaviour matches it.
    *
    * @throws InputError `limit` if a limit is reached
    */
@@ -158,7 +158,7 @@ export class TotalSearch {
     const text = states.join();
     const cached = this.#frontierIds.get(text);
     if (cached !== undefined) return cached;
-    // Large frontiers rarely repeat, and their keys would take more memory than they do.
+    // Large frontiers rarely repeat, and their keys would take more memory than the frontiers themselves.
     if (states.length <= maxInternedSize) this.#frontierIds.set(text, this.#frontiers.length);
     return this.#frontiers.push(states) - 1;
   }

@@ -96,7 +96,7 @@ export function engineSpace(
   };
 }
 
-/** The invariants of a compiled specification, evaluated in numbered states. */
+/** The invariants of a compiled specification, evaluated by state ID. */
 export function engineInvariants(engine: Engine, states: EngineStates): readonly StateInvariant[] {
   return engine.invariants.map(({ name, holds }) => ({
     name,
@@ -179,7 +179,7 @@ function createStepFinder(
   );
 }
 
-/** Caches all transitions of an action from a state, if they are requested repeatedly and are few. */
+/** Caches all transitions of an action from a state, if they are requested repeatedly and there are not many. */
 function createActionCache(
   runQuery: (state: number, query: StepQuery, overrides: Partial<SuccessorQuery>) => readonly SpaceStep[],
 ): (state: number, action: string | undefined) => readonly SpaceStep[] | undefined {
@@ -296,8 +296,8 @@ function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValu
 }
 
 /**
- * The values that match a pattern and have no other entries. Undefined if there are too many or the pattern is too
- * weak.
+ * The values that match a pattern when it is taken as complete, with no unlisted entries. Undefined if there are too
+ * many, or if the pattern does not determine them.
  */
 function valuesOf(pattern: Pattern, modelValue: ModelValueLookup): readonly TlaValue[] | undefined {
   const value = valueOf(pattern);

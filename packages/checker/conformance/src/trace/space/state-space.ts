@@ -3,7 +3,7 @@ import type { TlaValue } from '@synod/tla';
 import type { Conjunct } from '../../conjunct.js';
 import type { Pattern } from '../pattern/pattern.js';
 
-/** Why a query has no further transitions. */
+/** Explains why a query did not find more transitions. */
 export interface NoStepReason {
   /**
    * The membership conditions, such as `b \in Ballot`, that the event's values violate.
@@ -42,8 +42,8 @@ export interface StepQuery {
 }
 
 /**
- * Labels that do not identify an action: the empty label, or the enclosing formula after which TLC names some steps. A
- * transition with such a label may belong to any action.
+ * Labels that do not identify an action: the empty label, or the name of the enclosing formula, which TLC uses for some
+ * steps. A transition with such a label may belong to any action.
  */
 export interface CoarseLabels {
   readonly labels: ReadonlySet<string>;
@@ -56,7 +56,7 @@ export interface CoarseLabels {
  * IDs are meaningful only within their space.
  */
 export interface StateSpace {
-  /** The name of the module; empty if it is unknown or checked elsewhere. */
+  /** The module name; empty if it is unknown, or if the trace header's `spec` is checked against it elsewhere. */
   readonly name: string;
   /** The name to use in messages if `name` is empty. Default: `the graph`. */
   readonly called?: string;
@@ -73,7 +73,7 @@ export interface StateSpace {
    * for membership.
    */
   readonly unfound?: ((state: number, query: StepQuery) => NoStepReason) | undefined;
-  /** Returns the argument tuples that may label an action anywhere and that match the query. */
+  /** Returns the action's possible argument tuples, in any state, that match the query. */
   parameters(query: StepQuery): Iterable<readonly TlaValue[]>;
   /** Returns the set that one parameter of an action ranges over, if that is known without enumerating transitions. */
   readonly range?: ((action: string, parameter: number) => readonly TlaValue[]) | undefined;

@@ -4,12 +4,12 @@ import { getOrCreate } from '../../memoize.js';
 import { matches } from '../pattern/pattern.js';
 import type { SpaceStep, StateInvariant, StateSpace, StepQuery } from './state-space.js';
 
-/** The memory limit, in characters of state text. With their other data, the states then take over a gigabyte. */
+/** The memory limit, in characters of state text. At this limit, the states take more than 1 GB in total. */
 const maxStateChars = 200_000_000;
 
 /**
- * The state space of a TypeScript specification, explored on demand. An action whose parameters are known is evaluated
- * alone, so a trace can be validated against a model that is too large to enumerate.
+ * The state space of a TypeScript specification, explored on demand. Only the requested action is evaluated, with the
+ * logged arguments, so a trace can be validated against a model that is too large to enumerate.
  */
 export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
   const states = new StateTable(system);

@@ -52,16 +52,16 @@ function prefixesText(divergence: DivergenceReport, colours: Colours): readonly 
   return rest > 0 ? [...lines, `  and ${rest} more longest prefixes`] : lines;
 }
 
-/** The maximum number of suggestions, and of events of the shrunk trace. */
+/** Display limits for the suggestions and for the shrunk trace's events. */
 const [maxSuggestions, maxEvents] = [6, 20];
 
 /**
- * Formats the possible remedies: a model bound, a repeated step, missing lines that would explain the divergence, and a
- * shorter trace that diverges in the same way.
+ * Formats the possible remedies: a model bound, a repeated step, missing events that would explain the divergence, and
+ * a shorter trace that diverges in the same way.
  */
 export function remediesText(report: TraceReport, colours: Colours): readonly string[] {
   const { divergence } = report;
-  // Neither a missing line nor a shorter trace can fix `init`.
+  // Neither a missing event nor a shorter trace can explain a mismatch of the header's `init`.
   if (divergence === undefined || contradictsInit(divergence)) return [];
   return [
     ...(divergence.bound === undefined ? [] : [`  ${colours.bold('model bound?')} ${divergence.bound}`]),
@@ -125,7 +125,7 @@ function shrunkText(shrunk: ShrunkReport, total: number, colours: Colours): read
   ];
 }
 
-/** The maximum number of mismatches per prefix, and of lines of enabled steps. */
+/** Display limits per prefix: the number of mismatches, and the number of lines that list enabled steps. */
 const [maxMismatches, maxEnabledLines] = [4, 3];
 
 /**
@@ -156,7 +156,7 @@ function prefixText(
   ];
 }
 
-/** The mismatches after a prefix, starting with that of the first unmatched event. */
+/** The mismatches after a prefix, with the first unmatched event's mismatch first. */
 export function orderedMismatches(
   { first: { index } }: DivergenceReport,
   { next }: PrefixReport,
@@ -184,7 +184,7 @@ export function cutText({ lanes }: DivergenceReport, { matched, cut }: PrefixRep
   return `${events} (${shown.join(', ')})`;
 }
 
-/** The maximum number of states shown as differences from the first, and of lines for each. */
+/** Display limits for states shown as diffs against the first state: the number of states, and lines per diff. */
 const [maxStates, maxDiffLines] = [4, 6];
 /** The maximum number of lines for a full state, and of characters per line. */
 const [maxStateLines, maxLineLength] = [30, 400];
@@ -192,7 +192,7 @@ const [maxStateLines, maxLineLength] = [30, 400];
 /**
  * Formats the possible states after a prefix: the first in full, some as differences from it, and the rest as a count.
  *
- * @param reference a state that has already been shown; the first is then shown as differences from it
+ * @param reference a state that has already been shown; if given, the first state is shown as a diff against it
  */
 function statesText(
   { states, stateCount }: PrefixReport,

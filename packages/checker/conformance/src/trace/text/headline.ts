@@ -2,7 +2,7 @@ import { thousands } from '@synod/tla';
 import type { DivergenceReport, EventReport, MismatchReport, PrefixReport, TraceReport } from '../report.js';
 import { shorten } from './layout.js';
 
-/** The maximum length of an event's text when it shares a line. */
+/** The maximum length of an event's text when it is embedded in a longer line. */
 const maxEventLength = 80;
 
 /** A short label for each kind of mismatch. */
@@ -25,7 +25,7 @@ export function placeText({ file, line, index }: EventReport): string {
   return file === undefined ? `line ${line}` : `${file}:${line}`;
 }
 
-/** An event's text, shortened to share a line. */
+/** An event's text, truncated for embedding in a longer line. */
 export function eventText({ text }: EventReport): string {
   return shorten(text, maxEventLength);
 }
@@ -54,7 +54,7 @@ export function contradictsInit(divergence: DivergenceReport): boolean {
   return firstMismatch(divergence)?.mismatch.kind === 'init';
 }
 
-/** The module that the trace header names or, if it names none, the model that it was validated against. */
+/** The module that the trace header names or, if it names none, the model used for validation. */
 export function specText({ spec, against }: Pick<TraceReport, 'spec' | 'against'>): string {
   return spec === '' ? against : spec;
 }
@@ -75,7 +75,7 @@ export function divergencePlace(divergence: DivergenceReport): ReportPlace {
   };
 }
 
-/** Formats that location for a message, or the event's number if it has no line. */
+/** Formats a divergence's location for a message. Falls back to the event number if there is no line number. */
 export function divergencePlaceText(divergence: DivergenceReport): string {
   const { file, line } = divergencePlace(divergence);
   return file === undefined || line === undefined ? placeText(divergence.first) : `${file}:${line}`;

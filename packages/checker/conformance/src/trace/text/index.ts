@@ -15,6 +15,7 @@ export {
 export {
   cutText,
   divergenceText,
+  // The mismatches after a prefix, with the first unmatched event's mismatch first.
   orderedMismatches as firstFirst,
   remediesText,
   shrunkTitle,
@@ -30,6 +31,7 @@ export {
   mismatchLabels,
   /** @deprecated Renamed to `mismatchLabels`. */
   mismatchLabels as kinds,
+  // The longest matching prefixes, starting with the one that precedes the first unmatched event.
   orderedPrefixes as chiefFirst,
   placeText,
   type ReportPlace,
@@ -49,6 +51,7 @@ export {
   conjunctText,
   noColours,
   readState,
+  // Formats all variables of a state in a report, as TLC does.
   reportedStateText as wholeState,
   setDifference,
   stateDifferences,

@@ -4,7 +4,7 @@ import { columns, shorten } from './layout.js';
 import type { Colours } from './values.js';
 
 /**
- * The number of rows shown before the cut, after the unmatched events, and before the cut if there is only one lane.
+ * Rows of context: before the cut, after the unmatched events, and before the cut in a single-lane diagram.
  */
 const [rowsBefore, rowsAfter, rowsBeforeSingleLane] = [10, 3, 6];
 /** The minimum width of a lane, and the gap between lanes. */
@@ -31,7 +31,7 @@ export function lanesText(
     colourize: (text: string) => string,
   ): readonly string[] => shown.flatMap((row) => drawRow(drawing, mark, row, colourize));
   return [
-    ...headText(drawing, divergence, colours),
+    ...headerText(drawing, divergence, colours),
     ...elided(drawing, omitted('earlier') + rows.before.length - before.length, 'earlier'),
     ...draw('+', before, (text) => text),
     `${drawing.indent}${'-'.repeat(drawing.width)}`,
@@ -61,7 +61,7 @@ type Drawing = ReturnType<typeof layOut>;
  */
 function layOut(divergence: DivergenceReport, visibleRows: readonly LaneRow[]) {
   const events = visibleRows.filter((row): row is EventRow => row.type === 'event');
-  const gutter = Math.max(4, ...events.map(({ event }) => numberOf(event).length));
+  const gutter = Math.max(4, ...events.map(({ event }) => lineNumberText(event).length));
   const indent = ' '.repeat(gutter + 4);
   const available = columns - indent.length;
   // If not all lanes fit, those with an unmatched next event come first.
@@ -100,7 +100,7 @@ function fitWidths(naturalWidths: readonly number[], availableWidth: number): re
   return naturalWidths.map((width) => Math.min(width, limit));
 }
 
-function headText(drawing: Drawing, { lanes }: DivergenceReport, colours: Colours): readonly string[] {
+function headerText(drawing: Drawing, { lanes }: DivergenceReport, colours: Colours): readonly string[] {
   const names = drawing.lanes.map((lane) => lanes[lane]?.process ?? '');
   const cells = drawing.lanes.map((lane, i) => cell(drawing, lane, names[i] as string));
   const heads = cells.join(' '.repeat(gap)).trimEnd();
@@ -120,11 +120,11 @@ function drawRow(
   const before = lanes.slice(0, lanes.indexOf(row.lane));
   const skip = before.map((lane) => ' '.repeat((drawing.widths.get(lane) as number) + gap)).join('');
   const text = cell(drawing, row.lane, `${mark} ${row.event.text}`).trimEnd();
-  return [`  ${numberOf(row.event).padStart(gutter)}  ${skip}${colourize(text)}`];
+  return [`  ${lineNumberText(row.event).padStart(gutter)}  ${skip}${colourize(text)}`];
 }
 
 /** An event's line number, or its position if it has no line. */
-function numberOf({ line, index }: EventRow['event']): string {
+function lineNumberText({ line, index }: EventRow['event']): string {
   return String(line ?? index + 1);
 }
 
@@ -149,7 +149,7 @@ export interface EventRow {
 /** A row in the lanes: an event or a hidden step. */
 export type LaneRow = EventRow | { readonly type: 'hidden'; readonly label: string };
 
-/** The listed events of all lanes as rows, split at a prefix. */
+/** The reported events of all lanes as rows, split at the end of a matching prefix. */
 export interface LaneRows {
   /** The events of the prefix, in the order of a matching behaviour. */
   readonly before: readonly LaneRow[];
@@ -159,7 +159,7 @@ export interface LaneRows {
   readonly after: readonly EventRow[];
 }
 
-/** Merges the events of all lanes into one order, split at a prefix. */
+/** Merges the events of all lanes into one sequence, split at the end of a matching prefix. */
 export function laneRows(divergence: DivergenceReport, prefix: PrefixReport): LaneRows {
   const rows = divergence.lanes.map(({ events }, lane) =>
     events.map((event): EventRow => ({ type: 'event', lane, event })),
@@ -172,9 +172,9 @@ export function laneRows(divergence: DivergenceReport, prefix: PrefixReport): La
   const rest = rows.map((row, lane) => row.slice(end(lane)));
   return {
     before:
-      prefix.behaviour === undefined ? inOrder(matched, true) : alongBehaviour(matched, prefix.behaviour),
+      prefix.behaviour === undefined ? sortByLine(matched, true) : sortByBehaviour(matched, prefix.behaviour),
     next: rest.flatMap((row) => row.slice(0, 1).filter(isNext)),
-    after: inOrder(
+    after: sortByLine(
       rest.map((row) => row.filter((candidate) => !isNext(candidate))),
       false,
     ),
@@ -182,7 +182,7 @@ export function laneRows(divergence: DivergenceReport, prefix: PrefixReport): La
 }
 
 /** Orders rows along a behaviour. In each lane, events that the behaviour omits come before those that it includes. */
-function alongBehaviour(
+function sortByBehaviour(
   lanes: readonly (readonly EventRow[])[],
   behaviour: NonNullable<PrefixReport['behaviour']>,
 ): readonly LaneRow[] {
@@ -209,7 +209,7 @@ function alongBehaviour(
 }
 
 /** Orders rows by line. Lines of different files are unordered, so they are interleaved by distance from the cut. */
-function inOrder(lanes: readonly (readonly EventRow[])[], beforeCut: boolean): readonly EventRow[] {
+function sortByLine(lanes: readonly (readonly EventRow[])[], beforeCut: boolean): readonly EventRow[] {
   const files = new Set(lanes.flatMap((rows) => rows.map(({ event }) => event.file)));
   if (files.size <= 1) return lanes.flat().toSorted((a, b) => a.event.index - b.event.index);
   const withDistances = lanes.flatMap((rows) =>

@@ -1,6 +1,6 @@
 import { thousands } from '@synod/tla';
 
-/** The width of a report, which is what a CI log viewer shows. */
+/** The report width in columns, chosen to fit a CI log viewer. */
 export const columns = 100;
 
 /** Truncates a string to at most `maxLength` characters, ending in an ellipsis. */
@@ -12,7 +12,7 @@ export function shorten(text: string, maxLength: number): string {
     : `${characters.slice(0, Math.max(0, maxLength - 3)).join('')}...`;
 }
 
-/** Wraps a comma-separated list onto at most this many lines, and counts the rest. */
+/** Wraps a comma-separated list onto at most `lines` lines, and appends the number of omitted items. */
 function wrapList(items: readonly string[], indent: string, lines: number): readonly string[] {
   const result: string[] = [];
   let line = '';
@@ -43,7 +43,7 @@ export function formatList(
   return [counted, ...wrapList(items, '      ', lines)];
 }
 
-/** Keeps the first entries of a list, each of one or more lines, and adds a line that counts the rest. */
+/** Truncates a list to `maxEntries` entries, and appends the number omitted. An entry may span several lines. */
 export function truncateList(
   lines: readonly (string | readonly string[])[],
   maxEntries: number,

@@ -7,7 +7,7 @@ import { columns, formatList, shorten, truncateList } from './layout.js';
 import type { Colours } from './values.js';
 import { conjunctText, setDifference, traceText } from './values.js';
 
-/** The maximum length of a conjunct or bound value. */
+/** The maximum length of a conjunct or of a bound variable's value. */
 const maxTextLength = 200;
 
 /** Formats a mismatch: its kind and message, the false conjuncts, the closest step, and the other enabled steps. */

@@ -40,7 +40,7 @@ function tryRead(read: () => TlaValue): TlaValue | undefined {
 }
 
 /** Replaces each model value with a string, as in trace JSON. */
-function asInTrace(value: TlaValue): TlaValue {
+function modelValuesToStrings(value: TlaValue): TlaValue {
   return readJson(toJson(value)) ?? value;
 }
 
@@ -93,7 +93,7 @@ function partsOf(value: TlaValue): ReadonlyMap<string, TlaValue> {
   return new Map(Object.entries(value));
 }
 
-/** Formats a conjunct with its location, and one line per bound value for which it is false. */
+/** Formats a conjunct with its location, followed by the variable bindings for which it is false, one per line. */
 export function conjunctText({ text, file, line, bindings, note }: Conjunct): string {
   const bound = Object.entries(bindings ?? {}).map(([name, value]) => `\n      ${name}: ${value}`);
   return `${text}${note === undefined ? '' : `  (${note})`}  at ${file}:${line}${bound.join('')}`;
@@ -142,20 +142,20 @@ function changedValueText(variable: string, before: TlaValue, after: TlaValue): 
 /** The terminal colour functions that the formatters use. */
 export type Colours = ReturnType<typeof pc.createColors>;
 
-/** No colours: the default, and the choice for files. */
+/** Disables colours. This is the default, and is used for file output. */
 export const noColours: Colours = pc.createColors(false);
 
 /**
  * How a set differs from a trace's pattern. The trace's elements are given as JSON, and the specification's as TLA+.
  */
 export type SetDifference =
-  /** The trace gives the entire set: the elements that only one side has. */
+  /** The trace logs the entire set. Lists the elements that are on only one side. */
   | {
       readonly type: 'whole';
       readonly onlyTrace: readonly string[];
       readonly onlySpecification: readonly string[];
     }
-  /** The trace requires an element: the most similar element of the set, if any is similar. */
+  /** The set lacks an element that the trace requires. `closest` is the most similar element, if any. */
   | {
       readonly type: 'contains';
       readonly missing: string;
@@ -171,11 +171,14 @@ export function setDifference({ trace, specification }: Difference): SetDifferen
   if (contains !== undefined) return missingElement(contains, specValue);
   const elements = elementsOf(trace, '#set');
   const recorded = readJson(trace);
-  const loose = asInTrace(specValue);
-  if (elements === undefined || !(recorded instanceof TlaSet) || !(loose instanceof TlaSet)) return undefined;
+  const normalizedSpecSet = modelValuesToStrings(specValue);
+  if (elements === undefined || !(recorded instanceof TlaSet) || !(normalizedSpecSet instanceof TlaSet))
+    return undefined;
   const jsonByKey = new Map(elements.map((element) => [keyOf(element), JSON.stringify(element)]));
-  const onlyTrace = recorded.elements.filter((element) => !loose.has(element));
-  const onlySpecification = specValue.elements.filter((element) => !recorded.has(asInTrace(element)));
+  const onlyTrace = recorded.elements.filter((element) => !normalizedSpecSet.has(element));
+  const onlySpecification = specValue.elements.filter(
+    (element) => !recorded.has(modelValuesToStrings(element)),
+  );
   return {
     type: 'whole',
     onlyTrace: onlyTrace.map((element) => jsonByKey.get(key(element)) ?? key(element)),
@@ -205,7 +208,7 @@ function missingElement(contains: readonly Json[], specValue: TlaSet): SetDiffer
 function countEqualFields(recorded: Json, value: TlaValue): number {
   const expected = readJson(recorded);
   if (expected === undefined) return 0;
-  const parts = partsOf(asInTrace(value));
+  const parts = partsOf(modelValuesToStrings(value));
   return [...partsOf(expected)].filter(([argument, part]) => {
     const actual = parts.get(argument);
     return actual !== undefined && key(actual) === key(part);

@@ -60,7 +60,7 @@ export function createNameAllocator(reserved: ReadonlySet<string>): Names {
   return { fresh, series };
 }
 
-/** Numbers distinct strings from 1. */
+/** Interns strings, assigning consecutive numbers from 1. */
 export class StringTable {
   readonly #numbers = new Map<string, number>();
 

@@ -10,7 +10,7 @@ import type { Matchers } from './matchers.js';
 
 /** The distinct TLA+ formulas for the events of a batch of traces. */
 export interface EventFormulas {
-  /** The definitions that they use. */
+  /** The auxiliary definitions that the formulas use. */
   readonly lines: () => readonly string[];
   /** The step formula of each event kind, including its observations. */
   readonly kinds: StringTable;
@@ -90,17 +90,20 @@ export function createEventFormulas(
 }
 
 /**
- * Wraps conditions as a single Boolean value. Inside an action, TLC would otherwise generate a step for each way in
- * which they hold.
+ * Wraps conditions as a single Boolean value. Inside an action, TLC would otherwise generate a separate successor for
+ * each true disjunct or witness in them.
  */
 function asBoolean(conditions: readonly string[]): string {
   return `((${conditions.join(' /\\ ')}) = TRUE)`;
 }
 
-/** The names and operators of a module, for binding traces. Only TLC knows its states. */
+/**
+ * A module's variables, actions and operators, for resolving the names in a trace. `space` has no states, because TLC
+ * does the exploration.
+ */
 export interface ModuleSignature {
   readonly space: StateSpace;
-  /** The expression that a check examines: a variable, or an operator as named from the module. */
+  /** The expression that a check examines: a variable, or an operator's qualified name. */
   readonly subject: (check: Check) => string;
 }
 
@@ -131,9 +134,12 @@ export function moduleSignature(module: string, formulas: StepFormulas): ModuleS
 
 /** The events of a batch of traces, encoded as the tuples in which the generated module looks them up. */
 export interface EventTables {
-  /** `<<kind, needs>>`, as indices. */
+  /** Each event as `<<kind, needs>>`: indices into the event kinds and into `needs`. */
   readonly events: StringTable;
-  /** The number of events of each process that must come first. Index 0 means no dependencies. */
+  /**
+   * Dependency vectors: for each process, the number of its events that must precede the event. Index 0 means no
+   * dependencies.
+   */
   readonly needs: StringTable;
   /** The events of each process of each trace. */
   readonly logs: readonly string[];

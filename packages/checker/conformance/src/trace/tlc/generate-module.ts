@@ -22,7 +22,7 @@ import {
 import { createMatchers } from './matchers.js';
 import { valueText } from './value-text.js';
 
-/** The parts of a model that generating a trace module needs. */
+/** The parts of a model that are needed to generate a trace module. */
 export interface TraceModel {
   /** The module that the generated one extends. */
   readonly root: string;
@@ -60,8 +60,8 @@ export interface TraceModule {
  * Generates a module that makes TLC validate all traces in one run. For each cut that a trace reaches and each possible
  * state directly after it, the module prints a line for `parseReachedCut`.
  *
- * @param invariants if given, it also prints the indices of those violated on the path to the state, under
- * `violatedTag`
+ * @param invariants if given, the module also prints the indices of the invariants that were violated on the path to
+ * the state, tagged with `violatedTag`
  * @throws InputError if a trace uses a name that the module does not have
  */
 export function traceModule(
@@ -206,7 +206,7 @@ interface SearchSource {
   readonly invariants: readonly string[];
 }
 
-/** The preferred names in the search, used unless the model has them. */
+/** The preferred identifiers in the generated search. A suffix is added if the model already uses one. */
 const preferredNames = {
   trace: 'trace',
   cut: 'cut',
@@ -246,7 +246,7 @@ function searchText(source: SearchSource) {
   ) as SearchNames;
   const { trace, cut, afterEvent, n, p } = name;
   const select = (texts: StringTable, fallback: string): string => selectByIndex(texts, n, call, fallback);
-  // A history variable, so that a violation neither stops TLC nor hides the behaviours without one.
+  // A history variable, so that a violation neither stops TLC nor hides the behaviours that satisfy the invariants.
   const violated = source.invariants.map((invariant, i) => `(IF ${invariant} THEN {} ELSE {${i}})`);
   const ifTracking = (text: string): string => (violated.length === 0 ? '' : text);
   const lines = [
@@ -260,8 +260,8 @@ function searchText(source: SearchSource) {
     `${name.initialCondition}(${n}) == ${select(events.initial, 'TRUE')}`,
     `${name.events} == ${tupleText(tables.events.texts)}`,
     `${name.needs} == ${tupleText(tables.needs.texts)}`,
-    `${name.logs} == ${linesOf(tables.logs)}`,
-    `${name.headers} == ${linesOf(tables.headers)}`,
+    `${name.logs} == ${multilineTupleText(tables.logs)}`,
+    `${name.headers} == ${multilineTupleText(tables.headers)}`,
     `${name.complete} == \\A ${p} \\in DOMAIN ${cut} : ${cut}[${p}] = ${call('Len', `${name.logs}[${trace}][${p}]`)}`,
     `${name.init} == ${initText(name, formulas.init)}${ifTracking(` /\\ ${name.violatedBefore} = {}`)}`,
     `${name.advance}(${p}) == ${advanceText(name, source)}`,
@@ -329,6 +329,6 @@ function violatedTag(tag: string): string {
 }
 
 /** A tuple with each element on a line of its own. */
-function linesOf(elements: readonly string[]): string {
+function multilineTupleText(elements: readonly string[]): string {
   return `<<\n${elements.join(',\n')}\n>>`;
 }

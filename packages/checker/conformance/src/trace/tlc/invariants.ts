@@ -5,7 +5,7 @@ import type { OrderedTrace } from './generate-module.js';
 import { cutOf, type ReachedCut, tlcOutcome } from './reached-cuts.js';
 
 /**
- * Derives the invariant problems of a conforming trace from TLC's output.
+ * Reports a conforming trace's definite or possible invariant violations, based on TLC's output.
  *
  * @param printed for each cut that was reached, the sets of invariants that were violated on the way to it
  */
@@ -19,11 +19,11 @@ export function invariantReports(
     violated: Array.from(state.matchAll(/\d+/g), ([index]) => names[Number(index)] as string),
   }));
   const end = order.counts.join(', ');
-  const suspects = names.filter((name) =>
+  const possiblyViolated = names.filter((name) =>
     paths.some(({ cut, violated }) => cut === end && violated.includes(name)),
   );
-  if (suspects.length === 0) return [];
-  const certain = violations(suspects, (subset) => {
+  if (possiblyViolated.length === 0) return [];
+  const definiteViolations = violations(possiblyViolated, (subset) => {
     const satisfying = paths.filter(({ violated }) => !violated.some((name) => subset.includes(name)));
     const cuts = maximalAmong(Array.from(new Set(satisfying.map(({ cut }) => cut)), cutOf));
     const { conforms, first } = tlcOutcome(
@@ -33,5 +33,7 @@ export function invariantReports(
     const event = cuts.length === 0 ? undefined : first;
     return conforms ? undefined : { place: (event ?? trace.header).place, isInitial: event === undefined };
   });
-  return certain.length > 0 ? certain : [possibleViolation(suspects, { file: trace.events[0]?.place.file })];
+  return definiteViolations.length > 0
+    ? definiteViolations
+    : [possibleViolation(possiblyViolated, { file: trace.events[0]?.place.file })];
 }

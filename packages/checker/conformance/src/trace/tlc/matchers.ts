@@ -8,29 +8,29 @@ import { isBuildable, type ModelValueNames, namesModelValue, stringText, valueTe
 
 /** Generates the TLA+ formulas that test whether a value matches a pattern. */
 export interface Matchers {
-  /** The definitions that they use. */
+  /** The auxiliary definitions that the formulas use. */
   readonly lines: () => readonly string[];
   readonly of: (pattern: Pattern) => Test;
 }
 
 /**
  * TLC throws when it compares values of different types, but here a value of another type must simply not match. The
- * formulas therefore compare `ToString` results: equal strings mean equal values. If the strings differ, possibly only
- * because a string denotes a model value, the parts are compared.
+ * formulas therefore compare `ToString` results: equal strings mean equal values. Different results may only mean that
+ * a logged string denotes a model value, so the values are then compared element by element.
  */
 export function createMatchers(names: Names, call: Call, modelValues: ModelValueNames): Matchers {
   const emitter = createTestEmitter(names, call, modelValues);
   const exact = exactTest(emitter);
-  const resembling = resemblingTest(emitter, exact);
-  const logged = loggedTest(emitter, exact);
+  const resembling = errorTraceJsonTest(emitter, exact);
+  const lenient = lenientTest(emitter, exact);
   const argumentTest = (argument: TlaValue): Test => {
     const integer = integerKey(argument);
-    return integer === undefined ? logged(argument) : anyOf([exact(argument), exact(integer)]);
+    return integer === undefined ? lenient(argument) : anyOf([exact(argument), exact(integer)]);
   };
   const of = (pattern: Pattern): Test => {
     switch (pattern.type) {
       case 'whole':
-        return ((pattern.hasEmptyObject ?? pattern.hasIntegerKeys) === true ? logged : exact)(pattern.value);
+        return ((pattern.hasEmptyObject ?? pattern.hasIntegerKeys) === true ? lenient : exact)(pattern.value);
       case 'at': {
         if (pattern.entries.length === 0) return anyOf([emitter.isFunction, exact(set([]))]);
         const sorted = pattern.entries.toSorted((a, b) => (a.key < b.key ? -1 : 1));
@@ -51,7 +51,7 @@ export function createMatchers(names: Names, call: Call, modelValues: ModelValue
 }
 
 /** Tests whether TLC may have written a value as this JSON in an error trace. */
-function resemblingTest(emitter: TestEmitter, exact: ExactTest): (json: Json) => Test {
+function errorTraceJsonTest(emitter: TestEmitter, exact: ExactTest): (json: Json) => Test {
   const { isSet, isFunction, hasExactEntries, define } = emitter;
   const resembling = (json: Json): Test => {
     if (typeof json === 'string' || typeof json === 'boolean') return exact(json);
@@ -69,7 +69,7 @@ function resemblingTest(emitter: TestEmitter, exact: ExactTest): (json: Json) =>
     const fields = Object.entries(json);
     // The empty function is written as an array.
     if (fields.length === 0) return () => 'FALSE';
-    // So is a function on 1..n.
+    // A function with domain 1..n is also written as an array, so such keys can only be strings.
     const areIndices = fields.every((_, i) => Object.hasOwn(json, String(i + 1)));
     const entries = fields.map(
       ([name, inner]): EntryTest => ({
@@ -134,8 +134,8 @@ function exactTest(emitter: TestEmitter): ExactTest {
     if (emitter.expression(value) === undefined) return () => 'FALSE';
     const parts =
       value instanceof TlaSet
-        ? setParts(value, exact, emitter)
-        : functionParts(value as Structure, exact, emitter);
+        ? elementwiseSetTest(value, exact, emitter)
+        : entrywiseFunctionTest(value as Structure, exact, emitter);
     const constructed = constructedText(value, emitter);
     return emitter.define(constructed.length === 0 ? parts : anyOf([emitter.hasText(constructed), parts]));
   };
@@ -143,19 +143,19 @@ function exactTest(emitter: TestEmitter): ExactTest {
 }
 
 /**
- * Like the exact test, but each `{}` in the value equals both the empty set and the empty function, and keys may be
+ * Like `exactTest`, but each `{}` in the value matches both the empty set and the empty function, and keys may be
  * integers.
  */
-function loggedTest(emitter: TestEmitter, exact: ExactTest): ExactTest {
-  const logged: ExactTest = (value) => {
+function lenientTest(emitter: TestEmitter, exact: ExactTest): ExactTest {
+  const lenient: ExactTest = (value) => {
     if (countAmbiguous(value) === 0 || emitter.expression(value) === undefined) return exact(value);
     if (isEmptyObject(value)) return anyOf([exact(set([])), exact([])]);
-    if (value instanceof TlaSet) return emitter.define(setParts(value, logged, emitter));
-    const asLogged = functionParts(value as Structure, logged, emitter);
+    if (value instanceof TlaSet) return emitter.define(elementwiseSetTest(value, lenient, emitter));
+    const asLogged = entrywiseFunctionTest(value as Structure, lenient, emitter);
     const onIntegers = withIntegerKeys(value);
-    return emitter.define(onIntegers === undefined ? asLogged : anyOf([asLogged, logged(onIntegers)]));
+    return emitter.define(onIntegers === undefined ? asLogged : anyOf([asLogged, lenient(onIntegers)]));
   };
-  return logged;
+  return lenient;
 }
 
 /** The expression for a value's `ToString`, if TLC can construct the value. */
@@ -168,40 +168,47 @@ function constructedText(
 
 type Structure = Parameters<typeof entriesOf>[0];
 
-function setParts({ elements }: TlaSet, exact: ExactTest, emitter: TestEmitter): Test {
+function elementwiseSetTest({ elements }: TlaSet, exact: ExactTest, emitter: TestEmitter): Test {
   const { isSet, hasSize, hasText, eachElement, someElement, modelValues } = emitter;
   // A set may contain both a string and the model value with that name, which are one element in the observation.
-  const loose = elements.some((element) => namesModelValue(element, modelValues));
-  const size = [isSet, hasSize(loose ? '>=' : '=', elements.length)];
+  const hasAmbiguousStrings = elements.some((element) => namesModelValue(element, modelValues));
+  const size = [isSet, hasSize(hasAmbiguousStrings ? '>=' : '=', elements.length)];
   if (elements.length === 0) return allOf(size);
   const compound = elements.filter((element) => scalarTexts(element, emitter) === undefined);
   const texts = elements.flatMap(
     (element) => scalarTexts(element, emitter) ?? constructedText(element, emitter),
   );
   const each = eachElement(anyOf([...(texts.length === 0 ? [] : [hasText(texts)]), ...compound.map(exact)]));
-  return allOf([...size, each, ...(loose ? elements.map((element) => someElement(exact(element))) : [])]);
+  return allOf([
+    ...size,
+    each,
+    ...(hasAmbiguousStrings ? elements.map((element) => someElement(exact(element))) : []),
+  ]);
 }
 
-function functionParts(value: Structure, exact: ExactTest, emitter: TestEmitter): Test {
+function entrywiseFunctionTest(value: Structure, exact: ExactTest, emitter: TestEmitter): Test {
   const { domain, values } = entriesOf(value);
   const entries = domain.map(
     (argument, i): EntryTest => ({
       argument: exact(argument),
       value: exact(values[i] as TlaValue),
-      expression: plainText(argument, emitter),
+      expression: scalarExpression(argument, emitter),
     }),
   );
   return allOf([emitter.isFunction, emitter.hasExactEntries(entries)]);
 }
 
-/** The expression for an unambiguous scalar. */
-function plainText(argument: TlaValue, { expression, modelValues }: TestEmitter): string | undefined {
+/** The TLA+ expression for a scalar. Undefined for a compound value, or a string that may denote a model value. */
+function scalarExpression(argument: TlaValue, { expression, modelValues }: TestEmitter): string | undefined {
   return typeof argument === 'object' || namesModelValue(argument, modelValues)
     ? undefined
     : expression(argument);
 }
 
-/** The possible texts of a scalar, because a string may also denote a model value. Undefined for other values. */
+/**
+ * The possible `ToString` results of a scalar: there are two if a string may also denote a model value. Undefined for
+ * compound values.
+ */
 function scalarTexts(
   value: TlaValue,
   { expression, textOf, modelValues }: TestEmitter,

@@ -10,7 +10,7 @@ export interface TlcOutcome extends Pick<Outcome, 'conforms' | 'matched' | 'firs
 }
 
 export interface TlcMaximalCut extends Pick<MaximalCut, 'cut'> {
-  /** The possible states after it, before any hidden step, as the values of the variables in order. */
+  /** The possible states after the cut, before any hidden step, as the values of the variables in order. */
   readonly states: readonly (readonly TlaValue[])[];
 }
 
@@ -24,7 +24,9 @@ export interface ReachedCut {
   readonly state: string;
 }
 
-/** Parses such a line. Returns undefined for a line that the specification itself printed. */
+/**
+ * Parses a line that a generated module printed. Returns undefined for a line that the specification itself printed.
+ */
 export function parseReachedCut(line: string, tag: string): ReachedCut | undefined {
   const start = `<<"${tag}", `;
   if (!line.startsWith(start)) return undefined;

@@ -146,7 +146,7 @@ async function runBatchWithRetries(
       if (!(error instanceof InputError)) throw error;
       const failing = pending.find(({ trace }) => trace.header.place === error.place);
       if (error.code === 'tlc-failed' && run.invariants.length > 0) {
-        // The error may come from an invariant, which must not affect the verdict on the steps.
+        // The error may come from an invariant, which must not affect the conformance verdict.
         const retried = failing === undefined || failures >= maxFailures ? pending : [failing];
         await runBatchWithRetries(retried, model, { ...run, invariants: [] }, results);
         for (const { trace } of retried) {
@@ -169,7 +169,9 @@ async function runBatchWithRetries(
 
 const maxFailures = 5;
 
-/** TLC takes a second to start, but SANY needs longer than that to parse a module with twice as many events. */
+/**
+ * The batch size. Starting TLC costs a second, but doubling the batch would cost more than that in SANY parsing time.
+ */
 const maxEventsPerRun = 8000;
 
 function toBatches(traces: readonly OrderedTrace[]): readonly (readonly OrderedTrace[])[] {
