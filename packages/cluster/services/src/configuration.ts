@@ -25,7 +25,7 @@ export interface ServerConfiguration extends StoreSettings, ElectionSettings {
   readonly tls?: TlsFiles | undefined;
   /** The address to listen on, if it differs from the advertised one. */
   readonly listen?: string | undefined;
-  /** The address of health, readiness and metrics. */
+  /** The address of the HTTP endpoints for health, readiness and metrics. */
   readonly http?: string | undefined;
   /** The address at which each member serves the etcd v3 API (default: none). Port 0 picks a free port. */
   readonly etcd?: string | undefined;
@@ -39,7 +39,8 @@ export interface ServerConfiguration extends StoreSettings, ElectionSettings {
   /** The maximum number of watches on each member, on the native and etcd ports together (default 200000). */
   readonly maxWatches?: number | undefined;
   /**
-   * The memory that large responses on the etcd port share (default 256 MiB). It does not limit the size of a response.
+   * The total memory budget for large responses on the etcd port (default 256 MiB). It does not limit the size of a
+   * single response.
    */
   readonly maxRangeMemoryBytes?: number | undefined;
   /** The directory in which each member records its trace, for `synod validate` (default: no trace). */
@@ -121,7 +122,7 @@ export function readServerConfiguration(file: string): ServerConfiguration {
 /**
  * Returns the configuration of one member, with its id substituted for `{id}` in paths.
  *
- * @param id the member (default: the one whose address belongs to this machine)
+ * @param id the member (default: the one with a local address)
  * @throws RuntimeError `stranger` if there is no such member, or the local member cannot be determined
  */
 export function memberConfiguration(

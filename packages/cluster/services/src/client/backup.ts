@@ -116,7 +116,7 @@ async function download(
       onResponse(response);
     };
     const stream = connection.stream(new Uint8Array(), onMessage, 'backup');
-    // Responses arrive in order. If the status comes first, the member is an earlier version that ignored the request.
+    // Responses arrive in order. If the status comes first, the member runs an older version and ignored the request.
     const detectEarlierVersion = async (): Promise<void> => {
       const status = await requestStatus(connection);
       if (status === undefined || lastResponse !== 'none') return;
@@ -148,7 +148,9 @@ async function download(
 /** Writes the messages of a backup stream to a file. */
 function createBackupWriter(file: string): {
   /**
-   * Returns the backup after the last message, once it is durable. @throws RuntimeError if the file cannot be written
+   * Handles one message. After the last one, returns the result once the file is durable.
+   *
+   * @throws RuntimeError if the file cannot be written
    */
   readonly handle: (message: BackupMessage) => Promise<BackupResult | undefined>;
   /** Removes an incomplete backup. */

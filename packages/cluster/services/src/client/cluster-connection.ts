@@ -42,8 +42,8 @@ const defaultTiming: DiscoveryTiming = {
 };
 
 /**
- * Maintains a connection to the leader. Followers serve requests too, but must forward them. The connection learns the
- * current membership from the members, and never switches to another cluster at the same addresses.
+ * Maintains a connection to the leader. Followers serve requests too, but must forward them. The connection discovers
+ * the current membership from status responses, and never switches to another cluster at the same addresses.
  *
  * @param seeds the addresses of some or all members
  */
@@ -55,7 +55,7 @@ export function connectToCluster(
   return trackCluster(createLeaderDiscovery(seeds, dial, timing), timing);
 }
 
-/** Stays with one cluster, until only members of a new cluster respond at its addresses. */
+/** Connects to a single cluster. Sets `successor` once only members of a new cluster respond at its addresses. */
 function trackCluster(discovery: LeaderDiscovery, timing: DiscoveryTiming): ClusterConnection {
   const current = followLeader(discovery, timing);
   let successor: ClusterConnection | undefined;
@@ -93,8 +93,8 @@ function followLeader(discovery: LeaderDiscovery, timing: DiscoveryTiming): Clus
       void member.connection.close();
       throw clientClosedError();
     }
-    // A member that is unresponsive or has no leader will not respond soon. Close it, so that its requests are retried
-    // elsewhere.
+    // A member that is unresponsive or has no leader will not respond soon. Close its connection, so that its
+    // requests are retried elsewhere.
     if (current?.rank === 0) void current.connection.close();
     else current?.connection.retire();
     current = member;
@@ -174,15 +174,15 @@ interface ProbeResult {
 interface LeaderProbe {
   /**
    * Checks whether leadership has moved. An unresponsive member may be paused, in which case its followers soon elect a
-   * new leader. So any other member is better, unless this one responds before another is found.
+   * new leader. The client therefore switches to any other member, unless the connected one responds first.
    */
   probe(current: ConnectedMember): Promise<ProbeResult>;
   readonly silenceTimeoutMs: number;
 }
 
 /**
- * A member that others still follow gets this many times the usual timeout. Had it failed, there would be a new leader
- * by then.
+ * Multiplies the silence timeout for a member that its peers still report as leader. If it has really failed, a new
+ * leader is elected within that time.
  */
 const busyLeaderFactor = 8;
 
@@ -191,8 +191,8 @@ const backoffResetMs = 10_000;
 
 function createLeaderProbe(discovery: LeaderDiscovery, timing: DiscoveryTiming): LeaderProbe {
   let switches = { count: 0, lastAt: 0 };
-  // If the next member is silent too, the cause may be a large message on a slow link. So the timeout doubles with each
-  // switch.
+  // The timeout doubles with each switch: if the next member is unresponsive too, the cause may be a large message on a
+  // slow link.
   const recentSwitches = (): number =>
     performance.now() - switches.lastAt < backoffResetMs ? switches.count : 0;
   const prober: LeaderProbe = {
@@ -206,7 +206,7 @@ function createLeaderProbe(discovery: LeaderDiscovery, timing: DiscoveryTiming):
       // The silent member is dialed again too. If it responds, only the old connection is dead.
       const candidate = await discovery.connectBest().catch(() => undefined);
       const { member } = current.status;
-      // A member that others still follow may just be busy, and they would forward requests to it anyway.
+      // If its peers still report it as leader, it may just be busy, and they would forward requests to it anyway.
       const isFollowed = candidate?.status.member !== member && candidate?.status.leader === member;
       const isBetter = isSilent(
         current.connection,
@@ -239,7 +239,7 @@ async function findBetterMember(
   );
 }
 
-/** @param ifSwitching returned as `current` if the other member is better; otherwise `ifStaying` is returned */
+/** @param ifSwitching returned as `current` if `candidate` is better; otherwise `ifStaying` is returned */
 function toProbeResult(
   ifSwitching: ConnectedMember,
   ifStaying: ConnectedMember,
@@ -253,7 +253,10 @@ function toProbeResult(
   return { current: ifStaying, hasLeader };
 }
 
-/** @returns `timeout` if it expires. Input that arrived while this process was paused is read before the timeout fires */
+/**
+ * Resolves with the result of `work`, or with `'timeout'` after `timeoutMs`. Input that arrived while this process was
+ * paused is read before the timeout fires.
+ */
 function raceTimeout<T>(work: Promise<T>, timeoutMs: number): Promise<T | 'timeout'> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => setImmediate(() => resolve('timeout')), timeoutMs);
@@ -266,11 +269,11 @@ function isSilent({ silenceMs = 0 }: MemberConnection, timeoutMs: number): boole
   return silenceMs >= timeoutMs;
 }
 
-/** Schedules leader probes: periodically, and immediately when the member falls silent. */
+/** Schedules leader probes: periodically, and immediately when the member stops responding. */
 interface LeaderMonitor {
   probeNow(): Promise<void>;
   scheduleProbe(hasLeader: boolean): void;
-  /** Call it with each request. Until all requests have a response, silence triggers a probe. */
+  /** Call this for each request. While a response is outstanding, a probe starts if no data arrives in time. */
   detectSilence(): void;
   stop(): void;
 }

@@ -14,7 +14,7 @@ export interface QueueOptions {
   readonly onAlive: (sentAt: number) => void;
   /** Called when the log reports that the session has ended. */
   readonly onEnded: () => void;
-  /** Aborted when a new cluster has replaced this one. No command of the session executes there. */
+  /** Aborted when a new cluster has replaced the session's cluster. The new one never executes the session's commands. */
   readonly clusterReplaced?: AbortSignal | undefined;
   readonly maxCommandBytes?: (() => number | undefined) | undefined;
 }
@@ -63,7 +63,7 @@ export class CommandQueue {
   readonly #sent = new Map<number, Command>();
   /** Commands that have not been sent yet, by queue ID. */
   readonly #queued = new Map<number, Command>();
-  /** The size of all commands, and of the sent ones. */
+  /** The total size of all pending commands, and of those that have been sent. */
   #bytes = 0;
   #sentBytes = 0;
   #lastQueueId = 0;
@@ -73,7 +73,7 @@ export class CommandQueue {
   /** Retry rounds since the last result. */
   #retries = 0;
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
-  /** Since when the cluster has been unable to execute commands; undefined while it can. */
+  /** The time at which the cluster became unable to execute commands; undefined while it is available. */
   #failingSince: number | undefined;
   #isFinishing = false;
   #hasEnded = false;

@@ -83,7 +83,7 @@ export async function connectService<Command, Result, Query, Reply>(
   return createServiceClient(cluster, dial, { ttl, timeout });
 }
 
-/** Errors that a starting member can cause: it is not listening, does not respond yet, or has no free connection. */
+/** Errors that a starting member can cause: it is not listening, does not respond yet, or is at its connection limit. */
 const startupErrorCodes: ReadonlySet<string> = new Set([
   'cannot-connect',
   'time-out',
@@ -92,8 +92,9 @@ const startupErrorCodes: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Waits until a member is reachable and has finished the bootstrap handshake. @throws RuntimeError if none is reachable
- * in time
+ * Waits until a member is reachable and has finished the bootstrap handshake.
+ *
+ * @throws RuntimeError if none is reachable in time
  */
 export async function waitUntilReachable(cluster: ClusterConnection, timeoutMs: number): Promise<void> {
   const startedAt = performance.now();
@@ -167,8 +168,8 @@ export function createServiceClient<Command, Result, Query, Reply>(
       try {
         return (await (await session.current()).execute(command)) as Result;
       } catch (error) {
-        // Later commands may depend on state that was lost. So one command fails with this code before any runs in the
-        // new cluster.
+        // Later commands may depend on state that was lost, so one command must fail with `new-cluster` before any
+        // command runs in the new cluster.
         if (isNewCluster(error) && commandContext === context) commandContext = undefined;
         throw withConnectionError(error, cluster);
       }
@@ -255,7 +256,7 @@ function createQueryRunner(
       for (let attempt = 0; caller.isWaiting; attempt += 1) {
         try {
           const connection = await currentCluster().connection();
-          // Concurrent reads go to the leader alone, because they share its ReadIndex round.
+          // Concurrent reads skip the quorum reader, because they share one ReadIndex round on the leader.
           const isOnlyQuery = type === 'read' && inFlight === 1;
           const response = await (isOnlyQuery
             ? quorumReader.read(connection, body)

@@ -21,15 +21,15 @@ export interface KeepAliveBatcher {
   /** Reports every session as ended. */
   end(): void;
   /**
-   * Limits concurrent opens, because a session's TTL counts from when its request is sent, including time spent in
-   * queues.
+   * Limits how many sessions are opened concurrently, because a session's TTL counts from when its request is sent,
+   * including time spent in queues.
    */
   readonly limitOpens: ReturnType<typeof semaphore>;
 }
 
 const maxConcurrentOpens = 32;
 
-/** Caps the interval, so that the owner of a long lease learns reasonably soon that it has ended. */
+/** Caps the keep-alive interval, so that the end of a lease with a long TTL is detected reasonably soon. */
 const maxIntervalMs = 60_000;
 
 const batchers = new WeakMap<Send, KeepAliveBatcher>();

@@ -14,7 +14,7 @@ export interface DiscoveryTiming {
   readonly statusTimeoutMs: number;
   /** The interval between leader probes. */
   readonly probeIntervalMs: number;
-  /** A member that leaves a request unanswered for this long is probed, and has as long again to report its status. */
+  /** A member that sends nothing for this long while a request is pending is probed. Also the timeout of that probe. */
   readonly silenceTimeoutMs: number;
 }
 
@@ -23,14 +23,14 @@ export interface ConnectedMember {
   readonly address: string;
   readonly connection: MemberConnection;
   readonly status: ServiceStatus;
-  /** How suitable it is to connect to. 2: it is the leader. 1: it knows the leader. 0: it cannot serve requests now. */
+  /** Connection preference. 2: it is the leader. 1: it knows the leader. 0: it cannot serve requests now. */
   readonly rank: 0 | 1 | 2;
 }
 
 /** Finds the leader, and remembers the cluster's addresses and identity. */
 export interface LeaderDiscovery {
   recordStatus(status: ServiceStatus): void;
-  /** Creates the discovery for the cluster that has replaced this one. It never returns to this cluster. */
+  /** Creates a `LeaderDiscovery` for the cluster that has replaced this one. It rejects members of the old cluster. */
   forSuccessor(): LeaderDiscovery;
   /**
    * Connects to the best member, starting from this address if one is given. @throws RuntimeError if none is reachable
@@ -96,7 +96,7 @@ interface SearchOptions extends DiscoveryTiming {
 
 /**
  * Requests the status of all members concurrently, because a paused member accepts connections and never responds.
- * Picks the first leader that responds or, without one, the best member that responded within the grace period.
+ * Picks the first leader that responds or, if none does, the best member that responded within the grace period.
  *
  * @throws RuntimeError if no member is reachable
  */
@@ -178,7 +178,7 @@ function clusterError(
   return new RuntimeError(newClusterCode, `${member} now belongs to a new cluster, ${origin}.`);
 }
 
-/** Connects to a member and checks its cluster. `signal` closes the connection until the status has arrived. */
+/** Connects to a member and checks its cluster identity. `signal` cancels the attempt if no status has arrived yet. */
 export async function connectToMember(
   address: string,
   dial: Dial,

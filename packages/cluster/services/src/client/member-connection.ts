@@ -20,9 +20,9 @@ import type { ServiceStatus } from '../protocol/status.js';
 export interface MemberConnection {
   readonly isOpen: boolean;
   readonly isBusy: boolean;
-  /** The time since data was last received, while a response is outstanding. Undefined if none is. */
+  /** The time since data was last received, while a response is outstanding. Undefined if no response is outstanding. */
   readonly silenceMs: number | undefined;
-  /** Called when the member reports a new leader. Its status has the details. */
+  /** Called when the member reports a new leader. Request the member's status for the details. */
   onLeaderChange: () => void;
   /** Resolves with the response, or with undefined if the connection is lost first. */
   request(type: ServiceRequest['type'], body?: Uint8Array): Promise<ServiceResponse | undefined>;
@@ -53,12 +53,11 @@ export type Dial = (address: string, signal?: AbortSignal) => Promise<ClientChan
 
 /**
  * The connection closes after three missed heartbeats. The interval is long because the leader probe fails over much
- * sooner if another member can do better. If none can, reconnecting would only send a busy member the same requests
- * again.
+ * sooner if a better member is available. Otherwise, reconnecting would only resend the same requests to a busy member.
  */
 const heartbeatIntervalMs = 10_000;
 
-/** How long a retired connection may take to finish its requests. The rest are retried on the new leader. */
+/** How long a retired connection may take to finish its requests. Unfinished ones are retried on the new leader. */
 const retireTimeoutMs = 400;
 
 /** Dials over TCP. @throws RuntimeError if the address is unreachable */

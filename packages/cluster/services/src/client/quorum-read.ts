@@ -7,7 +7,7 @@ import { type Dial, type MemberConnection, requestStatus } from './member-connec
 export interface QuorumReader {
   /**
    * Sends the query to the leader and, concurrently, asks a second member to confirm the leadership. This takes one
-   * round trip, whereas a ReadIndex by the leader adds another. Falls back to ReadIndex while no second member is
+   * round trip, whereas ReadIndex on the leader needs two. Falls back to ReadIndex while no second member is
    * available.
    *
    * @returns the leader's response, in the same form as for a `read` request
@@ -22,7 +22,7 @@ interface ReadPair {
   readonly follower: MemberConnection;
 }
 
-/** A client that reads less often than this does not get a second connection. */
+/** A second connection is used only if consecutive reads are less than this far apart. */
 const maxReadGapMs = 1000;
 
 const minConfirmTimeoutMs = 5;
@@ -90,9 +90,9 @@ export function createQuorumReader(dial: Dial): QuorumReader {
 
 /**
  * Reads from the leader and has a second member confirm its leadership. Both requests are sent after the call starts.
- * If the second member has joined no higher ballot, then no quorum had at the time of the call, because any two members
- * form a quorum. So the leader's state has every write acknowledged by then. In Reads.tla these are `Look` and
- * `Confirm`, which may occur in either order.
+ * The two members form a quorum, so if the second member has not promised a higher ballot, no quorum had promised one
+ * when the call started. The leader's state therefore includes every write acknowledged before the call. In Reads.tla
+ * the two requests are the actions `Look` and `Confirm`, which may occur in either order.
  */
 async function readWithConfirmation(
   { leader, follower }: ReadPair,
@@ -129,7 +129,7 @@ async function dialSecondMember(
   { rotation, signal }: { readonly rotation: number; readonly signal: AbortSignal },
 ): Promise<MemberConnection | undefined> {
   const status = await requestStatus(leader);
-  // `glances` announces support for these reads. Earlier versions would not respond to the requests.
+  // `glances` is the capability flag for client-confirmed reads. Earlier versions would not respond to the requests.
   if (status?.glances !== true || status.identity === undefined) return undefined;
   const { member, identity, addresses } = status;
   const peerAddresses = Object.entries(addresses).flatMap(([id, address]) =>

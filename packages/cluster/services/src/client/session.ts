@@ -10,11 +10,11 @@ import { type KeepAliveRegistration, keepAliveBatcherFor } from './keep-alive.js
 export interface SessionOptions {
   /** The session's TTL in milliseconds. It expires after this long without a command or keep-alive. */
   readonly ttl: number;
-  /** The command timeout in milliseconds. After it, a command that was sent fails with `outcome-unknown`. */
+  /** The command timeout in milliseconds. A command that times out after being sent fails with `outcome-unknown`. */
   readonly timeout: number;
   /** Returns a sentence that explains why there is no leader, if the reason is known. */
   readonly why?: () => string | undefined;
-  /** Aborted when a new cluster has replaced this one. The session does not exist there, so it ends. */
+  /** Aborted when a new cluster has replaced the session's cluster, which ends the session. */
   readonly over?: AbortSignal | undefined;
   /** Returns the member's size limit for log entries, if it is not the default. */
   readonly maxCommandBytes?: () => number | undefined;
@@ -46,7 +46,7 @@ export interface CommandSession extends ClientSession {
   /** @param shouldSend called just before the command is first sent; if it returns false, the command never executes */
   execute(command: unknown, shouldSend?: () => boolean): Promise<unknown>;
   /**
-   * Resolves when every command has an outcome. The log may still execute some after the session appears to have ended.
+   * Resolves when every command has an outcome. Commands may still execute after the session appears to have ended.
    */
   settled(): Promise<void>;
 }
@@ -156,7 +156,7 @@ function createSession(send: Send, id: number, openedAt: number, options: Sessio
   };
 }
 
-/** The message includes the unit, for callers who passed the TTL in seconds. */
+/** The message includes the unit, in case the caller mistakenly passed the TTL in seconds. */
 function sessionEndedError(ttl: number): ServiceError {
   const detail = `it expires after ${ttl} milliseconds without a keep-alive`;
   return new ServiceError('session-ended', `the session has ended or may have expired: ${detail}.`);

@@ -25,7 +25,7 @@ export async function* subscribe(
     const body = encodeData(query());
     const connection = await unlessAborted(signal, Promise.resolve(cluster.connection())).catch(
       (error: unknown) => {
-        // This client's position is meaningless in a new cluster.
+        // The subscription's resume position is meaningless in a new cluster.
         if (isNewCluster(error)) throw error;
       },
     );

@@ -5,7 +5,7 @@ import { waitForPeersToApply } from './reconfiguration.js';
 import { etcdError } from './wire/errors.js';
 import type { Handlers } from './wire/methods.js';
 
-/** The raised alarms. They are stored in the store's notes, and affect only etcd clients. */
+/** The raised alarms. They are stored as notes (replicated metadata records), and affect only etcd clients. */
 function raisedAlarms(member: EtcdMember): readonly Alarm[] {
   return member.notes().alarms;
 }
@@ -45,7 +45,7 @@ function historyCountsAgainstQuota(member: EtcdMember): boolean {
   return fixedLimit !== undefined || settings.autoCompaction === false;
 }
 
-/** The size of the store without the history that it would compact to make space for a write. */
+/** The size that counts against the quota. It excludes history that is compacted automatically to free space. */
 export function bytesAgainstQuota(member: EtcdMember): number {
   return historyCountsAgainstQuota(member) ? usedBytes(member) : member.size().bytes;
 }

@@ -24,7 +24,7 @@ interface ListedMember {
   readonly hasJoined: boolean;
 }
 
-/** Limits members that were added but have not started, because each of them is polled. */
+/** The maximum number of added but unstarted members. There is a limit because each of them is polled. */
 const maxUnstartedMembers = 16;
 
 type ClusterHandlers = Pick<
@@ -34,8 +34,9 @@ type ClusterHandlers = Pick<
 
 /**
  * The etcd Cluster service. In etcd a member is added first and started afterwards, whereas the log can add only a node
- * that is already waiting. So `MemberAdd` records the expected address in a note, and `admitMember` reconfigures the
- * log once the node is up. Until then the member does not count towards the quorum.
+ * that is already running and waiting to join. So `MemberAdd` records the expected address in a note (a replicated
+ * metadata record), and `admitMember` reconfigures the log once the node is up. Until then the member does not count
+ * towards the quorum.
  */
 export function clusterHandlers(member: EtcdMember): ClusterHandlers {
   const find = async (id: number, call: Call): Promise<ListedMember> => {
@@ -85,8 +86,8 @@ export function clusterHandlers(member: EtcdMember): ClusterHandlers {
       const { name, hasJoined } = await find(id, call);
       const members = listMembers(member).filter(({ ID }) => ID !== id);
       if (members.every((remaining) => !remaining.hasJoined)) throw etcdError('too-few-members');
-      // `reconcileMetadata` deletes the notes of a removed member. This member may be the removed one, and then cannot
-      // write.
+      // `reconcileMetadata` deletes a removed member's notes later. They cannot be deleted here, because the local
+      // member may be the one removed, and could then no longer write.
       if (hasJoined)
         await changeMembers(member, { type: 'remove', id: name }, call).catch(rethrowAsUnhealthy);
       else await member.execute({ type: 'note', name: `member ${id}` }, call);

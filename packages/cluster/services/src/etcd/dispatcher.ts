@@ -55,7 +55,8 @@ export class Dispatcher {
   }
 
   /**
-   * Before the member has caught up, a read would see an empty store, and a new watch would report old changes as new.
+   * Whether calls must wait for the member to catch up. Until then, a read would see an empty store, and a new watch
+   * would report old changes as new.
    */
   #isStarting(): boolean {
     return (
@@ -119,8 +120,8 @@ function createListener(method: Method, handler: unknown, call: Call, timeoutMs:
   };
 }
 
-/** Whether a request may write and return stored values. */
-function returnsValues({ name }: Method, request: object): boolean {
+/** Whether a request is a write whose response may include stored values. */
+function isWriteReturningValues({ name }: Method, request: object): boolean {
   if (name !== 'Txn') return (request as { readonly prev_kv?: boolean }).prev_kv === true;
   const { success, failure } = request as Incoming<'TxnRequest'>;
   const operations = [...success, ...failure];
@@ -140,10 +141,10 @@ async function runUnary(
   timeoutMs: number,
 ): Promise<void> {
   try {
-    // If nghttp2 has a GOAWAY queued, it refuses this stream in the current turn and the client retries it. So wait a
-    // turn before writing.
+    // If nghttp2 has a GOAWAY queued, it refuses this stream in the current event loop iteration, and the client
+    // retries it. So yield once before running a request that may write.
     if (method.name !== 'Range') await yieldToEventLoop();
-    if (returnsValues(method, request)) await call.withTimeout(timeoutMs, call.waitToWrite());
+    if (isWriteReturningValues(method, request)) await call.withTimeout(timeoutMs, call.waitToWrite());
     call.checkActive();
     call.send(await handler(request, call));
     call.end();

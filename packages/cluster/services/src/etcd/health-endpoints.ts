@@ -5,14 +5,14 @@ import { version } from './maintenance.js';
 import type { EtcdMember } from './member.js';
 import { etcdError } from './wire/errors.js';
 
-/** `member` is undefined while the node is starting, and `learner` is set if it has to wait to be added. */
+/** `member` is undefined while the node is starting, and `learner` is set if the node is waiting to join the cluster. */
 type NodeState = Pick<Dispatcher, 'member' | 'learner'>;
 type Response = readonly [status: number, body: object | string];
 
 /** Returns why the check fails, or undefined if it passes. */
 type Check = (node: NodeState) => string | undefined | Promise<string | undefined>;
 
-/** etcd's named checks, by the path that runs them all. */
+/** etcd's named health checks, grouped by endpoint. */
 const probes: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
   livez: {
     // A member that is still loading its state passes, because a restart would only make it start over.

@@ -9,7 +9,7 @@ export function urlToAddress(url = ''): string | undefined {
   return address && formatAddress(address);
 }
 
-/** Hashes a name to an id that JSON represents exactly. */
+/** Hashes a name to an ID that is a safe integer, so JSON represents it exactly. */
 export function hashToId(name: string): number {
   return createHash('sha256').update(name).digest().readUIntBE(0, 6) + 2 ** 48;
 }
@@ -31,7 +31,10 @@ export function clusterIdOf({ cluster, identity = '' }: ServiceStatus): number {
   return hashToId(`${cluster} ${identity}`);
 }
 
-/** Ballots restart in each configuration, but a Raft term must never decrease. */
+/**
+ * The Raft term reported to clients. It includes the configuration number, because ballots restart in each
+ * configuration and a term must never decrease.
+ */
 export function termOf({ configuration, ballot }: ServiceStatus): number {
   return Math.max(0, configuration - 1) * 1_000_000_000 + ballot + 1;
 }

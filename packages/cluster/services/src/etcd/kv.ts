@@ -17,7 +17,7 @@ import type { Incoming, Outgoing } from './wire/schema.js';
 type Write = Exclude<OperationV2, AnyRange>;
 type ResultOf<Type> = ResultV2 & { readonly type: Type };
 
-/** Responses up to this size never wait for unread responses to drain, because the limit on calls bounds their memory. */
+/** Responses up to this size are exempt from backpressure, because the limit on concurrent calls bounds their memory. */
 const tinyReadBytes = 2048;
 
 /** The etcd KV service. */
@@ -91,7 +91,11 @@ async function readTxn(member: EtcdMember, txn: TransactionV2, call: Call): Retu
   return streamResponse(call, { header: member.header(revision), succeeded, responses });
 }
 
-/** Runs a write whose response the state machine can build. @returns undefined, with nothing written, if it is too large */
+/**
+ * Runs a write if its response is small enough for the state machine to build.
+ *
+ * @returns undefined if the response would be too large, in which case nothing was written
+ */
 async function writeIfSmall<Type extends Write['type']>(
   member: EtcdMember,
   command: Write & { readonly type: Type },
@@ -106,7 +110,7 @@ async function writeIfSmall<Type extends Write['type']>(
   }
 }
 
-/** Runs a write without its reads, and then reads their results from this member's history. */
+/** Runs a write with its read operations removed, and then serves those reads from the local MVCC history. */
 async function writeThenRead(
   member: EtcdMember,
   command: Write,
@@ -197,7 +201,7 @@ function toDelete(request: Incoming<'DeleteRequest'>): Write & { readonly type: 
 }
 
 function toTxn({ compare, success, failure }: Incoming<'TxnRequest'>, depth = 0): TransactionV2 {
-  // The store's depth limit is lower, but a transaction this deep could not even be encoded for it.
+  // The store's depth limit is lower, but a transaction this deep could not even be encoded as a command.
   if (depth > 40) throw etcdError('too-many-operations');
   const toOperation = (op: Incoming<'RequestOp'>): OperationV2 => {
     if (op.request_range !== undefined) return toRange(op.request_range);
@@ -225,7 +229,7 @@ const compareTargets = {
 
 function toComparison(compare: Incoming<'Compare'>): ComparisonV2 {
   const key = requireKey(compare);
-  // etcd treats such a comparison as true, and writes.
+  // Reject an unknown target or result. etcd treats such a comparison as true and performs the writes.
   if (compare.target === undefined || compare.result === undefined)
     throw new EtcdError('invalid', 'synod: unknown compare target or result.');
   const [target, field] = compareTargets[compare.target];

@@ -21,10 +21,10 @@ export interface LearnerOptions extends Pick<MemberContext, 'url' | 'peerOptions
 
 /**
  * A node that is waiting to be added, and that was registered as a learner through the etcd API. It has no state until
- * it is promoted, so it forwards the few requests that a learner serves to the members.
+ * it is promoted, so it relies on the voting members to answer the few requests that a learner supports.
  */
 export class Learner {
-  /** Undefined until a note registers this node as a learner. */
+  /** Undefined until the cluster metadata registers this node as a learner. */
   handlers: Pick<Handlers, 'Range' | 'Status'> | undefined;
   readonly #options: LearnerOptions;
   #client: Promise<ServiceClient> | undefined;

@@ -18,7 +18,10 @@ type LeaseHandlers = Pick<
   'LeaseGrant' | 'LeaseRevoke' | 'LeaseTimeToLive' | 'LeaseLeases' | 'LeaseKeepAlive'
 >;
 
-/** The etcd Lease service. It uses only detached leases, so no id can refer to the session of a native client. */
+/**
+ * The etcd Lease service. It uses only detached leases (leases that are not tied to a client session), so a lease ID
+ * never refers to a native client's session.
+ */
 export function leaseHandlers(member: EtcdMember): LeaseHandlers {
   return {
     async LeaseGrant({ ID, TTL }, call) {
@@ -105,7 +108,10 @@ async function ifLeaseExists<T>(id: string, work: () => Promise<T>): Promise<T |
   }
 }
 
-/** The leader's clock expires leases. A follower counts from its own start, and could report more time than is left. */
+/**
+ * Reads a lease from the leader, whose clock decides when leases expire. A follower measures the TTL from its own
+ * startup, and could report more time than is left.
+ */
 async function readLeaseFromLeader(
   member: EtcdMember,
   query: QueryV2,

@@ -17,8 +17,9 @@ type LockHandlers = Pick<
 >;
 
 /**
- * The etcd Lock and Election services. They use the same keys as etcd's client-side recipes, so both kinds exclude each
- * other: each contender has a key `NAME/LEASE`, and the oldest key holds the lock or leads.
+ * The etcd Lock and Election services. They use the same keys as etcd's client-side recipes, so mutual exclusion
+ * also holds against clients of those recipes. Each contender has a key `NAME/LEASE`, and the owner of the oldest key
+ * is the lock holder or leader.
  */
 export function lockHandlers(member: EtcdMember): LockHandlers {
   const handlers: LockHandlers = {
@@ -73,8 +74,8 @@ export function lockHandlers(member: EtcdMember): LockHandlers {
 }
 
 /**
- * In these services etcd's errors keep their message but lose their code, except for those that a client may retry on
- * another member.
+ * As in etcd's Lock and Election services, an error keeps its message but gets the gRPC code `Unknown`, unless the
+ * client may retry the request on another member.
  */
 function withoutErrorCode<Request, Response>(
   run: (request: Request, call: Call) => Promise<Response>,
@@ -122,12 +123,13 @@ function writeIfOwner(
   );
 }
 
-/** The TTL of the lease for a request without one. As in etcd, it is never renewed. */
+/** The TTL of the lease that is granted when a request specifies no lease. As in etcd, that lease is never renewed. */
 const defaultLeaseTtlMs = 60_000;
 
 /**
- * Joins the queue, or finds the lease's existing entry, and waits until it is first. @returns the entry, and the
- * revision of the join
+ * Joins the queue, or finds the lease's existing entry, and waits until that entry is first.
+ *
+ * @returns the entry, and the revision of the transaction that enqueued or found it
  */
 async function enqueueAndWait(
   member: EtcdMember,
@@ -216,14 +218,15 @@ async function observe(
 }
 
 /**
- * Waits for the first change of the keys from a revision on. @returns its revision, or 0 if the call has ended or the
- * watch was interrupted
+ * Waits for the first change to the keys at or after `revision`.
+ *
+ * @returns the revision of the change, or 0 if the call has ended or the watch was interrupted
  */
 function nextChange(member: EtcdMember, keys: KeyRange, revision: number, call: Call): Promise<number> {
   return new Promise((resolve) => {
     let unsubscribe: (() => void) | undefined;
     const end = (changedAt = 0): false => {
-      // The store may still be notifying its watchers, or catching this one up.
+      // The store may still be notifying its watchers, or replaying history to this watcher.
       setImmediate(() => {
         unsubscribe?.();
         removeListener();

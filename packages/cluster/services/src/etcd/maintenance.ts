@@ -71,7 +71,7 @@ export function maintenanceHandlers(member: EtcdMember): MaintenanceHandlers {
   };
 }
 
-/** The size that an empty store reports, because tools divide by it. */
+/** The minimum reported database size. It is nonzero because tools divide by it. */
 const minDbBytes = 4096;
 
 function statusResponse(member: EtcdMember): Outgoing<'StatusResponse'> {

@@ -37,9 +37,12 @@ const retryIntervalMs = 20;
 export class EtcdMember {
   readonly context: MemberContext;
   readonly timeouts: Timeouts;
-  /** Cached by `refreshStatus`, because reading it costs more than a small request. */
+  /** Cached by `refreshStatus`, because computing the status costs more than serving a small request. */
   status: ServiceStatus;
-  /** Whether it has completed a ReadIndex since it started, or has applied everything that it can without a leader. */
+  /**
+   * Whether the member has caught up: it has completed a ReadIndex since it started, or has applied every entry that it
+   * can apply without a leader.
+   */
   hasState = false;
   #header: Outgoing<'Header'> = {};
   /** Once this is set, the end of a call does not mean that its client has given up. */
@@ -94,7 +97,7 @@ export class EtcdMember {
     return this.context.service.machine.query(query);
   }
 
-  /** The store's state itself, for reads that take several steps. Only the log may change it. */
+  /** The store's live state (not a copy), for multi-step reads. Callers must not modify it. */
   state(): State {
     return this.context.service.machine.query(stateQuery) as State;
   }
@@ -157,7 +160,7 @@ export class EtcdMember {
     call?: Call,
   ): Promise<ResultV2 & { readonly type: Type }> {
     // The session retries a command until it executes. Do not submit one without a leader: it could execute long after
-    // its client has left.
+    // its client has given up.
     if (this.status.leader === undefined)
       await this.waitForLeader(call, performance.now() + this.timeouts.requestMs);
     const session = command.type === 'renew' ? this.#keepAliveSession : this.#session;

@@ -7,10 +7,10 @@ import { MalformedFrameError } from './validators.js';
 /** The size of a frame's length prefix, a big-endian uint32. */
 export const headerLength = 4;
 
-/** Enough for the largest allowed vector clock and the fields around it. */
+/** The maximum number of map keys: enough for the largest allowed vector clock plus the frame's other fields. */
 const maxKeys = 1100;
 
-/** The frame itself, and a key and a value for each field. */
+/** The maximum number of MessagePack elements: one for the frame, plus a key and a value per field. */
 const maxElements = 1 + 2 * maxKeys;
 
 /** The first byte of a frame that carries another protocol's bytes. MessagePack never uses it. */
@@ -51,7 +51,7 @@ const decoder = new Decoder({
 
 /**
  * Decodes a frame without its length prefix. Never throws. The elements are counted first, because msgpack allocates
- * each of them before this code sees any; in a malicious frame, maps can even be keys of other maps.
+ * all of them before they can be validated; in a malicious frame, maps can even be keys of other maps.
  */
 export function decodeFrame(bytes: Uint8Array): DecodedFrame {
   if (bytes[0] === bytesTag) return { type: 'bytes', bytes: bytes.subarray(1) };

@@ -11,7 +11,7 @@ export interface FrameReader {
   read(chunk: Buffer, limit: () => number): Generator<Buffer | 'too-large'>;
   /** Whether an incomplete frame is buffered. */
   readonly hasPartialFrame: boolean;
-  /** The memory that the incomplete frame occupies. */
+  /** The bytes allocated for the incomplete frame. */
   readonly heldBytes: number;
 }
 
@@ -20,7 +20,7 @@ export function frameReader(): FrameReader {
   let held: Buffer = Buffer.alloc(0);
   let size = 0;
 
-  /** Buffers bytes of the chunk until `length` are held, and returns the offset at which to continue. */
+  /** Copies from the chunk until `length` bytes are buffered, and returns the chunk offset at which to continue. */
   const fill = (chunk: Buffer, offset: number, length: number): number => {
     const end = Math.min(chunk.length, offset + length - size);
     const needed = size + end - offset;

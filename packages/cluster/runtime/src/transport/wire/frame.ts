@@ -5,7 +5,7 @@ import type { Envelope } from '../transport.js';
 /** The protocol version that every node and client supports. */
 export const wireVersion = 1;
 
-/** The version between nodes that adds greetings. Version 1 is used with older nodes. */
+/** The peer protocol version that adds the identity handshake (`greeting` frames). Older nodes use version 1. */
 export const greetingVersion = 2;
 
 /** A node's first frame, which identifies it. */
@@ -25,7 +25,10 @@ export interface ClientHello {
   readonly as: 'client';
   readonly version: typeof wireVersion;
   readonly cluster?: string;
-  /** Asks to be served beyond the connection limit. Sent only after a `too-many` refusal, because older nodes reject it. */
+  /**
+   * Requests admission even if the connection limit is reached. Sent only after a `too-many` refusal, because older
+   * nodes reject this field.
+   */
   readonly admin?: true;
 }
 
@@ -37,9 +40,9 @@ export type Frame =
   | { readonly type: 'refused'; readonly reason: string; readonly message: string }
   /** From node to node. */
   | ({ readonly type: 'envelope' } & Envelope)
-  /** The identity handshake, between nodes of version 2. */
+  /** The identity handshake, between nodes that use protocol version 2. */
   | ({ readonly type: 'greeting' } & IdentityGreeting)
-  /** A client's request. Responses may come in any order, and carry the same `id`. */
+  /** A client's request. Responses may arrive in any order; each carries the `id` of its request. */
   | { readonly type: 'request'; readonly id: number; readonly request: ClientRequest }
   | { readonly type: 'response'; readonly id: number; readonly response: ClientResponse }
   /** The bytes of a protocol that is opaque to the transport, such as the replicated log's. */

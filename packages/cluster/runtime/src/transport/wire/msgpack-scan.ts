@@ -14,10 +14,10 @@ export function countElements(bytes: Uint8Array, max: number): number {
   return expected;
 }
 
-/** The encoder stops at 100 levels. */
+/** The nesting limit. The encoder never nests more than 100 levels deep. */
 const maxDepth = 128;
 
-/** An object that is encoded in one or two bytes takes up to 200 bytes on the heap. */
+/** Bounds memory use: an object that is encoded in one or two bytes takes up to 200 bytes on the heap. */
 const maxObjects = 2_000_000;
 
 /** Whether an element that starts with this byte is a map, an array, a string, binary data or an extension. */
@@ -31,7 +31,7 @@ function isObject(first: number): boolean {
  * Checks MessagePack from a client before it is decoded. The decoder allocates each array as soon as it reads the
  * length, so a few hundred bytes of false lengths could exhaust the heap.
  *
- * @returns the reason to refuse it; undefined if it is safe to decode
+ * @returns the reason to reject the input; undefined if it is safe to decode
  */
 export function structureProblem(bytes: Uint8Array): string | undefined {
   const outer: number[] = [];
@@ -63,12 +63,13 @@ interface Format {
   readonly length: number;
   /** The size of the length field. It counts bytes if `elementsPerItem` is 0, and items otherwise. */
   readonly size: number;
+  /** 1 for an array and 2 for a map, if the format has a length field; otherwise 0. */
   readonly elementsPerItem: number;
   /** The number of child elements, if the first byte encodes it. */
   readonly fixedChildren: number;
 }
 
-/** The lengths of numbers and of fixed-size extensions: CA to D8. */
+/** The encoded lengths of numbers and fixed-size extensions, whose first bytes are 0xca to 0xd8. */
 const lengths = [5, 9, 2, 3, 5, 9, 2, 3, 5, 9, 3, 4, 6, 10, 18];
 
 const formats: readonly Format[] = Array.from({ length: 256 }, (_, first) => formatOf(first));

@@ -29,7 +29,7 @@ export function unpackNumbers(
   if (input.length < end) return undefined;
   const bytes = Buffer.from(input.buffer, input.byteOffset, input.length);
   const result: [Buffer, ...number[]] = [bytes.subarray(end)];
-  // This takes a third of the time of `Array.from`, and every message passes through here.
+  // Hot path: this loop runs for every message, and is three times as fast as `Array.from`.
   for (let offset = prefixLength; offset < end; offset += width) result.push(bytes.readUIntBE(offset, width));
   return result;
 }

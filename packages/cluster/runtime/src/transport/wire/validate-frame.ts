@@ -141,7 +141,7 @@ const read: Validator<Frame> = oneOf<Exclude<Frame, { readonly type: 'bytes' }>>
   pong: shape({ type: exactly('pong') }),
 });
 
-/** Validates any value that msgpack has decoded as a frame. */
+/** Checks that a value decoded by msgpack is a valid frame. */
 export function validateFrame(value: unknown): DecodedFrame {
   try {
     return otherVersion(value) ?? read(value);
@@ -151,7 +151,7 @@ export function validateFrame(value: unknown): DecodedFrame {
   }
 }
 
-/** The version is checked first, because the rest of another version's hello is unknown. */
+/** Detects a hello from another protocol version. This is checked first, because its other fields are unknown. */
 function otherVersion(value: unknown): DecodedFrame | undefined {
   const { type, version: announced, as } = plainObject(value);
   if (!Number.isSafeInteger(announced) || announced === wireVersion || text(type) !== 'hello')

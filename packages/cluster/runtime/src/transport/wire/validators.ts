@@ -122,7 +122,7 @@ export function oneOf<T extends { readonly type: string }>(
 }
 
 /**
- * A plain object, as msgpack and callers create them.
+ * Checks that a value is a plain object, such as a decoded MessagePack map or an object literal.
  *
  * @throws MalformedFrameError
  */

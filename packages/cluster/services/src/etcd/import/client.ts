@@ -41,7 +41,7 @@ export class EtcdClient {
 
   /**
    * @throws ServiceError `compacted`, `too-large` if the response exceeds the limit, `etcd-rejected` for any other gRPC
-   * status, or `etcd-unreachable` if there is none
+   * error status, or `etcd-unreachable` if no gRPC status was received
    */
   async call<Name extends keyof Unary>(
     name: Name,
@@ -81,7 +81,7 @@ export class EtcdClient {
       if (length > this.#maxResponseBytes)
         throw new ServiceError(
           'too-large',
-          `a response of ${this.url} exceeds ${this.#maxResponseBytes} bytes.`,
+          `a response from ${this.url} exceeds ${this.#maxResponseBytes} bytes.`,
         );
       chunks.push(chunk);
     }

@@ -25,7 +25,7 @@ export interface CopySummary {
   readonly endedLeases: number;
 }
 
-/** Stored revisions have 48 bits. This leaves half of them for the new cluster. */
+/** Stored revisions have 48 bits. This limit leaves half of that range for the new cluster. */
 const maxRevision = 2 ** 47;
 
 /** The shortest TTL that etcd grants, in seconds. */
@@ -70,8 +70,8 @@ export async function copyStore(
     }
   }
   const latestRevision = await readRevision(source);
-  // etcd may keep running, and its clients must never see one of its revisions again with another meaning. Compacting
-  // the gap makes their watches fail, so that they list again instead of missing changes.
+  // Bump the revision: etcd may keep running, and the new store must not reuse a revision that etcd's clients have seen.
+  // Compacting the skipped revisions makes their watches fail, so that they re-list instead of missing changes.
   state.revision = latestRevision + recoveryIndexGap;
   compact(state, state.revision);
   state.quota = quotaBytes;
@@ -88,10 +88,10 @@ export async function copyStore(
   return { machine, summary };
 }
 
-/** Returns a function that grants a lease as the command would, at the next log index, and returns its session. */
+/** Returns a function that grants a lease like the `grant` command, at the next log index, and returns its session. */
 function createLeaseGranter(machine: SessionStateMachine, state: State): (id: string, ttl: number) => number {
   const sessions = new SessionTable(machine, () => {});
-  // Only an upgraded cluster has detached leases.
+  // Detached leases (leases that are not tied to a client session) exist only in an upgraded cluster.
   machine.isUpgraded = true;
   return (id, ttl) => {
     sessions.index = (machine.index ?? 0) + 1;

@@ -5,7 +5,7 @@ import type { EtcdClient } from './client.js';
 /** The etcd cluster that is being imported. */
 export type Source = Pick<EtcdClient, 'url' | 'call'>;
 
-/** As a key it is the smallest one, and as the end of a range it means no upper bound. */
+/** The smallest possible key. As a range end, it means that there is no upper bound. */
 const zeroByte = Uint8Array.of(0);
 
 /** A linearizable read of the revision, which therefore includes every acknowledged write. */
@@ -17,7 +17,7 @@ export async function readRevision(source: Source): Promise<number> {
 
 const concurrentLeaseReads = 64;
 
-/** Reads the granted TTL of each lease, in seconds. Leases have no revisions, so these are the current ones. */
+/** Reads the granted TTL of each lease, in seconds. Leases have no history, so these are the current leases. */
 export async function readLeases(source: Source): Promise<ReadonlyMap<string, number>> {
   const { leases } = await source.call('LeaseLeases', {});
   const ttls = new Map<string, number>();
@@ -47,7 +47,7 @@ export async function* readKeys(
     received += kvs.length;
     const last = kvs.at(-1);
     if (more ? last === undefined || received >= expected : received !== expected) {
-      const message = `${source.url} counted ${expected} keys at revision ${revision}, but its pages do not add up to that.`;
+      const message = `${source.url} counted ${expected} keys at revision ${revision}, but returned a different number.`;
       throw new ServiceError('etcd-inconsistent', message);
     }
     yield kvs;
