@@ -167,6 +167,6 @@ export const exceptions: readonly Exception[] = [
       'ReplicatedLog!NamedSafe',
     ],
     from: 'MultiPaxos',
-    reason: 'the module repeats the definition to be self-contained, and the TypeScript imports it',
+    reason: 'the module repeats the definition to be self-contained, and the TypeScript code imports it',
   },
 ];

@@ -71,7 +71,7 @@ describe('a definition without a valid counterpart', () => {
 describe('mismatched parameters', () => {
   it.each<[string, Edit, string]>([
     [
-      'with a different name in the TypeScript',
+      'with a different name in the TypeScript code',
       { file: phase2b, from: 's: State, a: Acceptor', to: 's: State, acceptor: Acceptor' },
       `${phase2b}:8: Phase2b has the parameters (s, acceptor), but specs/Paxos.tla:114 has (a); expected k and s first, then the TLA+ parameters`,
     ],

@@ -78,7 +78,7 @@ describe('a guard that is too strong', () => {
       const { status, stdout } = await synodWith(change, ['check', 'MCPaxosTiny']);
       expect(status).toBe(1);
       expect(stdout.split('\n\n')[0]?.replace(/at \S*?(packages\/\S+)$/, 'at $1')).toBe(
-        `MCPaxosTiny: TLC and the compiled specification allow the step Phase2b(a1), but the TypeScript does not (1,008 such transitions of Phase2b)
+        `MCPaxosTiny: TLC and the compiled specification allow the step Phase2b(a1), but the TypeScript code does not (1,008 such transitions of Phase2b)
   after 4 steps:
     1. Phase1a(0)
     2. Phase1b(a1)
@@ -130,7 +130,7 @@ describe('other bugs', () => {
       change: { package: 'paxos', file: 'Phase1b.js', from: 'm.bal > at(', to: 'm.bal >= at(' },
       model: 'MCPaxosOne',
       patterns: [
-        /the TypeScript allows the step Phase1b\(a1\), but TLC and the compiled specification do not/,
+        /the TypeScript code allows the step Phase1b\(a1\), but TLC and the compiled specification do not/,
         /caused by: m\.bal > maxBal\[a\] .*Paxos\.tla:\d+/,
       ],
     },
@@ -150,7 +150,7 @@ describe('other bugs', () => {
       },
       model: 'MCVoting',
       patterns: [
-        /CannotVoteAt has a different value in the TypeScript than in TLC and the compiled specification/,
+        /CannotVoteAt has a different value in the TypeScript code than in TLC and the compiled specification/,
         /for the arguments: a1, 0/,
       ],
     },
@@ -164,8 +164,8 @@ describe('other bugs', () => {
       },
       model: 'MCPaxosOne',
       patterns: [
-        /TLC and the compiled specification have an initial state that the TypeScript lacks/,
-        /the TypeScript has an initial state that TLC and the compiled specification lack/,
+        /TLC and the compiled specification have an initial state that the TypeScript code lacks/,
+        /the TypeScript code has an initial state that TLC and the compiled specification lack/,
       ],
     },
   ])('are reported: $title', slow, async ({ change, model, patterns }) => {
@@ -186,10 +186,10 @@ describe('when two sides agree and the third differs', () => {
         to: `compileModel({ modules: new Map([...modules].map(([name, one]) => [name, name === 'Paxos' ? JSON.parse(JSON.stringify(one).replace('"name":">"', '"name":">="')) : one])),`,
       },
       patterns: [
-        /the compiled specification allows the step Phase1b\(a1\), but TLC and the TypeScript do not/,
+        /the compiled specification allows the step Phase1b\(a1\), but TLC and the TypeScript code do not/,
         /compiled: +Phase1b\(a1\) leads to/,
         /TypeScript: same as TLC/,
-        /TLC and the TypeScript agree, .* bug in the compiler/,
+        /TLC and the TypeScript code agree, .* bug in the compiler/,
         /caused by: m\.bal > maxBal\[a\] .*Paxos\.tla:\d+/,
       ],
     },
@@ -202,8 +202,8 @@ describe('when two sides agree and the third differs', () => {
         to: 'decode(rows.at(row, i)) === true ? 0 : 1',
       },
       patterns: [
-        /V!ChosenAt has a different value in the compiled specification than in TLC and the TypeScript/,
-        /TLC and the TypeScript agree, .* bug in the compiler/,
+        /V!ChosenAt has a different value in the compiled specification than in TLC and the TypeScript code/,
+        /TLC and the TypeScript code agree, .* bug in the compiler/,
       ],
     },
   ])('attributes the divergence to $title', slow, async ({ change, patterns }) => {

@@ -33,7 +33,7 @@ describe('synod certificate', () => {
       const change = { package: 'paxos', file: 'Phase2b.js', from: 'm.bal >= at(', to: 'm.bal > at(' };
       const other = await synodWith(change, ['--project', project, 'certificate', 'MCPaxosTiny']);
       expect(other.status).toBe(1);
-      expect(other.stdout).toMatch(/^MCPaxosTiny: the TypeScript has \d+ states, .* 3921/);
+      expect(other.stdout).toMatch(/^MCPaxosTiny: the TypeScript code has \d+ states, .* 3921/);
       // The specification is compiled independently, so the bug in the code does not affect it.
       expect(other.stdout).not.toMatch(/the compiled specification has/);
     });
@@ -48,7 +48,7 @@ describe('synod certificate', () => {
       const mismatch = await synod(['--project', project, 'certificate', 'MCPaxosTiny']);
       expect(mismatch.status).toBe(1);
       expect(mismatch.stdout).toMatch(
-        /the TypeScript has transitions that differ.*; the compiled specification has transitions that differ/,
+        /the TypeScript code has transitions that differ.*; the compiled specification has transitions that differ/,
       );
 
       writeFileSync(file, text.slice(0, 200));

@@ -50,11 +50,7 @@ export function highestLevel(levels: readonly LevelInfo[]): LevelInfo {
 }
 
 /** A level error that names the violated rule and the cause. */
-export function levelError(
-  description: string,
-  place: Place,
-  { level, cause }: Omit<LevelInfo, 'from'>,
-): InputError {
+export function levelError(description: string, place: Place, { level, cause }: LevelInfo): InputError {
   const causeText =
     cause === undefined
       ? ''

@@ -119,7 +119,7 @@ function agreementKey(
   return texts.map((text) => (['none', 'expected'].includes(text) ? text : `${text === first}`)).join(' ');
 }
 
-const sideNames = { actual: 'the TypeScript', compiled: 'the compiled specification' } as const;
+const sideNames = { actual: 'the TypeScript code', compiled: 'the compiled specification' } as const;
 
 /** Returns the index in `actual` of each operator of `expected`. */
 function matchOperators(expected: OperatorTable, actual: OperatorTable, sideName: string): readonly number[] {

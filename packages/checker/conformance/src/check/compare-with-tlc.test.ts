@@ -115,7 +115,7 @@ describe('check', () => {
     ]);
   });
 
-  it('terminates with a divergence if the TypeScript has infinitely many states', () => {
+  it('terminates with a divergence if the TypeScript code has infinitely many states', () => {
     const { divergences } = checked({ add: (n, by) => [n + by] });
     expect(divergences[0]).toMatchObject({ type: 'step', onlyIn: 'actual' });
   });

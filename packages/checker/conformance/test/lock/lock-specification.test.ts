@@ -2,4 +2,4 @@ import '@synod/conformance/vitest';
 import { expect, it } from 'vitest';
 import { Lock } from './lock-specification.js';
 
-it('the TypeScript is equivalent to Lock.tla', () => expect(Lock).toTranscribe('Lock.tla'), 30_000);
+it('the TypeScript code is equivalent to Lock.tla', () => expect(Lock).toTranscribe('Lock.tla'), 30_000);

@@ -149,7 +149,7 @@ function print(results: readonly Result[], options: CheckOptions): void {
 /** A plain-language summary, for readers who do not know what the columns mean. */
 function conformsText(models: number): string {
   const subject = models === 1 ? '1 model conforms' : `${models} models conform`;
-  return `${subject}: the TypeScript has exactly the transitions that its specification allows, and TLC agrees.`;
+  return `${subject}: the TypeScript code has exactly the transitions that its specification allows, and TLC agrees.`;
 }
 
 /** A JUnit XML report with one test case per model. */

@@ -93,7 +93,7 @@ async function compare(
   );
   if (codeDifference !== undefined || compiledDifference !== undefined) {
     const differences = [
-      ...(codeDifference === undefined ? [] : [`the TypeScript has ${codeDifference}`]),
+      ...(codeDifference === undefined ? [] : [`the TypeScript code has ${codeDifference}`]),
       ...(compiledDifference === undefined ? [] : [`the compiled specification has ${compiledDifference}`]),
     ];
     return `${differences.join('; ')}; run "synod check ${entry.name} --tlc" for details`;

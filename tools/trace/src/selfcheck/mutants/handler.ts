@@ -118,7 +118,8 @@ function outcomeText({ mutant, outcome, witness }: Result, paint: Colours): read
 
 function killText(kill: Kill): readonly string[] {
   const { model, kind, what: subject, onlyIn, depth, state, decides: conjuncts } = kill;
-  const side = onlyIn === undefined ? '' : ` only in ${onlyIn === 'the code' ? 'the TypeScript' : onlyIn}`;
+  const side =
+    onlyIn === undefined ? '' : ` only in ${onlyIn === 'the code' ? 'the TypeScript code' : onlyIn}`;
   const depthNote = depth === undefined ? '' : ` after ${counted(depth, 'step')}`;
   const values = Object.entries(state ?? {}).map(([variable, value]) => `${variable} = ${value}`);
   return [

@@ -10,7 +10,7 @@ describe('synod mutants', { timeout: 120_000 }, () => {
     expect(stdout).toMatch(
       /^Paxos!Send:including\(s\.msgs,m\)→what was there {2}msgs' = msgs \\cup \{m\} {2}packages\/paxos\/src\/Send\.ts:\d+$/m,
     );
-    expect(stdout).toMatch(/^ {2}MCPaxosOne: step Phase1a\(0\) only in the TypeScript after 0 steps$/m);
+    expect(stdout).toMatch(/^ {2}MCPaxosOne: step Phase1a\(0\) only in the TypeScript code after 0 steps$/m);
     expect(stdout).toMatch(/^MCPaxosOne, step {2,}2$/m);
     expect(stdout).toMatch(/^2 mutants, 0 not killed, in \d+ s$/m);
     expect(status).toBe(0);

@@ -18,7 +18,7 @@ export type SideNames = { readonly [side in Side]: readonly [name: string, label
 const defaultNames: SideNames = {
   expected: ['TLC', 'TLC:       '],
   compiled: ['the compiled specification', 'compiled:  '],
-  actual: ['the TypeScript', 'TypeScript:'],
+  actual: ['the TypeScript code', 'TypeScript:'],
 };
 
 /** Formats a divergence: the path to it, the state, each side's transitions, and the failing conjunct. */
@@ -101,10 +101,10 @@ function outlierHint(...groups: readonly (readonly Side[])[]): readonly string[]
   const [outlier] = groups.find((group) => group.length === 1) ?? [];
   if (!groups.some((group) => group.length === 2)) return [];
   if (outlier === 'compiled')
-    return ['  TLC and the TypeScript agree, so this is probably a bug in the compiler'];
+    return ['  TLC and the TypeScript code agree, so this is probably a bug in the compiler'];
   if (outlier === 'expected')
     return [
-      '  the compiled specification and the TypeScript agree, so the export is probably of a different specification',
+      '  the compiled specification and the TypeScript code agree, so the export is probably of a different specification',
     ];
   return [];
 }

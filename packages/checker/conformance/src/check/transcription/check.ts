@@ -149,7 +149,7 @@ function withInvariants<S>(
 }
 
 /**
- * Describes each definition that was not compared, for example because only the TLA+ or only the TypeScript has it.
+ * Describes each definition that was not compared, for example because only the TLA+ or only the TypeScript code has it.
  *
  * @throws InputError if `except` lists an unknown name, which would silently exclude nothing
  */
@@ -162,7 +162,7 @@ function listNotCompared(
   const actions = new Set(parsed.lowered.actions.map(({ name }) => name));
   const messages = new Map([
     ...missing.map(
-      (name) => [name, `operator ${name}: defined in the TypeScript, but not in the module`] as const,
+      (name) => [name, `operator ${name}: defined in the TypeScript code, but not in the module`] as const,
     ),
     ...notTranscribed(parsed, system),
     ...system.invariants
@@ -170,7 +170,10 @@ function listNotCompared(
       .map((name) => [name, `invariant ${name}: not an operator of the TypeScript specification`] as const),
     ...system.actions
       .filter(({ name }) => !actions.has(name))
-      .map(({ name }) => [name, `action ${name}: defined in the TypeScript, but not in the module`] as const),
+      .map(
+        ({ name }) =>
+          [name, `action ${name}: defined in the TypeScript code, but not in the module`] as const,
+      ),
     ...parsed.lowered.unchecked.map(
       ({ name }) =>
         [name, `property ${name}: applies to whole behaviours, but only steps are compared`] as const,

@@ -23,7 +23,7 @@ export interface CommonOperators<S> {
     name: string,
     lookUp: (name: string) => EngineOperator | undefined,
   ) => EngineOperator | undefined;
-  /** Operators that only the TypeScript defines. */
+  /** Operators that only the TypeScript code defines. */
   readonly missing: readonly string[];
 }
 
@@ -134,7 +134,7 @@ function assertBoolean(name: string, value: TlaValue): TlaValue {
 }
 
 /**
- * Lists the parts of a module that the TypeScript lacks: derived operators, and instances that the module implements.
+ * Lists the parts of a module that the TypeScript code lacks: derived operators, and instances that the module implements.
  * An operator that is used by Init, Next or a compared operator is not listed, because it is compared indirectly.
  *
  * @returns a message for each name
@@ -156,7 +156,7 @@ export function notTranscribed(
   for (const [name, definition] of definitions) {
     if (used.has(name) || name === 'Init' || !lowered.operators.has(name)) continue;
     if (variablesOf(lowered, name).length === 0 || isTupleOfVariables(definition.body, lowered)) continue;
-    messages.set(name, `operator ${name}: defined in the module, but not in the TypeScript`);
+    messages.set(name, `operator ${name}: defined in the module, but not in the TypeScript code`);
   }
   const refinements = new Set(system.refinements.map(({ name }) => name));
   const instances = extendedModules(modules, root).flatMap((name) => {
@@ -167,7 +167,7 @@ export function notTranscribed(
     if (refinements.has(name) || parameters.length > 0) continue;
     messages.set(
       name,
-      `instance ${name} of ${module}: the TypeScript has no refinement mapping with that name`,
+      `instance ${name} of ${module}: the TypeScript code has no refinement mapping with that name`,
     );
   }
   return messages;

@@ -55,7 +55,7 @@ export interface OpenedSides {
  *
  * @param exposesMappings whether both sides expose refinement mappings as operators
  * @param source the URL of the TypeScript module
- * @throws InputError if a file cannot be read or compiled, or the TypeScript transcribes another module
+ * @throws InputError if a file cannot be read or compiled, or the TypeScript code transcribes another module
  */
 export async function openSides(
   specification: Specification<unknown, unknown, Vocabulary>,
@@ -111,7 +111,7 @@ function assertSameModule(
   }
   const declared = formulas.variables;
   if (declared.toSorted().join() === variables.toSorted().join()) return;
-  const message = `${root} declares the variables ${declared.join(', ')}, but the TypeScript has ${variables.join(', ')}.`;
+  const message = `${root} declares the variables ${declared.join(', ')}, but the TypeScript code has ${variables.join(', ')}.`;
   throw new InputError('other-variables', message, { file });
 }
 
@@ -124,13 +124,13 @@ function constantsFor(
     constantNames.map((name): readonly [string, TlaValue] => {
       const value = values[name];
       if (value !== undefined) return [name, value];
-      const message = `the TypeScript has a constant ${name} that the module does not declare${didYouMean(name, Object.keys(values))}.`;
+      const message = `the TypeScript code has a constant ${name} that the module does not declare${didYouMean(name, Object.keys(values))}.`;
       throw new InputError('unknown-constant', message, { file });
     }),
   );
 }
 
-/** `INIT Inv` starts from all states in which the TypeScript's Inv is TRUE, if they can be enumerated. */
+/** `INIT Inv` starts from all states in which the TypeScript definition of Inv is TRUE, if they can be enumerated. */
 function applyInit<S>(
   system: TransitionSystem<S>,
   { init = 'Init', next = 'Next' }: Config,

@@ -24,7 +24,7 @@ export interface ComparisonResult {
 const names: SideNames = {
   expected: ['the module', 'TLA+:      '],
   compiled: ['the module', 'TLA+:      '],
-  actual: ['the TypeScript', 'TypeScript:'],
+  actual: ['the TypeScript code', 'TypeScript:'],
 };
 const tlcSideNames: SideNames = {
   expected: ['TLC', 'TLC:       '],
@@ -63,7 +63,7 @@ export function createReport(name: string, file: string, result: ComparisonResul
     const text = [
       `${name} in TypeScript matches ${file} (${counts}), but the comparison is incomplete:`,
       ...notComparedLines,
-      'Add the missing definitions to the TypeScript, or list them in "except" to skip them.',
+      'Add the missing definitions to the TypeScript code, or list them in "except" to skip them.',
     ].join('\n');
     return { verdict: 'could not tell', text, ...statistics, differences, notCompared };
   }

@@ -39,7 +39,7 @@ export type Pattern =
 /** A pattern for the value of a function at one argument. */
 export interface PatternEntry {
   readonly argument: TlaValue;
-  /** The argument's canonical text; see {@link looseKey}. */
+  /** The argument's canonical text; see `looseKey`. */
   readonly key: string;
   readonly pattern: Pattern;
 }
