@@ -30,8 +30,8 @@ if (![runs, seed].every((number) => Number.isSafeInteger(number) && number >= 0)
   try {
     // A graph file is read, written and read again, so it takes ten times as long as other inputs.
     report('graph files', await fuzzFiles(Math.ceil(runs / 10), seed));
-    report('printed traces', fuzzTraces(Math.ceil(runs / 10), seed));
-    report('executions', await fuzzExecutions(Math.ceil(runs / 5), seed));
+    report('TLC error traces', fuzzTraces(Math.ceil(runs / 10), seed));
+    report('execution traces', await fuzzExecutions(Math.ceil(runs / 5), seed));
   } catch (error) {
     console.error(error instanceof Error ? error.message : String(error));
     process.exitCode = 1;

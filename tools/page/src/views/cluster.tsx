@@ -49,19 +49,19 @@ interface ClusterProps {
   readonly showCounterexample: (root: string) => void;
 }
 
+function formatSchedule(scenario: Scenario): string {
+  return scenario.kind === 'paxos'
+    ? scheduleText(scenario)
+    : logScheduleText({ ...scenario, timing: scenario.timing ?? {}, limits: scenario.limits ?? {} });
+}
+
 /** Lets the user drive a simulated cluster, which runs the production protocol code. */
 export function ClusterView(props: ClusterProps): JSX.Element {
   const { cluster: scenario, setScenario, startScenario, previous, showCounterexample } = props;
   const { moves } = scenario;
   // A schedule does not record the implementation, so it would not reproduce a seeded bug.
   const hasSeededBug = scenario.kind === 'paxos' && scenario.protocol !== undefined;
-  const save = (): void =>
-    saveFile(
-      'schedule.ndjson',
-      scenario.kind === 'paxos'
-        ? scheduleText(scenario)
-        : logScheduleText({ ...scenario, timing: scenario.timing ?? {}, limits: scenario.limits ?? {} }),
-    );
+  const save = (): void => saveFile('schedule.ndjson', formatSchedule(scenario));
   return (
     <>
       <ViewHeader

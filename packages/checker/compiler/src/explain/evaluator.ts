@@ -174,9 +174,8 @@ export function evaluator(
   );
   const { scope, variables } = linked;
   const unknown = Object.keys(constants).find((name) => !lowering.constants.has(name));
-  if (unknown !== undefined) {
+  if (unknown !== undefined)
     throw new InputError('tla-constant', `${unknown} is not an assignable constant of module ${root}`);
-  }
   const nowPlaceholders = variables.map(missingValue);
   const nextPlaceholders = variables.map((name) => missingValue(`${name}'`));
   const context: QueryContext = { lowering, variables, texts, nextPlaceholders };

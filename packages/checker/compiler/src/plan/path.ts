@@ -105,8 +105,8 @@ export function unassignedReads(
 }
 
 /**
- * Continues with a plan that evaluates the terms. Reading an unassigned variable is an error, so `then` must evaluate
- * the terms that it receives, in which each conditional read is checked.
+ * Continues with a plan that evaluates the terms. Reading an unassigned variable is an error, so `then` receives copies of
+ * the terms with a run-time check on every read of a possibly unassigned variable. It must evaluate those copies.
  *
  * @throws InputError `tla-unsupported` if such a read cannot be checked
  */

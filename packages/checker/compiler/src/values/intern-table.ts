@@ -118,7 +118,7 @@ export function internModelValue(text: string): InternedValue {
 }
 
 function newText(kind: number, text: string, byText: Map<string, InternedValue>): InternedValue {
-  // A typed model value such as `A_1` is not comparable with everything.
+  // Unlike an untyped model value, a typed one such as `A_1` cannot be compared with values of other types.
   const isTyped = kind === MODEL && text.length > 2 && text[1] === '_';
   const rank = 2 * internTable.rank(text) + (isTyped ? 1 : 0);
   const item = new InternedValue(kind, internTable.values.length, rank, [], noShape);
@@ -144,7 +144,7 @@ export function internFunction(shape: Shape, items: readonly ConcreteValue[]): I
 function intern(kind: number, items: readonly ConcreteValue[], shape: Shape): InternedValue {
   let hash = Math.imul(shape.id + 2, 0x2c1b3c6d);
   for (let i = 0; i < items.length; i++) hash = mix(hash, items[i] as ConcreteValue);
-  // With 30 bits, it is a small integer for every JavaScript engine.
+  // Truncate the hash to 30 bits, so that every JavaScript engine stores it unboxed.
   hash = Math.imul(hash, 0x297a2d39) >>> 2;
   const { slots, values } = internTable;
   const mask = slots.length - 1;

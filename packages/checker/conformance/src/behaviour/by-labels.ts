@@ -1,6 +1,6 @@
 import type { Label } from '@synod/spec';
 import { type TlaValue, toJson } from '@synod/tla';
-import { wholePattern } from '../trace/pattern/pattern.js';
+import { exactPattern } from '../trace/pattern/pattern.js';
 import { anyStep } from '../trace/search/matcher.js';
 import type { SpaceStep, StateSpace, StepQuery } from '../trace/space/state-space.js';
 import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from './behaviour.js';
@@ -58,7 +58,7 @@ function createStepLookup(space: StateSpace): StepLookup {
     let query = queries.get(label.key);
     if (query === undefined) {
       const { action } = label;
-      query = { action, parameters: label.parameters.map(exactPattern) };
+      query = { action, parameters: label.parameters.map(patternOfValue) };
       queries.set(label.key, query);
     }
     // A pattern matches a string against the model value of the same name, but labels must match exactly.
@@ -66,6 +66,6 @@ function createStepLookup(space: StateSpace): StepLookup {
   };
 }
 
-function exactPattern(value: TlaValue): ReturnType<typeof wholePattern> {
-  return wholePattern(value, toJson(value));
+function patternOfValue(value: TlaValue): ReturnType<typeof exactPattern> {
+  return exactPattern(value, toJson(value));
 }

@@ -1,7 +1,7 @@
 import { type Json, toJson } from '@synod/tla';
 import { functionOf } from './mapping/convert.js';
 import type { Pattern } from './pattern/pattern.js';
-import { readWholePattern } from './pattern/read.js';
+import { readExactPattern } from './pattern/read.js';
 import type { Observation, TraceEvent } from './trace.js';
 
 /** JSON extended with bigints, Sets and Maps. Sets and Maps are compared by content. */
@@ -61,7 +61,7 @@ export function observationWithExactMaps(values: Observation, source: unknown): 
 }
 
 function makeMapsExact(pattern: Pattern, source: unknown): Pattern {
-  if (isMap(source)) return readWholePattern(pattern.json, 'a Map', {});
+  if (isMap(source)) return readExactPattern(pattern.json, 'a Map', {});
   if (pattern.type === 'contains') {
     const elements = child(source, '#contains');
     return {

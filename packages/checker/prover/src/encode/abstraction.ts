@@ -61,7 +61,10 @@ export function abstractionOf(
 ): { readonly name: string; readonly isNew: boolean; readonly args: readonly Scalar[] } {
   const description = structuralTerm(encoding, value);
   const variables = freeIn(description);
-  const owner = encoding.owner(prefix, variant + keyOf(quantifier('forall', variables, description)));
+  const owner = encoding.allocateOwnerName(
+    prefix,
+    variant + keyOf(quantifier('forall', variables, description)),
+  );
   return { ...owner, args: variables.map((variable) => scalar(variable.sort, variable)) };
 }
 

@@ -133,8 +133,8 @@ export class Encoding {
     );
   }
 
-  /** An owner name for auxiliary symbols. The same key gives the same name. Without a key, the name is fresh. */
-  owner(
+  /** Allocates the prefix (see `ownerOf`) that names a group of auxiliary SMT symbols. The same key gives the same name. Without a key, the name is fresh. */
+  allocateOwnerName(
     prefix: string,
     key: string = `new ${this.#owners.size}`,
   ): { readonly name: string; readonly isNew: boolean } {

@@ -137,7 +137,9 @@ export const sharedBoxSort = 'shared:';
 
 export function genericBox(encoding: Encoding, shapes: readonly Shape[], path?: string): GenericValue {
   const owner =
-    path === undefined ? encoding.owner('box', shapeKey(encoding, shapes)) : { name: path, isNew: false };
+    path === undefined
+      ? encoding.allocateOwnerName('box', shapeKey(encoding, shapes))
+      : { name: path, isNew: false };
   const sort: Sort = `${path === undefined ? sharedBoxSort : 'box:'}${owner.name}`;
   const unbox = (index: Term): Value => {
     const value = symbolic(encoding, shapes, `${owner.name}#content`, [scalar(sort, index)]);

@@ -201,7 +201,11 @@ export class PathFinder {
     return this.#evaluateOn(path, pathScope, (scope) => {
       const set =
         name === '\\in' ? evaluator.set(right, scope) : powerSet(encoding, evaluator.set(right, scope));
-      const value = symbolic(encoding, joinShapes(encoding, set.shapes()), encoding.owner('chosen').name);
+      const value = symbolic(
+        encoding,
+        joinShapes(encoding, set.shapes()),
+        encoding.allocateOwnerName('chosen').name,
+      );
       return guarded(assign(path, target, value), member(encoding, value, set));
     });
   }
@@ -218,7 +222,7 @@ export class PathFinder {
 
   #assignArbitrary(path: Path, target: Target): Path {
     const { encoding, theory } = this.#evaluator;
-    const value = scalar(opaqueSort, encoding.apply(encoding.owner('any').name, [], opaqueSort));
+    const value = scalar(opaqueSort, encoding.apply(encoding.allocateOwnerName('any').name, [], opaqueSort));
     const name = `${theory.variables[target.index]}${target.isPrimed ? "'" : ''}`;
     return { ...assign(path, target, value), unassigned: [...path.unassigned, name] };
   }

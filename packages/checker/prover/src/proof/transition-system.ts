@@ -18,7 +18,7 @@ export interface Branches {
 }
 
 export interface TransitionSystem {
-  /** An arbitrary state that can satisfy the invariant. */
+  /** The symbolic pre-state, typed according to the invariant. */
   readonly now: State;
   /** The inferred shapes (types) of variables that have no type in the invariant. Every step must be proved to preserve them. */
   readonly inferred: ReadonlyMap<number, readonly Shape[]>;
@@ -72,7 +72,7 @@ export function encodeSystem(
     // Each round has new symbols, because the axioms of earlier rounds rely on narrower shapes.
     const now = theory.variables.map(
       (name, index) =>
-        typed[index] ?? symbolic(encoding, current.get(index) ?? [], encoding.owner(name).name),
+        typed[index] ?? symbolic(encoding, current.get(index) ?? [], encoding.allocateOwnerName(name).name),
     );
     const next = branchesOf(background, (finder) =>
       finder.extend([startPath('Next', now, false)], system.next).map((path) => finder.complete(path, true)),

@@ -44,7 +44,7 @@ export async function changeMembers(
       live: new Set([id, ...reachable]),
       outdated: reachable.filter((peer) => versions.versionsOf(peer).ledger < 2),
       ...(joiner && {
-        node: { member: joiner.member, disk: joiner.disk, isWaiting: joiner.joining !== undefined },
+        node: { member: joiner.member, disk: joiner.disk, isWaitingToJoin: joiner.joining !== undefined },
       }),
     },
     change,

@@ -51,7 +51,7 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
     pendingPurge: Promise.resolve(),
     isStopped: false,
     isRemoved: false,
-    isWaiting: false,
+    isWaitingToJoin: false,
   };
   const state = initial as ReconfigurationState;
   state.current = await (logStart === undefined

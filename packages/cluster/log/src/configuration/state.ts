@@ -49,7 +49,7 @@ export interface ReconfigurationState extends ReconfigurableLogOptions {
   /** Whether the next configuration excludes this node. */
   isRemoved: boolean;
   /** Whether this node has an empty data directory and is waiting to be added to the cluster. */
-  isWaiting: boolean;
+  isWaitingToJoin: boolean;
 }
 
 /** The current configuration. The first one is not stored, so it is derived from the options and the handshake. */
@@ -77,7 +77,7 @@ export function currentConfiguration({
 export function statusOf(state: ReconfigurationState): LogStatus {
   const { member, store } = state.current;
   const disk = store.origin.identity;
-  if (state.isWaiting) return waitingStatus(state.options.id, state.members.cluster.name, disk);
+  if (state.isWaitingToJoin) return waitingStatus(state.options.id, state.members.cluster.name, disk);
   const { identity, members } = currentConfiguration(state);
   return { ...member.status, disk, ...(identity !== '' && { identity }), members };
 }

@@ -214,7 +214,7 @@ async function switchAfter(
   state.checks = 0;
   state.leaderlessChecks = 0;
   state.hasPurged = false;
-  state.isWaiting = false;
+  state.isWaitingToJoin = false;
   current.resolveNext(next);
   const memberList = Object.keys(members).toSorted().join(', ');
   const message = `switched to configuration ${number} with members ${memberList}`;

@@ -49,7 +49,7 @@ it('a node with a new disk joins the configuration that added it, even if it sta
     ...leaderless(),
     options: { id: 'a3', members: { a1: 'a1:1', a2: 'a2:1', a3: 'a3:1' } },
     members: { cluster: { name: 'log', acceptors: Object.keys(all) } },
-    isWaiting: true,
+    isWaitingToJoin: true,
     transport: {},
     current: {
       configuration: 1,

@@ -31,7 +31,10 @@ export async function reconfigurationTick(
   }
   // A removed member still knows its last leader, and may miss the notice that the next configuration is active.
   state.leaderlessChecks = replica.leader === undefined || state.isRemoved ? state.leaderlessChecks + 1 : 0;
-  if (state.isWaiting || (state.leaderlessChecks > 0 && state.leaderlessChecks % leaderlessProbeChecks === 0))
+  if (
+    state.isWaitingToJoin ||
+    (state.leaderlessChecks > 0 && state.leaderlessChecks % leaderlessProbeChecks === 0)
+  )
     await checkForNewerConfiguration(state, probe);
 }
 
@@ -67,8 +70,8 @@ async function checkForNewerConfiguration(
   const { reportedBy, ...configuration } = latest;
   const isMember = latest.members[options.id]?.disk === current.store.origin.identity;
   if (isEmpty(state) && !isMember && !isUnrecordedFounder(latest, options.id)) {
-    if (!state.isWaiting) logWaitingToJoin(log, options.id, members[options.id]?.address ?? '', latest);
-    state.isWaiting = true;
+    if (!state.isWaitingToJoin) logWaitingToJoin(log, options.id, members[options.id]?.address ?? '', latest);
+    state.isWaitingToJoin = true;
     return;
   }
   if (latest.number <= number || (identity !== '' && latest.identity !== identity)) return;

@@ -37,14 +37,14 @@ function resultOf(
 const add = { type: 'add', id: 'a4', address: 'h4' } as const;
 const replace = { type: 'replace', id: 'a3' } as const;
 const joining = (member: string): Partial<ChangeContext> => ({
-  node: { member, disk: 'new', isWaiting: true },
+  node: { member, disk: 'new', isWaitingToJoin: true },
 });
 
 test('members change one at a time, and only to nodes that are waiting to join', () => {
   expect(resultOf('123', '123', add, joining('a4'))).toBe('a1 h1 d1, a2 h2 d2, a3 h3 d3, a4 h4 new');
   expect(resultOf('123', '12', replace, joining('a3'))).toBe('a1 h1 d1, a2 h2 d2, a3 h3 new');
   expect(resultOf('123', '123', { type: 'remove', id: 'a1' })).toBe('a2 h2 d2, a3 h3 d3');
-  const moved = { member: 'a3', disk: 'd3', isWaiting: false };
+  const moved = { member: 'a3', disk: 'd3', isWaitingToJoin: false };
   expect(resultOf('123', '123', { ...replace, address: 'h9' }, { node: moved })).toContain('a3 h9 d3');
   // The second member of a cluster is needed for the quorum immediately.
   expect(resultOf('1', '1', { ...add, id: 'a2' }, joining('a2'))).toContain('a2 h4 new');
@@ -69,7 +69,7 @@ test.each([
   ],
   [
     'its disk is intact',
-    resultOf('123', '123', replace, { node: { member: 'a3', disk: 'd3', isWaiting: false } }),
+    resultOf('123', '123', replace, { node: { member: 'a3', disk: 'd3', isWaitingToJoin: false } }),
     'with its original disk',
   ],
   [

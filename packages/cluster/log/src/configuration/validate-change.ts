@@ -13,7 +13,7 @@ export interface ChangeContext {
   readonly node?: {
     readonly member: NodeId;
     readonly disk?: string | undefined;
-    readonly isWaiting: boolean;
+    readonly isWaitingToJoin: boolean;
   };
 }
 
@@ -71,11 +71,11 @@ function joiningMember(
   if (node === undefined)
     throw changeRejected(`${target} is unreachable. Start ${id} there first, with an empty data directory.`);
   if (node.member !== id) throw changeRejected(`the node at ${target} is ${node.member}, not ${id}.`);
-  const { disk = '', isWaiting } = node;
+  const { disk = '', isWaitingToJoin } = node;
   if (disk === existing?.disk && target !== existing.address) return { address: target, disk };
   if (disk === existing?.disk)
     throw changeRejected(`${id} is running with its original disk and does not need to be replaced.`);
-  if (!isWaiting || disk === '')
+  if (!isWaitingToJoin || disk === '')
     throw changeRejected(
       `${id} at ${target} is not waiting to be added. Start it with an empty data directory.`,
     );

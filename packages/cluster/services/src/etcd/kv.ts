@@ -101,7 +101,7 @@ async function writeIfSmall<Type extends Write['type']>(
   command: Write & { readonly type: Type },
   call: Call,
 ): Promise<ResultOf<Type> | undefined> {
-  if (!hasFewKeys(member.state(), readsOf(command, 'spans'))) return undefined;
+  if (!hasFewKeys(member.state(), readsOf(command, 'multi-key'))) return undefined;
   try {
     return await write<Type>(member, command, call);
   } catch (error) {

@@ -31,7 +31,10 @@ interface SnapshotHeader {
   readonly compacted: number;
   readonly quota: number;
   readonly historyQuota: number;
-  /** The detached leases and the notes. Both are omitted if empty, so that snapshots match those of earlier versions, with which they are compared. */
+  /**
+   * The detached leases and the notes. Both are omitted if empty, so that the snapshot is identical to an earlier version's: the members
+   * of a mixed-version cluster compare state digests.
+   */
   readonly grants?: readonly (readonly [id: string, session: number, ttl: number])[];
   readonly notes?: readonly (readonly [name: string, text: string])[];
 }

@@ -144,7 +144,7 @@ export class SynodCluster {
   /** Starts all members. @param isImported whether a1 holds imported data, in which case the others join with `member add` */
   async startAll(isImported = false): Promise<void> {
     this.start('a1');
-    // Wait for a1: a node that reaches no member at startup initially acts, and records its trace, as a founding member.
+    // Wait for a1: a node that reaches no member at startup initially acts, and records its trace, as a member of a new cluster.
     if (isImported) await this.#harness.eventually(async () => assert(await this.#isReady('a1')));
     for (const id of ids.slice(1)) this.start(id);
     for (const id of isImported ? ids.slice(1) : [])

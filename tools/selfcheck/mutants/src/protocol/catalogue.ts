@@ -45,8 +45,8 @@ export function protocolMarkdown(): string {
     `## ${undetectableBugs.length} undetectable bugs`,
     '',
     'With these bugs, every execution is still a behaviour of `Paxos.tla`, so trace validation cannot detect them. The command nevertheless',
-    'validates 100 runs of each: a rejected run would refute the proof, and the exit code would be 1. Three bugs also have an equivalence check,',
-    'which compares the mutant with the production code in every state in which the proof claims that they are equal.',
+    'validates 100 runs of each: a rejected run would refute the argument in the last column, and the exit code would be 1. Three bugs also have an equivalence check,',
+    'which compares the mutant with the production code in every state in which that argument says they are equivalent.',
     '',
     ...table('Bug', 'Description', 'Why it is undetectable', undetectableRows),
   ].join('\n')}\n`;

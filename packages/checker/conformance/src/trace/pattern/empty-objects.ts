@@ -22,7 +22,7 @@ import {
   type Pattern,
   withIntegerKeys,
 } from './pattern.js';
-import { readWholePattern } from './read.js';
+import { readExactPattern } from './read.js';
 
 /** Whether a pattern contains a `{}` that matches any function. */
 export function hasWildcard(pattern: Pattern | undefined): boolean {
@@ -31,7 +31,7 @@ export function hasWildcard(pattern: Pattern | undefined): boolean {
   return pattern.entries.length === 0 || pattern.entries.some((entry) => hasWildcard(entry.pattern));
 }
 
-const empty = readWholePattern({}, '', {});
+const empty = readExactPattern({}, '', {});
 
 /** The pattern with each `{}` restricted to the empty set and the empty function. */
 function withoutWildcards(pattern: Pattern): Pattern {

@@ -1,5 +1,5 @@
 import { type Json, set, toJson } from '@synod/tla';
-import { matches, type Pattern, type PatternEntry, wholePattern } from './pattern.js';
+import { exactPattern, matches, type Pattern, type PatternEntry } from './pattern.js';
 
 /** Returns a pattern that matches exactly when both patterns do, or undefined if they contradict each other. */
 export function mergePatterns(a: Pattern, b: Pattern): Pattern | undefined {
@@ -11,7 +11,7 @@ export function mergePatterns(a: Pattern, b: Pattern): Pattern | undefined {
     return { type: 'contains', elements, json: { '#contains': elements.map(({ json }) => json) } };
   }
   // The only value that can match both an object and `#contains` is the empty set.
-  const emptySet = wholePattern(set([]), { '#set': [] });
+  const emptySet = exactPattern(set([]), { '#set': [] });
   return matchesExact(a, emptySet) && matchesExact(b, emptySet) ? emptySet : undefined;
 }
 

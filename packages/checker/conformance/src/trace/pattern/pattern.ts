@@ -230,14 +230,14 @@ function apply(value: TlaValue, argument: string): TlaValue | undefined {
 }
 
 /** Creates a pattern that matches exactly one value. */
-export function wholePattern(value: TlaValue, json: Json): Pattern & { readonly type: 'whole' } {
+export function exactPattern(value: TlaValue, json: Json): Pattern & { readonly type: 'whole' } {
   const loose = loosen(value);
   return { type: 'whole', value: loose, key: key(loose), json };
 }
 
-/** Like `wholePattern`, for a value from Apalache, which appends types to names: `m1_OF_PERSON`. */
+/** Like `exactPattern`, for a value from Apalache, which appends types to names: `m1_OF_PERSON`. */
 export function typedPattern(value: TlaValue, json: Json): Pattern {
-  const whole = wholePattern(value, json);
+  const whole = exactPattern(value, json);
   const untyped = untypedKey(whole.value);
   return untyped === whole.key ? whole : { ...whole, untyped };
 }

@@ -22,7 +22,7 @@ export function readPattern(json: Json, field: string, place: Place): Pattern {
 }
 
 function readPart(json: Json, field: string, place: Place): Pattern {
-  if (typeof json !== 'object' || json === null || isArray(json)) return readWholePattern(json, field, place);
+  if (typeof json !== 'object' || json === null || isArray(json)) return readExactPattern(json, field, place);
   const names = Object.keys(json);
   const tag = names.find((name) => name.startsWith('#'));
   if (tag === undefined) {
@@ -33,11 +33,11 @@ function readPart(json: Json, field: string, place: Place): Pattern {
     return { type: 'at', json, entries };
   }
   const content = json[tag] as Json;
-  if (tag !== '#contains' && tag !== '#map' && tag !== '#exact') return readWholePattern(json, field, place);
+  if (tag !== '#contains' && tag !== '#map' && tag !== '#exact') return readExactPattern(json, field, place);
   if (names.length > 1) throw invalidValue(`an object with ${tag} must have no other fields`, field, place);
   const inner = fieldStep(field, tag);
   // The JSON keeps the tag, so that the pattern has the same meaning when it is written back.
-  if (tag === '#exact') return { ...readWholePattern(content, inner, place), json };
+  if (tag === '#exact') return { ...readExactPattern(content, inner, place), json };
   if (!isArray(content)) throw invalidValue(`${tag} must be an array`, field, place);
   if (tag === '#map') return { type: 'at', json, entries: readPairs(content, inner, place) };
   const elements = content.map((element, index) => readPart(element, `${inner}[${index}]`, place));
@@ -64,7 +64,7 @@ function entry(argument: TlaValue, pattern: Pattern): PatternEntry {
 }
 
 /** Parses a value that is compared in full, even if it is an object. */
-export function readWholePattern(json: Json, field: string, place: Place): Pattern {
+export function readExactPattern(json: Json, field: string, place: Place): Pattern {
   const value = readWhole(json, field, place);
   const pattern = { type: 'whole', value, key: key(value), json } as const;
   if (countEmptyObjects(value) > 0) return { ...pattern, hasEmptyObject: true };

@@ -17,12 +17,13 @@ function rangeFor(operation: Exclude<OperationV2, { readonly type: 'txn' }>): Ra
 /**
  * The key ranges that an operation may read in any branch, including reads of previous values (`prevKv`).
  *
- * @param scope `spans` returns only multi-key ranges, so that ordinary writes are not parsed twice
+ * @param scope `multi-key` omits reads of a single key, so that ordinary writes are not parsed twice
  */
-export function readsOf(operation: OperationV2, scope: 'all' | 'spans'): readonly Range[] {
+export function readsOf(operation: OperationV2, scope: 'all' | 'multi-key'): readonly Range[] {
   if (operation.type === 'txn')
     return [...operation.success, ...(operation.failure ?? [])].flatMap((child) => readsOf(child, scope));
-  if (scope === 'spans' && (operation.type === 'put' || (operation.rangeEnd?.length ?? 0) === 0)) return [];
+  if (scope === 'multi-key' && (operation.type === 'put' || (operation.rangeEnd?.length ?? 0) === 0))
+    return [];
   const isWrite = operation.type === 'put' || operation.type === 'delete';
   return isWrite && operation.prevKv !== true ? [] : [rangeFor(operation)];
 }

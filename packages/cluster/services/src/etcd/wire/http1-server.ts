@@ -13,7 +13,7 @@ export function http1Server({ receiveTimeoutMs }: PortLimits, handle: RequestHan
     maxHeaderSize: 16_384,
     headersTimeout: receiveTimeoutMs,
     connectionsCheckingInterval: Math.ceil(receiveTimeoutMs / 10),
-    // The request of a watch never ends, so `RequestReader` times each message instead.
+    // A watch request is a long-lived stream, so `RequestReader` applies a per-message timeout instead.
     requestTimeout: 0,
   };
   const server = createServer(options, (request, response) => {
