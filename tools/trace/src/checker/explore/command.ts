@@ -11,7 +11,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --check <checks>          comma-separated checks to run: invariants, refinement (properties); or none
 --tier <tier>             deprecated; has no effect (hidden)
 --workers <n>             number of threads (default: start with one, and scale up to one per CPU for long searches)
---depth-first             explore the most recently found state first, in one thread, like TLC's StateDeque; for trace specifications that stop at the first match; counterexamples may not be the shortest
+--depth-first             explore the most recently found state first, in one thread, like TLC's StateDeque; useful for trace validation specifications that stop at the first matching behaviour; counterexamples may not be the shortest
 --no-memo                 use the plain evaluator, single-threaded and without memoization; slower, for cross-checking a result
 --symmetry                treat states that differ only by a permutation of model values as one; SYMMETRY in the cfg file works without this option
 --always-possible <name>  check that a state in which this definition is TRUE is reachable from every state; a non-empty set counts as TRUE

@@ -51,7 +51,7 @@ Validate recorded traces against a specification: every event must be a step tha
 --map <file>         mapping file that converts log lines in another format to events
 --together           treat the files as the traces of a single run, such as one per process, or the trace directory of a store
 --follow             keep reading as the trace grows, until it diverges or you press Ctrl-C
---strict             exit with 2 if anything was skipped or could not be compared
+--strict             exit with 2 if part of a trace was skipped or could not be compared with the specification
 --invariants         exit with 1 if a trace violates an invariant of the cfg file, and with 2 if that is inconclusive (default: warn)
 --no-invariants      do not evaluate invariants
 --ballots <n>        with --engine model: highest allowed ballot number

@@ -12,11 +12,11 @@ const commands = `
 list [name]  print the holder and the waiters of every lock, or of one lock
 synod locks list backup
 
-leader <name>  print the holder's description, such as its address
+leader <name>  print the description of a lock's holder, such as an elected leader's address
 --follow  also print each new holder, or an empty line if there is none, until you press Ctrl-C
 synod locks leader shop
 
-break <name> [token]  force the release of a lock; with a token, only if the holder has that token
+break <name> [token]  force the release of a lock; if a fencing token is given, it must be the current holder's
 synod locks break backup`;
 
 export function addLocks(locks: Command, run: CommandRunner): void {

@@ -13,13 +13,13 @@ const commands = `
 list  list the members and the state of each
 synod member list --json
 
-add <id> <address>  add a server that is running at this address with an empty data directory
+add <id> <address>  add the server at this address as a member; it must be running, with an empty data directory
 synod member add a4 10.0.0.4:7501
 
 remove <id>  remove a member and shut down its server
 synod member remove a3
 
-replace <id> [address]  replace a member that lost its disk with a server that has an empty data directory, or change its address
+replace <id> [address]  replace a member after disk loss (the new server needs an empty data directory), or change a member's address
 synod member replace a3`;
 
 const forceHelp = `

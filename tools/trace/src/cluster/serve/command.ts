@@ -9,7 +9,7 @@ const help = `
 Run one member of a replicated key-value store with locks and variables, until it is stopped. Use "synod kv" as a client. The exit code is 2 if the member fails to start or hits a fatal error.
 --config <file>        JSON configuration with the members and their data directories, identical on every machine
 --id <name>            this member's ID (default: the member with a local address)
---etcd <address>       also serve the etcd API on this address, such as 127.0.0.1:2379; --dev also uses the next two ports
+--etcd <address>       also serve the etcd API on this address, such as 127.0.0.1:2379; with --dev, the other two members use the next two ports
 --etcd-progress <seconds>  interval between progress notifications on idle etcd watches (default: 3)
 --heartbeat-interval <ms>  interval between the leader's heartbeats, in milliseconds (default: 50)
 --election-timeout <ms>    time without a heartbeat before an election, in milliseconds (default: 6 heartbeat intervals)

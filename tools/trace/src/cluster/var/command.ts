@@ -21,7 +21,7 @@ synod var compare-and-set color blue green
 propose <name> <value>  propose a write-once value and print the decided value, which may be an earlier proposal
 synod var propose captain ann
 
-query <name>  print the decided value
+query <name>  print the decided value of a write-once variable
 synod var query captain`;
 
 export function addVar(variable: Command, run: CommandRunner): void {

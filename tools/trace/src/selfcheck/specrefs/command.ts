@@ -3,7 +3,7 @@ import type { SpecrefsOptions } from './handler.js';
 
 export const addSpecrefs: CommandDefinition = defineCommand(
   `
-Check that the transcriptions' comments still quote their specifications verbatim, and that no definition is missing. Each transcribed line has its TLA+ source line as a comment. This requires a clone of synod, because the installed package has no sources. The exit code is 1 if there is a mismatch.
+Check that the comments in the TypeScript transcriptions still quote the TLA+ specifications verbatim, and that every definition is transcribed. Each transcribed line has its TLA+ source line as a comment. This requires a clone of synod, because the installed package has no sources. The exit code is 1 if there is a mismatch.
 --table  print a Markdown table that maps definitions to code
 --write  write that table into the documentation
 --json   print the result as JSON
