@@ -16,7 +16,7 @@ import {
   type TransitionSystem,
 } from '@synod/spec';
 import { type Config, InputError, key, parseConfig, TlaSet } from '@synod/tla';
-import { constantsOf, inFile, readCfg } from './model.js';
+import { constantsOf, readCfg, withErrorFile } from './model.js';
 import type { Project } from './project.js';
 import { transcriptionOf } from './transcriptions.js';
 
@@ -83,7 +83,7 @@ export function chooseLiveModels(names: readonly string[]): readonly LiveEntry[]
  */
 export async function openLiveModel(project: Project, entry: LiveEntry): Promise<LiveModel> {
   const { file, text } = await readCfg(project, entry);
-  return inFile(file, () => {
+  return withErrorFile(file, () => {
     const config = parseConfig(text, file);
     const { constants, parameters } = splitConstants(config);
     const system = instantiate(transcriptionOf(entry.module).specification, constants);
@@ -109,7 +109,7 @@ export function checkLiveModel(model: LiveModel, onProgress: (states: number) =>
   const buildClaim = claims[entry.module];
   if (buildClaim === undefined) throw new Error(`no liveness property is defined for ${entry.module}`);
   const exploration = explore(system, { onProgress });
-  const claim = inFile(file, () => buildClaim(model, exploration));
+  const claim = withErrorFile(file, () => buildClaim(model, exploration));
   return { graph: claim.graph, rows: checkLiveness(claim) };
 }
 

@@ -11,7 +11,7 @@ import { readText } from '@synod/tla/node';
 import { folderOf, type ModelEntry, type Project } from './project.js';
 import { isTranscribed, type Transcription, transcriptionOf } from './transcriptions.js';
 
-/** A transcribed specification, and the URL of the JavaScript module that exports it. */
+/** A transcription (a TypeScript port of a TLA+ module), and the URL of the JavaScript module that exports it. */
 type TranscriptionSource = Pick<Transcription, 'specification' | 'url'>;
 
 /** A transcription instantiated with the constants of a model: the TypeScript side of a comparison with TLC. */
@@ -40,7 +40,7 @@ export async function openModel(
   pick?: StateFilter,
 ): Promise<Model> {
   const { file, text } = await readCfg(project, entry);
-  return inFile(file, () => {
+  return withErrorFile(file, () => {
     const config = parseConfig(text, file);
     const constants = constantsOf(config);
     const system = instantiate(transcription.specification, constants);
@@ -49,7 +49,7 @@ export async function openModel(
 }
 
 /** Runs `work`, and attributes any InputError that has no file to `file`. */
-export function inFile<T>(file: string, work: () => T): T {
+export function withErrorFile<T>(file: string, work: () => T): T {
   try {
     return work();
   } catch (error) {
@@ -113,7 +113,7 @@ function applyConfig(
   }
   const hasCustomInit = init !== 'Init';
   const withInit = hasCustomInit ? withInitialPredicate(system, init, next === 'Next', pick) : system;
-  // A cfg file cannot name a theorem: the model's module defines an alias with the suffix `Holds`.
+  // A cfg file cannot name a theorem, so the model's module defines an alias with the suffix `Holds`. Strip the suffix.
   const names = invariants.map((name) => name.replace(/Holds$/, ''));
   const unknown = names.find((name) => !system.operators.some((operator) => operator.name === name));
   if (unknown !== undefined) {

@@ -26,7 +26,7 @@ async function candidateInvariants(
   return invariants;
 }
 
-/** Proves a formula for all values of the variables. If that fails, the type invariant may yield a counterexample. */
+/** Proves a formula for all values of the variables. If the result is unknown, retries under the type invariant, which may yield a counterexample. */
 export async function proveFormula(session: Session, name: string, formula: Formula): Promise<Diagnosis> {
   const diagnosis = await session.proveFormula(name, formula);
   const [types] = await candidateInvariants(session, typeInvariantName);

@@ -24,7 +24,7 @@ export const none = 'None';
 
 /**
  * The refinement mapping: maps the durable states of all acceptors to a state of Paxos.tla. Proposers and learners have
- * no variables there; only their messages count.
+ * no variables in Paxos.tla; they affect only `msgs`.
  */
 export function paxosState(acceptors: ReadonlyMap<NodeId, AcceptorState>, msgs: SentMessages): PaxosState {
   const byAcceptor = <T>(select: (state: AcceptorState) => T): Record<NodeId, T> =>
@@ -44,7 +44,7 @@ export function traceMessage(message: PaxosMessage): TraceMessage {
 
 /**
  * The ghost variable `msgs`: the set of all specification messages ever sent. No node stores it, and the network may
- * have lost some of them. A message counts as sent once its record is durable.
+ * have lost some of them. A message counts as sent once its write-ahead log record is durable.
  */
 export type SentMessages = ReadonlyMap<string, PaxosMessage>;
 
@@ -123,7 +123,7 @@ export function learnedEvent(val: string): TraceEvent {
   return { derived: { chosen: { '#contains': [val] } } };
 }
 
-/** A summary of a node's trace: its highest ballots, or -1. */
+/** A summary of a node's trace: the highest ballot of each kind of action, or -1 if there is no such action. */
 export interface TracedBallots {
   /** The highest ballot of a Phase1a. */
   readonly ballot: number;

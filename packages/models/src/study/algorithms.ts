@@ -8,13 +8,13 @@ export interface Algorithm {
   /** The name of the algorithm's model in `specs/study`. */
   readonly model: string;
   readonly title: string;
-  /** The full title, for use outside the results table, where `title` may be abbreviated ("… with four voters"). */
+  /** A self-contained title for use outside the results table. In the table, `title` may be abbreviated ("… with four voters"). */
   readonly alone?: string;
-  /** The name of the `synod story` that narrates its counterexample. */
+  /** The name of the walkthrough (`synod story`) that explains the algorithm's counterexample. */
   readonly story?: string;
   /** The model of a follow-up algorithm that fixes this algorithm's flaw but has a different flaw. */
   readonly repaired?: string;
-  /** Whether its Spec has fairness per action (`actions`, the default) or per action instance (`steps`). */
+  /** Whether the model's `Spec` has fairness per action (`actions`, the default) or per action instance (`steps`). */
   readonly fair?: 'actions' | 'steps';
   /** The action that starts a ballot. `CalmSpec` assumes a stable leader: eventually only `Leader` takes this action. */
   readonly calm?: string;
@@ -24,7 +24,7 @@ export interface Algorithm {
   readonly file: string;
 }
 
-/** A model that violates an invariant in its cfg file. `synod story` narrates the counterexample. */
+/** A model that violates an invariant in its cfg file. `synod story` explains the counterexample step by step. */
 export interface StoryModel {
   readonly story: string;
   readonly title: string;
@@ -32,7 +32,7 @@ export interface StoryModel {
   readonly model: string;
 }
 
-/** Reads the models that `synod story` narrates but that are not algorithms of the study. */
+/** Reads the models that have a `synod story` walkthrough but that are not algorithms of the study. */
 export async function readStoryModels(project: Project): Promise<readonly StoryModel[]> {
   return (await readStudy(project)).models ?? [];
 }

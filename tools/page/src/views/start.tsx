@@ -16,17 +16,17 @@ const entryPoints = [
 
 /** The start screen: steps through one example bug, and links to the other views. */
 export function StartView({ result }: { result: ValidatedTrace }): JSX.Element {
-  const { report, allowed } = result;
+  const { report, allowed: matchedSteps } = result;
   const conditions = falseConjuncts(report);
   const { divergence } = report;
-  const [position, setPosition] = useState(allowed + 1);
+  const [position, setPosition] = useState(matchedSteps + 1);
   const { explanation, rows, values, ballots } = useMemo(() => {
-    const last = stateAfter(result, allowed) ?? {};
+    const last = stateAfter(result, matchedSteps) ?? {};
     const explained = divergence && explainDivergence(divergence, toBallotState(last));
     return { explanation: explained, rows: traceRows(result, explained), ...diagramExtent([last]) };
   }, [result]);
-  const isAtDivergence = position > allowed;
-  const state = stateAfter(result, Math.min(position, allowed));
+  const isAtDivergence = position > matchedSteps;
+  const state = stateAfter(result, Math.min(position, matchedSteps));
   const ballotState = state && toBallotState(state);
   const [condition] = conditions;
   return (
@@ -55,7 +55,7 @@ export function StartView({ result }: { result: ValidatedTrace }): JSX.Element {
                 ? 'Three acceptors vote in numbered rounds called ballots.'
                 : `${rows[position - 1]?.description}.`}
           </p>
-          <Stepper position={position} lastPosition={allowed + 1} goTo={setPosition} />
+          <Stepper position={position} lastPosition={matchedSteps + 1} goTo={setPosition} />
         </figcaption>
         {ballotState !== undefined && (
           <BallotDiagram

@@ -68,7 +68,7 @@ function stackedRow(
 }
 
 /**
- * Splits text into lines between words, after punctuation such as `/`, or else anywhere.
+ * Wraps text. It breaks between words or after punctuation such as `/` if possible, and otherwise within a word.
  *
  * @param firstWidth the maximum width of the first line
  * @param restWidth the maximum width of the other lines

@@ -18,9 +18,9 @@ let context: (Context & { work?: (() => unknown) | undefined }) | undefined;
 
 /**
  * Returns a function that runs work until a deadline. Evaluating one formula may take minutes, and polling a clock
- * would slow down all evaluation, so V8 terminates the work from another thread. No `finally` block runs then:
- * interrupted work may be inspected, but must not be resumed. Browsers cannot interrupt, so there the deadline is
- * checked only before the work starts.
+ * would slow down all evaluation, so V8 terminates the work from another thread. Termination skips `finally`
+ * blocks, so the state of interrupted work may be inspected, but the work must not be resumed. Browsers cannot interrupt
+ * running code, so in a browser the deadline is checked only before the work starts.
  */
 export function withTimeLimit({
   deadline = Number.POSITIVE_INFINITY,
@@ -46,7 +46,7 @@ export function withTimeLimit({
       }) as ReturnType<typeof work>;
       return { value };
     } catch (error) {
-      // The error may come from the other context, so `instanceof Error` does not work.
+      // The error may come from the `vm` context, so `instanceof Error` does not work.
       const { code } = error as { readonly code?: unknown };
       if (code === 'ERR_SCRIPT_EXECUTION_INTERRUPTED') onInterrupt?.();
       else if (code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;

@@ -4,7 +4,6 @@ import { add, and, arithmetic, atMost, equals, iff, ite, not, subtract, type Ter
 import { opaque, uninterpreted } from './abstraction.js';
 import { cardinality, hasAtMost, requireFinite } from './cardinality.js';
 import {
-  andThen,
   asBoolean,
   asInteger,
   asSet,
@@ -15,6 +14,7 @@ import {
   member,
   sequence,
   setOfSort,
+  shortCircuitAnd,
 } from './core.js';
 import type { Encoding } from './encoding.js';
 import {
@@ -46,7 +46,8 @@ const infinite = { isFinite: (): Term => false };
 
 const operators: Readonly<Record<string, Operator>> = {
   '~': ({ predicate }) => boolean(not(predicate(0))),
-  '=>': ({ encoding, predicate }) => boolean(not(andThen(encoding, predicate(0), () => not(predicate(1))))),
+  '=>': ({ encoding, predicate }) =>
+    boolean(not(shortCircuitAnd(encoding, predicate(0), () => not(predicate(1))))),
   '<=>': ({ predicate }) => boolean(iff(predicate(0), predicate(1))),
   '=': ({ encoding, value }) => boolean(equal(encoding, value(0), value(1))),
   '#': ({ encoding, value }) => boolean(not(equal(encoding, value(0), value(1)))),
@@ -154,11 +155,12 @@ export function evaluateBuiltin(
   evaluate: (operand: Formula) => Value,
 ): Value {
   const { name, arguments: operands } = formula;
+  // The domain of an unbounded quantifier contains every value.
   if (isUniverse(formula))
     return setOfSort(encoding, opaqueSort, () => true, { ...infinite, has: () => true });
   const comparison = compareSmallCardinality(encoding, formula, evaluate);
   if (comparison !== undefined) return boolean(comparison);
-  const [compare, calculate, operate] = [
+  const [compare, calculate, operator] = [
     lookUpOwn(comparisons, name),
     lookUpOwn(numericOperators, name),
     lookUpOwn(operators, name),
@@ -174,10 +176,10 @@ export function evaluateBuiltin(
     const [a = 0, b = 0] = values.map((item) => asInteger(encoding, item));
     return calculate?.(encoding, a, b) ?? boolean(compare?.(a, b) ?? false);
   }
-  if (operate === undefined)
+  if (operator === undefined)
     encoding.unsupported(name === 'unsupported' ? 'this expression' : `the operator ${name}`);
   const value = (index: number): Value => evaluate(operands[index] as Formula);
-  return operate({
+  return operator({
     encoding,
     value,
     predicate: (index) => asBoolean(encoding, value(index)),
@@ -193,7 +195,7 @@ function lookUpOwn<T>(table: Readonly<Record<string, T>>, name: string): T | und
 
 const maxSmallCardinality = 3;
 
-/** `Cardinality(S) <= 1` and similar comparisons, which have exact first-order translations. */
+/** Encodes `Cardinality(S) <= 1` and similar comparisons, which have exact first-order translations. */
 function compareSmallCardinality(
   encoding: Encoding,
   { name, arguments: [left, right] }: Formula<'builtin'>,

@@ -66,7 +66,7 @@ export function disjoin<T>(encoding: Encoding, items: Iterable<T>, evaluate: (it
   return not(conjoin(encoding, items, (item) => not(evaluate(item))));
 }
 
-export function andThen(encoding: Encoding, first: Term, second: () => Term): Term {
+export function shortCircuitAnd(encoding: Encoding, first: Term, second: () => Term): Term {
   return first !== false && and(first, encoding.withGuard([], first, second));
 }
 
@@ -81,7 +81,7 @@ export function mapCases(encoding: Encoding, value: Value, operate: (value: Valu
 
 export function testCases(encoding: Encoding, value: Value, test: (value: Value) => Term): Term {
   if (value.kind !== 'union') return value.kind !== 'undefined' && test(value);
-  return anyOf(value.cases.map(([guard, item]) => andThen(encoding, guard, () => test(item))));
+  return anyOf(value.cases.map(([guard, item]) => shortCircuitAnd(encoding, guard, () => test(item))));
 }
 
 /** IF, which evaluates only the branches that can be taken. */
@@ -183,7 +183,7 @@ export function equal(encoding: Encoding, a: Value, b: Value): Term {
     f.length !== undefined && g.length !== undefined
       ? equals(f.length, g.length)
       : equal(encoding, f.domain, g.domain);
-  return andThen(encoding, sameDomain, () =>
+  return shortCircuitAnd(encoding, sameDomain, () =>
     every(encoding, f.domain, (x) => equal(encoding, f.at(x), g.at(x))),
   );
 }

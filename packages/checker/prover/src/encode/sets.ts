@@ -15,7 +15,6 @@ import {
 } from '../smt/term.js';
 import { abstractionOf, uninterpreted } from './abstraction.js';
 import {
-  andThen,
   asFunction,
   asInteger,
   asSet,
@@ -31,6 +30,7 @@ import {
   member,
   mixedEquality,
   setOfSort,
+  shortCircuitAnd,
   some,
   unknownFiniteness,
 } from './core.js';
@@ -54,7 +54,7 @@ export function filter(encoding: Encoding, set: SetValue, test: (element: Value)
         ...generator,
         guard: and(generator.guard, test(element)),
       })),
-    has: (value) => andThen(encoding, member(encoding, value, set), () => test(value)),
+    has: (value) => shortCircuitAnd(encoding, member(encoding, value, set), () => test(value)),
     shapes: set.shapes,
     isFinite: (): Term => finiteIf(encoding, set.isFinite(), result),
     superset: set.superset ?? set,
@@ -223,7 +223,7 @@ function testFunction(encoding: Encoding, value: Value, test: (f: FunctionValue)
 export function functionSet(encoding: Encoding, domain: SetValue, range: SetValue): SetValue {
   const has = (value: Value): Term =>
     testFunction(encoding, value, (f) =>
-      andThen(encoding, and(hasValidLength(f), equal(encoding, f.domain, domain)), () =>
+      shortCircuitAnd(encoding, and(hasValidLength(f), equal(encoding, f.domain, domain)), () =>
         every(encoding, domain, (key) => member(encoding, f.at(key), range)),
       ),
     );
@@ -240,7 +240,7 @@ export function sequenceSet(encoding: Encoding, range: SetValue): SetValue {
   const has = (value: Value): Term =>
     testFunction(encoding, value, (f) => {
       const isSequence = f.length === undefined ? lengthsOf(encoding, f).isNonEmpty : hasValidLength(f);
-      return andThen(encoding, isSequence, () =>
+      return shortCircuitAnd(encoding, isSequence, () =>
         every(encoding, f.domain, (key) => member(encoding, f.at(key), range)),
       );
     });

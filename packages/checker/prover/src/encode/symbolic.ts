@@ -14,7 +14,6 @@ import {
 } from '../smt/term.js';
 import { flatten } from './abstraction.js';
 import {
-  andThen,
   asFunction,
   choice,
   equal,
@@ -24,6 +23,7 @@ import {
   mapCases,
   member,
   sequence,
+  shortCircuitAnd,
   string,
   testCases,
 } from './core.js';
@@ -195,7 +195,7 @@ function conformsToShape(encoding: Encoding, value: Value, shape: Shape): Term {
   }
   if (value.kind !== 'function' && value.kind !== 'record') return false;
   const f = asFunction(encoding, value);
-  return andThen(encoding, domainConforms(encoding, f, shape), () =>
+  return shortCircuitAnd(encoding, domainConforms(encoding, f, shape), () =>
     every(encoding, f.domain, (key) => conforms(encoding, f.at(key), shape.range)),
   );
 }

@@ -10,7 +10,7 @@ export function entryOf<T extends TlaValue>(value: T): ValueEntry<T> {
   return { value, key: key(value) };
 }
 
-/** The set of these values. */
+/** Builds a set from the given values. */
 export function set<T extends TlaValue>(values: Iterable<T>): TlaSet<T> {
   return setOf(Array.from(values, entryOf));
 }
@@ -69,7 +69,7 @@ export function assignRank(entry: RankedEntry, order: RankedEntry[]): RankedEntr
   const after = next?.rank ?? before + 2;
   order.splice(low, 0, entry);
   entry.rank = (before + after) / 2;
-  // No floating-point number is left between the neighbours, so renumber.
+  // No floating-point number is left between the neighbouring ranks, so renumber all entries.
   if (entry.rank === before || entry.rank === after)
     for (const [i, item] of order.entries()) item.rank = i + 1;
   return entry;

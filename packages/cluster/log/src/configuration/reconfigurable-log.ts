@@ -23,21 +23,24 @@ export interface ReconfigurableLog {
   readonly ballotPosition: BallotPosition | undefined;
   /** Transfers leadership if this member is the leader. Resolves when there is a new leader, or after a timeout. */
   transferLeadership(to?: string): Promise<void>;
-  /** Resolves when the new leader has answered all pending requests, or after a timeout, and all writes are durable. */
+  /**
+   * After a leadership transfer, waits (with a timeout) for the new leader to answer this member's pending requests, and
+   * then waits until all writes are durable.
+   */
   idle(): Promise<void>;
   stop(failure?: { readonly error: unknown }): Promise<void>;
 }
 
 /**
- * On shutdown: the timeouts for the transferee to start its election, for it to become leader, and for pending
- * requests to finish.
+ * How long a shutdown waits for the transferee to start its election (`ballot`), for the transferee to become leader
+ * (`leader`), and for pending requests to finish (`requests`).
  */
 const shutdownTimeoutMs = { ballot: 200, leader: 1000, requests: 200 };
 
 /** Keeps a leadership transfer well within the time that service managers allow for a shutdown. */
 const maxTransferStepMs = 4000;
 
-/** Starts in the latest configuration on disk. */
+/** Opens the log in the latest configuration that is stored on disk. */
 export async function openReconfigurableLog(context: ReconfigurableLogOptions): Promise<ReconfigurableLog> {
   const { logStart } = context;
   const initial: Omit<ReconfigurationState, 'current'> = {
@@ -80,7 +83,7 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
       const { member } = state.current;
       const isLeader = (): boolean => member.replica.role === 'leading';
       if (!isLeader() || !member.transferLeadership(to)) return;
-      // Members that need a long election timeout are also slow to take over.
+      // Scale with the election timeout: a cluster that needs a long one is also slow to transfer leadership.
       const stepTimeoutMs = Math.min(timingOf(context.options).electionTimeoutMs / 2, maxTransferStepMs);
       await waitUntil(() => !isLeader(), Math.max(shutdownTimeoutMs.ballot, stepTimeoutMs));
       const electionMs = Math.max(shutdownTimeoutMs.leader, stepTimeoutMs);
@@ -94,7 +97,7 @@ export async function openReconfigurableLog(context: ReconfigurableLogOptions): 
     async stop(failure) {
       clearInterval(timer);
       state.isStopped = true;
-      // Wait for a switch in progress, because the member instance that it starts must be stopped too.
+      // Wait for any configuration switch in progress, because the member instance that it starts must be stopped too.
       await state.pendingSwitch;
       // Another process may use the data directory after this returns.
       await state.pendingPurge.catch(() => {});
@@ -118,8 +121,8 @@ function hasOtherLeader({ role, leader }: MemberInstance['member']['replica']): 
 }
 
 /**
- * Submits a request, and retries it in the next configuration if the log was sealed first. The retry is safe, because
- * a sealed log will never execute the command.
+ * Submits a request, and retries it in the next configuration if a membership change sealed the log first. The retry
+ * is safe, because a sealed log will never execute the command.
  */
 function submit(
   state: ReconfigurationState,

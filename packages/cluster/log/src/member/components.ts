@@ -49,7 +49,7 @@ export function resume(
   { replica, source, host }: Components,
   start: LogStep,
 ): void {
-  // If there is a snapshot, or one must be fetched, the stream starts with it and needs no `begin`.
+  // If a snapshot exists or must be fetched, the apply stream starts from that snapshot, so `begin` is not called.
   if (hasState({ replica }) && store.recovered.snapshot === undefined)
     applyStream.begin(source, commandsBefore(store) ?? 0, skippedBefore(store.beginning));
   host.start(start);
@@ -67,7 +67,7 @@ function recoverReplica({
   const { recovered, beginning: logStart } = store;
   const priorCommands = commandsBefore(store);
   const base = recovered.snapshot?.slot ?? 0;
-  // A rotating trace starts from a checkpoint at the snapshot, and records the slots after it again.
+  // A rotating trace starts from a checkpoint at the snapshot, and records the later slots again.
   const { recorder, ...traced }: OpenedTrace =
     trace === undefined
       ? { recorder: noTrace, traced: base, tracedBase: base }
@@ -92,12 +92,14 @@ function recoverReplica({
   );
   if (rotatingTrace === undefined) return { recorder, ...opened };
   const { replica } = opened;
-  const disk = store.origin.identity;
-  const diskOf = (member: string): string => (member === id ? disk : (handshake.identityOf(member) ?? ''));
+  const dataDirectoryId = store.origin.identity;
+  const dataDirectoryIdOf = (member: string): string =>
+    member === id ? dataDirectoryId : (handshake.identityOf(member) ?? '');
   const isEmpty = logStart === undefined && replica.status.ballot < 0 && replica.status.slot === 0;
   const state = {
-    disk,
-    identity: () => logStart?.configuration.identity ?? clusterIdentity(cluster.acceptors.map(diskOf)),
+    disk: dataDirectoryId,
+    identity: () =>
+      logStart?.configuration.identity ?? clusterIdentity(cluster.acceptors.map(dataDirectoryIdOf)),
     isMember: () => !isEmpty || handshake.isParticipating,
     base,
     executed: replica.status.slot,
@@ -115,7 +117,7 @@ function monitorDiskSpace(
   return createDiskSpaceMonitor({
     id: options.id,
     freeBytes: freeBytes,
-    // The next snapshot is written while the last one still exists.
+    // The next snapshot is written while the previous one still exists.
     reserveBytes: () => (options.reserve ?? defaults.reserveBytes) + snapshots.nextSize,
     peerDisks: () => versions.disks,
     isQuorum: (members) => quorumSystem(cluster.quorums, cluster.acceptors).isQuorum(members),
@@ -148,7 +150,7 @@ export function createComponents(
   const peers = createPeers(context, recorder);
   const clients = createPendingRequests();
   const beforeSync = (): void => {
-    // The WAL must not get ahead of a rotating trace by more than the promises and votes of one sync.
+    // A rotating trace may lag behind the WAL by at most the promises and votes that one fsync writes.
     if (options.rotatingTrace !== undefined) recorder.flush();
     handshake.persistPositionsIfDue();
   };
@@ -180,7 +182,7 @@ export function createComponents(
   );
   const diskSpace = monitorDiskSpace(context, { versions, snapshots });
   const filter = createInputFilter(context, host, clients, {
-    // A leader pauses only after it has transferred leadership.
+    // A leader that is low on disk space pauses only after it has transferred leadership.
     isPausedForSpace: () => diskSpace.isPausedForSpace && replica.status.role !== 'leading',
     hasState: () => hasState({ replica }),
   });

@@ -14,11 +14,11 @@ export interface ParsedLedger {
   /** The header, or undefined if it is incomplete. */
   readonly head: LedgerHeader | undefined;
   readonly entries: readonly StoredEntry[];
-  /** The handshake records, in order (since format version 2). */
+  /** The records of the peer identity handshake, in order (since format version 2). */
   readonly acquaintances?: readonly HandshakeRecord[];
   /**
-   * The offset after the intact records, where the next one is written. If only the last line feed is missing, it is
-   * one more than the file size.
+   * The offset after the intact records, where the next record is written. If only the final line feed is missing, this
+   * offset is the file size plus one.
    */
   readonly end: number;
   /**
@@ -29,7 +29,7 @@ export interface ParsedLedger {
   readonly rest: 'whole' | 'torn' | 'damaged';
   /** The offset at which the torn or corrupt data starts. */
   readonly at: number;
-  /** The reason, if `damaged`. */
+  /** Describes the corruption, if `rest` is `damaged`. */
   readonly reason?: string;
 }
 

@@ -8,13 +8,13 @@ export interface Instance {
   readonly name: string;
   state: NodeState;
   /**
-   * The chosen value, once it may be reported to clients: the learner knows it, and everything that led to it is
-   * durable and traced.
+   * The chosen value, once it may be reported to clients: the learner has learned it, and all preceding records are
+   * durable and written to the trace.
    */
   chosenValue: string | undefined;
   /** Functions that cancel the roles' timers. Each role has at most one. */
   readonly timers: Map<Timer['of'], () => void>;
-  /** Undefined if no client is waiting, which saves memory in the many finished instances. */
+  /** Undefined if no client is waiting, to save memory, because most instances are already decided. */
   clients: WaitingClients | undefined;
 }
 
@@ -108,19 +108,19 @@ function stateAfterRestart(role: Role<NodeState>, { acceptor, proposer }: NodeSt
  * has no effect, the error is logged, waiting clients get an error, and the instance continues as after a restart.
  * Other instances are unaffected.
  *
- * @param push queues the effects. It throws if a record does not fit in the WAL
+ * @param enqueue queues the effects. It throws if a record does not fit in the WAL
  */
 export function createStepper(
   role: Role<NodeState>,
   { id, log }: { readonly id: NodeId; readonly log: NodeLog },
-  push: (instance: Instance, effects: readonly Effect[]) => void,
+  enqueue: (instance: Instance, effects: readonly Effect[]) => void,
 ): (instance: Instance, input: Input) => void {
   return (instance, input) => {
     const previous = instance.state;
     try {
       const { state, effects } = role.step(previous, input);
       instance.state = state;
-      push(instance, effects);
+      enqueue(instance, effects);
     } catch (error) {
       instance.state = stateAfterRestart(role, previous);
       for (const cancel of instance.timers.values()) cancel();

@@ -1,7 +1,7 @@
 import { hasCode } from '../protocol/errors.js';
 import type { RangeReply } from '../store/commands.js';
 import type { AnyRange, ComparisonV2, OperationV2, ResultV2, TransactionV2 } from '../store/commands-v2.js';
-import { withBounds } from '../store/pagination.js';
+import { withRevisionFilters } from '../store/pagination.js';
 import { parseCommand, parseRange, type Range, type Transaction } from '../store/parse-command.js';
 import { checkReadable } from '../store/range.js';
 import { checkAlarms, checkSpace, raiseNoSpace } from './alarms.js';
@@ -75,7 +75,7 @@ export function kvHandlers(
   };
 }
 
-/** Runs a transaction whose operations are all ranges. */
+/** Runs a read-only transaction: one whose operations are all range requests. */
 async function readTxn(member: EtcdMember, txn: TransactionV2, call: Call): ReturnType<Handlers['Txn']> {
   const parsed = parseCommand(txn, member.state().settings) as Transaction;
   const result = readSmallTxn(member.state(), parsed) as ResultOf<'txn'> | undefined;
@@ -165,7 +165,7 @@ export function toRange(request: Incoming<'RangeRequest'>): AnyRange {
   const key = requireKey(request);
   const { sort_order: order, sort_target: target } = request;
   if (order === undefined || target === undefined) throw etcdError('bad-sort');
-  return withBounds({
+  return withRevisionFilters({
     type: 'range',
     key,
     rangeEnd: request.range_end,
@@ -201,7 +201,7 @@ function toDelete(request: Incoming<'DeleteRequest'>): Write & { readonly type: 
 }
 
 function toTxn({ compare, success, failure }: Incoming<'TxnRequest'>, depth = 0): TransactionV2 {
-  // The store's depth limit is lower, but a transaction this deep could not even be encoded as a command.
+  // The store enforces a lower depth limit itself, but a transaction this deep could not be encoded as a command for it.
   if (depth > 40) throw etcdError('too-many-operations');
   const toOperation = (op: Incoming<'RequestOp'>): OperationV2 => {
     if (op.request_range !== undefined) return toRange(op.request_range);
@@ -263,7 +263,7 @@ function txnResponse({ succeeded, responses }: ResultOf<'txn'>, header: Header):
   return { header, succeeded, responses: responses.map(toResponseOp) };
 }
 
-/** As in etcd, nested headers have only a revision, and those of nested transactions are empty. */
+/** As in etcd, the header of a nested response has only a revision, and the header of a nested transaction is empty. */
 function toResponseOp(result: ResultV2): Outgoing<'ResponseOp'> {
   const header = { revision: result.revision };
   if (result.type === 'range') return { response_range: rangeResponse(result, header) };

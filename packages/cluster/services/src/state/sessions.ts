@@ -4,9 +4,9 @@ import type { DetachedSessions } from './application.js';
 export interface Session {
   /** The session expires after this many milliseconds without activity. */
   readonly ttl: number;
-  /** The log index of its last command or keep-alive. */
+  /** The log index of the session's last command or keep-alive. */
   activity: number;
-  /** The sequence number of its last executed command. */
+  /** The sequence number of the session's last executed command. */
   lastSequence: number;
   /** The unacknowledged results by sequence number, for deduplicating retries, and their total size. */
   readonly results: Map<number, Uint8Array>;
@@ -34,9 +34,9 @@ export class SessionTable implements DetachedSessions {
   readonly #state: SessionState;
   readonly #onEnded: (session: number, index: number) => void;
 
-  constructor(state: SessionState, ended: (session: number, index: number) => void) {
+  constructor(state: SessionState, onEnded: (session: number, index: number) => void) {
     this.#state = state;
-    this.#onEnded = ended;
+    this.#onEnded = onEnded;
   }
 
   open(ttl: number): void {

@@ -7,7 +7,7 @@ import type { AnyRange } from './commands-v2.js';
 export type ReadRange<Kv> = (query: AnyRange) => Promise<RangeReply<Kv>>;
 
 /** Uses the `filtered-range` type only if the range has bounds, so that earlier versions can serve unfiltered ranges. */
-export function withBounds(range: RangeQuery & RevisionBounds): AnyRange {
+export function withRevisionFilters(range: RangeQuery & RevisionBounds): AnyRange {
   const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = range;
   const hasBounds = minModRevision || maxModRevision || minCreateRevision || maxCreateRevision;
   return hasBounds ? { ...range, type: 'filtered-range' } : range;

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { CommandRejectedError, type RangeOptions, type RangeReply, store } from '../../src/index.js';
 import { encodeEntry } from '../../src/protocol/entry.js';
 import type { AnyRange } from '../../src/store/commands-v2.js';
-import { readWholeRange, withBounds } from '../../src/store/pagination.js';
+import { readWholeRange, withRevisionFilters } from '../../src/store/pagination.js';
 import { storeV2 } from '../../src/store/state-machine.js';
 import { memoryService, storeClientOf } from '../memory-service.js';
 
@@ -121,7 +121,12 @@ it('assembles the same result from pages as a single read returns, despite concu
           { index: 1, session: 1, isOpen: () => true },
         );
       for (const one of all) put(one);
-      const range = withBounds({ type: 'range', key: Buffer.of(0), rangeEnd: Buffer.of(0), ...rangeOptions });
+      const range = withRevisionFilters({
+        type: 'range',
+        key: Buffer.of(0),
+        rangeEnd: Buffer.of(0),
+        ...rangeOptions,
+      });
       const expected = kvStore.query(range);
       const read = async (query: AnyRange) => {
         const reply = kvStore.query(query) as RangeReply;

@@ -1,5 +1,8 @@
 import { firstValue, majority, type StudyCluster, type StudyProgram } from './world.js';
 
+// In these programs, `hear` handles a message, which is the sender's current state. `query` returns the results that a
+// client can read, given the states of the nodes that are `up`.
+
 /** Always returns a constant. */
 const hardCoded: StudyProgram<null> = {
   start: () => null,
@@ -66,7 +69,7 @@ function fixedRule(threshold: number): StudyProgram<ExchangeState> {
 
 interface Server {
   readonly value?: string;
-  /** The sole active server, as decided by a view server or as learned by the primary or the backup. */
+  /** The server that continues alone after a failover. A view server chooses it, and the primary and backup learn it. */
   readonly soleServer?: string;
 }
 
@@ -180,7 +183,7 @@ interface BallotState {
 }
 
 /** Paxos without phase 1: leaders propose without collecting promises. A leader's name is its ballot number. */
-const phaseTwoAlone: StudyProgram<BallotState> = {
+const phaseTwoOnly: StudyProgram<BallotState> = {
   start: () => ({ ballot: 0 }),
   propose: (state, proposal, { me: self, cluster }) =>
     isLeader(cluster, self) && state.proposal === undefined ? { ...state, proposal } : state,
@@ -270,6 +273,6 @@ export const studyPrograms: { readonly [model: string]: StudyProgram<unknown> } 
   TieBreak: tieBreak(0),
   TieBreakEarly: tieBreak(1),
   Revote: revote,
-  PhaseTwoAlone: phaseTwoAlone,
+  PhaseTwoAlone: phaseTwoOnly,
   MCEndlessPaxos: paxos,
 };

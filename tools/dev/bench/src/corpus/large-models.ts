@@ -6,7 +6,7 @@ import type { Comparison } from './report.js';
 /** In shorter runs, startup time dominates for both checkers. */
 const minTlcSeconds = 10;
 
-/** A model that takes TLC long enough for a comparison of speed. */
+/** A model on which TLC runs long enough for a meaningful speed comparison. */
 export interface LargeModel extends Pick<Comparison, 'name' | 'tlc'> {
   readonly synod: CheckerResult;
   /** Synod's run time with `--workers 1`. */
@@ -21,8 +21,8 @@ export function isLarge(comparison: Comparison): comparison is Comparison & Pick
 export const largeModelHeadings: Cells = [
   'Model',
   'States',
-  'Synod, s',
-  'TLC, s',
+  'Synod (s)',
+  'TLC (s)',
   'Speedup over TLC',
   'Speedup over one thread',
   'Peak RSS',

@@ -4,7 +4,7 @@ import { serviceBugs } from './bugs/services.js';
 import { seededBugs } from './catalogue.js';
 import { evaluateBug } from './evaluate.js';
 
-const limits = { seeds: 1, agreementRuns: 0 };
+const limits = { seeds: 1, crossCheckRuns: 0 };
 const service = serviceBugs.find(({ id }) => id === 'store/two-revisions') as SeededBug;
 
 /** A seeded bug that runs a statement whenever a store is created. */

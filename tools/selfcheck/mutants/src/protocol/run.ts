@@ -55,7 +55,7 @@ export interface ProtocolRunOptions {
 /**
  * After a bug is killed, simulation continues up to this many runs, to show whether the agreement check alone kills it.
  */
-const agreementRuns = 100;
+const crossCheckRuns = 100;
 
 /** The number of runs for an undetectable bug. */
 const undetectableRuns = 100;
@@ -95,9 +95,9 @@ async function evaluateAll(pool: Pool, options: ProtocolRunOptions): Promise<rea
     return result;
   };
   return Promise.all([
-    ...detectable.map((bug) => evaluate(bug, { seeds, agreementRuns })),
+    ...detectable.map((bug) => evaluate(bug, { seeds, crossCheckRuns })),
     ...undetectable.map((bug) =>
-      evaluate(bug, { seeds: Math.min(seeds, undetectableRuns), agreementRuns: 0 }),
+      evaluate(bug, { seeds: Math.min(seeds, undetectableRuns), crossCheckRuns: 0 }),
     ),
   ]);
 }
@@ -127,7 +127,7 @@ async function runControls(
     Array.from(runs.values(), async ({ scenario, seeds }) => {
       const { trial: result } = await pool.run({
         bug: { id: 'none', patches: [], scenario },
-        limits: { seeds, agreementRuns: 0 },
+        limits: { seeds, crossCheckRuns: 0 },
       });
       const isAccepted = result.validation === undefined && Object.keys(result.violations).length === 0;
       return { scenario, trial: result, isAccepted };

@@ -9,7 +9,7 @@ import { loadRoles } from './patch.js';
 import { compacted, scenarios, threeNodes } from './scenario.js';
 import { isKilled, type SimulationResult, testPaxos } from './simulate.js';
 
-const limits = { seeds: 2000, agreementRuns: 0 };
+const limits = { seeds: 2000, crossCheckRuns: 0 };
 
 function findBug(id: string): SeededBug {
   const match = [...seededBugs, ...undetectableBugs].find((bug) => bug.id === id);
@@ -39,7 +39,7 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
 
   it('the agreement check alone kills a minority quorum', async () => {
     const bug = findBug('quorum/one-less');
-    const { trial } = await evaluateBug({ bug, limits: { seeds: 200, agreementRuns: 200 } });
+    const { trial } = await evaluateBug({ bug, limits: { seeds: 200, crossCheckRuns: 200 } });
     expect(trial.violations.agreement?.sentence).toMatch(
       /^n\d learned that [ABC] is chosen, but n\d had learned [ABC]\.$/,
     );
@@ -144,7 +144,7 @@ describe('the unmodified protocol', { timeout: 120_000 }, () => {
   it.each(scenarios)('is accepted: $name', async (scenario) => {
     const { trial } = await evaluateBug({
       bug: { id: 'none', patches: [], scenario },
-      limits: { seeds: 15, agreementRuns: 0 },
+      limits: { seeds: 15, crossCheckRuns: 0 },
     });
     expect(trial).toEqual({ runs: scenario.check === undefined ? 15 : 1, violations: {} });
   });

@@ -48,7 +48,7 @@ export interface RunLimits {
    * If either trace validation or the simulator's checks detect the bug, but not both, simulation continues up to this
    * many runs to see whether the other detects it too.
    */
-  readonly agreementRuns: number;
+  readonly crossCheckRuns: number;
 }
 
 /** Whether a bug is killed: by trace validation, or by a violation that a client or an application could observe. */
@@ -78,16 +78,20 @@ export function testPaxos(
 
 /** Runs the seeds 1, 2, … until a check fails or the limits are reached. */
 function runSeeds(
-  { seeds, agreementRuns }: RunLimits,
+  { seeds, crossCheckRuns }: RunLimits,
   simulateSeed: (seed: number) => SimulatedRun,
 ): SimulationResult {
   const violations: { [type in ViolationType]?: Detection } = {};
   let validation: SimulationResult['validation'];
   let runs = 0;
   const isDone = (): boolean => {
-    const [killedByTrace, killedByAgreement] = [validation !== undefined, hasObservableViolation(violations)];
+    const [killedByValidation, killedByViolation] = [
+      validation !== undefined,
+      hasObservableViolation(violations),
+    ];
     return (
-      (killedByTrace && killedByAgreement) || ((killedByTrace || killedByAgreement) && runs >= agreementRuns)
+      (killedByValidation && killedByViolation) ||
+      ((killedByValidation || killedByViolation) && runs >= crossCheckRuns)
     );
   };
   while (runs < seeds && !isDone()) {
@@ -110,12 +114,12 @@ export function testLog(protocol: LogProtocol, scenario: Scenario, limits: RunLi
   });
 }
 
-/** Validates a run against ReplicatedLog.tla. */
+/** Validates a run against ReplicatedLog.tla, using the sliding-window trace validator. */
 function validateLogRun({ events, schedule }: LogRun): TraceMismatch | undefined {
   const { acceptors, quorums } = schedule.cluster;
-  const window = newWindow({ acceptors, quorums: quorumSystem(quorums, acceptors).smallest() });
+  const validator = newWindow({ acceptors, quorums: quorumSystem(quorums, acceptors).smallest() });
   for (const [i, event] of events.entries()) {
-    const problem = window.take(event);
+    const problem = validator.take(event);
     if (problem === undefined) continue;
     const text = `${event.action}(${Object.values(event.params).join(', ')})`;
     return { kind: 'action', sentence: `event ${i + 1}, ${text}: ${problemText(problem)}`, decides: [] };

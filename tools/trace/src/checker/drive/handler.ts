@@ -56,7 +56,7 @@ export async function driveCommand(
   }
 }
 
-/** @param coveredSteps receives the transitions that were definitely taken */
+/** @param coveredSteps collects the state graph transitions that the implementation is known to have taken */
 async function run(
   model: Model,
   implementation: Implementation,

@@ -11,7 +11,7 @@ export interface Exit {
   readonly signal: NodeJS.Signals | null;
 }
 
-/** A child process that runs a node or a replicated log member. Its property names match `Child` in `@synod/trials`. */
+/** A child process that runs a node or a replicated log member. Its property names must match the released `Child` interface of the fault-injection tests (`@synod/trials`). */
 export interface Child {
   readonly id: string;
   /** Undefined if the process could not be spawned. */

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { resolve as absolute, join } from 'node:path';
+import { join, resolve as resolvePath } from 'node:path';
 import type { formatLogLine, NodeLogLine } from '@synod/runtime';
 import type { ElectionSettings, StoreSettings } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
@@ -114,11 +114,11 @@ function etcdAddresses(
 const synodCommand = process.env['npm_lifecycle_event'] === 'npx' ? 'npx synod' : 'synod';
 
 function startupBanner(
-  { config, members, isDefault }: DevCluster,
+  { config, members, usesDefaultPorts }: DevCluster,
   children: readonly Child[],
   etcdEndpoints: readonly string[],
 ): readonly string[] {
-  const configFlag = isDefault ? '' : ` --config ${config}`;
+  const configFlag = usesDefaultPorts ? '' : ` --config ${config}`;
   const [, second] = children;
   return [
     'Started a local three-member cluster:',
@@ -132,7 +132,7 @@ function startupBanner(
   ];
 }
 
-/** Formats the election flags for a manual restart. Unlike the store's settings, they are not replicated. */
+/** Formats the election flags for a manual restart. They must be repeated because, unlike the store's settings, they are not replicated. */
 function electionFlags({ heartbeatIntervalMs, electionTimeoutMs }: ElectionSettings): string {
   const flags = { 'heartbeat-interval': heartbeatIntervalMs, 'election-timeout': electionTimeoutMs };
   return Object.entries(flags)
@@ -144,7 +144,8 @@ function electionFlags({ heartbeatIntervalMs, electionTimeoutMs }: ElectionSetti
 async function reportExit(child: Child, options: string, signal: AbortSignal): Promise<void> {
   const { code, signal: exitSignal } = await child.exited;
   if (signal.aborted) return;
-  const message = child.lastWords().replace(/^synod: /, '');
+  const { lastWords: lastStderrLine } = child;
+  const message = lastStderrLine().replace(/^synod: /, '');
   const cause = exitSignal === null ? `exit code ${code}` : exitSignal;
   console.log(`${child.id} exited (${message === '' ? cause : message}). To restart it:`);
   console.log(`  ${synodCommand} serve ${options}`);
@@ -195,14 +196,14 @@ const levels: Readonly<Record<number, NodeLogLine['level']>> = {
 export interface DevCluster {
   readonly config: string;
   readonly members: Readonly<Record<string, string>>;
-  /** Whether the members use the clients' default addresses. */
-  readonly isDefault: boolean;
+  /** Whether the members use the addresses that clients connect to by default. */
+  readonly usesDefaultPorts: boolean;
 }
 
 const clusterName = 'dev';
 const ids = ['a1', 'a2', 'a3'];
 
-/** The first member's preferred port, which is the clients' default. */
+/** The first member's preferred port. Clients connect to it by default. */
 const firstPort = 7501;
 /** The offset of the health and metrics port from a member's port. See `memberConfiguration`. */
 const httpPortOffset = 100;
@@ -218,7 +219,7 @@ async function createDevCluster(
   tracing: Readonly<Record<keyof TraceOptions, unknown>>,
 ): Promise<DevCluster> {
   // The path is absolute because the user may restart a member from another directory.
-  const config = absolute(folder, 'synod.json');
+  const config = resolvePath(folder, 'synod.json');
   const first = await findFreePorts();
   const members = Object.fromEntries(ids.map((id, index) => [id, `127.0.0.1:${first + index}`]));
   await writeClusterConfig(folder, config, 'synod serve --dev', {
@@ -228,7 +229,7 @@ async function createDevCluster(
     // The trace options go in the file, so that a manually restarted member continues its trace.
     ...tracing,
   });
-  return { config, members, isDefault: first === firstPort };
+  return { config, members, usesDefaultPorts: first === firstPort };
 }
 
 /** Finds three consecutive free ports whose metrics ports are also free, and returns the first. */

@@ -5,8 +5,9 @@ import type { StateRead } from './state-read.js';
 const maxDenseChildren = 64;
 
 /**
- * A decision tree: inner nodes are reads, edges are their results, and leaves are outcomes. A child is encoded as a
- * positive node ID, a negative outcome (`-outcome - 1`), or 0 for none.
+ * A decision tree that memoizes a function of the state. Inner nodes are the function's reads of state variables, edges
+ * are the results of those reads, and leaves are the function's outcomes. A child is encoded as a positive node ID, a
+ * negative outcome (`-outcome - 1`), or 0 for none.
  */
 export class DecisionTree {
   readonly #stateCount: number;
@@ -17,7 +18,10 @@ export class DecisionTree {
   #children: Int32Array = new Int32Array(256);
   #used = 1;
   readonly #sparseChildren = new Map<number, number>();
-  /** Maps each value ID of the first variable read to the node that follows all leading reads of that variable. */
+  /**
+   * A cache that skips the consecutive reads of one variable at the root. It maps each value ID of that variable to the
+   * first node after those reads.
+   */
   #shortcut: Int32Array | undefined;
 
   constructor(stateCount: number) {
@@ -36,7 +40,10 @@ export class DecisionTree {
     return -node - 1;
   }
 
-  /** Records the reads of one evaluation. Returns false if equal results previously led to a different read. */
+  /**
+   * Records the reads and the outcome of one evaluation. Returns false if they conflict with an earlier evaluation that
+   * had the same read results.
+   */
   add(state: number, reads: readonly StateRead[], outcome: number): boolean {
     let node = 0;
     let result = 0;

@@ -15,7 +15,7 @@ export interface ReadTracker<S> {
   evaluate<T>(stateId: number, evaluate: (state: S) => T): TrackedResult<T>;
 }
 
-/** An operator's truth value in each state, and the read that represents it. */
+/** An operator's memoized truth value in each state, and the read to record when that value is used. */
 export interface TruthValues {
   readonly read: StateRead;
   holdsIn(state: number): boolean;
@@ -33,7 +33,7 @@ export function createReadTracker<S>(
 ): ReadTracker<S> {
   const recorder = createReadRecorder();
 
-  /** A tracked state. Its ID is private, so that a modified copy is not mistaken for it. */
+  /** A tracked state. Its ID is a private field, so that a modified copy does not inherit the original's ID. */
   class TrackedState implements PredicateMemoizer {
     readonly #stateId: number;
 
@@ -144,8 +144,8 @@ export interface ReadListener {
 }
 
 /**
- * A proxy for a set that records its reads. Membership tests and predicates are partial reads; any other access reads
- * the entire set.
+ * A proxy for a set that records its reads. Membership tests, quantifiers and filters are partial reads; any other
+ * access reads the entire set.
  */
 class TrackedSet {
   readonly actual: TlaSet;
@@ -175,11 +175,11 @@ class TrackedSet {
     return this.#recordPredicateRead(condition, false).filter(condition);
   }
 
-  /** Records the read that determines which elements satisfy a predicate or, with `isAny`, whether any does. */
-  #recordPredicateRead(condition: (element: TlaValue) => boolean, isAny: boolean): TlaSet {
+  /** Records a read of which elements satisfy a predicate. If `isExistential`, it reads only whether any element does. */
+  #recordPredicateRead(condition: (element: TlaValue) => boolean, isExistential: boolean): TlaSet {
     const read = this.component.predicateRead(
       (element) => this.listener.evaluateWithoutReads(condition, element),
-      isAny,
+      isExistential,
     );
     if (read !== undefined) this.listener.record(read);
     return this.actual;
@@ -257,7 +257,8 @@ class TrackedFunction {
   }
 }
 
-// The proxies pass `instanceof` checks, but lack the instance fields, which could be read without being recorded.
+// The proxies must pass `instanceof` checks. They are not subclasses, because reads of inherited instance fields would not
+// be recorded.
 Object.setPrototypeOf(TrackedSet.prototype, TlaSet.prototype);
 Object.setPrototypeOf(TrackedFunction.prototype, TlaFunction.prototype);
 

@@ -13,7 +13,7 @@ import type {
   StateReport,
 } from '../report.js';
 import { type EventKind, mayStutter, satisfiesChecks } from '../search/bind.js';
-import { sampleStep } from '../search/matcher.js';
+import { sampledStepsQuery } from '../search/matcher.js';
 import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
 import type { StateSpace, StepQuery } from '../space/state-space.js';
 import { type TraceEvent } from '../trace.js';
@@ -21,7 +21,7 @@ import { nextEvents, type SearchContext, type Validation } from '../validate.js'
 import { type ExplainGuards, explainMismatch, isTruncated, labelsOf } from './mismatch.js';
 import { literalType, mistypedInit } from './type-mismatch.js';
 
-/** The maximum number of states shown per prefix, and of prefixes explained. */
+/** The maximum number of states shown per prefix, and the maximum number of prefixes explained. */
 const maxStates = 10;
 const maxPrefixes = 100;
 
@@ -57,8 +57,8 @@ export function explainTrace(
       ...behaviour,
       states: states.slice(0, maxStates).map((state) => stateReport(space, state)),
       stateCount: states.length,
-      enabled: labelsOf(space, reachable, sampleStep),
-      ...(isTruncated(space, reachable, sampleStep) ? { enabledMore: true } : {}),
+      enabled: labelsOf(space, reachable, sampledStepsQuery),
+      ...(isTruncated(space, reachable, sampledStepsQuery) ? { enabledMore: true } : {}),
       next: mismatches(validation, cut, reachable, report, guardsUntilDeadline),
     });
   }
@@ -82,7 +82,7 @@ function firstReport({ outcome, order }: Validation, report: EventReporter): Eve
   throw new Error('the first unmatched event does not follow any longest prefix');
 }
 
-/** Explains why each next event does not match. */
+/** For each event that could follow the prefix `cut` (an event count per process), explains why it does not match. */
 function mismatches(
   validation: Validation,
   cut: Cut,
@@ -121,7 +121,10 @@ function stateReport(space: StateSpace, state: number): StateReport {
   return Object.fromEntries(space.variables.map((variable, i) => [variable, key(values[i] as TlaValue)]));
 }
 
-/** The labels of a behaviour that matches the events of a cut. For a long trace, only the last ones. */
+/**
+ * The step labels of a behaviour that matches the prefix `cut`, which is given as the number of events per process. For
+ * a long trace, only the last labels are returned.
+ */
 function behaviourTo(
   validation: Validation,
   cut: Cut,
@@ -216,7 +219,7 @@ export function createEventReporter({ trace, order, space }: Validation): EventR
   };
 }
 
-/** Lists each process's events around the given cuts. */
+/** Lists each process's events (its lane in the diagram) around the ends of the given prefixes. */
 function laneReports(
   validation: Validation,
   cuts: readonly (readonly number[])[],

@@ -1,7 +1,7 @@
 import { getOrCreate } from '../../memoize.js';
 import { eventCount } from '../events.js';
 import type { SuggestionReport } from '../report.js';
-import { Matcher, sampleStep } from '../search/matcher.js';
+import { Matcher, sampledStepsQuery } from '../search/matcher.js';
 import { searchPartial } from '../search/partial-order.js';
 import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
 import type { StateSpace } from '../space/state-space.js';
@@ -65,7 +65,7 @@ function missingStepSuggestions(validation: Validation, options: SearchOptions):
     const next = nextEvents(order, cut).map(({ process, index }) => search.kinds[process]?.[index] as number);
     const targets = new Map<string, Set<number>>();
     for (const state of matcher.closures(states)) {
-      for (const { label, to } of space.steps(state, sampleStep)) {
+      for (const { label, to } of space.steps(state, sampledStepsQuery)) {
         if (trace.header.hidden.includes(label.action)) continue;
         if (!next.some((kind) => matcher.after(kind, to).length > 0)) continue;
         getOrCreate(targets, label.key, () => new Set()).add(to);

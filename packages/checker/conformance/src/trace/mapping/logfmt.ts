@@ -11,7 +11,8 @@ const token = /\s*("(?:[^"\\]|\\.)*"|[^\s="]*)(?:(=)("(?:[^"\\]|\\.)*"|(?!")\S*)
  * Parses logfmt, as written by Go's slog and logrus. Unquoted integers and Booleans get their JSON types. Words without
  * `=` are skipped, and the last value of a repeated key is kept.
  *
- * @returns undefined if the text has no key=value pair, and `conflict` if it has two values for `msg` or its first key
+ * @returns undefined if the text has no key=value pair, `unterminated` for an unclosed quote, or `conflict` if `msg` or
+ *   the line's first key occurs with two different values
  */
 export function parseLogfmt(
   text: string,

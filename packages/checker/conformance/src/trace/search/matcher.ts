@@ -166,4 +166,4 @@ const noStates: readonly number[] = [];
 export const anyStep: StepQuery = { action: undefined, parameters: [] };
 
 /** The query for all transitions, or a sample if there are too many. */
-export const sampleStep: StepQuery = { ...anyStep, some: true };
+export const sampledStepsQuery: StepQuery = { ...anyStep, some: true };

@@ -4,7 +4,8 @@ import { columns, shorten } from './layout.js';
 import type { Colours } from './values.js';
 
 /**
- * Rows of context: before the cut, after the unmatched events, and before the cut in a single-lane diagram.
+ * The number of context rows to show before the cut (the end of the matching prefix), after the unmatched events, and
+ * before the cut if there is only one lane.
  */
 const [rowsBefore, rowsAfter, rowsBeforeSingleLane] = [10, 3, 6];
 /** The minimum width of a lane, and the gap between lanes. */
@@ -64,7 +65,7 @@ function layOut(divergence: DivergenceReport, visibleRows: readonly LaneRow[]) {
   const gutter = Math.max(4, ...events.map(({ event }) => lineNumberText(event).length));
   const indent = ' '.repeat(gutter + 4);
   const available = columns - indent.length;
-  // If not all lanes fit, those with an unmatched next event come first.
+  // If not all lanes fit, prefer the lanes that have an unmatched next event.
   const activeLanes = new Set(events.map(({ lane }) => lane));
   const maxLanes = Math.max(1, Math.floor((available + gap) / (minLaneWidth + gap)));
   const lanes = [...activeLanes].slice(0, maxLanes).toSorted((a, b) => a - b);
@@ -103,9 +104,9 @@ function fitWidths(naturalWidths: readonly number[], availableWidth: number): re
 function headerText(drawing: Drawing, { lanes }: DivergenceReport, colours: Colours): readonly string[] {
   const names = drawing.lanes.map((lane) => lanes[lane]?.process ?? '');
   const cells = drawing.lanes.map((lane, i) => cell(drawing, lane, names[i] as string));
-  const heads = cells.join(' '.repeat(gap)).trimEnd();
-  if (heads === '') return [`  ${'line'.padStart(drawing.gutter)}`];
-  return [`  ${'line'.padStart(drawing.gutter)}  ${colours.bold(heads)}`];
+  const headerRow = cells.join(' '.repeat(gap)).trimEnd();
+  if (headerRow === '') return [`  ${'line'.padStart(drawing.gutter)}`];
+  return [`  ${'line'.padStart(drawing.gutter)}  ${colours.bold(headerRow)}`];
 }
 
 function drawRow(
@@ -208,7 +209,7 @@ function sortByBehaviour(
   return result;
 }
 
-/** Orders rows by line. Lines of different files are unordered, so they are interleaved by distance from the cut. */
+/** Sorts rows by line number. Rows from different files have no common order, so they are interleaved by distance from the cut. */
 function sortByLine(lanes: readonly (readonly EventRow[])[], beforeCut: boolean): readonly EventRow[] {
   const files = new Set(lanes.flatMap((rows) => rows.map(({ event }) => event.file)));
   if (files.size <= 1) return lanes.flat().toSorted((a, b) => a.event.index - b.event.index);

@@ -3,9 +3,9 @@ import type { Socket } from 'node:net';
 /** Batches the frames of one tick into a single write, because per-write overhead dominates for small frames. */
 export interface FrameWriter {
   add(frame: Buffer): void;
-  /** The bytes that have not been handed to the operating system yet, apart from a small remainder in the socket. */
+  /** The number of bytes not yet passed to the operating system. The socket's buffer counts only under backpressure. */
   readonly unsent: number;
-  /** Hands everything to the socket, even if it is congested. */
+  /** Writes all queued frames to the socket, ignoring backpressure. */
   flush(): void;
   /** Drops the frames that have not been written to the socket. */
   clear(): void;
@@ -14,7 +14,7 @@ export interface FrameWriter {
 /** The socket reports only completed writes. Writing in slices of this size makes a slow reader's progress visible. */
 const sliceBytes = 1_048_576;
 
-/** @param onWritten called when `unsent` may have dropped */
+/** @param onWritten called when `unsent` may have decreased */
 export function frameWriter(socket: Socket, onWritten: () => void): FrameWriter {
   let batch: Buffer[] = [];
   let backlog: Buffer[] = [];

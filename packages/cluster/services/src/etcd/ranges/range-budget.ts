@@ -10,15 +10,15 @@ const mebibyte = 1024 * 1024;
 /** The fixed memory cost of a large response: the page that is being encoded, and the bytes that the client has not read. */
 const bufferBytes = 2 * mebibyte;
 
-/** How long a queued call waits while no large response makes progress. */
+/** A queued call fails if no large response makes progress for this long. */
 const maxWaitMs = 10_000;
 
 /** How long a client may stop reading from its connection while other calls are queued. */
 const maxStallMs = 5000;
 
 /**
- * The stall limit for one response on a connection that is being read. It is long, because many responses may share a
- * slow link.
+ * How long one response may stall while the client still reads other responses on the same connection. The limit is
+ * high, because many responses may share a slow link.
  */
 const maxCallStallMs = 60_000;
 
@@ -96,14 +96,14 @@ export class RangeBudget {
       this.#waiting.set(call, reservation);
       share.waiting.set(call, reservation);
       this.#roundRobin.add(share);
-      this.#timer ??= setInterval(() => this.#check(), checkIntervalMs).unref();
+      this.#timer ??= setInterval(() => this.#enforceLimits(), checkIntervalMs).unref();
       call.onEnd(() => this.#release(call));
       this.#admit();
     });
     call.checkActive();
   }
 
-  /** Pins a revision that is not compacted, and all later ones. @throws EtcdError if the call has ended */
+  /** Pins a revision and all later ones. The revision must not be compacted yet. @throws EtcdError if the call has ended */
   pin(call: Call, state: State, revision: number): Pin {
     call.checkActive();
     const change = changeAfter(state.history, revision);
@@ -114,9 +114,9 @@ export class RangeBudget {
   }
 
   /**
-   * Admits the calls of each connection in order, and serves connections round-robin. A connection that already holds memory
-   * must leave at least that amount free. A connection that holds none stays at the head of the queue until its call fits,
-   * so that no call starves.
+   * Admits the calls of each connection in order, and serves connections round-robin. A connection gets more memory only
+   * if at least as much as it already holds remains free. A connection that holds no memory stays at the head of the queue
+   * until its call fits, so that no call starves.
    */
   #admit(): void {
     for (const share of this.#roundRobin) {
@@ -157,7 +157,7 @@ export class RangeBudget {
     this.#timer = undefined;
   }
 
-  #check(): void {
+  #enforceLimits(): void {
     const now = performance.now();
     for (const [call, { pin }] of this.#holders) {
       const progressedAt = call.responses?.progressedAt ?? Number.NEGATIVE_INFINITY;

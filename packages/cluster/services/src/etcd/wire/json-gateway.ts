@@ -8,7 +8,7 @@ import { messageFromJson, messageToJson } from './protobuf-json.js';
 import { type Framing, startCall } from './request-reader.js';
 import type { MessageName } from './schema.js';
 
-/** Serves a GET such as `/health` with a status and a body; undefined for any other path. */
+/** Handles a plain HTTP endpoint such as `GET /health`. Returns the status and body, or undefined for an unknown path. */
 export type Endpoints = (
   path: string,
   query: URLSearchParams,
@@ -18,7 +18,7 @@ export type Endpoints = (
 export function handleJson(
   exchange: Exchange,
   headers: Headers,
-  begin: StartHandler,
+  startHandler: StartHandler,
   endpoints: Endpoints,
 ): Receiver | undefined {
   const { ':path': url = '', ':method': verb, origin } = headers;
@@ -37,7 +37,7 @@ export function handleJson(
   // `JsonFraming` doubles the size limit, because base64 adds a third and field names take space.
   const framing = new JsonFraming(method.request, connection.port.limits);
   const needsLeader = headers['grpc-metadata-hasleader'] === 'true';
-  return startCall(connection, begin, {
+  return startCall(connection, startHandler, {
     method,
     needsLeader,
     timeoutMs,
@@ -116,7 +116,8 @@ const [quote, backslash, openBrace, closeBrace] = Buffer.from('"\\{}');
 const space = 32;
 
 /**
- * Splits a JSON stream into objects. Each is delivered as soon as it is complete, because a watch request never ends.
+ * Splits a JSON stream into objects. Each is delivered as soon as it is complete, because the request stream of
+ * a watch never ends.
  */
 class JsonFraming implements Framing {
   readonly #request: MessageName;

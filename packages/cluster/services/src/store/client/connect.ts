@@ -14,7 +14,7 @@ import type {
   ResultV2,
   TransactionV2,
 } from '../commands-v2.js';
-import { paginate, type ReadRange, readWholeRange, withBounds } from '../pagination.js';
+import { paginate, type ReadRange, readWholeRange, withRevisionFilters } from '../pagination.js';
 import { defaultSettings } from '../settings.js';
 import { type LockOptions, lock, tryLock } from './acquire-lock.js';
 import { checkFields, type Data, type Keys, toBytes, toKeyRange } from './arguments.js';
@@ -227,7 +227,7 @@ export async function* list(
 }
 
 function toRangeQuery(keys: Keys, options: RangeOptions): AnyRange {
-  return withBounds({ type: 'range', ...toKeyRange(keys), ...options });
+  return withRevisionFilters({ type: 'range', ...toKeyRange(keys), ...options });
 }
 
 type OperationOfType<Type> = NestedOperation & { readonly type: Type };

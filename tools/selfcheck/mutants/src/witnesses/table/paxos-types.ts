@@ -11,7 +11,7 @@ const initial = {
   msgs: '{}',
 };
 
-/** Witnesses for mutants of the type invariant of Paxos. */
+/** Witnesses for mutants of Paxos!TypeOK: states in which the mutated invariant and the original disagree. */
 export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
