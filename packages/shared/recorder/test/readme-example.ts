@@ -27,7 +27,7 @@ export function inFile(path: string): VectorClock | undefined {
   const { recorder: trace } = openRecorder(path, {
     process: 'a1',
     header,
-    // Use these events to find the durable steps that the trace lacks, and record those first.
+    // Called for each event already in the file. If a durable step is missing, record it first.
     onEvent: ({ state }) => {
       promised = (state as { maxBal: { a1: number } }).maxBal.a1;
     },
