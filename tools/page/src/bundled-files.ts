@@ -108,7 +108,7 @@ interface TraceHeader {
 
 const firstLine = (text: string): string => text.trimStart().split('\n', 1)[0] ?? '';
 
-/** Parses a trace header or a mapping. Returns an empty header if the text is not JSON. */
+/** Parses a trace header or a log mapping file. Returns an empty header if the text is not JSON. */
 function parseHeader(text: string): TraceHeader {
   try {
     return (JSON.parse(text.trimStart()) ?? {}) as TraceHeader;
@@ -117,7 +117,7 @@ function parseHeader(text: string): TraceHeader {
   }
 }
 
-/** Rewrites a cfg file to use the trace's constants and enough ballots for the trace. */
+/** Rewrites a cfg file to use the trace's constants, and a `Ballot` set that covers every ballot in the trace. */
 function cfgForTrace(
   baseCfg: string,
   constants: NonNullable<TraceHeader['constants']>,

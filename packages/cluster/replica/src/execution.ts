@@ -12,8 +12,8 @@ export function execute(core: Core): void {
     const batch = state.decided.get(slot);
     if (batch === undefined) return;
     const vote = state.votes.get(slot);
-    // Always persist the stop command's batch, so that after a restart the member knows that all earlier slots are
-    // chosen.
+    // Always persist the batch with the stop command, which ends this configuration (`ends`), so that after a restart
+    // the member knows that all earlier slots are chosen.
     if (batch.ends || !isSameBatch(batch, vote?.batch)) persist(core, { type: 'learned', slot, batch });
     if (vote !== undefined) state.unexecutedBytes -= bytesOf(vote.batch);
     if (slot > state.traced) {

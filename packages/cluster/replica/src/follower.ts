@@ -2,7 +2,7 @@ import type { NodeId } from './message.js';
 import { lostOutcome, respond, respondLocally } from './responses.js';
 import { type Core, type ReplicaState, type Request, send } from './state.js';
 
-/** Follows an active leader, and forwards to it the requests that were waiting for one. */
+/** Follows an active leader, and forwards the requests that were queued while no leader was known. */
 export function follow(core: Core, leader: NodeId, bal: number): void {
   const { state } = core;
   becomeFollower(core, leader, bal);

@@ -34,7 +34,7 @@ export interface ServiceMember<Command, Result, Query, Reply> {
   readStale(query: Query): Reply;
   status(): ServiceStatus;
   readonly events: EventEmitter<ServiceEvents>;
-  /** The approximate milliseconds until a session expires without a keep-alive. Undefined if it is not open. */
+  /** The approximate milliseconds until a session expires without a keep-alive. Undefined if the session is not open. */
   timeToLive(session: number): number | undefined;
   /**
    * Changes the membership without downtime. Call it on the leader.
@@ -121,7 +121,7 @@ export async function openMember<Command, Result, Query, Reply>(
   monitor.start(log);
   const currentDivergence = (): EventReporter['divergence'] => reporter.divergence;
   const baseService = createService(state, log, { ...options, currentDivergence, health: monitor.health });
-  // Internal entries bypass the metrics. They have no result, and would count as failed requests.
+  // The apply loop's own log entries bypass the metrics. They have no result, and would count as failed requests.
   const applyLoop = startApplyLoop({ state, log, reporter, send: baseService.send, options, ...tracing });
   const extended = extend(baseService, applyLoop.stopped);
   const instrumented = healthServer?.instrument(extended) ?? extended;

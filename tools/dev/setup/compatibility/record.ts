@@ -13,7 +13,7 @@ import { releasesFolder } from './releases.js';
 import { observeServers } from './servers.js';
 import { writeMemberSample } from './stored-data.js';
 
-/** The files of a record: the function that produces each, and the nesting depth to which it is written one entry per line. */
+/** The files recorded for a release. Each has a function that produces its JSON, and the number of levels to pretty-print. */
 const files: Readonly<Record<string, readonly [read: (root: string) => unknown, levels: number]>> = {
   'api.json': [readApi, 2],
   'commands.json': [readCommands, 1],
@@ -42,7 +42,7 @@ const folder = join(releasesFolder, commit);
 mkdirSync(folder, { recursive: true });
 for (const [name, [read, levels]] of Object.entries(files)) {
   const file = join(folder, name);
-  // A record is never overwritten, because that would hide a breaking change.
+  // A recorded file is never overwritten, because that would hide a breaking change.
   const isNew = !existsSync(file);
   if (isNew) writeFileSync(file, `${format(await read(resolve(root)), levels)}\n`);
   console.log(`${isNew ? 'wrote' : 'kept'} ${file}`);

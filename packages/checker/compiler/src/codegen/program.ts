@@ -35,7 +35,7 @@ export interface Program {
 /** The contents of `Program.data`. */
 export interface ProgramData extends CodeData, Pick<Lowered, 'texts'> {
   readonly engine: Pick<Engine, 'name' | 'variables' | 'actions' | 'uncounted' | 'checkDeadlock'>;
-  /** Whether the code has the read sets of its actions and checks. */
+  /** Whether the code includes read sets, which are used to memoize actions, invariants and properties. */
   readonly isMemoized: boolean;
   /** Whether lazy sets may cache their membership tests. */
   readonly cachesMembership: boolean;
@@ -60,7 +60,8 @@ export interface EmitOptions {
 }
 
 /**
- * Compiles a specification to JavaScript: plans become nested loops, and definitions become functions.
+ * Compiles a specification to JavaScript: the evaluation plans of Init and Next become nested loops, and definitions
+ * become functions.
  *
  * @throws InputError `tla-unsupported` if it uses an unsupported construct
  */
@@ -205,8 +206,9 @@ function namedConjuncts(
     if (item.op !== 'call' || item.arguments.length > 0 || item.enters !== undefined) return undefined;
     const { definition } = item;
     if (!analysis.isBoolean(item) || analysis.isRecursive(definition)) return undefined;
-    return operators.find(({ name, definition: lower }) => name === definition.name && lower() === definition)
-      ?.name;
+    return operators.find(
+      ({ name, definition: getDefinition }) => name === definition.name && getDefinition() === definition,
+    )?.name;
   });
   return names.every((name) => name !== undefined) ? names : undefined;
 }
@@ -214,12 +216,12 @@ function namedConjuncts(
 /** The code of an operator that can be looked up by name. Empty if the operator is not supported. */
 function operatorCode(
   w: CodeWriter,
-  { name, formals, definition: lower }: LoweredOperator,
+  { name, formals, definition: getDefinition }: LoweredOperator,
   isMemoized: boolean,
   all: readonly LoweredOperator[],
 ): readonly string[] {
   try {
-    const formula = callWithArrayArguments(w, lower());
+    const formula = callWithArrayArguments(w, getDefinition());
     const value = w.stateFunction((inner) => inner.value(formula), ['from', 'at', 'v']);
     const parameters = new Set(
       formula.arguments.flatMap((item) => (item.op === 'local' ? [item.local] : [])),

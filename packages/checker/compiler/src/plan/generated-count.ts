@@ -6,9 +6,9 @@ import { subformulas, subplans } from '../ir/traverse.js';
 /**
  * The reasons why the number of generated states may differ from TLC's. The distinct states are the same in any case.
  *
- * TLC may visit an element of a UNION once or several times, depending on whether it has enumerated the set. A
- * recursive operator, or one that replaces a constant, may be TRUE in several ways. TLC also counts the intermediate
- * states of `A \cdot B`.
+ * TLC may visit an element of a UNION once or several times, depending on whether it has enumerated the set. TLC
+ * may generate a state for each true disjunct or `\E` witness inside a recursive or overridden operator. It also counts
+ * the intermediate states of `A \cdot B`.
  *
  * @param replaced the names that the cfg file overrides
  */

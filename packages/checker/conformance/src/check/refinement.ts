@@ -15,7 +15,7 @@ import { untrack } from './read-tracking/tracker.js';
 
 /** The result of checking a refinement. */
 export interface RefinementCheck {
-  /** The instance name: `V`, or `V!C` for a refinement of the abstract specification. */
+  /** The instance name: `V`, or `V!C` for a nested refinement, in which V's specification in turn refines C's. */
   readonly name: string;
   /** The name of the abstract specification. */
   readonly above: string;
@@ -81,11 +81,11 @@ function checkSteps(
     return cached;
   };
 
-  let [nonStutteringCount, count] = [0, 0];
+  let [nonStutteringCount, violationCount] = [0, 0];
   let first: { state: number; step?: number } | undefined;
   for (const state of graph.initial) {
     if (startsAnywhere || initial.has(abstractIds[state] as number)) continue;
-    count++;
+    violationCount++;
     first ??= { state };
   }
   for (const state of paths.order) {
@@ -95,7 +95,7 @@ function checkSteps(
       if (from === to) continue;
       nonStutteringCount++;
       if (stepsFrom(from).has(to)) continue;
-      count++;
+      violationCount++;
       first ??= { state, step };
     }
   }
@@ -105,7 +105,7 @@ function checkSteps(
     steps: graph.targets.length,
     changing: nonStutteringCount,
     states: abstractStates.length,
-    divergence: first && divergence(first, count),
+    divergence: first && divergence(first, violationCount),
   };
 
   function divergence(violation: { state: number; step?: number }, total: number): RefinementDivergence {

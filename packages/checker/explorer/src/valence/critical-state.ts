@@ -67,8 +67,8 @@ export function decidingSteps(valenceGraph: ValenceGraph, state: number): readon
 }
 
 /**
- * Finds a shortest run in which the other processes decide after `process` crashes. If it has no crash action, it just takes no further
- * step.
+ * Finds a shortest run in which the other processes decide after `process` crashes. If `process` has no crash action,
+ * it just takes no further step.
  */
 function runWithoutProcess(
   valenceGraph: ValenceGraph,

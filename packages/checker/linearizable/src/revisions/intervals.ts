@@ -48,8 +48,8 @@ export function assignIntervals(operations: readonly Operation[], model: Model):
 }
 
 /**
- * Finds two changes with the same revision, or a result that reports that a key changed at a revision whose operation
- * did not access that key.
+ * Finds two writes with the same revision, or a result according to which a key changed at some revision although the
+ * operation that created that revision did not access the key.
  */
 function findRevisionConflict(
   completed: readonly RevisionedOperation[],
@@ -77,7 +77,7 @@ function findRevisionConflict(
   return undefined;
 }
 
-/** Finds two results that disagree about the same state. */
+/** Finds two results that report contradictory contents for the same revision. */
 function findDisagreement(
   completed: readonly RevisionedOperation[],
   model: Partial<RevisionedModel>,

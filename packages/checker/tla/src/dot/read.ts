@@ -77,7 +77,7 @@ export interface DotValuesOptions extends DotOptions {
 
 /**
  * Like {@link readDot}, but returns states as values. It is several times faster than parsing each state's text,
- * because recurring values and the messages in them are parsed once.
+ * because recurring values, and recurring elements such as the messages in a set, are parsed only once.
  *
  * @throws InputError as `readDot` does, and if a state is malformed or has different variables
  */

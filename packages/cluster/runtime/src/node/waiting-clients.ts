@@ -1,13 +1,13 @@
 import type { ClientResponse } from '../client/client.js';
 import { createDeferred } from '../deferred.js';
 
-/** The clients that are waiting for the result of one instance. */
+/** The clients that are waiting for the result of one Paxos instance. */
 export interface WaitingClients {
-  /** Adds a client that waits for a chosen value. With `acceptsNone`, `noneChosen` also ends its wait. */
+  /** Adds a client that waits for a chosen value. If `acceptsNone` is true, a call of `noneChosen` also ends the wait. */
   wait(acceptsNone: boolean, signal: AbortSignal): WaitingClient;
   readonly size: number;
   chosen(val: string): void;
-  /** Responds to the `acceptsNone` clients that no value is known. */
+  /** Reports that no value is known to be chosen. Only clients that set `acceptsNone` get this response. */
   noneChosen(): void;
   fail(code: string, message: string): void;
 }

@@ -7,7 +7,7 @@ import type { Handlers } from './wire/methods.js';
 
 /** The raised alarms. They are stored as notes (replicated metadata records), and affect only etcd clients. */
 function raisedAlarms(member: EtcdMember): readonly Alarm[] {
-  return member.notes().alarms;
+  return member.metadata().alarms;
 }
 
 /** The raised alarms, plus a CORRUPT alarm for each member that has diverged. */
@@ -51,7 +51,7 @@ export function bytesAgainstQuota(member: EtcdMember): number {
 }
 
 /**
- * Rejects a write of this size if it exceeds the quota, and raises the NOSPACE alarm.
+ * If a write of this size would exceed the quota, rejects it and raises the NOSPACE alarm.
  *
  * @throws EtcdError
  */

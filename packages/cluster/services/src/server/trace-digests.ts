@@ -3,11 +3,11 @@ import type { SessionStateMachine } from '../state/machine.js';
 
 export interface TraceDigests {
   readonly logOptions: Pick<LogOptions, 'rotatingTrace'>;
-  /** Receives each digest of the whole state that the consistency check computes. */
+  /** Receives each digest of the whole state that is computed to detect divergence. */
   readonly onStateDigest: (index: number, digest: number) => void;
 }
 
-/** Passes the digests of the consistency check to the member's trace, if it records one. */
+/** Adds the digests that members compare to detect divergence to this member's trace, if tracing is enabled. */
 export function traceDigests(
   { rotatingTrace }: Pick<LogOptions, 'rotatingTrace'>,
   machine: Pick<SessionStateMachine, 'digest'>,

@@ -3,12 +3,12 @@ import { historyBytes, revisionWithin } from './history.js';
 import { defaultSettings } from './settings.js';
 import type { State } from './state.js';
 
-/** The value of `historyQuota` while the leader or the clients compact the history, and the state machine does not. */
+/** The value of `historyQuota` that disables compaction by the state machine, leaving it to the leader or the clients. */
 export const noHistoryLimit: number = Number.MAX_SAFE_INTEGER;
 
 /**
- * Whether automatic retention also uses this limit. If an operator sets such a limit, a `note` command must record it,
- * because the value alone does not show who set it.
+ * Whether `bytes` is one of the two limits that automatic retention sets. If an operator sets the same value, that must
+ * be recorded in the replicated settings, because the value alone does not show who set it.
  */
 export function isManagedLimit(bytes: number): boolean {
   return bytes === defaultSettings.historyBytes || bytes === noHistoryLimit;

@@ -27,7 +27,7 @@ type Parsed<Input> = {
   readonly [Name in Exclude<keyof Input, 'key' | 'rangeEnd' | 'value' | 'large'>]-?: NonNullable<Input[Name]>;
 };
 
-/** Without a value, the key keeps its current one. */
+/** If `value` is undefined, the key keeps its current value. */
 export type Put = Parsed<Extract<CommandV2, { type: 'put' }>> & {
   readonly key: string;
   readonly value: string | undefined;
@@ -39,7 +39,7 @@ export type Range = Parsed<RangeQuery> & {
   readonly bounds: readonly Bound[];
 };
 export type Operation = Put | Delete | Range | Transaction;
-/** A `bigint` is the id of a detached lease. */
+/** A `bigint` value is the id of an etcd-style lease, which is not tied to a client session. */
 export type Condition = Parsed<ComparisonV2> & {
   readonly interval: KeyInterval;
   readonly value: string | number | bigint;
@@ -71,8 +71,8 @@ const maxNestedEntries = 8192;
 const v2Commands: ReadonlySet<unknown> = new Set(['grant', 'renew', 'revoke', 'note']);
 
 /**
- * Whether a command uses anything that earlier versions do not support. Every such feature is encoded so that they
- * reject the command. The exception is `large`, which they ignore; they then reject the response as too large.
+ * Whether a command uses anything that earlier versions do not support. Every such feature is encoded so that those
+ * versions reject the command. The exception is the `large` flag: they ignore it, and reject the response as too large.
  */
 export function usesV2Features(input: unknown, depth = 0): boolean {
   const { type, value, lease, large, compare, success, failure } = Object(input) as Fields;
@@ -93,14 +93,15 @@ function isV2Condition(condition: unknown): boolean {
 /**
  * Parses and validates untrusted input. An invalid command is rejected as a whole, before anything has changed.
  *
- * @param isLegacy whether to parse as earlier versions do, because a member may run one or did when the command was logged
+ * @param isLegacy whether to parse as earlier versions do. Set if a member may be running such a version, or was running
+ * one when the command was logged
  * @throws CommandRejectedError
  */
 export function parseCommand(input: unknown, settings: StoreSettings, isLegacy = false): Request {
   const { maxRequestBytes = defaultSettings.maxRequestBytes, maxTxnOps = defaultSettings.maxTxnOps } =
     settings;
   const request = parseRequest(parseObject(input, 'The command'), isLegacy, maxTxnOps);
-  // A low limit must not block the `note` command that raises the limit.
+  // A low limit must not block the `note` (metadata write) command that raises the limit.
   const limit = request.type === 'note' ? defaultSettings.maxRequestBytes : maxRequestBytes;
   if (requestBytes(request) <= limit) return request;
   throw new CommandRejectedError('too-large', `a request may have ${limit} bytes: send less at a time.`);
@@ -170,7 +171,7 @@ function parseTransaction(
     if (list.length <= maxOps) return list;
     throw new CommandRejectedError('too-many-operations', `${path}${name} may have ${maxOps} entries.`);
   };
-  // As in etcd, the longest list of a transaction counts against the limit of those nested in it.
+  // As in etcd, the longest list of a transaction counts against the limit of its nested transactions.
   const lengths = ['compare', 'success', 'failure'].map((name) => [command[name] ?? []].flat().length);
   const inner = { isLegacy, maxOps: maxOps - Math.max(...lengths), depth: depth + 1, entries };
   entries.count += lengths.reduce((sum, length) => sum + length);
@@ -207,7 +208,7 @@ function collectWrites(operations: readonly Operation[]): {
   for (const operation of operations) {
     const keys = operation.type === 'put' ? [operation.key] : [];
     const intervals = operation.type === 'delete' ? [operation.interval] : [];
-    // Only one of its two branches runs.
+    // Only one branch of a nested transaction runs, so both may write the same key.
     for (const branch of operation.type === 'txn' ? [operation.success, operation.failure] : []) {
       const inner = collectWrites(branch);
       for (const key of inner.put) keys.push(key);

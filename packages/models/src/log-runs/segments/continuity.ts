@@ -1,7 +1,7 @@
 import type { CheckpointWindow, Problem } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
 import { checkpointOf } from './format.js';
-import { formatPosition, type Lane, type Restart } from './lane.js';
+import { formatPosition, type MemberCursor, type Restart } from './member-cursor.js';
 import type { Entry, FilePosition } from './reader.js';
 
 type HeaderEntry = Entry & { readonly type: 'header' };
@@ -28,125 +28,132 @@ export class ContinuityCheck {
   /**
    * Consumes the segment header that is next in a member's trace.
    *
-   * @returns the reason if the header is rejected. If `lane.recoverySteps` is set, it may still be accepted after other
+   * @returns the reason if the header is rejected. If `cursor.recoverySteps` is set, it may still be accepted after other
    * members' events have been applied
    */
-  consumeHeader(lane: Lane, entry: HeaderEntry): Problem | undefined {
+  consumeHeader(cursor: MemberCursor, entry: HeaderEntry): Problem | undefined {
     const { header } = entry;
-    if (lane.header === undefined) return this.#trust(lane, entry);
-    if (header.disk !== lane.header.disk) rejectOtherDisk(lane, entry);
-    const reason = gapReason(lane, entry);
+    if (cursor.header === undefined) return this.#trust(cursor, entry);
+    if (header.disk !== cursor.header.disk) rejectOtherDisk(cursor, entry);
+    const reason = gapReason(cursor, entry);
     // A peer's trace can reveal a gap while the recovery steps of a restart are pending.
-    if (lane.recoverySteps !== undefined && reason === undefined)
-      return this.#reconcile(lane, entry, lane.recoverySteps);
-    const ownClock = header.clock[lane.index] as number;
-    if (ownClock < lane.ownClock)
-      throw new InputError('trace-order', `the clock of ${lane.member} goes backwards here.`, entry);
+    if (cursor.recoverySteps !== undefined && reason === undefined)
+      return this.#reconcile(cursor, entry, cursor.recoverySteps);
+    const ownClock = header.clock[cursor.index] as number;
+    if (ownClock < cursor.ownClock)
+      throw new InputError('trace-order', `the clock of ${cursor.member} goes backwards here.`, entry);
     const checkpoint = checkpointOf(header);
-    const lostState = this.#window.checkDurability(lane.member, checkpoint);
-    lane.recoverySteps = undefined;
+    const lostState = this.#window.checkDurability(cursor.member, checkpoint);
+    cursor.recoverySteps = undefined;
     if (lostState !== undefined) return lostState;
-    if (reason !== undefined) return this.consumeAfterGap(lane, entry, reason);
-    const steps = this.#window.stepsTo(lane.member, checkpoint);
-    if (header.cause === 'start') return this.#reconcile(lane, entry, steps.toReversed());
-    if (steps.length > 0 || this.#window.stateOf(lane.member).done !== checkpoint.done)
+    if (reason !== undefined) return this.consumeAfterGap(cursor, entry, reason);
+    const steps = this.#window.stepsTo(cursor.member, checkpoint);
+    if (header.cause === 'start') return this.#reconcile(cursor, entry, steps.toReversed());
+    if (steps.length > 0 || this.#window.stateOf(cursor.member).done !== checkpoint.done)
       return {
         type: 'violated',
         invariant: 'Next',
         because: 'the events before this checkpoint do not lead to it',
       };
-    this.#beginSegment(lane, entry);
+    this.#beginSegment(cursor, entry);
     return undefined;
   }
 
-  consumeAfterGap(lane: Lane, entry: HeaderEntry, reason: string): Problem | undefined {
-    const problem = this.#trust(lane, entry);
-    if (problem === undefined) this.#reportGap(lane, entry, reason);
+  consumeAfterGap(cursor: MemberCursor, entry: HeaderEntry, reason: string): Problem | undefined {
+    const problem = this.#trust(cursor, entry);
+    if (problem === undefined) this.#reportGap(cursor, entry, reason);
     return problem;
   }
 
   /** Reports a gap if a peer's clock refers to an event that preceded a restart but is missing from the member's trace. */
-  checkObservedClock(lane: Lane, observedClock: number, position: FilePosition): void {
-    for (const restart of lane.restarts)
-      if (observedClock > restart.clockBefore && observedClock < (restart.header.clock[lane.index] as number))
-        this.#markRestartAsGap(lane, restart, `${formatPosition(position)} depends on them`);
+  checkObservedClock(cursor: MemberCursor, observedClock: number, position: FilePosition): void {
+    for (const restart of cursor.restarts)
+      if (
+        observedClock > restart.clockBefore &&
+        observedClock < (restart.header.clock[cursor.index] as number)
+      )
+        this.#markRestartAsGap(cursor, restart, `${formatPosition(position)} depends on them`);
   }
 
   /** Handles a peer's report that a member sent an untraced message, at some point after the member's clock entry `after`. */
-  recordUntraced(lane: Lane, after: number, { file, line }: FilePosition): void {
-    if (after < (lane.firstHeader?.header.clock[lane.index] ?? 0)) return;
-    const restart = lane.restarts.find(({ header }) => after < (header.clock[lane.index] as number));
-    if (restart === undefined) lane.untracedMessage ??= { after, file, line };
-    else this.#markRestartAsGap(lane, restart, 'it ran without recording a trace');
+  recordUntraced(cursor: MemberCursor, after: number, { file, line }: FilePosition): void {
+    if (after < (cursor.firstHeader?.header.clock[cursor.index] ?? 0)) return;
+    const restart = cursor.restarts.find(({ header }) => after < (header.clock[cursor.index] as number));
+    if (restart === undefined) cursor.untracedMessage ??= { after, file, line };
+    else this.#markRestartAsGap(cursor, restart, 'it ran without recording a trace');
   }
 
   /** Stops waiting for a member's events. Until its next checkpoint, it may have taken any step. */
-  markAbsent(lane: Lane, message: string): void {
-    lane.absenceReason = message;
-    this.#window.setAbsent(lane.member, true);
+  markAbsent(cursor: MemberCursor, message: string): void {
+    cursor.absenceReason = message;
+    this.#window.setAbsent(cursor.member, true);
   }
 
   /** Called when the events of an absent member resume without a gap. */
-  markPresent(lane: Lane): void {
-    this.#onGap(`${lane.absenceReason} They arrived too late.`);
-    lane.absenceReason = undefined;
-    this.#window.setAbsent(lane.member, false);
+  markPresent(cursor: MemberCursor): void {
+    this.#onGap(`${cursor.absenceReason} They arrived too late.`);
+    cursor.absenceReason = undefined;
+    this.#window.setAbsent(cursor.member, false);
   }
 
   /** A crash can leave promises, votes and a snapshot on disk that are not in the trace. They are checked like events. */
-  #reconcile(lane: Lane, entry: HeaderEntry, steps: NonNullable<Lane['recoverySteps']>): Problem | undefined {
-    lane.recoverySteps = steps;
+  #reconcile(
+    cursor: MemberCursor,
+    entry: HeaderEntry,
+    steps: NonNullable<MemberCursor['recoverySteps']>,
+  ): Problem | undefined {
+    cursor.recoverySteps = steps;
     for (let step = steps.at(-1); step !== undefined; step = steps.at(-1)) {
       const problem = this.#window.take(step);
       if (problem !== undefined) return problem;
       steps.pop();
     }
-    this.#window.rewind(lane.member);
-    this.#beginSegment(lane, entry);
+    this.#window.rewind(cursor.member);
+    this.#beginSegment(cursor, entry);
     return undefined;
   }
 
-  #trust(lane: Lane, entry: HeaderEntry): Problem | undefined {
+  #trust(cursor: MemberCursor, entry: HeaderEntry): Problem | undefined {
     const { header } = entry;
     const checkpoint = checkpointOf(header);
-    lane.recoverySteps = undefined;
-    const problem = this.#window.trust(lane.member, checkpoint);
+    cursor.recoverySteps = undefined;
+    const problem = this.#window.trust(cursor.member, checkpoint);
     if (problem !== undefined) return problem;
-    this.#window.restore(lane.member, checkpoint);
-    this.#window.setAbsent(lane.member, false);
+    this.#window.restore(cursor.member, checkpoint);
+    this.#window.setAbsent(cursor.member, false);
     const isInitial = header.cause === 'start' && checkpoint.maxBal < 0 && checkpoint.done === 0;
-    if (!isInitial || lane.header !== undefined) lane.trustedHeader = header;
-    lane.absenceReason = undefined;
-    this.#beginSegment(lane, entry, true);
+    if (!isInitial || cursor.header !== undefined) cursor.trustedHeader = header;
+    cursor.absenceReason = undefined;
+    this.#beginSegment(cursor, entry, true);
     return undefined;
   }
 
-  #beginSegment(lane: Lane, entry: HeaderEntry, isGap = false): void {
+  #beginSegment(cursor: MemberCursor, entry: HeaderEntry, isGap = false): void {
     const { header, file, line } = entry;
-    const ownClock = header.clock[lane.index] as number;
-    if (lane.header !== undefined && ownClock > lane.ownClock)
-      lane.restarts.push({ clockBefore: lane.ownClock, header, file, line, isGap });
-    if (lane.restarts.length > maxRestarts) lane.restarts.shift();
-    if (lane.untracedMessage !== undefined && isGap && ownClock > lane.untracedMessage.after)
-      lane.untracedMessage = undefined;
-    lane.firstHeader ??= entry;
-    lane.header = header;
-    lane.segment = entry.number;
-    lane.ownClock = ownClock;
-    lane.isCorrupt = false;
+    const ownClock = header.clock[cursor.index] as number;
+    if (cursor.header !== undefined && ownClock > cursor.ownClock)
+      cursor.restarts.push({ clockBefore: cursor.ownClock, header, file, line, isGap });
+    if (cursor.restarts.length > maxRestarts) cursor.restarts.shift();
+    if (cursor.untracedMessage !== undefined && isGap && ownClock > cursor.untracedMessage.after)
+      cursor.untracedMessage = undefined;
+    cursor.firstHeader ??= entry;
+    cursor.header = header;
+    cursor.segment = entry.number;
+    cursor.ownClock = ownClock;
+    cursor.isCorrupt = false;
   }
 
   /** Called when events turn out to be missing before a restart that was already accepted. */
-  #markRestartAsGap(lane: Lane, restart: Restart, reason: string): void {
+  #markRestartAsGap(cursor: MemberCursor, restart: Restart, reason: string): void {
     if (restart.isGap) return;
     restart.isGap = true;
     // The checkpoint's votes were checked at the restart.
-    this.#window.trust(lane.member, checkpointOf(restart.header));
-    lane.trustedHeader = restart.header;
-    this.#reportGap(lane, restart, reason);
+    this.#window.trust(cursor.member, checkpointOf(restart.header));
+    cursor.trustedHeader = restart.header;
+    this.#reportGap(cursor, restart, reason);
   }
 
-  #reportGap({ member }: Lane, position: FilePosition, reason: string): void {
+  #reportGap({ member }: MemberCursor, position: FilePosition, reason: string): void {
     this.#onGap(
       `${formatPosition(position)}: events of ${member} are missing before this checkpoint: ${reason}.`,
     );
@@ -154,20 +161,21 @@ export class ContinuityCheck {
 }
 
 /** Why events are missing before a header, if that is known. */
-function gapReason(lane: Lane, { header, number }: HeaderEntry): string | undefined {
+function gapReason(cursor: MemberCursor, { header, number }: HeaderEntry): string | undefined {
   const { cause, error, clock } = header;
-  const ownClock = clock[lane.index] as number;
+  const ownClock = clock[cursor.index] as number;
   if (cause === 'gap') return `it could not write its trace (${String(error)})`;
-  if (lane.isCorrupt) return 'the previous file is corrupt';
-  if (cause === 'rotation') return ownClock === lane.ownClock ? undefined : 'a file was deleted or truncated';
+  if (cursor.isCorrupt) return 'the previous file is corrupt';
+  if (cause === 'rotation')
+    return ownClock === cursor.ownClock ? undefined : 'a file was deleted or truncated';
   // The clock jumps at a restart, so it cannot reveal a missing file.
-  if (number > lane.segment + 1) return 'the previous file was deleted or is empty';
-  if (lane.untracedMessage !== undefined && ownClock > lane.untracedMessage.after)
+  if (number > cursor.segment + 1) return 'the previous file was deleted or is empty';
+  if (cursor.untracedMessage !== undefined && ownClock > cursor.untracedMessage.after)
     return 'it ran without recording a trace';
-  return lane.absenceReason === undefined ? undefined : 'its trace ended early';
+  return cursor.absenceReason === undefined ? undefined : 'its trace ended early';
 }
 
-function rejectOtherDisk({ member }: Lane, { file, line }: FilePosition): never {
+function rejectOtherDisk({ member }: MemberCursor, { file, line }: FilePosition): never {
   const message = `${member} has a different data directory here than in its earlier files: use a separate trace directory for each cluster.`;
   throw new InputError('together', message, { file, line });
 }

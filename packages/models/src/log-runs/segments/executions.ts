@@ -1,6 +1,6 @@
 import type { CheckpointWindow } from '@synod/multipaxos';
 import type { SegmentEvent } from './format.js';
-import { falseGuard, formatPosition, type Lane, type Violation } from './lane.js';
+import { falseGuard, formatPosition, type MemberCursor, type Violation } from './member-cursor.js';
 import type { FilePosition } from './reader.js';
 
 type Execute = SegmentEvent & { readonly action: 'Execute' };
@@ -12,8 +12,8 @@ interface Digest extends FilePosition {
 }
 
 interface SlotRecord {
-  /** The votes, with the voter's clock entry. Undefined once a member has executed the slot. */
-  votes: { readonly lane: Lane; readonly b: number; readonly voterClock: number }[] | undefined;
+  /** The votes, each with the voter's own vector clock entry. Undefined once a member has executed the slot. */
+  votes: { readonly cursor: MemberCursor; readonly b: number; readonly voterClock: number }[] | undefined;
   commands: Digest | undefined;
   results: Digest | undefined;
 }
@@ -22,7 +22,7 @@ interface SlotRecord {
 const maxStateDigests = 1024;
 
 /**
- * Checks two properties that `CheckpointWindow` does not model: that a slot is executed only after its votes are durable, and that all members
+ * Checks two properties that the trace validator (`CheckpointWindow`) does not model: that a slot is executed only after its votes are durable, and that all members
  * execute the same bytes and reach the same state.
  */
 export class ExecutionCheck {
@@ -38,15 +38,15 @@ export class ExecutionCheck {
   }
 
   /** Checks an event of any type, without side effects. */
-  check(lane: Lane, event: SegmentEvent): Violation | undefined {
+  check(cursor: MemberCursor, event: SegmentEvent): Violation | undefined {
     if (event.action === 'Execute') {
       const record = this.#slots.get(event.s);
       return (
-        this.#checkVotes(lane, event, record) ??
+        this.#checkVotes(cursor, event, record) ??
         compareDigests(
           'SameCommands',
           `the commands of slot ${event.s}`,
-          lane,
+          cursor,
           event.digest,
           record?.commands,
         )
@@ -56,7 +56,7 @@ export class ExecutionCheck {
       return compareDigests(
         'SameResults',
         `the results up to slot ${event.s}`,
-        lane,
+        cursor,
         event.digest,
         this.#slots.get(event.s)?.results,
       );
@@ -64,17 +64,17 @@ export class ExecutionCheck {
     return compareDigests(
       'SameState',
       `the state after command ${event.index}`,
-      lane,
+      cursor,
       event.digest,
       this.#states.get(event.index),
     );
   }
 
   /** Applies an accepted event of any type. */
-  apply(lane: Lane, event: SegmentEvent, { file, line }: FilePosition): void {
-    const { member } = lane;
+  apply(cursor: MemberCursor, event: SegmentEvent, { file, line }: FilePosition): void {
+    const { member } = cursor;
     if (event.action === 'Phase2b')
-      this.#recordOf(event.s).votes?.push({ lane, b: event.b, voterClock: lane.ownClock + 1 });
+      this.#recordOf(event.s).votes?.push({ cursor, b: event.b, voterClock: cursor.ownClock + 1 });
     else if (event.action === 'Execute') {
       const record = this.#recordOf(event.s);
       record.votes = undefined;
@@ -92,21 +92,25 @@ export class ExecutionCheck {
   }
 
   /**
-   * The window accepts an execution if a quorum of votes precedes it in some order of the events. This check is stricter:
+   * `CheckpointWindow` accepts an execution if a quorum of votes precedes it in some order of the events. This check is stricter:
    * a vote is recorded once it is durable, so it must happen before the execution. Only a slot's first execution is checked,
-   * because it implies the later ones.
+   * because the votes that justify it also justify the later ones.
    */
-  #checkVotes(lane: Lane, { s, v, clock }: Execute, record: SlotRecord | undefined): Violation | undefined {
+  #checkVotes(
+    cursor: MemberCursor,
+    { s, v, clock }: Execute,
+    record: SlotRecord | undefined,
+  ): Violation | undefined {
     // A restart loses the member's clock, and untraced members do not propagate clocks.
-    if (s <= (lane.header?.recovered ?? 0) || s <= this.#window.trustedThrough) return undefined;
-    const lateVotes = record?.votes?.filter((vote) => vote.voterClock > (clock[vote.lane.index] as number));
+    if (s <= (cursor.header?.recovered ?? 0) || s <= this.#window.trustedThrough) return undefined;
+    const lateVotes = record?.votes?.filter((vote) => vote.voterClock > (clock[vote.cursor.index] as number));
     if (lateVotes === undefined || lateVotes.length === 0) return undefined;
-    const votes = lateVotes.map(({ lane: { member }, b }) => ({ a: member, b }));
+    const votes = lateVotes.map(({ cursor: { member }, b }) => ({ a: member, b }));
     if (this.#window.isChosenWithout(s, v, votes)) return undefined;
     return lateVotesViolation(
-      lane,
+      cursor,
       v,
-      lateVotes.map((vote) => vote.lane),
+      lateVotes.map((vote) => vote.cursor),
     );
   }
 
@@ -124,18 +128,18 @@ export class ExecutionCheck {
   }
 }
 
-function lateVotesViolation({ member }: Lane, v: string, voters: readonly Lane[]): Violation {
+function lateVotesViolation({ member }: MemberCursor, v: string, voters: readonly MemberCursor[]): Violation {
   const names = voters.map((voter) => voter.member).join(' and ');
   const because = `${member} executes ${v} without a quorum of durable votes: it cannot have seen the durable vote of ${names}`;
   return falseGuard('ReplicatedLog', 'v \\in Chosen(s)', because);
 }
 
 /** If an execution was rejected because some of its votes are recorded only later, names those voters in the violation. */
-export function diagnoseLateVotes(diverged: Lane, lanes: readonly Lane[]): void {
+export function diagnoseLateVotes(diverged: MemberCursor, cursors: readonly MemberCursor[]): void {
   const event = diverged.head?.type === 'event' ? diverged.head.event : undefined;
   if (event?.action !== 'Execute' || !isUnchosen(diverged.violation, event.s)) return;
-  const voters = lanes.filter(
-    (lane) => lane !== diverged && lane.violation === undefined && hasUpcomingVote(lane, event),
+  const voters = cursors.filter(
+    (cursor) => cursor !== diverged && cursor.violation === undefined && hasUpcomingVote(cursor, event),
   );
   if (voters.length > 0) diverged.violation = lateVotesViolation(diverged, event.v, voters);
 }
@@ -146,11 +150,11 @@ function isUnchosen(violation: Violation | undefined, s: number): boolean {
 }
 
 /** Consumes entries from the reader, so this member's trace cannot be validated further afterwards. */
-function hasUpcomingVote(lane: Lane, { s, v }: Execute): boolean {
+function hasUpcomingVote(cursor: MemberCursor, { s, v }: Execute): boolean {
   for (
-    let entry = lane.head, read = 0;
+    let entry = cursor.head, read = 0;
     entry?.type === 'event' && read < 1000;
-    entry = lane.reader.next(), read += 1
+    entry = cursor.reader.next(), read += 1
   )
     if (entry.event.action === 'Phase2b' && entry.event.s === s && entry.event.v === v) return true;
   return false;
@@ -159,7 +163,7 @@ function hasUpcomingVote(lane: Lane, { s, v }: Execute): boolean {
 function compareDigests(
   invariant: string,
   subject: string,
-  { member }: Lane,
+  { member }: MemberCursor,
   digest: number | undefined,
   first: Digest | undefined,
 ): Violation | undefined {

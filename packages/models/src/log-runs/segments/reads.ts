@@ -1,6 +1,6 @@
 import type { CheckpointWindow } from '@synod/multipaxos';
 import type { SegmentEvent, SegmentHeader } from './format.js';
-import { falseGuard, type Lane, type Violation } from './lane.js';
+import { falseGuard, type MemberCursor, type Violation } from './member-cursor.js';
 
 type Answer = SegmentEvent & { readonly action: 'Answer' };
 
@@ -23,62 +23,62 @@ export class ReadCheck {
   checkedCount = 0;
   /** The number of responses that are assumed to be correct, because they depend on missing events. */
   assumedCount = 0;
-  readonly #lanes: readonly Lane[];
+  readonly #cursors: readonly MemberCursor[];
   readonly #window: CheckpointWindow;
   /** For each ballot and member, the confirmations that a response may still rely on. */
   readonly #confirmations = new Map<number, Confirmation[][]>();
   /** For each trusted checkpoint and member, the member's own clock entry when it first depended on the checkpoint. */
   readonly #firstDependentClocks = new WeakMap<SegmentHeader, number[]>();
 
-  constructor(lanes: readonly Lane[], window: CheckpointWindow) {
-    this.#lanes = lanes;
+  constructor(cursors: readonly MemberCursor[], window: CheckpointWindow) {
+    this.#cursors = cursors;
     this.#window = window;
   }
 
   /** Checks any event. `Confirm` and `Answer` are also applied, unless they are rejected. */
-  check(lane: Lane, event: SegmentEvent): Violation | undefined {
-    for (const { trustedHeader, index } of this.#lanes) {
+  check(cursor: MemberCursor, event: SegmentEvent): Violation | undefined {
+    for (const { trustedHeader, index } of this.#cursors) {
       if (
         trustedHeader === undefined ||
         (event.clock[index] as number) < (trustedHeader.clock[index] as number)
       )
         continue;
       const firstDependentClocks = this.#firstDependentClocks.get(trustedHeader) ?? [];
-      if (firstDependentClocks[lane.index] !== undefined) continue;
-      firstDependentClocks[lane.index] = lane.ownClock + 1;
+      if (firstDependentClocks[cursor.index] !== undefined) continue;
+      firstDependentClocks[cursor.index] = cursor.ownClock + 1;
       this.#firstDependentClocks.set(trustedHeader, firstDependentClocks);
     }
-    if (event.action === 'Confirm') return this.#checkConfirm(lane, event.b, event.clock);
-    return event.action === 'Answer' ? this.#checkAnswer(lane, event) : undefined;
+    if (event.action === 'Confirm') return this.#checkConfirm(cursor, event.b, event.clock);
+    return event.action === 'Answer' ? this.#checkAnswer(cursor, event) : undefined;
   }
 
-  #leaderOf(b: number): Lane | undefined {
-    return this.#lanes[b % this.#lanes.length];
+  #leaderOf(b: number): MemberCursor | undefined {
+    return this.#cursors[b % this.#cursors.length];
   }
 
-  #checkConfirm(lane: Lane, b: number, clock: readonly number[]): Violation | undefined {
-    const { maxBal } = this.#window.stateOf(lane.member);
+  #checkConfirm(cursor: MemberCursor, b: number, clock: readonly number[]): Violation | undefined {
+    const { maxBal } = this.#window.stateOf(cursor.member);
     if (maxBal > b)
-      return falseGuard('Reads', 'maxBal[a] <= read.bal', `maxBal[${lane.member}] is ${maxBal}`);
-    const leader = this.#leaderOf(b) as Lane;
-    const list = (this.#confirmations.get(b) ?? this.#addBallot(b))[lane.index] as Confirmation[];
-    list.push({ ownClock: lane.ownClock + 1, leaderClock: clock[leader.index] as number });
+      return falseGuard('Reads', 'maxBal[a] <= read.bal', `maxBal[${cursor.member}] is ${maxBal}`);
+    const leader = this.#leaderOf(b) as MemberCursor;
+    const list = (this.#confirmations.get(b) ?? this.#addBallot(b))[cursor.index] as Confirmation[];
+    list.push({ ownClock: cursor.ownClock + 1, leaderClock: clock[leader.index] as number });
     // Keep only the latest of the confirmations that the leader has received.
-    const received = leader.clock[lane.index] ?? 0;
+    const received = leader.clock[cursor.index] ?? 0;
     while ((list[1]?.ownClock ?? Infinity) <= received || list.length > maxConfirmations) list.shift();
     return undefined;
   }
 
   #addBallot(b: number): Confirmation[][] {
     for (const old of this.#confirmations.keys())
-      if (this.#window.stateOf((this.#leaderOf(old) as Lane).member).maxBal > old)
+      if (this.#window.stateOf((this.#leaderOf(old) as MemberCursor).member).maxBal > old)
         this.#confirmations.delete(old);
-    const lists = this.#lanes.map((): Confirmation[] => []);
+    const lists = this.#cursors.map((): Confirmation[] => []);
     this.#confirmations.set(b, lists);
     return lists;
   }
 
-  #checkAnswer(leader: Lane, answer: Answer): Violation | undefined {
+  #checkAnswer(leader: MemberCursor, answer: Answer): Violation | undefined {
     const { b, index, seen } = answer;
     const { member } = leader;
     const { done, maxBal } = this.#window.stateOf(member);
@@ -97,22 +97,24 @@ export class ReadCheck {
         'run[read.bal]',
         `the read returns index ${index}, but ${member} had executed ${seen} commands when it arrived`,
       );
-    const confirmers = this.#lanes.filter((lane) =>
-      lane === leader ? maxBal <= b : this.#hasConfirmed(lane, answer),
+    const confirmers = this.#cursors.filter((cursor) =>
+      cursor === leader ? maxBal <= b : this.#hasConfirmed(cursor, answer),
     );
-    const isQuorum = ({ length }: readonly Lane[]): boolean => 2 * length > this.#lanes.length;
+    const isQuorum = ({ length }: readonly MemberCursor[]): boolean => 2 * length > this.#cursors.length;
     if (isQuorum(confirmers) && status === 'caught-up') this.checkedCount += 1;
     else if (
       isQuorum(
-        this.#lanes.filter(
-          (lane) => confirmers.includes(lane) || this.#mayHaveConfirmed(lane, leader, answer),
+        this.#cursors.filter(
+          (cursor) => confirmers.includes(cursor) || this.#mayHaveConfirmed(cursor, leader, answer),
         ),
       )
     )
       this.assumedCount += 1;
     else {
       const names =
-        confirmers.length === 0 ? 'no member' : `only ${confirmers.map((lane) => lane.member).join(', ')}`;
+        confirmers.length === 0
+          ? 'no member'
+          : `only ${confirmers.map((cursor) => cursor.member).join(', ')}`;
       return falseGuard(
         'Reads',
         'Confirmed',
@@ -122,7 +124,7 @@ export class ReadCheck {
     return undefined;
   }
 
-  #hasConfirmed({ index }: Lane, { b, clock, asked }: Answer): boolean {
+  #hasConfirmed({ index }: MemberCursor, { b, clock, asked }: Answer): boolean {
     const list = this.#confirmations.get(b)?.[index] ?? [];
     return list.some(
       ({ ownClock, leaderClock }) => ownClock <= (clock[index] as number) && leaderClock >= asked,
@@ -130,13 +132,13 @@ export class ReadCheck {
   }
 
   /** Whether a member's confirmation could be among its missing events. */
-  #mayHaveConfirmed(lane: Lane, leader: Lane, { asked, clock }: Answer): boolean {
-    const { trustedHeader, absenceReason } = lane;
-    if (lane === leader) return false;
+  #mayHaveConfirmed(cursor: MemberCursor, leader: MemberCursor, { asked, clock }: Answer): boolean {
+    const { trustedHeader, absenceReason } = cursor;
+    if (cursor === leader) return false;
     if (absenceReason !== undefined) return true;
     if (trustedHeader === undefined) return false;
     // A restart resets the leader's entry in the member's clock, and before the restart the member may have had no clock at all.
-    if (trustedHeader.cause === 'rotation' && (clock[lane.index] as number) >= (trustedHeader.started ?? 0))
+    if (trustedHeader.cause === 'rotation' && (clock[cursor.index] as number) >= (trustedHeader.started ?? 0))
       return (trustedHeader.clock[leader.index] as number) >= asked;
     return asked < (this.#firstDependentClocks.get(trustedHeader)?.[leader.index] ?? Infinity);
   }

@@ -6,7 +6,7 @@ import type {
   TraceReport,
 } from '@synod/conformance';
 import { guardLine, guardsOf, type ModuleText } from '../report.js';
-import type { Lane, Violation } from './lane.js';
+import type { MemberCursor, Violation } from './member-cursor.js';
 import type { Entry } from './reader.js';
 import type { ConfigurationRun } from './run.js';
 
@@ -24,30 +24,30 @@ export function runReport(
   incompleteReasons: readonly string[],
   module: ModuleText | undefined,
 ): Omit<TraceReport, 'seconds'> {
-  const { divergedLane, events, lanes } = run;
+  const { divergedCursor, events, cursors } = run;
   const omitted = run.gapCount - run.gaps.length;
   const gaps = [
     ...run.gaps,
     ...(omitted > 0 ? [`There are ${omitted} more gaps.`] : []),
     ...incompleteReasons,
   ];
-  const spec = divergedLane?.violation?.module ?? 'ReplicatedLog';
+  const spec = divergedCursor?.violation?.module ?? 'ReplicatedLog';
   const report = {
-    files: lanes.flatMap(({ reader }) => reader.files),
+    files: cursors.flatMap(({ reader }) => reader.files),
     spec,
     against: spec,
     engine: 'window',
     order: 'clock',
-    events: events + (divergedLane === undefined ? 0 : 1),
+    events: events + (divergedCursor === undefined ? 0 : 1),
     matched: events,
     warnings: [],
   } as const;
-  if (divergedLane !== undefined && module !== undefined)
+  if (divergedCursor !== undefined && module !== undefined)
     return {
       ...report,
       warnings: gaps,
       verdict: 'diverges',
-      divergence: divergenceOf(run, divergedLane, module),
+      divergence: divergenceOf(run, divergedCursor, module),
     };
   const covered = coveredRange(run, gaps);
   if (gaps.length === 0) return { ...report, covered, verdict: 'conforms' };
@@ -56,10 +56,10 @@ export function runReport(
 }
 
 function coveredRange(run: ConfigurationRun, gaps: readonly string[]): CoveredRange {
-  const { window, lanes, lastSlot: to, header } = run;
+  const { window, cursors, lastSlot: to, header } = run;
   const from = Math.max(window.trustedThrough, run.lastAssumedSlot) + 1;
-  const isCovered = from <= to && lanes.every(({ firstHeader }) => firstHeader !== undefined);
-  const trusted = lanes.flatMap(({ member, firstHeader }) => {
+  const isCovered = from <= to && cursors.every(({ firstHeader }) => firstHeader !== undefined);
+  const trusted = cursors.flatMap(({ member, firstHeader }) => {
     if (firstHeader === undefined) return [];
     const { checkpoint, time } = firstHeader.header;
     const { maxBal: ballot, done: slot } = checkpoint;
@@ -82,32 +82,34 @@ function coveredRange(run: ConfigurationRun, gaps: readonly string[]): CoveredRa
 }
 
 function divergenceOf(
-  { lanes, events }: ConfigurationRun,
-  divergedLane: Lane,
+  { cursors, events }: ConfigurationRun,
+  divergedCursor: MemberCursor,
   module: ModuleText,
 ): DivergenceReport {
-  const head = divergedLane.head as Entry;
-  const first = eventReport(divergedLane, head, events);
-  const next = [mismatchOf(first, divergedLane.violation as Violation, module)];
+  const head = divergedCursor.head as Entry;
+  const first = eventReport(divergedCursor, head, events);
+  const next = [mismatchOf(first, divergedCursor.violation as Violation, module)];
   let index = events;
   return {
     first,
     prefixes: [
       {
         matched: events,
-        cut: lanes.map(({ consumedCount }) => consumedCount),
+        cut: cursors.map(({ consumedCount }) => consumedCount),
         states: [],
         stateCount: 1,
         next,
       },
     ],
     prefixCount: 1,
-    lanes: lanes.map((lane) => {
-      const recent = lane.recent.slice(-contextEvents).map((entry) => eventReport(lane, entry, (index += 1)));
-      const earlier = lane.consumedCount - recent.length;
+    lanes: cursors.map((cursor) => {
+      const recent = cursor.recent
+        .slice(-contextEvents)
+        .map((entry) => eventReport(cursor, entry, (index += 1)));
+      const earlier = cursor.consumedCount - recent.length;
       return {
-        process: lane.member,
-        events: lane === divergedLane ? [...recent, first] : recent,
+        process: cursor.member,
+        events: cursor === divergedCursor ? [...recent, first] : recent,
         ...(earlier > 0 && { earlier }),
       };
     }),
@@ -157,7 +159,7 @@ function readsLineOf(text: string, guard: string): number {
   return text.split('\n').findIndex((line) => line.startsWith('   /\\ ') && line.includes(guard)) + 1;
 }
 
-function eventReport({ member }: Lane, entry: Entry, index: number): EventReport {
+function eventReport({ member }: MemberCursor, entry: Entry, index: number): EventReport {
   const { file, line } = entry;
   const common = { index, process: member, file, line };
   if (entry.type !== 'event') {

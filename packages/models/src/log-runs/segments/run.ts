@@ -10,14 +10,14 @@ import { InputError } from '@synod/tla';
 import { ContinuityCheck } from './continuity.js';
 import { diagnoseLateVotes, ExecutionCheck } from './executions.js';
 import type { SegmentEvent, SegmentHeader, SegmentName } from './format.js';
-import { formatPosition, Lane, type Violation } from './lane.js';
+import { formatPosition, MemberCursor, type Violation } from './member-cursor.js';
 import type { Entry } from './reader.js';
 import { ReadCheck } from './reads.js';
 import type { ClusterCheck } from './same-cluster.js';
 
 type EventEntry = Entry & { readonly type: 'event' };
 
-/** The number of entries that a lane may consume in each round. */
+/** The number of entries that a cursor may consume in each round. */
 const entriesPerRound = 256;
 
 /** The maximum number of gap messages to keep. Further gaps are only counted. */
@@ -25,12 +25,12 @@ const maxGaps = 20;
 
 /**
  * Validates the trace segments of one cluster configuration. It merges the members' events in an order consistent with
- * their vector clocks; `EventMerger` explains why one order suffices. Each member has a lane: a cursor into its trace,
+ * their vector clocks; `EventMerger` explains why one order suffices. Each member has a cursor into its trace,
  * which reads one entry ahead.
  */
 export class ConfigurationRun {
   readonly header: SegmentHeader;
-  readonly lanes: readonly Lane[];
+  readonly cursors: readonly MemberCursor[];
   readonly window: CheckpointWindow;
   readonly reads: ReadCheck;
   readonly executions: ExecutionCheck;
@@ -47,7 +47,7 @@ export class ConfigurationRun {
   /** The number of events whose slots had left the window. */
   uncheckedCount = 0;
   /** The member whose next entry violates the specification. */
-  divergedLane: Lane | undefined;
+  divergedCursor: MemberCursor | undefined;
   readonly #continuity: ContinuityCheck;
   readonly #onGap: (message: string) => void;
   readonly #checkCluster: ClusterCheck;
@@ -62,11 +62,11 @@ export class ConfigurationRun {
     const { members } = header;
     this.header = header;
     this.#checkCluster = checkCluster;
-    this.lanes = members.map((member, index) => new Lane(member, index));
+    this.cursors = members.map((member, index) => new MemberCursor(member, index));
     const leaderOf = (ballot: number): string | undefined => members[ballot % members.length];
     const quorums = subsets(members, Math.floor(members.length / 2) + 1);
     this.window = newCheckpointWindow({ acceptors: members, quorums, leaderOf }, limits);
-    this.reads = new ReadCheck(this.lanes, this.window);
+    this.reads = new ReadCheck(this.cursors, this.window);
     this.executions = new ExecutionCheck(this.window);
     this.#onGap = (message) => {
       this.gapCount += 1;
@@ -83,7 +83,7 @@ export class ConfigurationRun {
   update(segments: readonly SegmentName[], isLast: boolean): void {
     const foreignSegment = segments.find(({ member }) => !this.header.members.includes(member));
     if (foreignSegment !== undefined) this.#rejectOtherCluster(foreignSegment);
-    for (const { member, reader } of this.lanes)
+    for (const { member, reader } of this.cursors)
       reader.update(
         segments.filter((name) => name.member === member),
         isLast,
@@ -94,60 +94,60 @@ export class ConfigurationRun {
   step(): boolean {
     let hasProgressed = false;
     // Events are checked against the bounds that checkpoints set, so the first checkpoints precede all events.
-    for (const lane of this.lanes)
-      if (lane.header === undefined && this.#consumeNext(lane)) hasProgressed = true;
+    for (const cursor of this.cursors)
+      if (cursor.header === undefined && this.#consumeNext(cursor)) hasProgressed = true;
     if (hasProgressed) return true;
-    for (const lane of this.lanes)
-      for (let consumed = 0; consumed < entriesPerRound && this.#consumeNext(lane); consumed += 1)
+    for (const cursor of this.cursors)
+      for (let consumed = 0; consumed < entriesPerRound && this.#consumeNext(cursor); consumed += 1)
         hasProgressed = true;
     return hasProgressed;
   }
 
   /** Whether all entries up to the files' read limits have been consumed. */
   get isAtReadLimit(): boolean {
-    return this.lanes.every((lane) => lane.peek() === undefined || lane.reader.isPastReadLimit);
+    return this.cursors.every((cursor) => cursor.peek() === undefined || cursor.reader.isPastReadLimit);
   }
 
   /**
-   * Called when all lanes are blocked. Assumes one gap in the traces that could explain the stall. If there is none,
+   * Called when all cursors are blocked. Assumes one gap in the traces that could explain the stall. If there is none,
    * records a divergence.
    *
    * @param isExpected whether a member without files in this configuration is known to have recorded a trace before
    */
   resolveStall(isExpected: (member: string) => boolean): void {
     if (this.#markAwaitedMemberAbsent() || this.#treatRestartAsGap() || this.#skipUncheckable()) return;
-    const incompleteLane = this.lanes.find(
-      (lane) =>
-        lane.absenceReason === undefined &&
-        lane.head === undefined &&
-        incompleteTraceReason(lane, isExpected) !== undefined,
+    const incompleteCursor = this.cursors.find(
+      (cursor) =>
+        cursor.absenceReason === undefined &&
+        cursor.head === undefined &&
+        incompleteTraceReason(cursor, isExpected) !== undefined,
     );
-    if (incompleteLane !== undefined)
+    if (incompleteCursor !== undefined)
       return this.#continuity.markAbsent(
-        incompleteLane,
-        incompleteTraceReason(incompleteLane, isExpected) as string,
+        incompleteCursor,
+        incompleteTraceReason(incompleteCursor, isExpected) as string,
       );
     // Prefer an invariant or checkpoint violation: another member's guard may be false merely because the violating
     // member is blocked.
-    const rejected = this.lanes.filter(({ violation }) => violation !== undefined);
-    this.divergedLane =
+    const rejected = this.cursors.filter(({ violation }) => violation !== undefined);
+    this.divergedCursor =
       rejected.find(
         ({ head, violation }) => head?.type === 'header' || violation?.problem.type === 'violated',
       ) ?? rejected[0];
-    if (this.divergedLane !== undefined) return diagnoseLateVotes(this.divergedLane, this.lanes);
-    const head = this.lanes.find((lane) => lane.head !== undefined)?.head;
+    if (this.divergedCursor !== undefined) return diagnoseLateVotes(this.divergedCursor, this.cursors);
+    const head = this.cursors.find((cursor) => cursor.head !== undefined)?.head;
     throw new InputError('trace-order', 'the clocks of the members form a causal cycle here.', head);
   }
 
   close(): void {
-    for (const { reader } of this.lanes) reader.close();
+    for (const { reader } of this.cursors) reader.close();
   }
 
   #markAwaitedMemberAbsent(): boolean {
-    for (const { head, index } of this.lanes) {
+    for (const { head, index } of this.cursors) {
       if (head?.type !== 'event') continue;
-      const awaited = this.lanes.find(
-        (lane) => lane.head === undefined && isAwaited(lane, index, head.event),
+      const awaited = this.cursors.find(
+        (cursor) => cursor.head === undefined && isAwaited(cursor, index, head.event),
       );
       if (awaited === undefined) continue;
       const message = `${formatPosition(head)}: this event depends on events of ${awaited.member} that are missing from the trace files.`;
@@ -158,102 +158,102 @@ export class ConfigurationRun {
   }
 
   #treatRestartAsGap(): boolean {
-    const lane = this.lanes.find(({ recoverySteps }) => recoverySteps !== undefined);
-    if (lane?.head?.type !== 'header') return false;
+    const cursor = this.cursors.find(({ recoverySteps }) => recoverySteps !== undefined);
+    if (cursor?.head?.type !== 'header') return false;
     const problem = this.#continuity.consumeAfterGap(
-      lane,
-      lane.head,
+      cursor,
+      cursor.head,
       'its recovered state includes more unrecorded steps than a crash can explain',
     );
-    if (problem === undefined) lane.advance();
-    else lane.violation = { module: 'ReplicatedLog', problem };
+    if (problem === undefined) cursor.advance();
+    else cursor.violation = { module: 'ReplicatedLog', problem };
     return true;
   }
 
   #skipUncheckable(): boolean {
-    const lane = this.lanes.find(({ violation }) => violation?.problem.type === 'unjudged');
-    if (lane?.head?.type !== 'event' || lane.violation?.problem.type !== 'unjudged') return false;
+    const cursor = this.cursors.find(({ violation }) => violation?.problem.type === 'unjudged');
+    if (cursor?.head?.type !== 'event' || cursor.violation?.problem.type !== 'unjudged') return false;
     this.#onGap(
-      `${formatPosition(lane.head)}: this event cannot be checked: ${lane.violation.problem.because}.`,
+      `${formatPosition(cursor.head)}: this event cannot be checked: ${cursor.violation.problem.because}.`,
     );
-    this.#force(lane, lane.head.event);
-    this.#accept(lane, lane.head);
+    this.#force(cursor, cursor.head.event);
+    this.#accept(cursor, cursor.head);
     return true;
   }
 
-  #force({ member }: Lane, event: SegmentEvent): void {
+  #force({ member }: MemberCursor, event: SegmentEvent): void {
     this.window.force(toLogEvent(member, event) as LogEvent);
     this.uncheckedCount += 1;
     if ('s' in event) this.lastAssumedSlot = Math.max(this.lastAssumedSlot, event.s);
   }
 
-  #consumeNext(lane: Lane): boolean {
-    const entry = lane.peek();
+  #consumeNext(cursor: MemberCursor): boolean {
+    const entry = cursor.peek();
     if (entry === undefined) return false;
-    if (entry.type === 'header') return this.#consumeHeader(lane, entry);
-    if (entry.type === 'event' && entry.event.clock[lane.index] === lane.ownClock + 1)
-      return this.#consumeEvent(lane, entry);
+    if (entry.type === 'header') return this.#consumeHeader(cursor, entry);
+    if (entry.type === 'event' && entry.event.clock[cursor.index] === cursor.ownClock + 1)
+      return this.#consumeEvent(cursor, entry);
     const problem =
       entry.type === 'event' ? 'events are missing or repeated before this line' : 'this line is corrupt';
     this.#onGap(`${formatPosition(entry)}: ${problem}, so the rest of the file was skipped.`);
-    lane.reader.close();
-    lane.isCorrupt = true;
-    lane.head = undefined;
+    cursor.reader.close();
+    cursor.isCorrupt = true;
+    cursor.head = undefined;
     return true;
   }
 
-  #consumeHeader(lane: Lane, entry: Entry & { readonly type: 'header' }): boolean {
+  #consumeHeader(cursor: MemberCursor, entry: Entry & { readonly type: 'header' }): boolean {
     const { members, configuration: number, before, untraced, clock } = entry.header;
     this.#checkCluster(entry.header, entry.file);
     if (members.join() !== this.header.members.join()) this.#rejectOtherCluster(entry);
     // Only the recovery steps of a restart can become enabled later.
-    if (lane.violation !== undefined && lane.recoverySteps === undefined) return false;
-    const isFirst = lane.header === undefined;
-    const problem = this.#continuity.consumeHeader(lane, entry);
+    if (cursor.violation !== undefined && cursor.recoverySteps === undefined) return false;
+    const isFirst = cursor.header === undefined;
+    const problem = this.#continuity.consumeHeader(cursor, entry);
     if (problem !== undefined) {
-      lane.violation = { module: 'ReplicatedLog', problem };
+      cursor.violation = { module: 'ReplicatedLog', problem };
       return false;
     }
     if (isFirst) {
       // With `follow`, events may have been accepted on the assumption that this file does not exist.
-      if (this.lanes.some((other) => (other.clock[lane.index] ?? 0) > lane.ownClock))
+      if (this.cursors.some((other) => (other.clock[cursor.index] ?? 0) > cursor.ownClock))
         this.#onGap(
           `${formatPosition(entry)}: this file arrived after the events that depend on it were checked.`,
         );
       this.starts.push({ number, members, ...(before !== undefined && { before }) });
-      for (const member of untraced) this.#recordUntraced(lane, member, clock, entry);
+      for (const member of untraced) this.#recordUntraced(cursor, member, clock, entry);
     }
-    lane.advance();
+    cursor.advance();
     return true;
   }
 
-  #consumeEvent(lane: Lane, entry: EventEntry): boolean {
+  #consumeEvent(cursor: MemberCursor, entry: EventEntry): boolean {
     const { event } = entry;
-    for (const other of this.lanes) {
-      if (isAwaited(other, lane.index, event)) return false;
-      if (other !== lane && other.restarts.length > 0)
+    for (const other of this.cursors) {
+      if (isAwaited(other, cursor.index, event)) return false;
+      if (other !== cursor && other.restarts.length > 0)
         this.#continuity.checkObservedClock(other, event.clock[other.index] as number, entry);
     }
-    if (lane.absenceReason !== undefined) this.#continuity.markPresent(lane);
-    const violation = this.#check(lane, entry);
-    if (violation === undefined) return this.#accept(lane, entry);
+    if (cursor.absenceReason !== undefined) this.#continuity.markPresent(cursor);
+    const violation = this.#check(cursor, entry);
+    if (violation === undefined) return this.#accept(cursor, entry);
     const isUncheckable = violation.problem.type === 'unjudged';
-    if (isUncheckable && lane.violation === undefined && this.uncheckedCount > 0) {
+    if (isUncheckable && cursor.violation === undefined && this.uncheckedCount > 0) {
       // The first uncheckable event was already reported as a gap.
-      this.#force(lane, event);
-      return this.#accept(lane, entry);
+      this.#force(cursor, event);
+      return this.#accept(cursor, entry);
     }
     // An event stays rejected if its slot leaves the window while it waits.
-    if (!isUncheckable || lane.violation === undefined) lane.violation = violation;
+    if (!isUncheckable || cursor.violation === undefined) cursor.violation = violation;
     return false;
   }
 
-  #check(lane: Lane, entry: EventEntry): Violation | undefined {
+  #check(cursor: MemberCursor, entry: EventEntry): Violation | undefined {
     const { event } = entry;
-    if (event.action === 'Untraced') this.#recordUntraced(lane, event.member, event.clock, entry);
+    if (event.action === 'Untraced') this.#recordUntraced(cursor, event.member, event.clock, entry);
     if (event.action === 'Stop' && this.ends.length < 100) this.ends.push(event);
-    const violation = this.reads.check(lane, event) ?? this.executions.check(lane, event);
-    const step = toLogEvent(lane.member, event);
+    const violation = this.reads.check(cursor, event) ?? this.executions.check(cursor, event);
+    const step = toLogEvent(cursor.member, event);
     if (violation !== undefined || step === undefined) return violation;
     const { assumedCount } = this.window;
     const problem = this.window.take(step);
@@ -263,25 +263,25 @@ export class ConfigurationRun {
     return undefined;
   }
 
-  #accept(lane: Lane, entry: EventEntry): true {
+  #accept(cursor: MemberCursor, entry: EventEntry): true {
     const { event } = entry;
-    this.executions.apply(lane, event, entry);
+    this.executions.apply(cursor, event, entry);
     if (event.action === 'Install') this.installCount += 1;
-    lane.clock = event.clock;
+    cursor.clock = event.clock;
     if (event.action === 'Execute') this.lastSlot = Math.max(this.lastSlot, event.s);
     this.events += 1;
-    lane.ownClock += 1;
-    lane.advance();
+    cursor.ownClock += 1;
+    cursor.advance();
     return true;
   }
 
-  #recordUntraced(observer: Lane, member: string, clock: readonly number[], entry: Entry): void {
-    const lane = this.lanes.find((other) => other.member === member);
-    if (lane === undefined) return;
+  #recordUntraced(observer: MemberCursor, member: string, clock: readonly number[], entry: Entry): void {
+    const cursor = this.cursors.find((other) => other.member === member);
+    if (cursor === undefined) return;
     // Clock entries start from wall-clock time, so use the observer's own entry if its clock has none for the member.
-    const observedClock = clock[lane.index] as number;
+    const observedClock = clock[cursor.index] as number;
     this.#continuity.recordUntraced(
-      lane,
+      cursor,
       observedClock > 0 ? observedClock : (clock[observer.index] as number),
       entry,
     );
@@ -294,19 +294,21 @@ export class ConfigurationRun {
   }
 }
 
-/** Whether an event of the member at `index` happens after an unconsumed event of `lane`. */
-function isAwaited(lane: Lane, index: number, { clock }: SegmentEvent): boolean {
+/** Whether an event of the member at `index` happens after an unconsumed event of `cursor`. */
+function isAwaited(cursor: MemberCursor, index: number, { clock }: SegmentEvent): boolean {
   return (
-    lane.index !== index && (clock[lane.index] as number) > lane.ownClock && lane.absenceReason === undefined
+    cursor.index !== index &&
+    (clock[cursor.index] as number) > cursor.ownClock &&
+    cursor.absenceReason === undefined
   );
 }
 
 /** The reason why the end of a member's trace is missing, or undefined if the trace is complete. */
 export function incompleteTraceReason(
-  lane: Lane,
+  cursor: MemberCursor,
   isExpected: (member: string) => boolean,
 ): string | undefined {
-  const { member, untracedMessage, header, absenceReason } = lane;
+  const { member, untracedMessage, header, absenceReason } = cursor;
   if (untracedMessage !== undefined)
     return `${formatPosition(untracedMessage)}: ${member} is running without recording a trace.`;
   if (header === undefined && !isExpected(member)) return `the trace of ${member} is missing.`;

@@ -77,8 +77,8 @@ async function follow(cluster: ClusterValidation, options: SegmentOptions, stop:
 function isStalled(run: ConfigurationRun, graceMs: number): boolean {
   if (run.step()) return false;
   const now = performance.now();
-  const blocked = run.lanes.filter(({ head }) => head !== undefined);
-  for (const lane of blocked) lane.blockedSince ??= now;
+  const blocked = run.cursors.filter(({ head }) => head !== undefined);
+  for (const cursor of blocked) cursor.blockedSince ??= now;
   // An entry that was read a moment ago may depend on a file that has not been listed yet.
   return blocked.length > 0 && blocked.every(({ blockedSince = now }) => now - blockedSince >= graceMs);
 }
@@ -90,7 +90,7 @@ async function drain(cluster: ClusterValidation, { expired, progress }: SegmentO
   // Configurations that start after this point are ignored.
   const runs = [...cluster.runs.values()];
   for (const run of runs) {
-    while (!run.isAtReadLimit && run.divergedLane === undefined) {
+    while (!run.isAtReadLimit && run.divergedCursor === undefined) {
       cluster.update();
       // A member writes its events before others can depend on them, so listing the files again finds them.
       if (!runTimeSlice(run, () => run.isAtReadLimit)) cluster.resolveStall(run);
@@ -152,7 +152,7 @@ class ClusterValidation {
   }
 
   get hasDiverged(): boolean {
-    return [...this.runs.values()].some(({ divergedLane }) => divergedLane !== undefined);
+    return [...this.runs.values()].some(({ divergedCursor }) => divergedCursor !== undefined);
   }
 
   get events(): number {
@@ -181,8 +181,8 @@ class ClusterValidation {
   retire(complete?: ConfigurationRun): void {
     const latest = Math.max(...this.runs.keys());
     for (const [number, run] of this.runs) {
-      const isSuperseded = number + 2 <= latest && run.lanes.every((lane) => lane.peek() === undefined);
-      if (run.divergedLane !== undefined || (complete === undefined ? !isSuperseded : run !== complete))
+      const isSuperseded = number + 2 <= latest && run.cursors.every((cursor) => cursor.peek() === undefined);
+      if (run.divergedCursor !== undefined || (complete === undefined ? !isSuperseded : run !== complete))
         continue;
       run.close();
       const report = runReport(
@@ -209,7 +209,7 @@ class ClusterValidation {
     const retired = [...this.#retired].toSorted(([a], [b]) => a - b).map(([, run]) => run);
     const reports = retired.map(({ report }) => report);
     for (const run of this.runs.values()) {
-      const module = run.divergedLane?.violation?.module;
+      const module = run.divergedCursor?.violation?.module;
       if (module === undefined) continue;
       const path = join((await openProject()).specs, `${module}.tla`);
       const text = (await readModuleText(path)) ?? '';
@@ -248,12 +248,12 @@ class ClusterValidation {
     return run;
   }
 
-  #missingTraceReasons({ lanes, header: { configuration } }: ConfigurationRun): readonly string[] {
+  #missingTraceReasons({ cursors, header: { configuration } }: ConfigurationRun): readonly string[] {
     const isTraced = (member: string): boolean => this.#firstTraced.has(member);
     // A member whose trace starts in a later configuration has no gap. This configuration merely precedes the covered range.
     const startsLater = (member: string): boolean => (this.#firstTraced.get(member) ?? 0) > configuration;
-    return lanes.flatMap((lane) =>
-      startsLater(lane.member) ? [] : (incompleteTraceReason(lane, isTraced) ?? []),
+    return cursors.flatMap((cursor) =>
+      startsLater(cursor.member) ? [] : (incompleteTraceReason(cursor, isTraced) ?? []),
     );
   }
 

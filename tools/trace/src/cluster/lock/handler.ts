@@ -67,6 +67,7 @@ export async function runUnderLock(
   name: string,
   args: readonly string[],
 ): Promise<number> {
+  // One probe process inside synod's process group and one outside it show whether the command already got a signal.
   const probes = [startSignalProbe(false), startSignalProbe(true)] as const;
   const command = start(args, lock.token, (pids) => {
     if (lock.lost.aborted) return;

@@ -24,7 +24,7 @@ const closingSentences: { readonly [type in 'stuck' | 'endless']: string } = {
     'The system is back in the state before these steps, so they can repeat forever without a decision (livelock).',
 };
 
-/** The properties, ordered by how much a violation reveals about an algorithm. */
+/** The properties in priority order: only the first violated one is narrated. */
 const propertiesByPriority: readonly AlgorithmProperty[] = [
   'Agreement',
   'Validity',
@@ -189,7 +189,7 @@ const width = 78;
 const maxRepeatedLength = 75;
 
 /**
- * Narrates a run step by step. The descriptions are the comments above the actions, so the story cannot
+ * Narrates a run step by step. The descriptions are the comments above the actions, so the narration cannot
  * contradict the specification. Each step shows its source location and the variables that it changes. A long description is
  * printed only once per action.
  */

@@ -7,7 +7,7 @@ import type { MappingFile } from './file.js';
 import { type LineFormat, readFormat } from './formats.js';
 import { type FieldPath, parsePath, replaceAt, valueAt } from './path.js';
 
-/** How the lines of a log become the records that rules match. */
+/** How the lines of a log become the records that the rules of a log mapping match. */
 export interface LogLayout {
   /** Undefined for JSON, whose values may span lines. */
   readonly format: LineFormat | undefined;
@@ -18,9 +18,9 @@ export interface LogLayout {
 }
 
 /**
- * Compiles the fields `format`, `decode` and `split`.
+ * Compiles the fields `format`, `decode` and `split` of a mapping file.
  *
- * @throws the error of `fail`
+ * @param fail throws an error for an invalid field
  */
 export function readLayout({ format = 'json', decode = {}, split }: MappingFile, fail: Fail): LogLayout {
   const arrays = split?.replace(/\[\*\]$/, '').split('[*]') ?? [];

@@ -34,7 +34,7 @@ interface PendingValue {
   /** The lines that it spans so far, and its text in each. */
   readonly lines: Line[];
   readonly parts: string[];
-  /** The text before it on its first line, which may be repeated on the others. */
+  /** The text before the value on its first line, such as a container name. Later lines may repeat it. */
   readonly prefix: string;
   length: number;
 }
@@ -93,9 +93,9 @@ export class JsonValueScanner {
   #consume(line: Line, rescans: number): readonly LogItem[] {
     if (this.#invalidValueIndent !== undefined) {
       const depth = indentation(line.text, this.#invalidValueIndent.prefix) - this.#invalidValueIndent.depth;
-      const isEnd = depth === 0 && /^\s*[}\]]+,?\s*$/.test(line.text);
+      const isClosingLine = depth === 0 && /^\s*[}\]]+,?\s*$/.test(line.text);
       if (depth <= 0) this.#invalidValueIndent = undefined;
-      if (depth > 0 || isEnd) return [nonJsonLine(line, false)];
+      if (depth > 0 || isClosingLine) return [nonJsonLine(line, false)];
     }
     if (!this.isInsideValue) {
       const json = tryParse(line.text);
@@ -121,8 +121,8 @@ export class JsonValueScanner {
       if (this.#pending === undefined) {
         offset = this.#skipSeparators(line, offset);
         if (offset >= text.length) return items;
-        const isNext = this.#arrayDepth > 0 || (items.length > 0 && text[offset] === '{');
-        const start = isNext ? offset : startAfterPrefix(text, offset);
+        const expectsValue = this.#arrayDepth > 0 || (items.length > 0 && text[offset] === '{');
+        const start = expectsValue ? offset : startAfterPrefix(text, offset);
         if (start === undefined) return [...items, this.#nonJson(line)];
         const prefix = start === offset ? '' : text.slice(0, start);
         this.#pending = { scanner: new JsonScanner(), lines: [], parts: [], prefix, length: 0 };
@@ -201,18 +201,18 @@ function indentation(text: string, prefix: string): number {
 }
 
 /** Reports an invalid value at the line of its error if the cause is recognized, or else at its first line. */
-function invalidValueLine({ lines, parts }: PendingValue, isEnd: boolean): NonJsonLine {
+function invalidValueLine({ lines, parts }: PendingValue, isAtEndOfFile: boolean): NonJsonLine {
   const text = parts.join('\n');
   const syntaxError = findJsonSyntaxError(text);
   const index = syntaxError?.cause === undefined ? 0 : text.slice(0, syntaxError.at).split('\n').length - 1;
   const line = (lines[index] ?? lines[0]) as Line;
-  const isTruncated = isEnd && syntaxError?.cut === true;
+  const isTruncated = isAtEndOfFile && syntaxError?.cut === true;
   const isCorrupt = looksLikeJson(text.slice(0, syntaxError?.at));
   return { place: line.place, text: line.text, isCorrupt, isTruncated, cause: syntaxError?.cause };
 }
 
 /** Reports a line in which no value starts. */
-function nonJsonLine({ text, place }: Line, isEnd: boolean): NonJsonLine {
+function nonJsonLine({ text, place }: Line, isAtEndOfFile: boolean): NonJsonLine {
   const offset = text.indexOf('{');
   const isCorrupt = looksLikeJson(text);
   const isComment = /^\s*(?:\/[/*]|#)/.test(text);
@@ -225,7 +225,7 @@ function nonJsonLine({ text, place }: Line, isEnd: boolean): NonJsonLine {
     place,
     text,
     isCorrupt,
-    isTruncated: isEnd && (syntaxError?.cut ?? false),
+    isTruncated: isAtEndOfFile && (syntaxError?.cut ?? false),
     cause: syntaxError?.cause,
   };
 }
@@ -245,7 +245,7 @@ const [maxPrefixLength, maxBraceAttempts] = [1000, 20];
 /**
  * Finds the start of a line's object after a prefix such as a container name (`node2  | {…}`, `[pod/web/app] {…}`), a
  * timestamp or a log level. A prefix may contain brackets and numbers, but not JSON with field names: such a line is
- * corrupt, and its tail is part of something else.
+ * corrupt, and an object later in it is only a fragment of a larger value.
  *
  * @returns undefined if there is no such object
  */

@@ -1,16 +1,19 @@
 import type { PortLimits } from './limits.js';
 
 /**
- * The memory held by a port's unread responses.
+ * The memory budget for responses that clients have not read yet, shared by all connections to one port.
  *
- * Any connection may use the first half of the budget. The second half is reserved for those with almost no backlog, so a few
+ * Any connection may use the first half of the budget. The second half is reserved for connections with almost no backlog, so a few
  * stalled clients do not delay the others.
  */
 export class ResponseBudget {
   readonly limits: PortLimits;
   unreadBytes = 0;
   reservedBytes = 0;
-  /** The total watch backlog beyond the per-connection limit. It delays only other revisions that also exceed that limit. */
+  /**
+   * The total watch backlog beyond the per-connection limit, which a watch may exceed because it cannot split a revision.
+   * This excess delays only watches whose next revision also exceeds that limit.
+   */
   excessBytes = 0;
   readonly excessWaiters: Set<() => void> = new Set();
   /** The connections with calls that wait for capacity, in round-robin order. */
@@ -53,7 +56,7 @@ export class ResponseBudget {
   }
 }
 
-/** The per-connection limit on concurrent writes that return values, whose response size is unknown until they have executed. */
+/** The per-connection limit on concurrent writes that return values. Their response size is unknown until they have executed. */
 const maxWritesReturningValues = 128;
 
 /** The part of the response budget that one connection uses. */
@@ -63,29 +66,29 @@ export class ResponseShare {
   progressedAt: number = Number.NEGATIVE_INFINITY;
   #reservedBytes = 0;
   #writes = 0;
-  readonly #port: ResponseBudget;
+  readonly #budget: ResponseBudget;
   readonly #capacityWaiters = new Set<() => void>();
   readonly #writeWaiters = new Set<() => void>();
 
-  constructor(port: ResponseBudget) {
-    this.#port = port;
+  constructor(budget: ResponseBudget) {
+    this.#budget = budget;
   }
 
   /** Whether the client must read before streams produce more. */
   get isFull(): boolean {
-    return !this.#fits(this.unreadBytes, this.#port.unreadBytes);
+    return !this.#fits(this.unreadBytes, this.#budget.unreadBytes);
   }
 
   /** Whether another response of unknown size may be built. */
   get hasCapacity(): boolean {
     return this.#fits(
       this.unreadBytes + this.#reservedBytes,
-      this.#port.unreadBytes + this.#port.reservedBytes,
+      this.#budget.unreadBytes + this.#budget.reservedBytes,
     );
   }
 
   #fits(connectionBytes: number, totalBytes: number): boolean {
-    const { maxUnreadBytes, maxUnreadBytesPerConnection: limit } = this.#port.limits;
+    const { maxUnreadBytes, maxUnreadBytesPerConnection: limit } = this.#budget.limits;
     return (
       totalBytes < maxUnreadBytes && connectionBytes < (totalBytes < maxUnreadBytes / 2 ? limit : limit / 128)
     );
@@ -93,56 +96,56 @@ export class ResponseShare {
 
   addUnread(bytes: number): void {
     this.unreadBytes += bytes;
-    this.#port.unreadBytes += bytes;
-    if (bytes < 0) this.#port.wake();
+    this.#budget.unreadBytes += bytes;
+    if (bytes < 0) this.#budget.wake();
   }
 
   get maxUnreadBytes(): number {
-    return this.#port.limits.maxUnreadBytesPerConnection;
+    return this.#budget.limits.maxUnreadBytesPerConnection;
   }
 
   get allowsMoreExcess(): boolean {
-    return this.#port.excessBytes < this.#port.limits.maxUnreadBytes;
+    return this.#budget.excessBytes < this.#budget.limits.maxUnreadBytes;
   }
 
   addExcess(bytes: number): void {
-    this.#port.excessBytes += bytes;
+    this.#budget.excessBytes += bytes;
     if (bytes >= 0 || !this.allowsMoreExcess) return;
-    for (const resume of this.#port.excessWaiters) queueMicrotask(resume);
-    this.#port.excessWaiters.clear();
+    for (const resume of this.#budget.excessWaiters) queueMicrotask(resume);
+    this.#budget.excessWaiters.clear();
   }
 
   /** @returns a function that cancels the wait */
   whenExcessAllowed(resume: () => void): () => void {
-    this.#port.excessWaiters.add(resume);
-    return () => void this.#port.excessWaiters.delete(resume);
+    this.#budget.excessWaiters.add(resume);
+    return () => void this.#budget.excessWaiters.delete(resume);
   }
 
   /**
-   * A placeholder for a response that is about to be built. Without it, a burst of reads would all find capacity before
+   * Reserves capacity for a response that is about to be built. Otherwise a burst of reads would all find capacity before
    * the first response is counted.
    *
    * @returns a function that releases the reservation
    */
   reserve(): () => void {
-    const port = this.#port;
-    const bytes = Math.ceil(port.limits.maxUnreadBytesPerConnection / 32);
+    const budget = this.#budget;
+    const bytes = Math.ceil(budget.limits.maxUnreadBytesPerConnection / 32);
     this.#reservedBytes += bytes;
-    port.reservedBytes += bytes;
-    return port.expireSoon(() => {
+    budget.reservedBytes += bytes;
+    return budget.expireSoon(() => {
       this.#reservedBytes -= bytes;
-      port.reservedBytes -= bytes;
-      port.wake();
+      budget.reservedBytes -= bytes;
+      budget.wake();
     });
   }
 
   /** Runs `resume` once there is capacity. @returns a function that cancels the wait */
   whenCapacity(resume: () => void): () => void {
     this.#capacityWaiters.add(resume);
-    this.#port.blocked.add(this);
+    this.#budget.blocked.add(this);
     return () => {
       if (this.#capacityWaiters.delete(resume) && this.#capacityWaiters.size === 0)
-        this.#port.blocked.delete(this);
+        this.#budget.blocked.delete(this);
     };
   }
 
@@ -150,8 +153,8 @@ export class ResponseShare {
     if (!this.hasCapacity) return;
     const [resume] = this.#capacityWaiters;
     if (resume !== undefined) this.#capacityWaiters.delete(resume);
-    this.#port.blocked.delete(this);
-    if (this.#capacityWaiters.size > 0) this.#port.blocked.add(this);
+    this.#budget.blocked.delete(this);
+    if (this.#capacityWaiters.size > 0) this.#budget.blocked.add(this);
     resume?.();
   }
 

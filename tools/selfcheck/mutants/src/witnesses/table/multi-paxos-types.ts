@@ -2,7 +2,10 @@ import type { StateWitness } from '../witness.js';
 import { logWitnesses } from './log-defaults.js';
 import { typeInvariantReason } from './reasons.js';
 
-/** Witnesses for mutants of the type invariants of Log, MultiPaxos and MultiPaxosLeader. */
+/**
+ * Witnesses for the type invariants of Log, MultiPaxos and MultiPaxosLeader. Each is an ill-typed state that kills the
+ * listed mutants.
+ */
 export const multiPaxosTypes: readonly StateWitness[] = [
   ...logWitnesses(typeInvariantReason, [
     {

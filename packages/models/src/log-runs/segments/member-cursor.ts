@@ -22,7 +22,7 @@ export interface Restart extends FilePosition {
 }
 
 /** A cursor over one member's trace in one configuration, with the validation state for that member. */
-export class Lane {
+export class MemberCursor {
   readonly member: string;
   /** The member's index in vector clocks. */
   readonly index: number;
@@ -48,7 +48,7 @@ export class Lane {
   recoverySteps: LogEvent[] | undefined;
   /** Why the head was rejected when it was last tried. */
   violation: Violation | undefined;
-  /** The time at which the head was first found blocked with no lane able to advance. */
+  /** The time at which the head was first found blocked with no cursor able to advance. */
   blockedSince: number | undefined;
   /** Set after a corrupt line, until the next header. */
   isCorrupt = false;
