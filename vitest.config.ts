@@ -17,7 +17,7 @@ class SlowestFirst extends BaseSequencer {
 // npm and pnpm export their configuration to scripts, which would change the behaviour of npm and pnpm processes spawned by tests.
 for (const name of Object.keys(process.env)) if (/^npm_/i.test(name)) delete process.env[name];
 
-// A `*.long.test.ts` file runs when it is named, with `--mode all`, or with `--mode long`, which skips the quick tests.
+// A `*.long.test.ts` file runs if it is named on the command line, with `--mode all`, or with `--mode long`, which skips the quick tests.
 export default defineConfig(({ mode }) => {
   const runsLongTests =
     mode === 'all' || mode === 'long' || process.argv.some((argument) => argument.includes('.long.test'));
@@ -28,8 +28,8 @@ export default defineConfig(({ mode }) => {
       exclude: [...configDefaults.exclude, ...(runsLongTests ? [] : ['**/*.long.test.ts'])],
       setupFiles: ['./tools/dev/setup/seed.mjs'],
       globalSetup: runsLongTests ? ['./tools/dev/setup/quick-java.mjs'] : [],
-      // Starting a process per file takes as long as running many of the tests. Files therefore share a process, and a test must compare open
-      // handles and environment variables with their initial state, and restore what it changes.
+      // Starting a process per file takes as long as running many of the tests. Files therefore share a process, so a test must not assume
+      // a clean one: it must compare open handles and environment variables with those at its start, and restore what it changes.
       isolate: false,
       // By default vitest leaves one core idle, even on a two-core machine. Long tests often wait for disks and processes.
       maxWorkers: availableParallelism() + (runsLongTests ? 1 : 0),

@@ -17,9 +17,9 @@ export interface ModelEntry {
   readonly depth: number;
   /** Whether the model's state graph, as exported by TLC, is committed in `traces/tlc`. */
   readonly committed: boolean;
-  /** Whether the model is explore-only: it is too large for a TLC export or a certificate. */
+  /** Whether the model is explore-only: it is too large for a TLC export or a certificate (checksums of TLC's state graph). */
   readonly explored: boolean;
-  /** Whether `synod check` skips the model unless it is requested by name, because its module is not part of the transcribed Paxos. */
+  /** Whether `synod check` skips the model unless it is requested by name, because its module is not one of the Paxos modules transcribed to TypeScript. */
   readonly byName: boolean;
 }
 

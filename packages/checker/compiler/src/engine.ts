@@ -26,8 +26,8 @@ export interface Engine {
   /** During a call of `emit`: how many consecutive times the emitted state is generated. The default is 1. */
   readonly multiplicity?: number;
   /**
-   * The reasons why TLC's count of generated states may differ from the number that `init` and `next` emit. The set of
-   * distinct states is the same.
+   * The reasons why TLC's count of generated states may differ from the number of states that `init` and `next`
+   * emit. The set of distinct states is the same.
    */
   readonly uncounted?: readonly string[];
   /** If this engine does not generate states in TLC's order, returns one that does. */
@@ -37,7 +37,7 @@ export interface Engine {
    * Use it through `withSearchEngine`, because the search may have to restart.
    */
   readonly forSearch?: () => Engine;
-  /** Returns the shared state encoding. Pass it to a worker thread as `ModelPrograms.joined`. */
+  /** Returns the shared state encoding. A worker thread uses the same encoding if it is given this as `ModelPrograms.joined`. */
   readonly share?: () => object;
   /** Imports the values that other threads have added to the shared encoding. Call it before using states from those threads. */
   readonly catchUp?: () => void;

@@ -2,7 +2,7 @@ import type { Modules } from '@synod/compiler';
 import type { Label } from '@synod/spec';
 import { key } from '@synod/tla';
 
-/** A longer sentence does not fit in a list. */
+/** A longer sentence does not fit in the page's list of steps. */
 const maxSentenceLength = 100;
 /** A comment with fewer words is taken to be a section heading, such as `The coordinator.` */
 const minSentenceWords = 3;

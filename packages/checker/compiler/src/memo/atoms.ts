@@ -10,9 +10,9 @@ export interface GeneratedAtom {
   readonly holds: StepPredicate['holds'];
   /** For the action `<<A>>_v` of a fairness condition: `ENABLED <<A>>_v`. */
   readonly enabled?: StepPredicate['holds'];
-  /** Whether it is false on a stuttering step, and cannot fail there. */
+  /** Whether it evaluates to false, without an error, on every stuttering step. */
   readonly excludesStuttering?: boolean;
-  /** Splits `enabled` (if absent, the state predicate `holds`) into disjuncts. Absent if the atom cannot be memoized. */
+  /** Lists the disjuncts of `enabled`, or of `holds` for a state predicate. Absent if the atom cannot be memoized. */
   readonly disjuncts?: (add: (holds: Disjunct['holds'], reads: ReadSet) => void) => void;
 }
 
@@ -31,9 +31,11 @@ export function createAtoms(
   withTable: WithTable,
 ): Atoms {
   const predicates = atoms.map(({ holds, enabled = holds, disjuncts }) => {
-    const plain: StateFunction<boolean> = (states, at) => enabled(states, at, noState, 0);
+    const unmemoized: StateFunction<boolean> = (states, at) => enabled(states, at, noState, 0);
     return lazily(() =>
-      disjuncts === undefined ? plain : memoizeDisjunction(disjuncts, plain, getMemoizer(), withTable),
+      disjuncts === undefined
+        ? unmemoized
+        : memoizeDisjunction(disjuncts, unmemoized, getMemoizer(), withTable),
     );
   });
   const holdsIn: Atoms['state'] = (atom, states, at) => predicates[atom]?.()(states, at) === true;
@@ -49,9 +51,9 @@ export function createAtoms(
 }
 
 /**
- * The outcome of a group whose disjuncts are all false. Otherwise the first disjunct that is not false determines the outcome: for
- * index i, it is `2 * i + 1` if the disjunct is true, and `2 * i + 2` if the plain evaluator must decide. The outcome of the whole
- * disjunction is therefore the minimum over its groups.
+ * Disjuncts are grouped by read set, and each group's outcome is memoized as a number. This one means that all its disjuncts are
+ * false. Otherwise, if i is the index of the first disjunct that is not false, the outcome is `2 * i + 1` if that disjunct is true,
+ * and `2 * i + 2` if it must be evaluated without memoization. The outcome of the whole disjunction is the minimum over its groups.
  */
 const allFalse = 2 ** 30 - 1;
 
@@ -60,7 +62,7 @@ const maxEntries = 1 << 15;
 
 function memoizeDisjunction(
   split: NonNullable<GeneratedAtom['disjuncts']>,
-  plain: StateFunction<boolean>,
+  unmemoized: StateFunction<boolean>,
   memoizer: Memoizer,
   withTable: WithTable,
 ): StateFunction<boolean> {
@@ -72,7 +74,7 @@ function memoizeDisjunction(
       return memoizer.groupByReadSet(disjuncts);
     }),
   );
-  if (groups === undefined) return plain;
+  if (groups === undefined) return unmemoized;
   // A table keyed by the whole state never has a hit, because each state is evaluated once.
   const limits = groups.map(({ table }) => (table.mask.every((bits) => bits === -1) ? 0 : maxEntries));
   const memoize = ({ items, table }: Group<Disjunct>, states: Int32Array, at: number): number => {
@@ -87,10 +89,11 @@ function memoizeDisjunction(
       const { items, table } = group;
       if (outcome <= 2 * (items[0] as Disjunct).index) break;
       const cached = table.isDisabled ? 0 : table.get(states, at);
-      if (cached === 0 && (table.isDisabled || table.size >= (limits[i] as number))) return plain(states, at);
+      if (cached === 0 && (table.isDisabled || table.size >= (limits[i] as number)))
+        return unmemoized(states, at);
       outcome = Math.min(outcome, cached || memoize(group, states, at));
     }
-    return outcome !== allFalse && (outcome % 2 === 1 || plain(states, at));
+    return outcome !== allFalse && (outcome % 2 === 1 || unmemoized(states, at));
   };
 }
 

@@ -5,10 +5,10 @@ import { acceptResult, checkRows, runSpeculatively, type Task } from './tasks.js
 import { type Assignment, type PoolWorker, RowCost, type WorkerPool } from './worker-pool.js';
 
 /**
- * The new states of a parallel search that are still to be checked. Checking a state only after its insertion means
- * that it is checked once, however many threads generate it. A row is a state's index in the seen set. Results are
- * accepted in row order, and a failure is reported with the state counts from when its state was found, so the report
- * matches that of a single-threaded search.
+ * The new states of a parallel search that are still to be checked. A state is checked only after it is added to the
+ * seen set, so it is checked once, however many threads generate it. A row is a state's index in the seen set. Results
+ * are accepted in row order, and a failure reports the state counts at the time the failing state was found, so the
+ * report matches that of a single-threaded search.
  */
 export class DeferredChecks {
   /** The rows below this one have passed their checks. */
@@ -71,7 +71,7 @@ export class DeferredChecks {
     return undefined;
   }
 
-  /** Advances `passed`. If the next result is late, this thread runs the task itself. */
+  /** Accepts the next task's result and advances `passed`. If the worker is too slow, this thread runs the task itself. */
   acceptNext(): SearchFailure | undefined {
     if (this.#tasks.length === 0) this.checkSpeculatively();
     const task = this.#tasks.shift() as Assignment;

@@ -8,7 +8,10 @@ export interface Conflict {
   readonly later: Operation;
 }
 
-/** An observation, and the operation whose result it comes from. */
+/**
+ * The observed state of one key (`part`) at a revision, and the operation that returned it. In `observed`, `created` is
+ * the key's create revision and `changed` is its mod revision.
+ */
 export interface SourcedObservation extends Observation {
   readonly operation: Operation;
 }

@@ -73,7 +73,7 @@ function symbolicOfShape(encoding: Encoding, shape: Shape, name: string, args: r
     return { kind: 'record', isTuple: shape.isTuple, fields };
   }
   if (shape.kind === 'set') return symbolicSet(encoding, shape, name, args);
-  // Arguments with different record structures (layouts) get separate symbols, each for one part of the function's domain.
+  // A function gets separate symbols for each record structure (layout) that its arguments can have.
   const at = (argument: Value): Value =>
     mapCases(encoding, argument, (key) => {
       const { layout, leaves } = flatten(encoding, [key]);
@@ -112,7 +112,7 @@ export type GenericValue = Omit<Generator, 'guard'>;
  * A value of the given shape, built from fresh variables. Each set or function in the value is represented by a box: an
  * index in an uninterpreted sort, which is meant to range over all sets or functions of that shape.
  *
- * @param path names the sorts of the boxes. Without it, equal shapes share a sort.
+ * @param path the prefix for the names of the boxes' sorts. If it is omitted, equal shapes share a sort.
  */
 export function genericValue(encoding: Encoding, shape: Shape, path?: string): GenericValue {
   if (shape.kind === 'scalar') {
@@ -136,18 +136,18 @@ export function genericValue(encoding: Encoding, shape: Shape, path?: string): G
 export const sharedBoxSort = 'shared:';
 
 export function genericBox(encoding: Encoding, shapes: readonly Shape[], path?: string): GenericValue {
-  const owner =
+  const symbolPrefix =
     path === undefined
       ? encoding.allocateOwnerName('box', shapeKey(encoding, shapes))
       : { name: path, isNew: false };
-  const sort: Sort = `${path === undefined ? sharedBoxSort : 'box:'}${owner.name}`;
+  const sort: Sort = `${path === undefined ? sharedBoxSort : 'box:'}${symbolPrefix.name}`;
   const unbox = (index: Term): Value => {
-    const value = symbolic(encoding, shapes, `${owner.name}#content`, [scalar(sort, index)]);
+    const value = symbolic(encoding, shapes, `${symbolPrefix.name}#content`, [scalar(sort, index)]);
     return value.kind === 'set' || value.kind === 'function' ? { ...value, box: { sort, index } } : value;
   };
-  if (owner.isNew && shapes.length === 1 && shapes[0]?.kind === 'set') {
+  if (symbolPrefix.isNew && shapes.length === 1 && shapes[0]?.kind === 'set') {
     const term = encoding.unchecked(() => comprehension(encoding, sort, unbox));
-    encoding.addAxiom({ owners: [owner.name], term: true, inFiniteModel: () => term });
+    encoding.addAxiom({ owners: [symbolPrefix.name], term: true, inFiniteModel: () => term });
   }
   const variable = newVariable('box', sort);
   return { variables: [variable], value: unbox(variable) };

@@ -1,6 +1,6 @@
 import { type Cluster, clusterOf, type NodeId } from '@synod/roles';
 
-/** A member's entry in a configuration. Exported as `MemberPlace`. */
+/** A member's address and data directory ID in a configuration. Exported as `MemberPlace`. */
 export interface MemberInfo {
   /** The `HOST:PORT` at which peers and clients reach it. Empty if the transport needs no address. */
   readonly address: string;
@@ -17,7 +17,7 @@ export interface Configuration {
   readonly members: Readonly<Record<NodeId, MemberInfo>>;
   /** The first leader, which starts its election without waiting for a timeout. */
   readonly first?: NodeId;
-  /** The number of command indexes skipped before this configuration, because lost members may have used them. */
+  /** The number of command indexes skipped before this configuration, because permanently lost members may have used them. */
   readonly skipped?: number;
 }
 
@@ -28,7 +28,8 @@ export interface ConfigurationStart {
   readonly index: number;
   /**
    * The number of the previous configuration, if this member can rebuild the application state from its copy of that
-   * log. That log is kept until the new one has a snapshot. If undefined, the member must fetch a snapshot from a peer.
+   * configuration's log. The old log is kept until the new one has a snapshot. If undefined, the member must fetch a
+   * snapshot from a peer.
    */
   readonly earlier?: number;
 }

@@ -22,7 +22,7 @@ import type { LedgerEntry } from '../storage/ledger.js';
 import { makeFolder } from '../storage/node-disk.js';
 import { byInstance } from './instances.js';
 
-/** The traces of a node, one per instance. */
+/** A node's traces, one per Paxos instance. */
 export interface TraceStore {
   /** The names of the instances that have a trace. */
   instances(): readonly string[];
@@ -72,7 +72,7 @@ export interface OpenTraces {
   /**
    * The recorder of an instance, which is reopened if it was evicted.
    *
-   * @param onEvent called with each event that is already in the trace, if it has to be opened
+   * @param onEvent called with each event that is already in the trace, if the trace has to be opened
    */
   recorderFor(instance: string, onEvent?: (event: RecordedEvent) => void): Recorder;
   /** This node's vector clock in an instance, or undefined if the instance has no trace yet. Never creates a trace. */
@@ -121,15 +121,15 @@ export function repairTraces(
   traces: OpenTraces,
   tracedInstances: readonly string[],
 ): number {
-  const ledger = byInstance(entries);
-  const names = new Set([...ledger.keys(), ...tracedInstances]);
-  return [...names].reduce((sum, name) => sum + repair(id, name, ledger.get(name) ?? [], traces), 0);
+  const walRecords = byInstance(entries);
+  const names = new Set([...walRecords.keys(), ...tracedInstances]);
+  return [...names].reduce((sum, name) => sum + repair(id, name, walRecords.get(name) ?? [], traces), 0);
 }
 
 function repair(id: NodeId, instance: string, records: readonly LedgerRecord[], traces: OpenTraces): number {
   let trace = noTracedBallots;
   const recorder = traces.recorderFor(instance, (event) => {
-    trace = addToSummary(id, trace, event);
+    trace = updateHighestBallots(id, trace, event);
   });
   checkNoDataLoss(id, instance, records, trace);
   // A crash rarely drops both the promise and the vote of a ballot from the trace. If both are missing, assume that the
@@ -172,8 +172,8 @@ function describeLoss(records: readonly LedgerRecord[], trace: TracedBallots): s
   return undefined;
 }
 
-/** Adds an event to the summary of a trace. Only actions of Paxos.tla count. */
-function addToSummary(
+/** Updates a trace's highest ballots with one event. Events other than the actions of Paxos.tla are ignored. */
+function updateHighestBallots(
   id: NodeId,
   summary: TracedBallots,
   { action, params, state }: RecordedEvent,

@@ -115,9 +115,9 @@ async function moveLeader(member: EtcdMember, id: number, call: Call): ReturnTyp
 function listMembers(member: EtcdMember): readonly ListedMember[] {
   const { addresses, member: localName } = member.refreshStatus();
   const { url, peerOptions } = member.context;
-  const notes = member.notes().members;
-  const learners = member.notes().ofKind('learner');
-  const urls = new Map([...member.notes().ofKind('url'), [localName, url]]);
+  const notes = member.metadata().members;
+  const learners = member.metadata().ofKind('learner');
+  const urls = new Map([...member.metadata().ofKind('url'), [localName, url]]);
   const joined = Object.entries(addresses).map(([name, address]): ListedMember => {
     const ID = member.idOf(name);
     const peerURLs = notes.find(({ id }) => id === ID)?.peerURLs ?? [

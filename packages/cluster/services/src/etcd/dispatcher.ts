@@ -60,7 +60,7 @@ export class Dispatcher {
    */
   #isStarting(): boolean {
     return (
-      !this.#isStopping && (this.member === undefined ? this.learner === undefined : !this.member.hasState)
+      !this.#isStopping && (this.member === undefined ? this.learner === undefined : !this.member.hasCaughtUp)
     );
   }
 

@@ -24,7 +24,7 @@ const probes: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
         ? 'alarm activated: CORRUPT'
         : undefined,
     serializable_read: ({ member, learner }) =>
-      (member === undefined ? learner?.handlers !== undefined : member.hasState) ? undefined : 'STARTING',
+      (member === undefined ? learner?.handlers !== undefined : member.hasCaughtUp) ? undefined : 'STARTING',
     linearizable_read: ({ member }) => (member === undefined ? 'STARTING' : checkLinearizableRead(member)),
     non_learner: ({ member, learner }) =>
       member === undefined && learner !== undefined ? 'not supported for learner' : undefined,

@@ -33,7 +33,7 @@ export interface MemberContext {
 /** The retry interval while there is no leader. */
 const retryIntervalMs = 20;
 
-/** A member of the store, as the etcd services use it. */
+/** The local member's interface to the store, for the handlers of the etcd API. */
 export class EtcdMember {
   readonly context: MemberContext;
   readonly timeouts: Timeouts;
@@ -43,7 +43,7 @@ export class EtcdMember {
    * Whether the member has caught up: it has completed a ReadIndex since it started, or has applied every entry that it
    * can apply without a leader.
    */
-  hasState = false;
+  hasCaughtUp = false;
   #header: Outgoing<'Header'> = {};
   /** Once this is set, the end of a call does not mean that its client has given up. */
   isStopping = false;
@@ -84,7 +84,7 @@ export class EtcdMember {
   }
 
   idOf(name: string): number {
-    return memberIdOf(name, this.status, this.notes());
+    return memberIdOf(name, this.status, this.metadata());
   }
 
   header(revision: number = this.size().revision): Outgoing<'Header'> {
@@ -106,7 +106,7 @@ export class EtcdMember {
     return this.query({ type: 'status' }) as StoreSize;
   }
 
-  notes(): ClusterMetadata {
+  metadata(): ClusterMetadata {
     return new ClusterMetadata(this.query({ type: 'notes' }));
   }
 

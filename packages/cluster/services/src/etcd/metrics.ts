@@ -72,7 +72,7 @@ function registerGauges(registry: Registry, currentMember: () => EtcdMember | un
       registers: [registry],
       collect() {
         const member = currentMember();
-        const value = member?.hasState === true ? read(member) : whileStarting;
+        const value = member?.hasCaughtUp === true ? read(member) : whileStarting;
         if (value === undefined) this.remove();
         else this.set(value);
       },

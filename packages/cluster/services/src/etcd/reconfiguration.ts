@@ -83,7 +83,7 @@ export async function admitMember(
       return false;
     // This member may not have applied the deletion of the note yet.
     await member.readBarrier(call);
-    if (!member.notes().members.some((note) => note.id === id && note.peerURLs?.[0] === peerURLs[0]))
+    if (!member.metadata().members.some((note) => note.id === id && note.peerURLs?.[0] === peerURLs[0]))
       return false;
     admitted = nodeStatus.member;
     if (memberAtAddress() === undefined)
@@ -103,7 +103,7 @@ export async function publishUrl(member: EtcdMember): Promise<void> {
   const { member: localName, ledger: formatVersion = 1 } = member.status;
   // Until all members support notes, this write would wait, and block the client commands queued behind it.
   if (!service.machine.isUpgraded && formatVersion < 3) return;
-  if (member.notes().ofKind('url').get(localName) !== url)
+  if (member.metadata().ofKind('url').get(localName) !== url)
     await member.execute({ type: 'note', name: `url ${localName}`, text: url });
 }
 
@@ -117,14 +117,14 @@ export async function reconcileMetadata(member: EtcdMember): Promise<void> {
     for (const name of staleNotes(member)) await member.execute({ type: 'note', name });
   }
   const expected = member
-    .notes()
+    .metadata()
     .members.filter(({ peerURLs, isLearner }) => peerURLs !== undefined && isLearner !== true);
   await Promise.all(expected.map((note) => admitMember(member, note)));
 }
 
 /** The names of the notes of removed members, and of former learners. */
 function staleNotes(member: EtcdMember): readonly string[] {
-  const notes = member.notes();
+  const notes = member.metadata();
   const { members } = notes;
   const isRemoved = (name: string | undefined): boolean =>
     name !== undefined && !Object.hasOwn(member.status.addresses, name);

@@ -157,7 +157,7 @@ function createTickHandler(member: EtcdMember, dispatcher: Dispatcher): () => vo
       // The member's id may depend on the cluster metadata.
       member.refreshStatus();
       await publishUrl(member);
-      member.hasState = true;
+      member.hasCaughtUp = true;
     } catch {
       // The next tick retries.
     }
@@ -168,7 +168,7 @@ function createTickHandler(member: EtcdMember, dispatcher: Dispatcher): () => vo
     // Computing the full status dominates an idle member's CPU time, so it is polled less often while idle.
     const position = `${service.machine.index} ${service.ballotPosition()?.ballot}`;
     if (
-      member.hasState &&
+      member.hasCaughtUp &&
       leaderlessTicks === 0 &&
       position === lastPosition &&
       ticks % ticksPerReconcile !== 0
@@ -177,10 +177,10 @@ function createTickHandler(member: EtcdMember, dispatcher: Dispatcher): () => vo
     lastPosition = position;
     const { leader, joining, applied, index } = member.refreshStatus();
     leaderlessTicks = leader === undefined ? leaderlessTicks + 1 : 0;
-    if (!member.hasState && leader !== undefined) catchUp();
+    if (!member.hasCaughtUp && leader !== undefined) catchUp();
     if (leaderlessTicks * tickMs >= member.timeouts.startupMs)
-      member.hasState ||= joining === undefined && applied >= index;
+      member.hasCaughtUp ||= joining === undefined && applied >= index;
     if (leaderlessTicks * tickMs >= member.timeouts.leaderlessMs) dispatcher.endLeaderless();
-    if (member.hasState && ticks % ticksPerReconcile === 0) reconcile();
+    if (member.hasCaughtUp && ticks % ticksPerReconcile === 0) reconcile();
   };
 }

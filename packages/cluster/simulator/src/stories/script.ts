@@ -27,14 +27,15 @@ function numbered(count: number, name: (i: number) => string): readonly string[]
   return Array.from({ length: count }, (_, i) => name(i));
 }
 
-// Building blocks for story scripts. Every write is synced immediately.
+// Building blocks for stories (scripted simulation scenarios). A `Move` is one simulator event, and `chance` is the
+// random number that the node draws while handling it. Every disk write is synced immediately.
 
 /** A client proposes a value to a proposer, which starts a ballot. */
 export function propose(node: NodeId, value: string): readonly Move[] {
   return [{ move: 'propose', node, value }, sync(node)];
 }
 
-/** Delivers a message, and syncs the receiver. */
+/** Delivers a message, and syncs the receiver's disk. */
 export function deliver(type: string, bal: number, from: NodeId, to: NodeId, chance = 0): readonly Move[] {
   return [{ move: 'deliver', from, to, type, bal, ...(chance === 0 ? {} : { chance }) }, sync(to)];
 }

@@ -1,7 +1,9 @@
 import type { AnyNode } from 'acorn';
 import { argumentsOf, callee, type MutationOperator, type Site } from './operator.js';
 
-/** Drops an EXCEPT, so that the function stays unchanged. */
+// Each `name` is a stable identifier that appears in JSON output. Text reports show a label instead, such as "remove EXCEPT".
+
+/** Drops an EXCEPT, so that the TLA+ function stays unchanged. */
 const except: MutationOperator = {
   name: 'an EXCEPT forgotten',
   *mutate({ node, text }) {

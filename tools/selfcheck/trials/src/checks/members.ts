@@ -16,8 +16,9 @@ export interface Outcomes {
 const noOutcomes: Outcomes = { executed: new Map(), rejected: new Set() };
 
 /**
- * Starts a cluster and runs `runWorkload` on it. Afterwards all members must have the same commands or keys,
- * these must match the responses that clients received, and the members' traces must conform to the specification.
+ * Starts a cluster and runs `runWorkload` on it. Afterwards all members must have the same commands (for a log) or
+ * keys (for a store), these must match the responses that clients received, and the members' traces must conform to
+ * the specification.
  *
  * @param runWorkload may resolve with the outcomes of individual commands
  * @returns the number of commands or keys, and the result of trace validation
@@ -31,14 +32,15 @@ export async function withCheckedCluster(
   const members = await createTestCluster(options);
   const { ids } = members;
   try {
-    await Promise.all(ids.map((id) => members.start(id, { isEarlier: options.earlier !== undefined })));
+    const runsEarlierRelease = options.earlier !== undefined;
+    await Promise.all(ids.map((id) => members.start(id, { isEarlier: runsEarlierRelease })));
     const outcomes = (await runWorkload(members)) ?? noOutcomes;
     failures.push(...(members.failures.length > 0 ? members.failures : await awaitConvergence(members)));
     await members.stop();
     const logs = new Map<string, readonly string[]>();
     for (const id of ids) {
-      const lines = members.linesOf(id);
-      if (lines !== undefined) logs.set(id, lines);
+      const finalContents = members.linesOf(id);
+      if (finalContents !== undefined) logs.set(id, finalContents);
     }
     const missing = ids.filter((id) => !logs.has(id));
     if (missing.length === 0) failures.push(...compareLogs(logs, outcomes));

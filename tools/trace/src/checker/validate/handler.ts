@@ -51,7 +51,7 @@ export async function validateCommand(
     const { followCommand } = await import('./follow.js');
     return followCommand(openProject, files[0] as string, options);
   }
-  // Parsing large traces is one hot loop, which benefits from early optimisation.
+  // For large traces, V8's threshold is raised only after parsing, which is a hot loop that benefits from early optimisation.
   if (areSmall(files)) raiseOptimisationThreshold();
   const progress = terminalProgress();
   const search = searchOptions(options);
@@ -120,11 +120,11 @@ function rejectOptions(message: string): never {
 }
 
 /**
- * Validates each execution against the target that the options and its header select. A problem with one execution
- * becomes an inconclusive report; only a problem that affects all of them is thrown.
+ * Validates each execution against the specification or state graph that the options and its header select.
+ * A problem with one execution becomes an inconclusive report; only a problem that affects all of them is thrown.
  *
  * @param viewerTraces receives each execution's states if an HTML report was requested
- * @throws InputError if the target cannot be opened
+ * @throws InputError if the specification or state graph cannot be opened
  */
 async function validateAll(
   openProject: () => Promise<Project>,

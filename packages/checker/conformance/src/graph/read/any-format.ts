@@ -7,8 +7,8 @@ import { readDotGraph } from './dot.js';
  * Reads a state graph from any file that TLC writes, or from Synod's state graph format. The format is detected from
  * the content.
  *
- * @throws InputError if the format is unknown, or the file is truncated, corrupt or known to be incomplete. TLC's
- * console output (`output`) must be split into states first: see `readPrintedTraces`
+ * @throws InputError if the format is unknown, or the file is truncated, corrupt or known to be incomplete. It also
+ * throws for TLC's console output: use `readPrintedTraces` for that
  */
 export async function readGraph(source: GraphSource): Promise<ExportedGraph> {
   const { kind, chunks } = await recogniseGraph(source.chunks, source.file);

@@ -1,7 +1,7 @@
 import type { Json } from '@synod/tla';
 import type { ExactTimes } from '../trace.js';
 
-/** Matches a number that may lose precision. Digits inside strings usually follow a quote or a letter. */
+/** Matches a number that may lose precision. Most digits inside strings do not match, because they follow a quote or a letter. */
 const longNumberPattern = /[:,[\s]-?\d[\d.]{15}|^-?\d[\d.]{15}/;
 /** Matches strings, which are left unchanged, and numbers. */
 const stringsAndNumbers =
@@ -63,7 +63,7 @@ export function longNumberText(json: unknown): string | undefined {
  * Rounds `start` and `end` to JavaScript numbers so that they pass schema validation, and returns their exact digits
  * separately. This is needed for Unix time in nanoseconds, which has 19 digits.
  */
-export function splitTimes(json: unknown): { readonly line: unknown; readonly exact?: ExactTimes } {
+export function extractExactTimes(json: unknown): { readonly line: unknown; readonly exact?: ExactTimes } {
   if (typeof json !== 'object' || json === null) return { line: json };
   const { start, end } = json as { readonly start?: unknown; readonly end?: unknown };
   if (start === undefined || end === undefined) return { line: json };

@@ -69,7 +69,7 @@ export class StringTable {
   }
 
   /** Returns the number of a string, adding it if it is new. */
-  number(text: string): number {
+  intern(text: string): number {
     const number = this.#numbers.get(text) ?? this.#numbers.size + 1;
     this.#numbers.set(text, number);
     return number;

@@ -12,9 +12,9 @@ import type { Matchers } from './matchers.js';
 export interface EventFormulas {
   /** The auxiliary definitions that the formulas use. */
   readonly lines: () => readonly string[];
-  /** The step formula of each event kind, including its observations. */
+  /** The step formula of each event kind (events with the same action, parameters and logged values). */
   readonly kinds: StringTable;
-  /** The formulas for hidden steps. */
+  /** The formulas for hidden steps, which the trace does not log. */
   readonly hidden: StringTable;
   /** The conditions on an initial state. */
   readonly initial: StringTable;
@@ -57,13 +57,13 @@ export function createEventFormulas(
     });
     return constrained(disjuncts.length === 1 ? (disjuncts[0] as string) : `(${disjuncts.join(' \\/ ')})`);
   };
-  const observed = (checks: readonly Check[], suffix: '' | "'"): readonly string[] => {
+  const observationTests = (checks: readonly Check[], suffix: '' | "'"): readonly string[] => {
     const testsFor = (isVariable: boolean): string[] =>
       checks
         .filter((check) => formulas.variables.includes(subject(check)) === isVariable)
         .map((check) => matchers.of(check.pattern)(subject(check) + suffix))
         .toSorted();
-    // Operators take longer to evaluate than variables.
+    // Test variables first, because operators take longer to evaluate.
     return [...testsFor(true), ...testsFor(false)];
   };
   return {
@@ -72,18 +72,18 @@ export function createEventFormulas(
     hidden,
     initial,
     kind: ({ question: eventQuery, checks, repeats }) => {
-      const observations = observed(checks, "'");
+      const observations = observationTests(checks, "'");
       const step = stepName(
-        steps.number(repeats === true ? `(${stepOf(eventQuery)}) \\/ ${stutter}` : stepOf(eventQuery)),
+        steps.intern(repeats === true ? `(${stepOf(eventQuery)}) \\/ ${stutter}` : stepOf(eventQuery)),
       );
-      return kinds.number(observations.length === 0 ? step : `(${step} /\\ ${asBoolean(observations)})`);
+      return kinds.intern(observations.length === 0 ? step : `(${step} /\\ ${asBoolean(observations)})`);
     },
-    init: (checks) => initial.number(checks.length === 0 ? 'TRUE' : asBoolean(observed(checks, ''))),
+    init: (checks) => initial.intern(checks.length === 0 ? 'TRUE' : asBoolean(observationTests(checks, ''))),
     hiddenSteps: (actions) => {
       if (actions.length === 0) return 0;
       const disjuncts = [...new Set(actions)].toSorted().map((action) => stepOf({ action, parameters: [] }));
-      return hidden.number(
-        `(${disjuncts.map((disjunct) => stepName(steps.number(disjunct))).join(' \\/ ')})`,
+      return hidden.intern(
+        `(${disjuncts.map((disjunct) => stepName(steps.intern(disjunct))).join(' \\/ ')})`,
       );
     },
   };
@@ -132,7 +132,7 @@ export function moduleSignature(module: string, formulas: StepFormulas): ModuleS
   return { space, subject: ({ read, name }) => operators.get(read) ?? name };
 }
 
-/** The events of a batch of traces, encoded as the tuples in which the generated module looks them up. */
+/** The events of a batch of traces, encoded as TLA+ tuples that the generated module uses as lookup tables. */
 export interface EventTables {
   /** Each event as `<<kind, needs>>`: indices into the event kinds and into `needs`. */
   readonly events: StringTable;
@@ -169,7 +169,7 @@ export function buildEventTables(
           const kind = getOrCreate(kinds, id, () => formulas.kind(binder.kinds[id] as EventKind));
           const predecessors = order.needs(process, index);
           const isIndependent = predecessors.every((count, other) => other === process || count === 0);
-          return events.number(tupleText([kind, isIndependent ? 0 : needs.number(tupleText(predecessors))]));
+          return events.intern(tupleText([kind, isIndependent ? 0 : needs.intern(tupleText(predecessors))]));
         }),
       );
     });

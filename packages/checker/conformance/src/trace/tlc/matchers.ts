@@ -15,13 +15,13 @@ export interface Matchers {
 
 /**
  * TLC throws when it compares values of different types, but here a value of another type must simply not match. The
- * formulas therefore compare `ToString` results: equal strings mean equal values. Different results may only mean that
- * a logged string denotes a model value, so the values are then compared element by element.
+ * formulas therefore compare `ToString` results: equal strings mean equal values. If the strings differ, the values may
+ * still match, because a logged string can denote a model value. They are then compared element by element.
  */
 export function createMatchers(names: Names, call: Call, modelValues: ModelValueNames): Matchers {
   const emitter = createTestEmitter(names, call, modelValues);
   const exact = exactTest(emitter);
-  const resembling = errorTraceJsonTest(emitter, exact);
+  const matchErrorTraceJson = errorTraceJsonTest(emitter, exact);
   const lenient = lenientTest(emitter, exact);
   const argumentTest = (argument: TlaValue): Test => {
     const integer = integerKey(argument);
@@ -44,21 +44,21 @@ export function createMatchers(names: Names, call: Call, modelValues: ModelValue
           allOf([emitter.isSet, ...pattern.elements.map((element) => emitter.someElement(of(element)))]),
         );
       case 'resembles':
-        return resembling(pattern.json);
+        return matchErrorTraceJson(pattern.json);
     }
   };
   return { lines: emitter.lines, of };
 }
 
-/** Tests whether TLC may have written a value as this JSON in an error trace. */
+/** Generates the test of whether TLC could have written a value as the given JSON in an error trace. */
 function errorTraceJsonTest(emitter: TestEmitter, exact: ExactTest): (json: Json) => Test {
   const { isSet, isFunction, hasExactEntries, define } = emitter;
-  const resembling = (json: Json): Test => {
+  const testFor = (json: Json): Test => {
     if (typeof json === 'string' || typeof json === 'boolean') return exact(json);
     if (typeof json === 'number' && Number.isInteger(json)) return exact(json);
     if (typeof json !== 'object' || json === null) return () => 'FALSE';
     if (isArray(json)) {
-      const items = json.map(resembling);
+      const items = json.map(testFor);
       const elements = items.map(
         (value, i): EntryTest => ({ argument: exact(i + 1), value, expression: String(i + 1) }),
       );
@@ -74,21 +74,21 @@ function errorTraceJsonTest(emitter: TestEmitter, exact: ExactTest): (json: Json
     const entries = fields.map(
       ([name, inner]): EntryTest => ({
         argument: areIndices ? exact(name) : printedAs(name, exact),
-        value: resembling(inner),
+        value: testFor(inner),
       }),
     );
     return define(allOf([isFunction, hasExactEntries(entries)]));
   };
-  return resembling;
+  return testFor;
 }
 
 /** Compares a set with an array as multisets, because two distinct elements may have the same JSON. */
 function multisetTests(json: readonly Json[], items: readonly Test[], emitter: TestEmitter): readonly Test[] {
   const counts = new Map<string, { readonly test: Test; count: number }>();
   json.forEach((item, i) => {
-    const kind = JSON.stringify(sortDeep(item));
-    const existing = counts.get(kind);
-    if (existing === undefined) counts.set(kind, { test: items[i] as Test, count: 1 });
+    const canonical = JSON.stringify(sortDeep(item));
+    const existing = counts.get(canonical);
+    if (existing === undefined) counts.set(canonical, { test: items[i] as Test, count: 1 });
     else existing.count += 1;
   });
   const each = Array.from(counts.values(), ({ test, count }) => emitter.countAtLeast(test, count));
@@ -170,7 +170,7 @@ type Structure = Parameters<typeof entriesOf>[0];
 
 function elementwiseSetTest({ elements }: TlaSet, exact: ExactTest, emitter: TestEmitter): Test {
   const { isSet, hasSize, hasText, eachElement, someElement, modelValues } = emitter;
-  // A set may contain both a string and the model value with that name, which are one element in the observation.
+  // A set may contain both a string and the model value with that name. The trace logs the two as one element.
   const hasAmbiguousStrings = elements.some((element) => namesModelValue(element, modelValues));
   const size = [isSet, hasSize(hasAmbiguousStrings ? '>=' : '=', elements.length)];
   if (elements.length === 0) return allOf(size);
@@ -291,11 +291,13 @@ function createTestEmitter(names: Names, call: Call, modelValues: ModelValueName
     /** The function has exactly these entries. */
     hasExactEntries: (entries: readonly EntryTest[]): Test => {
       const size: Test = (value) => hasSize('=', entries.length)(`DOMAIN ${value}`);
-      const plain = entries.flatMap((entry) => (entry.expression === undefined ? [] : [entry.expression]));
-      if (entries.length === 0 || plain.length < entries.length) {
+      const expressions = entries.flatMap((entry) =>
+        entry.expression === undefined ? [] : [entry.expression],
+      );
+      if (entries.length === 0 || expressions.length < entries.length) {
         return allOf([size, ...entries.map(someArgument)]);
       }
-      const isArgument = hasText(plain.map(textOf));
+      const isArgument = hasText(expressions.map(textOf));
       return allOf([
         size,
         (value) => `(\\A ${d} \\in DOMAIN ${value} : ${isArgument(d)})`,

@@ -32,7 +32,7 @@ export interface TcpTransport extends Transport {
 /**
  * Connects nodes over TCP, as docs/wire-protocol.md describes: each node listens, and dials every other node.
  *
- * @throws RuntimeError `bad-address`, `bad-name` or `stranger`, before anything is opened
+ * @throws RuntimeError `bad-address`, `bad-name` or `stranger` (not a member of the cluster), before any socket is opened
  */
 export function tcpTransport(options: TcpOptions): TcpTransport {
   return createTransport(createPort(validateTcpOptions(options, nodesOf(options.cluster))), options);
@@ -102,7 +102,7 @@ function createTransport(port: Port, options: TcpOptions): TcpTransport {
       return createTransport(port, next);
     },
   };
-  // An application may wrap this transport in a custom one that does not support greetings.
+  // An application may wrap this transport in a custom one that does not support greetings (the identity handshake).
   installDefaultGreeting(transport);
   return transport;
 }
@@ -164,7 +164,7 @@ function createPortServer(
 ): { readonly server: Server; readonly inbound: Inbound } {
   const { credentials, counters, limits, log, track } = context;
   const server = createServer();
-  const port = connectionLimiter.guard(server, {
+  const limitedPort = connectionLimiter.guard(server, {
     name: 'native',
     log,
     maxSlots: limits.connections,
@@ -172,7 +172,7 @@ function createPortServer(
       counters.refused['too-many'] += 1;
     },
   });
-  const inbound = createInbound(contexts, context, port);
+  const inbound = createInbound(contexts, context, limitedPort);
   const { accept, onTlsFailure } = inbound;
   const handleSocket =
     credentials === undefined ? accept : tlsServer(credentials, limits, { accept, onFailure: onTlsFailure });

@@ -378,7 +378,7 @@ describe('the budget', () => {
     if (cause === 'unread responses') responses.addUnread(responses.maxUnreadBytes);
     else for (const { call } of [await fixture.stall(), await fixture.stall()]) call.stalledSince = undefined;
     vi.useRealTimers();
-    Object.assign(fixture.member, { hasState: true, timeouts: { requestMs: 10 } });
+    Object.assign(fixture.member, { hasCaughtUp: true, timeouts: { requestMs: 10 } });
     const calls = new Dispatcher();
     calls.serve(fixture.member, 1000);
     const error = await new Promise<EtcdError | undefined>((finish) => {

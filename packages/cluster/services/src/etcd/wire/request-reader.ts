@@ -8,14 +8,14 @@ import { RequestCharge } from './request-budget.js';
 /** Splits a request body into messages. Each method may throw an EtcdError. */
 export interface Framing {
   /**
-   * Finds the length of the first message. Until that message is decoded, each invocation gets the same bytes plus new ones.
+   * Finds the length of the first message. Until that message is decoded, each call receives the previous bytes plus any new ones.
    *
    * @returns its length, which may exceed the bytes received; infinity if that is not known yet
    */
   lengthOf(bytes: Buffer): number;
   /** @returns undefined for padding between messages */
   decode(message: Buffer): object | undefined;
-  /** Handles the bytes that remain at the end of the body. @returns a last request, if they imply one */
+  /** Handles the bytes that remain at the end of the body. @returns the final request, if these bytes represent one */
   finish(rest: Buffer): object | undefined;
 }
 
@@ -43,7 +43,7 @@ const progressBytes = 16_384;
 /** Limits the frames per message: each costs microseconds, so a large message in one-byte frames would block the event loop. */
 const maxFragments = { base: 16_384, perByte: 1 / 16 };
 
-/** The bytes of complete requests that may wait on a stream whose client sends faster than it is served. */
+/** The maximum size of a stream's queue of complete requests, which grows if the client sends faster than it is served. */
 const maxBacklogBytes = 16_777_216;
 
 /**
@@ -57,6 +57,7 @@ class RequestReader implements Receiver {
   readonly #method: Method;
   readonly #framing: Framing;
   readonly #listener: Listener<object>;
+  /** This call's share of the memory budget for requests. */
   readonly #charge: RequestCharge;
   /** The bytes that have not been delivered yet. Between reads, this is a view of `#storage` that ends at `#usedBytes`. */
   #pending: Buffer = empty;

@@ -7,7 +7,10 @@ const theorems = 'packages/voting/src/theorems.test.ts';
 const none = perAcceptor('{}', '{}', '{}');
 const common = { module: 'Voting', constants: threeAcceptors } as const;
 
-/** Witnesses for mutants of Voting. */
+/**
+ * Witnesses for the mutants of Voting that no bounded model detects: each is a state and a call whose result the
+ * mutants change. `beneath` names a base mutant, which is first applied to both the original and the mutated code.
+ */
 export const voting: readonly StateWitness[] = [
   {
     ...common,
