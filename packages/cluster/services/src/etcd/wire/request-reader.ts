@@ -8,7 +8,7 @@ import { RequestCharge } from './request-budget.js';
 /** Splits a request body into messages. Each method may throw an EtcdError. */
 export interface Framing {
   /**
-   * Finds the length of the first message. Until that message is decoded, each call receives the previous bytes plus any new ones.
+   * Finds the length of the first message. Until that message is decoded, each invocation receives the previous bytes plus any new ones.
    *
    * @returns its length, which may exceed the bytes received; infinity if that is not known yet
    */
