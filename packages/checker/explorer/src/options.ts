@@ -9,13 +9,13 @@ export interface CheckModelOptions {
   /** Directories or jar files to search for modules that are not next to the specification. */
   readonly libraries?: readonly (string | URL)[] | undefined;
   /**
-   * Set a field to false to skip the cfg file's invariants or properties. Skipping both also skips deadlock and postconditions. If a check
-   * is skipped, the best possible result is `inconclusive` with the reason `skipped`.
+   * Set a field to false to skip the cfg file's invariants or properties. Skipping both also skips the deadlock check and
+   * postconditions. If a check is skipped, the best possible result is `inconclusive` with the reason `skipped`.
    */
   readonly check?:
     | { readonly invariants?: boolean | undefined; readonly properties?: boolean | undefined }
     | undefined;
-  /** Stops the search when it has found more distinct states than this. Default: no limit. */
+  /** Stops the search when the number of distinct states exceeds this limit. Default: no limit. */
   readonly maxStates?: number | undefined;
   /**
    * Stops the check after this time, even in the middle of an evaluation. Explaining a violation may take up to one more second.
@@ -29,7 +29,7 @@ export interface CheckModelOptions {
   readonly signal?: AbortSignal | undefined;
   /**
    * The number of threads, including the calling one; at most 64 are used. The verdict, counts and counterexample do not depend on it.
-   * Default: one at first, and one per processor if the search turns out to be long.
+   * By default, the search starts with one thread, and switches to one per processor if it turns out to be long.
    */
   readonly workers?: number | undefined;
   /**
@@ -83,7 +83,7 @@ export interface CheckModelOptions {
 export interface Progress {
   /** Distinct states found so far. In a simulation, the total length of all walks. */
   readonly states: number;
-  /** The level of the states that are being expanded. Absent in a simulation. */
+  /** The BFS level of the states that are being expanded. Absent in a simulation. */
   readonly depth?: number;
   /** States that have been found but not yet expanded. Absent in a simulation. */
   readonly queued?: number;
@@ -102,11 +102,11 @@ export type OptionName =
   | 'until'
   | 'workers';
 
-/** The parts of a check that differ between the library and the command line. Neither can affect the verdict. */
+/** Hooks that adapt a check to its caller: the library API or the CLI. They cannot affect the verdict. */
 export interface Host {
   /** The name of an option in messages: `maxStates` or `--limit`. */
   readonly optionName: (option: OptionName) => string;
-  /** Wraps the state search. If it passes `onSigint`, SIGINT interrupts a running evaluation and calls that function. */
+  /** Wraps the state search. If the wrapper passes `onSigint`, SIGINT interrupts a running evaluation and calls `onSigint`. */
   readonly aroundSearch: <T>(search: (onSigint?: () => void) => Promise<T>) => Promise<T>;
 }
 

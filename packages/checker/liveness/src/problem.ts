@@ -20,8 +20,8 @@ export interface LivenessProblem {
   readonly graph: StateGraph;
   readonly fairness: readonly Fairness[];
   /**
-   * Whether the step with this index may be taken. The default allows all. As in TLA+, forbidding steps does not
-   * disable their action.
+   * Whether the step with this index may be taken. By default, all steps are allowed. As in TLA+, forbidding a step
+   * does not change whether its action is ENABLED.
    */
   readonly allowed?: ((step: number) => boolean) | undefined;
   readonly goal: Goal;

@@ -66,7 +66,7 @@ export async function findTlc(options: FindTlcOptions = {}): Promise<Tlc> {
   throw new InputError('no-tlc', `TLC was not found: ${failures.join(', ')}; ${advice}`);
 }
 
-/** Downloads the jar, or returns the reason why that failed. A wrong hash throws instead. */
+/** Downloads the jar, or returns the reason why that failed. Throws if the hash does not match. */
 async function tryDownload(
   source: TlcSource,
   cache: string,

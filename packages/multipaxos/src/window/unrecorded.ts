@@ -3,7 +3,7 @@ import type { Acceptor, AcceptorSet, PromiseSummary, WindowState } from './state
 // A trace that starts from checkpoints lacks some steps. These functions decide whether those steps could have made a
 // guard true. If they could not, the guard is false, and the event is rejected as in a complete trace.
 
-/** Records that the current event relies on unrecorded steps, if `isPossible`. */
+/** Returns `isPossible`. If it is true, records that the current event relies on unrecorded steps. */
 export function assume(state: WindowState, isPossible: boolean): boolean {
   if (isPossible) state.isAssuming = true;
   return isPossible;
@@ -30,7 +30,7 @@ export function mayHaveProposed(state: WindowState, b: number, s: number): boole
   );
 }
 
-/** Registers a recorded proposal in a ballot that its leader may have started before its checkpoint. */
+/** Called for each recorded proposal. Remembers its ballot `b` if the leader may have started `b` before its checkpoint. */
 export function recordLeaderBallot(state: WindowState, b: number): void {
   if (b > state.unrecorded.ballot || state.leaderOf === undefined) return;
   const leader = state.acceptors.get(state.leaderOf(b) ?? '');
@@ -42,7 +42,7 @@ export function mayHaveSnapshot({ acceptors }: WindowState, a: string, s: number
   return [...acceptors.values()].some(({ name, unrecorded }) => name !== a && s <= unrecorded.base);
 }
 
-/** Whether the recorded votes for `v`, and unrecorded votes, could form a quorum in one ballot. */
+/** Whether the recorded votes for `v`, together with unrecorded votes, could form a quorum in one ballot. */
 export function mayBeChosen({ acceptors, quorums, slots }: WindowState, s: number, v: string): boolean {
   const slot = slots.get(s);
   if (slot?.chosen !== undefined) return false;
@@ -51,11 +51,11 @@ export function mayBeChosen({ acceptors, quorums, slots }: WindowState, s: numbe
     let possible = voters;
     for (const { bit, unrecorded } of acceptors.values()) {
       if (s > unrecorded.slot || bal > unrecorded.ballot) continue;
-      // Above `done`, a checkpoint has the acceptor's last vote. Only a superseded vote can be unrecorded.
-      const isReplaced = proposals.some(
+      // For each unexecuted slot, a checkpoint has the acceptor's last vote, so only a superseded vote can be unrecorded.
+      const isSuperseded = proposals.some(
         (p) => (p.voters & bit) !== 0 && p.bal > bal && p.bal <= unrecorded.ballot,
       );
-      if (s <= unrecorded.done || isReplaced) possible |= bit;
+      if (s <= unrecorded.done || isSuperseded) possible |= bit;
     }
     return quorums.some((quorum) => (possible & quorum) === quorum);
   };
@@ -63,9 +63,9 @@ export function mayBeChosen({ acceptors, quorums, slots }: WindowState, s: numbe
 }
 
 /**
- * The quorums that have promised a ballot, or may have. An acceptor whose checkpoint has this ballot or a higher one
- * counts as having promised it. For the slots above `unrecorded.slot`, this is equivalent to a promise that reports no
- * votes: the acceptor had not voted in those slots, and can no longer do so in a lower ballot.
+ * The quorums that have or may have promised ballot `b`. An acceptor whose checkpoint has a ballot of at least `b`
+ * counts as having promised `b`. For the slots above `unrecorded.slot`, this is equivalent to a promise that reports no
+ * votes: the acceptor had not voted in those slots, and can no longer vote in a lower ballot.
  */
 export function possibleQuorums(state: WindowState, b: number): readonly PromiseSummary[] {
   const ballot = state.ballots.get(b);

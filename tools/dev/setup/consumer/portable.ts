@@ -52,8 +52,8 @@ export function voting(): string {
 }
 
 export function liveness(): string {
-  const rows = checkLiveness(consensusClaim(explore(instantiate(Consensus, { Value: set([v1]) }))));
-  return rows.map(({ verdict }) => (verdict.holds ? 'holds' : 'refuted')).join(', ');
+  const results = checkLiveness(consensusClaim(explore(instantiate(Consensus, { Value: set([v1]) }))));
+  return results.map(({ verdict }) => (verdict.holds ? 'holds' : 'refuted')).join(', ');
 }
 
 /** Compiles `x' = 1 - x` from text, explains a step and explores all states. */
@@ -70,8 +70,8 @@ export async function compiler(): Promise<string> {
 
 /** Checks the TypeScript version of `Flip` against a correct TLC state graph and an incorrect one. */
 export async function conformance(): Promise<string> {
-  const correct = await compare(step(1, 2) + step(2, 1));
-  const wrong = await compare(step(1, 2) + step(2, 2));
+  const correct = await compare(dotEdge(1, 2) + dotEdge(2, 1));
+  const wrong = await compare(dotEdge(1, 2) + dotEdge(2, 2));
   return `${correct.conforms}, ${wrong.divergences.map(({ type }) => type).join(' ')}`;
 }
 
@@ -108,7 +108,7 @@ async function compare(steps: string): Promise<Verdict> {
   return check(instantiate(Flip, {}), exported);
 }
 
-function step(from: number, to: number): string {
+function dotEdge(from: number, to: number): string {
   return `${from} -> ${to} [label="Flip",color="black",fontcolor="black"];\n`;
 }
 

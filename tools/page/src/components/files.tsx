@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { OpenedFile } from '../types.js';
 
-/** Reads files as text: UTF-16 if they start with its byte order mark, otherwise UTF-8. */
+/** Reads files as text. The encoding is UTF-8, unless a file starts with a UTF-16 byte order mark. */
 export function readFiles(files: Iterable<File>): Promise<readonly OpenedFile[]> {
   return Promise.all(
     Array.from(files, async (file) => {

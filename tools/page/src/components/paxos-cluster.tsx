@@ -101,7 +101,7 @@ function isBetween({ from, to }: InFlight, side: NodeId | undefined, acceptor: N
   return (from === side && to === acceptor) || (from === acceptor && to === side);
 }
 
-/** The current promises and votes. If a running acceptor has forgotten a promise, uses its lower in-memory ballot. */
+/** The current promises and votes. If a running acceptor has lost a promise, its lower in-memory ballot is shown. */
 function currentBallotState({ world, rows, start }: Simulation): BallotState | undefined {
   const ballotState = toBallotState(rows.at(-1)?.state ?? start);
   if (ballotState === undefined) return undefined;
@@ -318,8 +318,8 @@ function InFlightMessage({
   const { message, from, to } = packet;
   const text = messageText(message);
   const value = 'val' in message ? message.val : message.type === '1b' ? message.mval : undefined;
-  const name = messageSelector(packet);
-  const drop = (): void => applyMove({ move: 'lose', ...name });
+  const selector = messageSelector(packet);
+  const drop = (): void => applyMove({ move: 'lose', ...selector });
   return (
     <span
       class={`token ${pointsLeft ? 'leftward' : ''} ${value === undefined ? '' : `has-value ${colourClass(value, values)}`}`}
@@ -332,14 +332,14 @@ function InFlightMessage({
         disabled={partitioned.has(from) || partitioned.has(to)}
         aria-label={`deliver "${text}" from ${from} to ${to}`}
         // Ignore the second click of a double click, because another message may be under the pointer by then.
-        onClick={({ detail }) => detail < 2 && applyMove({ move: 'deliver', ...name })}
+        onClick={({ detail }) => detail < 2 && applyMove({ move: 'deliver', ...selector })}
       >
         {pointsLeft ? `← ${text}` : `${text} →`}
       </button>
       <button
         type="button"
         aria-label={`duplicate "${text}" from ${from} to ${to}`}
-        onClick={() => applyMove({ move: 'duplicate', ...name })}
+        onClick={() => applyMove({ move: 'duplicate', ...selector })}
       >
         ×2
       </button>

@@ -3,7 +3,7 @@ import { type BallotState, toBallotState } from '../state/ballot-state.js';
 import { plainText } from '../state/values.js';
 import type { StateText } from '../types.js';
 
-/** The kind of marker that represents a step in the run list. */
+/** The kind of marker that represents a step in the page's list of steps. */
 export type Marker = 'prepare' | 'promise' | 'proposal' | 'vote' | 'other';
 
 /** A step as the page presents it. */
@@ -12,7 +12,7 @@ export interface StepDescription {
   readonly description: string;
   /** For example, `Phase1b(a1)`. */
   readonly label: string;
-  /** The process that took the step. */
+  /** The process that took the step. Each process has its own swimlane. */
   readonly lane: string;
   readonly marker: Marker;
   readonly value?: string | undefined;

@@ -5,8 +5,9 @@ import type { Reach } from './reach.js';
 export interface Change {
   readonly start: number;
   readonly end: number;
-  /** The text before the change. */
+  /** The original text. */
   readonly before: string;
+  /** The replacement. */
   readonly text: string;
 }
 
@@ -29,6 +30,6 @@ export interface Mutant {
   readonly source: { readonly file: string; readonly line: number };
   /** The TLA+ conjunct that the mutated line quotes, or an empty string. */
   readonly conjunct: string;
-  /** What the mutation can affect. */
+  /** The impact of the mutation: the parts of the specification that it can affect. */
   readonly reach: Reach;
 }

@@ -2,7 +2,7 @@ import type { Path, StateValues } from '@synod/conformance';
 import type { ExplainedDivergence } from '@synod/conformance/text';
 import { key } from '@synod/tla';
 
-/** Converts a divergence to JSON data. */
+/** Converts a divergence to JSON data. The field `decides` lists the TLA+ conjuncts that explain the divergence. */
 export function divergenceJson({ divergence, conjuncts }: ExplainedDivergence): unknown {
   const plain = Object.entries(divergence).map(([field, value]: [string, unknown]) => [
     field,

@@ -25,8 +25,8 @@ export function predicateDisjunctsCode(
 }
 
 /**
- * The variables in the subscript v of `<<A>>_v`. Undefined if v contains anything but variables, or a variable of an
- * instantiated module.
+ * The variables in the subscript v of `<<A>>_v`. Undefined unless v consists only of variables, none of which belongs
+ * to an instantiated module.
  */
 export function subscriptVariables(
   w: CodeWriter,
@@ -83,8 +83,8 @@ function mayLeaveUnassigned(plan: Plan): boolean {
 }
 
 /**
- * After each assignment to a subscript variable, inserts a read of its old value. The result is used only for read-set
- * analysis.
+ * After each assignment to a subscript variable, inserts a read of its old value. The resulting plan is used only for
+ * read-set analysis.
  */
 function withSubscriptReads(original: Plan, subscript: readonly Formula<'variable'>[]): Plan {
   const plan = withSubplans(original, (inner) => withSubscriptReads(inner, subscript));

@@ -39,7 +39,7 @@ export function writeCall(w: CodeWriter, { definition, arguments: operands }: Fo
     return parameters.length === 0 ? text : `${text}(${argumentsCode(w, definition, operands).join(', ')})`;
   }
   if (parameters.length === 0 && (body.op === 'constant' || body.op === 'variable')) return w.value(body);
-  // This runs the analysis that finds the primed parameters, so it must come first.
+  // `variableArguments` runs the analysis that finds the primed parameters, so it must precede `argumentsCode`.
   const variables = variableArguments(w, definition);
   const codes = argumentsCode(w, definition, operands);
   return `${definitionFunction(w, definition)}(${[...codes, ...variables].join(', ')})`;
@@ -76,18 +76,18 @@ export function argumentsCode(
     const text = w.analysis.isStrict(definition, parameter) ? w.value(operand) : lazyArgumentCode(w, operand);
     if (!w.analysis.isPrimed(parameter)) return [text];
     if (w.states.next === undefined) return [text, text];
-    if (!readsLevel(w, operand)) return [text, lazyArgumentCode(w.primed(), operand)];
+    if (!readsTlcLevel(w, operand)) return [text, lazyArgumentCode(w.primed(), operand)];
     return [text, lazyArgumentCode(w, { op: 'prime', of: operand, span: operand.span })];
   });
 }
 
 /** Writes `formula'`. `TLCGet("level")` is not a variable, so a run-time flag marks it as primed. */
 export function writePrimed(w: CodeWriter, formula: Formula, render: Render): string {
-  if (!readsLevel(w, formula)) return render(w.primed(), formula);
+  if (!readsTlcLevel(w, formula)) return render(w.primed(), formula);
   return w.call('atNextLevel', w.primed().thunk(formula, render), formula.span);
 }
 
-function readsLevel({ analysis }: CodeWriter, formula: Formula): boolean {
+function readsTlcLevel({ analysis }: CodeWriter, formula: Formula): boolean {
   return analysis.hasEffects(formula) && readsTlcGet(formula, 'level');
 }
 
@@ -153,7 +153,8 @@ function definitionFunction(outer: CodeWriter, definition: Definition): string {
 
 /**
  * A model-checking run compiles the specification several times: for the search, the counterexample, ALIAS and
- * POSTCONDITION. A random constant is seeded by its name, so that it has the same value in every compilation.
+ * POSTCONDITION. A constant definition that uses randomness is seeded with its name, so that it has the same value in
+ * every compilation.
  */
 function writeDefinitionBody(w: CodeWriter, definition: Definition): string {
   const { name, body } = definition;
@@ -168,7 +169,7 @@ export function writeLet(w: CodeWriter, { definitions, body }: Formula<'let'>, r
 /**
  * Writes code with LET definitions in scope.
  *
- * @param assigned the variable-name prefix of the state that the written code assigns
+ * @param assigned the state that the generated code assigns to, identified by the prefix of its JavaScript variables
  */
 export function withDefinitions<Result>(
   w: CodeWriter,
@@ -221,7 +222,7 @@ function mayChange(w: CodeWriter, definition: Definition, { assigned }: LetDefin
   return (isReassigned(w.states.now) && now.size > 0) || (isReassigned(w.states.next) && next.size > 0);
 }
 
-/** Whether to cache a definition's results: they are expensive to recompute, and depend on few values. */
+/** Whether to cache a definition's results. It pays off if they are expensive to recompute and depend on few values. */
 function shouldCache({ analysis, memo }: CodeWriter, definition: Definition, keyCount: number): boolean {
   const { parameters, body } = definition;
   if (analysis.isEvaluatedOnce(definition)) return true;

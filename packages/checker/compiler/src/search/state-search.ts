@@ -11,7 +11,8 @@ import type { EngineExploration, EngineExploreOptions, PathState } from './types
 
 export type SearchEnd = SearchFailure | 'complete' | 'cancelled';
 
-type Highest = NonNullable<EngineExploration['highest']>;
+/** Finds up to `count` of the states with the highest score. */
+type HighestScoring = NonNullable<EngineExploration['highest']>;
 
 /**
  * An incremental exhaustive search. A subclass decides the order in which states are expanded. A state is identified by
@@ -27,7 +28,7 @@ export abstract class StateSearch implements StateSink {
   protected readonly checks: Checks;
   /** Set if the model has side effects, in which case rows are expanded one at a time. */
   protected readonly tlcRuntime: TlcRuntime | undefined;
-  /** The states generated before the current batch. */
+  /** The number of states generated before the current batch. */
   protected generatedBefore = 0;
   readonly #expander: Expander;
   readonly #maxBytes: number | undefined;
@@ -83,8 +84,8 @@ export abstract class StateSearch implements StateSink {
     const ending = typeof end === 'string' ? { type: end } : outcomeOf(engine, end, this.#pathTo(end.row));
     const deepest = this.deepestRow(distinct);
     const lastLevel = deepest < 0 ? 0 : this.levelOf(deepest);
-    // After a violation, TLC reports the level of the last state that it found. With no states it reports 1, or 0 for a
-    // model that has only assumptions.
+    // After a violation, TLC reports the level of the last state that it found. If there are no states, TLC reports
+    // depth 1, or 0 for a model that has only assumptions.
     const depth =
       'path' in ending
         ? Math.max(lastLevel, Math.min(ending.path.length, 1))
@@ -100,11 +101,11 @@ export abstract class StateSearch implements StateSink {
       bytes: seen.bytesFor(distinct) + distinct * this.pathBytesPerState,
       ...(uncounted.length > 0 && { uncounted }),
       ...tlcRuntime?.resultFields,
-      // The specification may have stopped the search with `TLCSet("exit", TRUE)`.
+      // The specification may have stopped the search with `TLCSet("exit", TRUE)`. `left` counts the queued states.
       ...(tlcRuntime?.exitRequested === true && { left: this.queue, depth: lastLevel }),
       ...(tlcRuntime && {
         furthest: () => this.#pathTo(deepest),
-        highest: (score, count) => this.#highest(score, count),
+        highest: (score, count) => this.#highestScoring(score, count),
       }),
     };
   }
@@ -137,8 +138,8 @@ export abstract class StateSearch implements StateSink {
     return this.engine.decode(seen.segment(row), seen.start(row) + seen.layout.stateAt);
   }
 
-  #highest(...[score, count]: Parameters<Highest>): ReturnType<Highest> {
-    let best: ReturnType<Highest>[number][] = [];
+  #highestScoring(...[score, count]: Parameters<HighestScoring>): ReturnType<HighestScoring> {
+    let best: ReturnType<HighestScoring>[number][] = [];
     let highest = Number.NEGATIVE_INFINITY;
     for (let row = this.seen.rows - 1; row >= 0; row--) {
       const [state, level] = [this.#stateAt(row), this.levelOf(row)];

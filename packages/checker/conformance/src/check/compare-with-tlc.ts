@@ -12,9 +12,9 @@ import { exploreTypeScript } from './sides/typescript.js';
 export interface Verdict {
   readonly module: string;
   readonly conforms: boolean;
-  /** The sides that were compared. */
+  /** What was compared: TLC's export (`expected`), the `compiled` TLA+ and the TypeScript specification (`actual`). */
   readonly sides: readonly Side[];
-  /** The expected graph's states and labelled transitions, and its depth in BFS levels. */
+  /** The numbers of states and labelled transitions in TLC's graph, and its depth in BFS levels. */
   readonly states: number;
   readonly steps: number;
   readonly depth: number;
@@ -34,7 +34,7 @@ export interface CheckOptions {
   readonly onProgress?: (phase: string) => void;
   /** Do not require initial states to map to abstract initial states. */
   readonly startsAnywhere?: boolean;
-  /** The results for the compiled TLA+ specification. If given, they are compared with TLC's and the TypeScript results. */
+  /** The results for the compiled TLA+ specification. If given, they are compared with the TLC and TypeScript results. */
   readonly text?: CompiledResult;
 }
 
@@ -125,7 +125,7 @@ export function compareWithTlc(
   return { divergences, unparameterizedActions: [...unparameterizedActions], depth: depth(paths) };
 }
 
-/** The actions that TLC labelled by name only. */
+/** The actions that have parameters, but that TLC labelled by name only. */
 function withoutParameters(exported: StateGraph, { labels }: StateGraph): ReadonlySet<string> {
   const withParameters = new Set(
     exported.labels.flatMap(({ action, parameters }) => (parameters.length > 0 ? [action] : [])),

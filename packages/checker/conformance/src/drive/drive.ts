@@ -5,7 +5,7 @@ import { stepLookup } from '../behaviour/by-labels.js';
 import { checkTrace } from '../model/check-trace.js';
 import type { Model } from '../model/model.js';
 import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
-import { wildcardText } from '../trace/pattern/empty-objects.js';
+import { emptyObjectWarningText } from '../trace/pattern/empty-objects.js';
 import { readTrace } from '../trace/read/parser.js';
 import type { TraceReport } from '../trace/report.js';
 import { describeUnlabelled, labelledExportAdvice, spaceName } from '../trace/search/bind.js';
@@ -28,7 +28,7 @@ export interface DriveOptions {
   readonly onProgress?: (totals: Pick<DriveReport, 'behaviours' | 'steps' | 'refusals'>) => void;
   /** Called with the message of a failure, before it is reproduced and shrunk. */
   readonly onFailure?: (message: string) => void;
-  /** Called with each step that was certainly taken, and its source state. */
+  /** Called with each step that the implementation is known to have taken, and the step's source state. */
   readonly onStep?: (from: number, step: SpaceStep) => void;
 }
 
@@ -92,7 +92,7 @@ export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
     warnings: [
       ...model.warnings,
       ...unobservedWarnings(context),
-      ...Array.from(context.observer.uncompared, (name) => wildcardText([`observe().${name}`])),
+      ...Array.from(context.observer.uncompared, (name) => emptyObjectWarningText([`observe().${name}`])),
     ],
   };
 }
@@ -132,7 +132,7 @@ async function failureReport(
   };
 }
 
-/** Validates the run as a trace. Returns undefined if it conforms or has no events. */
+/** Validates the trace of a run. Returns undefined if the trace conforms or has no events. */
 async function traceReport(model: Model, lines: readonly string[]): Promise<TraceReport | undefined> {
   if (lines.length < 2) return undefined;
   const trace = await readTrace({ chunks: lines.map((line) => `${line}\n`), file: 'run' });
@@ -186,8 +186,8 @@ function assertFullyLabelled(space: StateSpace): void {
 }
 
 /**
- * Avoids blaming an implementation for a step that may have been requested without its parameters, which happens when
- * the labels have none and the actions' arities are unknown.
+ * If the labels have no parameters and the actions' arities are unknown, a step may have been requested without its
+ * parameters. A failure is then reported as an input error, because the implementation may be correct.
  *
  * @param message the failure that would otherwise be reported
  * @throws InputError if the arity of an action is unknown

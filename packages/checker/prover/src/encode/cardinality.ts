@@ -20,35 +20,38 @@ import {
   type Variable,
 } from '../smt/term.js';
 import { abstractionOf } from './abstraction.js';
-import { equal, every, isGenerated } from './core.js';
+import { equal, every, memberByGenerators } from './core.js';
 import type { Encoding } from './encoding.js';
 import { ifClosed, joinShapes, setKey, shapeKey } from './shape.js';
 import { genericBox, genericValue } from './symbolic.js';
 import { isAtomSort, type SetValue, type Value } from './value.js';
 
 /** Sets that differ only in the values of some parameters, with an uninterpreted function for their cardinality. */
-interface Family {
+interface SetFamily {
+  /** The name of the cardinality function. Its axioms are added only to queries that mention it. */
   readonly owner: string;
   readonly parameters: readonly Variable[];
   readonly size: Term;
   readonly isFinite: Term;
   /** Two families have the same key if their elements can be compared. */
   readonly elementKey: string;
+  /** The variables that represent an arbitrary element. */
   readonly element: readonly Variable[];
   /** Whether `element` is in the set. */
   readonly contains: Term;
   readonly superset: { readonly key: string; readonly size: Term; readonly isFinite: Term } | undefined;
 }
 
-const families = new WeakMap<Encoding, Family[]>();
+const families = new WeakMap<Encoding, SetFamily[]>();
 
 /** Requires a set to be finite. A constant set is assumed to be finite, as it is in every TLC model. */
 export function requireFinite(encoding: Encoding, set: SetValue): void {
   const constant = set.constant ?? (encoding.tracksFiniteness ? undefined : set.superset?.constant);
-  // An ASSUME could make a set of numbers or strings infinite.
-  const hasAtoms = (): boolean =>
+  // Assume finiteness only for atoms (opaque values): an ASSUME could make a set of numbers or strings infinite.
+  const hasOnlyAtoms = (): boolean =>
     set.shapes().every((shape) => shape.kind === 'scalar' && isAtomSort(shape.sort));
-  if (constant !== undefined && hasAtoms() && set.isFinite() !== true) encoding.recordUse('finite', constant);
+  if (constant !== undefined && hasOnlyAtoms() && set.isFinite() !== true)
+    encoding.recordUse('finite', constant);
   encoding.require(set.isFinite(), 'the set is finite');
 }
 
@@ -84,7 +87,7 @@ export function cardinality(encoding: Encoding, set: SetValue): Term {
   encoding.addAxiom({
     owners: [name],
     term: axioms,
-    inFiniteModel: (domains) => countElements(family, domains),
+    inFiniteModel: (domains) => exactSizeAxiom(family, domains),
   });
   for (const other of allFamilies) {
     if (other.elementKey !== family.elementKey || (other === family && parameters.length === 0)) continue;
@@ -101,8 +104,8 @@ export function cardinality(encoding: Encoding, set: SetValue): Term {
 function describeFamily(
   encoding: Encoding,
   set: SetValue,
-  signature: Pick<Family, 'owner' | 'parameters' | 'size'>,
-): Family {
+  signature: Pick<SetFamily, 'owner' | 'parameters' | 'size'>,
+): SetFamily {
   const shapes = joinShapes(encoding, set.shapes());
   const [only, second] = shapes;
   const { variables, value } = only && !second ? genericValue(encoding, only) : genericBox(encoding, shapes);
@@ -120,13 +123,13 @@ function describeFamily(
     isFinite: set.isFinite(),
     elementKey: shapeKey(encoding, shapes),
     element: variables,
-    contains: isGenerated(encoding, value, set),
+    contains: memberByGenerators(encoding, value, set),
     superset: isDefined === true ? supersetInfo : undefined,
   };
 }
 
 /** Copies a family with fresh parameters, and substitutes `element` for its element variables. */
-function rename(family: Family, element: readonly Variable[]): Family {
+function rename(family: SetFamily, element: readonly Variable[]): SetFamily {
   const parameters = family.parameters.map(copyVariable);
   const values = bindings([...family.parameters, ...family.element], [...parameters, ...element]);
   const [size, isFinite, contains] = [family.size, family.isFinite, family.contains].map((term) =>
@@ -135,7 +138,7 @@ function rename(family: Family, element: readonly Variable[]): Family {
   return { ...family, parameters, element, size, isFinite, contains };
 }
 
-function basicAxioms({ size, isFinite, element, contains, superset }: Family): Term {
+function basicAxioms({ size, isFinite, element, contains, superset }: SetFamily): Term {
   return and(
     atMost(0, size),
     implies(isFinite, forall(element, implies(contains, atMost(1, size)))),
@@ -144,8 +147,8 @@ function basicAxioms({ size, isFinite, element, contains, superset }: Family): T
   );
 }
 
-/** For a finite `b`: |a| <= |b| if `a` is a subset, |a| < |b| if a proper subset, and |a| <= |b| + 1 if |a \ b| <= 1. */
-function inclusionAxioms(a: Family, b: Family): Term {
+/** For a finite `b`: |a| <= |b| if `a` is a subset of `b`, |a| < |b| if it is a proper subset, and |a| <= |b| + 1 if |a \ b| <= 1. */
+function inclusionAxioms(a: SetFamily, b: SetFamily): Term {
   const { element } = a;
   const onlyInA = and(a.contains, not(b.contains));
   const second = element.map(copyVariable);
@@ -165,14 +168,14 @@ function inclusionAxioms(a: Family, b: Family): Term {
 }
 
 /** Two subsets of a finite set intersect if their sizes add up to more than its size. */
-function pigeonholeAxiom(a: Family, b: Family): Term {
+function pigeonholeAxiom(a: SetFamily, b: SetFamily): Term {
   const { superset } = a;
   if (superset === undefined || superset.key !== b.superset?.key) return true;
   const intersect = exists(a.element, and(a.contains, b.contains));
   return implies(superset.isFinite, or(atMost(add(a.size, b.size), superset.size), intersect));
 }
 
-function countElements({ parameters, size, element, contains }: Family, domains: Domains): Term {
+function exactSizeAxiom({ parameters, size, element, contains }: SetFamily, domains: Domains): Term {
   const count = tuples(element.map(({ sort }) => domains(sort))).reduce<Term>(
     (sum, values) => add(sum, ite(substitute(contains, bindings(element, values)), 1, 0)),
     0,

@@ -210,7 +210,7 @@ export function makeSet(
 ): SetValue {
   const set: SetValue = {
     kind: 'set',
-    has: (value) => isGenerated(encoding, value, set),
+    has: (value) => memberByGenerators(encoding, value, set),
     shapes: () =>
       encoding.unchecked(() => set.generators().flatMap(({ value }) => shapesOf(encoding, value))),
     isFinite: () => unknownFiniteness(encoding, set),
@@ -262,7 +262,7 @@ export function member(encoding: Encoding, value: Value, set: SetValue): Term {
  * Membership according to the set's generators. Axioms use this instead of `has`, because they must hold even where the
  * set is undefined, and there `has` may disagree with the generators.
  */
-export function isGenerated(encoding: Encoding, value: Value, set: SetValue): Term {
+export function memberByGenerators(encoding: Encoding, value: Value, set: SetValue): Term {
   return some(encoding, set, (element) => equal(encoding, element, value));
 }
 

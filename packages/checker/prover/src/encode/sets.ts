@@ -24,10 +24,10 @@ import {
   every,
   forEachGenerator,
   interval,
-  isGenerated,
   isSubset,
   makeSet,
   member,
+  memberByGenerators,
   mixedEquality,
   setOfSort,
   shortCircuitAnd,
@@ -163,7 +163,7 @@ export function recordSet(
         },
       })),
     has: (value): Term => {
-      if (value.kind !== 'record') return isGenerated(encoding, value, result);
+      if (value.kind !== 'record') return memberByGenerators(encoding, value, result);
       return (
         haveSameFields(value, { isTuple, fields: sets }) &&
         conjoin(encoding, sets, ([name, set]) => member(encoding, value.fields.get(name) as Value, set))
@@ -282,7 +282,7 @@ export function choose(encoding: Encoding, set: SetValue, description: string): 
         some(encoding, set, (element, guard) =>
           element.kind === 'scalar' ? guard : conforms(encoding, element, shapes),
         ),
-        isGenerated(encoding, value, set),
+        memberByGenerators(encoding, value, set),
       ),
     );
     const axiom = shapes.every(isFlat) ? statement : implies(isDefined, statement);

@@ -8,7 +8,7 @@ const legendStart = /^subgraph cluster_legend \{.*$/;
 const legendLine = /^(?:node \[.*\]|\S+ \[label="[^"]*",fillcolor=\d+\])$/;
 
 /** Validates the header and footer lines around the node and edge statements. */
-export class DotFrame {
+export class DotHeaderAndFooter {
   /** The TLC version, inferred from the header: 1.7.x, or `head` for a later build. */
   writer: '1.7' | 'head' = '1.7';
   /** The number of the last line read. The statement reader also updates it. */

@@ -3,10 +3,11 @@ import { ByteMemo, type ByteSpan } from '../text/byte-table.js';
 import { byteBlocks, type Chunks, emptyFile, notUtf8 } from '../text/chunks.js';
 import { strictDecoder, utf8 } from '../text/encoding.js';
 import { DotChecks } from './checks.js';
-import { DotFrame } from './frame.js';
+import { DotHeaderAndFooter } from './frame.js';
 import { type DotEdgeKind, type EdgeStatement, type NodeStatement, readStatement } from './statement.js';
 import type { DotNode, DotOptions, DotSummary } from './types.js';
 
+/** Parses node labels into states. */
 export interface StateLabels<State> {
   /** The most recently read state. `hash` is its hash. */
   readonly state: State;
@@ -38,7 +39,7 @@ export class DotReader<State> {
   readonly #states: StateLabels<State>;
   readonly #handler: GraphHandler<State>;
   readonly #file: string | undefined;
-  readonly #frame: DotFrame;
+  readonly #headerAndFooter: DotHeaderAndFooter;
   readonly #checks: DotChecks;
   readonly #decode = strictDecoder();
   /** Caches of the line suffixes after an edge's nodes and after a node's label. A file has few distinct suffixes. */
@@ -56,7 +57,7 @@ export class DotReader<State> {
     this.#states = states;
     this.#handler = handler;
     this.#file = options.file;
-    this.#frame = new DotFrame(options.file);
+    this.#headerAndFooter = new DotHeaderAndFooter(options.file);
     this.#checks = new DotChecks(options);
   }
 
@@ -64,8 +65,8 @@ export class DotReader<State> {
     for await (const block of byteBlocks(chunks, this.#file)) this.#readBlock(block);
     if (this.#line === 0) throw emptyFile(this.#file);
     if (this.#pending !== undefined) throw this.#unclosedLabel(this.#pending.line);
-    this.#frame.finish();
-    return this.#checks.finish(this.#frame.writer);
+    this.#headerAndFooter.finish();
+    return this.#checks.finish(this.#headerAndFooter.writer);
   }
 
   id(node: number): string {
@@ -76,8 +77,8 @@ export class DotReader<State> {
     for (let offset = 0; offset < bytes.length; ) {
       this.#line += 1;
       this.#offset = offset;
-      if (this.#pending === undefined && this.#frame.inBody && this.#readBytes(bytes)) {
-        this.#frame.line = this.#line;
+      if (this.#pending === undefined && this.#headerAndFooter.inBody && this.#readBytes(bytes)) {
+        this.#headerAndFooter.line = this.#line;
         offset = this.#offset;
         continue;
       }
@@ -153,6 +154,7 @@ export class DotReader<State> {
   ): Statement | undefined {
     const start = this.#offset;
     const span = this.#span;
+    // First try the suffix that the cache predicts from the previous match.
     const predicted = cache.again(bytes, start, span);
     if (predicted >= 0 && bytes[span.end] === newline) {
       this.#offset = span.end + 1;
@@ -200,7 +202,7 @@ export class DotReader<State> {
     const text = this.#decode(bytes)?.trimEnd();
     if (text === undefined) throw notUtf8(this.#file);
     const pending = this.#pending;
-    if (pending === undefined && !this.#frame.isStatement(text, this.#line)) return;
+    if (pending === undefined && !this.#headerAndFooter.isStatement(text, this.#line)) return;
     const { line, lines } = pending ?? { line: this.#line, lines: 0 };
     const joined = pending === undefined ? text : `${pending.text}\n${text}`;
     const statement = readStatement(joined, this.#file, line);

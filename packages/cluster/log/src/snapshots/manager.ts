@@ -12,13 +12,13 @@ export interface SnapshotOptions {
   readonly host: Pick<Host, 'step' | 'stepInOrder' | 'checkpoint'>;
   /** Serializes the application's state. Without it, this member takes no snapshots. */
   readonly serialize: (() => Chunks) | undefined;
-  /** Whether the application continues while its state is written. */
+  /** Whether the application keeps executing commands while a snapshot is written. */
   readonly isConcurrent: boolean;
-  /** The bytes of commands after which a snapshot is taken. The threshold is higher if the last snapshot was large. */
+  /** Take a snapshot after this many bytes of commands. The threshold is higher if the last snapshot was large. */
   readonly thresholdBytes: number;
-  /** The bytes of commands that may be executed during a snapshot before appends to the log are throttled. */
+  /** How many bytes of commands may be executed during a snapshot before appends to the log are throttled. */
   readonly logAllowanceBytes: number;
-  /** Multiplies the threshold. It differs between members, so that they do not all write at the same time. */
+  /** Multiplies the threshold. It differs between members, so that they do not all take a snapshot at the same time. */
   readonly staggerFactor: number;
   readonly send: (to: NodeId, message: PeerMessage) => void;
   /** Flushes the trace to the operating system. */
@@ -40,15 +40,16 @@ const logToSnapshotRatio = 1 / 3;
 export class SnapshotManager {
   readonly transfers: Transfers;
   readonly #options: SnapshotOptions;
-  /** The last slot of the latest snapshot, and of the latest one that may be offered to peers. */
+  /** The last slot that the latest snapshot covers. */
   #latestSlot: number;
+  /** The last slot of the latest snapshot that may be offered to peers. */
   #offeredSlot: number;
   #lastSize = 0;
-  /** The bytes of commands since the last snapshot started. */
+  /** The total size of the commands executed since the last snapshot started. */
   #logBytes = 0;
   /** The members that are waiting for the first snapshot. */
   readonly #waitingPeers = new Set<NodeId>();
-  /** Settles when the last commit has finished. Commits run one at a time. */
+  /** Settles when the last snapshot commit has finished. Snapshots are committed one at a time. */
   #lastCommit: Promise<unknown> = Promise.resolve();
   /** The snapshot in progress. */
   #inProgress: Promise<boolean> | undefined;
@@ -58,7 +59,7 @@ export class SnapshotManager {
   constructor(options: SnapshotOptions) {
     const { store } = options;
     this.#options = options;
-    // A log that continues an earlier configuration can also have a snapshot at slot 0.
+    // After a reconfiguration, the log can have a snapshot at slot 0, so -1 means that there is none yet.
     this.#latestSlot = store.recovered.snapshot?.slot ?? (store.beginning === undefined ? 0 : -1);
     this.#offeredSlot = this.#latestSlot;
     this.transfers = createTransfers({
@@ -79,7 +80,7 @@ export class SnapshotManager {
     else this.#waitingPeers.add(to);
   }
 
-  /** Whether there is a snapshot, possibly of the state before the first slot. */
+  /** Whether there is a snapshot. It may be at slot 0, in which case it holds the initial state. */
   get hasSnapshot(): boolean {
     return this.#latestSlot >= 0;
   }
@@ -125,7 +126,7 @@ export class SnapshotManager {
     return true;
   }
 
-  /** Call it for each executed batch, so that a snapshot in progress keeps pace with the log. */
+  /** Must be called for each executed batch, so that a snapshot in progress keeps pace with the log. */
   onExecute({ commands }: Batch): void {
     const bytes = commands.reduce((sum, { length }) => sum + length, 0);
     this.#logBytes += bytes;
@@ -160,7 +161,7 @@ export class SnapshotManager {
   /** Writes a snapshot, and returns whether it is now the latest one. */
   async #take(meta: SnapshotMeta, chunks: Chunks, backpressure?: SnapshotBackpressure): Promise<boolean> {
     const writer = await this.#options.store.writeSnapshot(meta);
-    // A snapshot from another member may have overtaken this one.
+    // A snapshot from another member may have superseded this one.
     const isObsolete = (): boolean => this.#isStopped || meta.slot <= this.#latestSlot;
     const size = await writeChunks(backpressure?.track(writer) ?? writer, chunks, isObsolete);
     if (isObsolete()) {

@@ -57,20 +57,21 @@ export async function createSnapshotFile(
   header: SnapshotHeader,
 ): Promise<SnapshotFileWriter> {
   const file: DiskFile = await withDiskErrors(path, 'created', () => disk.create(path));
-  const start = framedJson(header);
+  const headerFrame = framedJson(header);
   // All blocks are written from one buffer. A buffer per block would create garbage equal to the size of the state, and
   // collecting it would repeatedly pause the member. The buffer stays small for a small state.
-  let buffer = Buffer.allocUnsafeSlow(start.length + headroomBytes);
-  buffer.set(start);
-  /** The end of the complete frames in the buffer, and the bytes in the partial block after them. */
-  let end = start.length;
+  let buffer = Buffer.allocUnsafeSlow(headerFrame.length + headroomBytes);
+  buffer.set(headerFrame);
+  /** The offset in the buffer at which the complete frames end. */
+  let end = headerFrame.length;
+  /** The number of bytes in the partial block that follows the complete frames. */
   let filled = 0;
-  let written = 0;
-  let bytes = 0;
+  let fileOffset = 0;
+  let stateBytes = 0;
   const flush = async (): Promise<void> => {
     const frames = buffer.subarray(0, end);
-    const position = written;
-    written += end;
+    const position = fileOffset;
+    fileOffset += end;
     end = 0;
     await writeDurably(file, [frames], position, path, frames.length);
   };
@@ -91,7 +92,7 @@ export async function createSnapshotFile(
       buffer.set(part, end + frameHeaderLength + filled);
       filled += part.length;
       from += part.length;
-      bytes += part.length;
+      stateBytes += part.length;
       if (filled < blockLength) continue;
       endBlock();
       await ensureSpace(syncBytes);
@@ -107,7 +108,7 @@ export async function createSnapshotFile(
     async end() {
       await settled();
       if (filled > 0) endBlock();
-      buffer.set(encodeTrailer(bytes), end);
+      buffer.set(encodeTrailer(stateBytes), end);
       end += frameOverhead + trailerLength;
       await flush();
       buffer = Buffer.alloc(0);
@@ -123,8 +124,9 @@ export async function createSnapshotFile(
 /** An open snapshot whose file size matches its trailer. Its blocks are verified as they are read. */
 export interface SnapshotFile {
   readonly header: SnapshotHeader;
-  /** The size of the state and of the file, in bytes. */
+  /** The size of the state, in bytes. */
   readonly size: number;
+  /** The size of the file, in bytes. */
   readonly length: number;
   /** @throws RuntimeError `damaged-snapshot` */
   read(from: number, length: number): Promise<Uint8Array>;

@@ -1,8 +1,11 @@
 import type { NodeId } from '../message.js';
 
-/** A durable fact of the identity handshake. Records are never retracted. */
+/**
+ * A durable record of the identity handshake, in which nodes exchange the unique IDs (identities) of their write-ahead
+ * logs (WALs) to detect a lost or stale WAL. Records are never retracted.
+ */
 export type HandshakeRecord =
-  /** The first write-ahead log (WAL) identity seen for another node. No other identity is accepted for that node. */
+  /** The first WAL identity seen for another node. No other identity is accepted for that node. */
   | { readonly type: 'known'; readonly node: NodeId; readonly identity: string }
   /**
    * The handshake is complete: this node and all other acceptors have recorded each other's identities, so this
@@ -20,14 +23,13 @@ export interface HandshakeState {
   readonly met: 'met' | 'assumed' | undefined;
   /** Whether the `met` record is being written. */
   readonly meeting: boolean;
-  /** The first identity seen for each node. `written` holds the nodes whose identity is durable. */
+  /** The first identity seen for each node. */
   readonly known: ReadonlyMap<NodeId, string>;
+  /** The nodes whose entry in `known` is durable. */
   readonly written: ReadonlySet<NodeId>;
-  /**
-   * The highest known WAL position of each peer. `noted` holds the positions that are durable or being
-   * written.
-   */
+  /** The highest known WAL position (number of entries) of each peer. */
   readonly heard: ReadonlyMap<NodeId, number>;
+  /** The highest position of each peer that this node has persisted or is persisting. */
   readonly noted: ReadonlyMap<NodeId, number>;
   /** The identity that each node last presented: undefined if it runs an older version. */
   readonly present: ReadonlyMap<NodeId, string | undefined>;
@@ -35,6 +37,7 @@ export interface HandshakeState {
   readonly confirmedBy: ReadonlySet<NodeId>;
 }
 
+/** Whether this node has completed the handshake, and may therefore vote. */
 export function isAdmitted({ met }: HandshakeState): boolean {
   return met !== undefined;
 }
@@ -74,7 +77,7 @@ export interface IdentityGreeting {
   readonly identity: string;
   /** Whether the sender has completed the handshake. */
   readonly met: boolean;
-  /** The number of entries ever written to the sender's WAL. Its messages so far depend on those entries. */
+  /** The number of entries ever written to the sender's WAL. The messages it has sent depend on those entries. */
   readonly position: number;
   /** The receiver's identity, if the sender has durably recorded it. */
   readonly confirms?: string;

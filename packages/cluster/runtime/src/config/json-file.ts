@@ -31,7 +31,7 @@ export function readJsonText(file: string): string {
 export function parseJson<T>(text: string, schema: z.ZodType<T>, file: string): T {
   const { success, data, error } = schema.safeParse(parseJsonText(text, file), { error: typeErrorMessage });
   if (success) return data;
-  // A misspelt field is also reported as missing, but its unknown name is the more useful error.
+  // A misspelt field causes both a missing-field and an unknown-field issue. The latter is more useful.
   const unknown = error.issues.find(({ code }) => code === 'unrecognized_keys');
   return rejectConfiguration(file, formatIssue(unknown ?? error.issues[0]));
 }

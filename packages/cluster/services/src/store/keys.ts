@@ -12,13 +12,13 @@ export function fromBinaryString(text: string): Bytes {
   return Buffer.from(text, 'latin1');
 }
 
-/** The half-open key range [`from`, `to`), in binary strings. Without `to`, the single key `from`. */
+/** The half-open key range [`from`, `to`), in binary strings. If `to` is absent, it contains only `from`. */
 export interface KeyInterval {
   readonly from: string;
   readonly to?: string;
 }
 
-/** Greater than every key, because no byte has this value. */
+/** Sorts after every key, because its character code (256) is greater than any byte. */
 const maxKeySentinel = '\u0100';
 
 /** Converts etcd's key and range end. A `rangeEnd` of one zero byte means no upper bound. */

@@ -4,7 +4,7 @@ export type SettingName = keyof StoreSettings;
 
 export const defaultSettings: { readonly [Name in SettingName]: NonNullable<StoreSettings[Name]> } = {
   quotaBytes: 1024 ** 3,
-  /** Without a fixed limit, this much history is kept regardless of its age and of how full the store is. */
+  /** Unless an operator sets a limit, this much history is kept, however old it is and however full the store is. */
   historyBytes: 64 * 1024 ** 2,
   historyRetentionSeconds: 600,
   autoCompaction: true,
@@ -14,7 +14,7 @@ export const defaultSettings: { readonly [Name in SettingName]: NonNullable<Stor
 
 export const settingNames: readonly SettingName[] = Object.keys(defaultSettings) as SettingName[];
 
-/** The valid range of each numeric setting. The state machine relies on these, so they must never shrink. */
+/** The valid range of each numeric setting. The state machine relies on these ranges, so a release must never narrow them. */
 const ranges = {
   quotaBytes: [1, Number.MAX_SAFE_INTEGER],
   historyBytes: [0, Number.MAX_SAFE_INTEGER],
@@ -26,7 +26,7 @@ const ranges = {
 /** The size limit of a store's log entries: the largest request, plus the encoding of its operations. */
 export const maxStoreCommandBytes: number = ranges.maxRequestBytes[1] + 3 * 1024 ** 2;
 
-/** @returns what the value must be, or undefined if it is valid */
+/** @returns a description of the valid values, or undefined if `value` is valid */
 export function settingProblem(name: SettingName, value: unknown): string | undefined {
   if (name === 'autoCompaction') return typeof value === 'boolean' ? undefined : 'true or false';
   const [min, max] = ranges[name];
@@ -39,18 +39,21 @@ export function settingNoteName(name: SettingName): string {
   return `setting ${name}`;
 }
 
-export function settingsIn(notes: ReadonlyMap<string, string>): StoreSettings {
+export function settingsFromNotes(notes: ReadonlyMap<string, string>): StoreSettings {
   const entries = settingNames.flatMap((name) => {
     const text = notes.get(settingNoteName(name));
     if (text === undefined) return [];
     const value = text === 'true' || text === 'false' ? text === 'true' : Number(text);
-    // Any client can write a note.
+    // Ignore invalid values, because any client can write a note.
     return settingProblem(name, value) === undefined ? [[name, value]] : [];
   });
   return Object.fromEntries(entries) as StoreSettings;
 }
 
-/** These settings change which commands are rejected, so members that ignore them would diverge. */
+/**
+ * The version-gated settings, which apply only once all members support them. They change which commands are rejected,
+ * so older members that ignore them would diverge.
+ */
 export const gatedSettings: readonly SettingName[] = ['autoCompaction', 'maxRequestBytes', 'maxTxnOps'];
 
 export function hasGatedSettings(settings: StoreSettings): boolean {

@@ -16,7 +16,7 @@ import {
   writeStored,
 } from './items.js';
 import { snapshotItems } from './key-index.js';
-import { hasGatedSettings, settingsIn } from './settings.js';
+import { hasGatedSettings, settingsFromNotes } from './settings.js';
 import { pinBuffers } from './slabs.js';
 import { addDetachedLease, changeItem, deleteInterval, loadItem, State } from './state.js';
 
@@ -228,7 +228,7 @@ export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<S
     quota,
     historyQuota,
     notes: new Map(notes),
-    settings: settingsIn(new Map(notes)),
+    settings: settingsFromNotes(new Map(notes)),
   });
   for (const [id, session, ttl] of grants) addDetachedLease(state, id, { session, ttl });
   // Every revision has a change, except for those that a restore skipped.

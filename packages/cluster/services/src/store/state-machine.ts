@@ -19,7 +19,7 @@ import {
 } from './parse-fields.js';
 import { checkReadable, checkRevision, createResultBudget, queryRange } from './range.js';
 import { leaseNotFound, runOperation } from './run-operation.js';
-import { hasGatedSettings, settingsIn } from './settings.js';
+import { hasGatedSettings, settingsFromNotes } from './settings.js';
 import { readSnapshot, takeSnapshot } from './snapshot.js';
 import {
   addDetachedLease,
@@ -263,7 +263,7 @@ function runCommand(state: State, request: Request, context: CommandContext, isL
           'too-large',
           `all notes together may have ${maxNotesLength} characters.`,
         );
-      state.settings = settingsIn(state.notes);
+      state.settings = settingsFromNotes(state.notes);
       return { type: 'note', revision: state.revision };
     }
     default:

@@ -14,7 +14,7 @@ import {
 } from '@synod/roles';
 import { type ClusterInfo, clusterInfo } from './cluster-info.js';
 
-/** The refinement mapping: tracks the Paxos.tla state that corresponds to the cluster. The roles cannot see it. */
+/** The refinement mapping: tracks the Paxos.tla state that corresponds to the cluster. The code under test cannot see it. */
 export class PaxosMapping {
   readonly acceptors: Map<NodeId, AcceptorState>;
   readonly msgs: PaxosMessage[] = [];
@@ -25,7 +25,7 @@ export class PaxosMapping {
     this.quorums = clusterInfo(cluster).quorums;
   }
 
-  /** Applies an action. Returns a message if the specification does not allow it. */
+  /** Applies an action. Returns an error message if the specification does not allow it. */
   apply(action: Action): string | undefined {
     const violation = checkAction(this, action);
     const { sent } = action;
@@ -46,8 +46,8 @@ export class PaxosMapping {
 }
 
 /**
- * Checks that a restarted node has kept the promises, votes and ballots that others may rely on. Returns a message if
- * it has not.
+ * Checks that a restarted node has kept the promises, votes and ballots that others may rely on. Returns an error
+ * message if it has not.
  */
 export function checkDurability(
   id: NodeId,
@@ -104,7 +104,7 @@ interface StateBefore {
   readonly quorums: readonly (readonly NodeId[])[];
 }
 
-/** Checks an action against its guards in Paxos.tla. Returns a message if it is not enabled. */
+/** Checks an action against its guards in Paxos.tla. Returns an error message if it is not enabled. */
 function checkAction(before: StateBefore, { sent }: Action): string | undefined {
   switch (sent.type) {
     case '1a':
@@ -148,7 +148,7 @@ function checkPhase2b(
 function checkPhase2a({ msgs, quorums }: StateBefore, bal: number, val: string): string | undefined {
   const other = msgs.find((message) => message.type === '2a' && message.bal === bal);
   if (other?.type === '2a')
-    return `${val} was proposed in ballot ${bal}, which had already proposed ${other.val}.`;
+    return `${val} was proposed in ballot ${bal}, but ${other.val} had already been proposed in that ballot.`;
   const promises = msgs.filter((message) => message.type === '1b' && message.bal === bal) as Message1b[];
   const isSafe = quorums.some((quorum) => showsSafe(promises, quorum, val));
   return isSafe

@@ -7,7 +7,7 @@ import type { Entry, FilePosition } from './reader.js';
 type HeaderEntry = Entry & { readonly type: 'header' };
 
 /**
- * The number of restarts kept per member. Older ones are not compared with the peers' clocks, because the messages sent
+ * The number of restarts kept per member. Older ones are not compared with the peers' vector clocks, because the messages sent
  * before them were delivered long ago.
  */
 const maxRestarts = 16;
@@ -15,6 +15,8 @@ const maxRestarts = 16;
 /**
  * Checks the checkpoints in segment headers. A member's first checkpoint is trusted, and so is one that follows a gap. All
  * others are checked against the preceding events. No checkpoint may show that the member has lost a promise or a vote.
+ *
+ * A `Lane` is the cursor over one member's trace, and a gap is a sequence of events that is missing from that trace.
  */
 export class ContinuityCheck {
   readonly #window: CheckpointWindow;
@@ -28,8 +30,8 @@ export class ContinuityCheck {
   /**
    * Consumes the segment header that is next in a member's trace.
    *
-   * @returns the reason if the header is rejected. If `cursor.recoverySteps` is set, it may still be accepted after other
-   * members' events have been applied
+   * @returns the reason if the header is rejected. If `cursor.recoverySteps` is set, the header may still be accepted after
+   * other members' events have been applied
    */
   consumeHeader(cursor: MemberCursor, entry: HeaderEntry): Problem | undefined {
     const { header } = entry;
@@ -53,7 +55,7 @@ export class ContinuityCheck {
       return {
         type: 'violated',
         invariant: 'Next',
-        because: 'the events before this checkpoint do not lead to it',
+        because: 'this checkpoint does not match the state after the preceding events',
       };
     this.#beginSegment(cursor, entry);
     return undefined;
@@ -75,7 +77,7 @@ export class ContinuityCheck {
         this.#markRestartAsGap(cursor, restart, `${formatPosition(position)} depends on them`);
   }
 
-  /** Handles a peer's report that a member sent an untraced message, at some point after the member's clock entry `after`. */
+  /** Handles a peer's report that a member sent a message without tracing it, after the member's own clock reached `after`. */
   recordUntraced(cursor: MemberCursor, after: number, { file, line }: FilePosition): void {
     if (after < (cursor.firstHeader?.header.clock[cursor.index] ?? 0)) return;
     const restart = cursor.restarts.find(({ header }) => after < (header.clock[cursor.index] as number));
@@ -83,7 +85,7 @@ export class ContinuityCheck {
     else this.#markRestartAsGap(cursor, restart, 'it ran without recording a trace');
   }
 
-  /** Stops waiting for a member's events. Until its next checkpoint, it may have taken any step. */
+  /** Stops waiting for a member's events. Until its next checkpoint, the member may have taken any step. */
   markAbsent(cursor: MemberCursor, message: string): void {
     cursor.absenceReason = message;
     this.#window.setAbsent(cursor.member, true);
@@ -160,7 +162,7 @@ export class ContinuityCheck {
   }
 }
 
-/** Why events are missing before a header, if that is known. */
+/** Why events are missing before a header. Undefined if there is no evidence of a gap. */
 function gapReason(cursor: MemberCursor, { header, number }: HeaderEntry): string | undefined {
   const { cause, error, clock } = header;
   const ownClock = clock[cursor.index] as number;

@@ -56,7 +56,7 @@ export function loadRow(
   return { cells, goal: minRatio === undefined ? '' : `ratio ≥ ${minRatio}`, met };
 }
 
-/** The row for the store accessed through the etcd v3 API. With 16 or more clients, Synod must match etcd's throughput. */
+/** The row for a workload that uses Synod's etcd v3 API. With 16 or more clients, Synod must match etcd's throughput. */
 export function etcdApiRow(
   workload: Workload,
   synod: TargetResults,
@@ -109,12 +109,12 @@ export function eventTable(results: readonly TargetResults[], otherEvents: reado
     ['synod-etcd', 'Failover time, etcd v3 API'],
     ['etcd', 'Failover time of etcd'],
   ] as const;
-  const kills = labels.flatMap(([target, label]) =>
+  const failoverRows = labels.flatMap(([target, label]) =>
     results
       .filter(({ name }) => name === target)
       .map((result) => ['Leader killed', label, failoverTime(result)]),
   );
-  return markdownTable(['Event', 'Measurement', 'Median (range)'], [...kills, ...otherEvents]);
+  return markdownTable(['Event', 'Measurement', 'Median (range)'], [...failoverRows, ...otherEvents]);
 }
 
 function medians(runs: readonly LoadStats[]): LoadStats {

@@ -22,7 +22,7 @@ export interface WatchEvent {
   readonly object: Resource;
 }
 
-/** The API server has no watch cache for ConfigMaps, so their lists and watches reach the store. Secrets are cached. */
+/** The API server runs without a watch cache for ConfigMaps, so list and watch requests reach the store. Secrets are cached. */
 export const configMaps = '/api/v1/namespaces/default/configmaps';
 export const secrets = '/api/v1/namespaces/default/secrets';
 export const events = '/api/v1/namespaces/default/events';
@@ -85,7 +85,7 @@ export class ApiServer {
     return { status: response.statusCode ?? 0, text: await text(response) };
   }
 
-  /** Sends a request that must get this HTTP status. */
+  /** Sends a request, asserts the HTTP status of the response, and returns its parsed body. */
   async expect(status: number, method: string, path: string, body?: object): Promise<Resource> {
     const response = await this.send(method, path, body);
     assert.equal(

@@ -21,8 +21,8 @@ export interface BugEvaluation {
   /** The result of simulating the bug's scenario. */
   readonly trial: SimulationResult;
   /**
-   * For an undetectable bug with an equivalence check: the number of cases compared with the production code, and
-   * the first that differs.
+   * The result of the equivalence check, for a bug that is expected to survive: the number of cases in which the
+   * patched and the production code were compared, and the first difference, if any.
    */
   readonly witness?: { readonly tried: number; readonly difference?: string };
 }
@@ -30,6 +30,7 @@ export interface BugEvaluation {
 /**
  * Applies a seeded bug and runs its scenario.
  *
+ * @param guards creates an evaluator for the TLA+ guards, to explain why a trace is rejected
  * @throws InputError if a patch does not apply, or a check cannot be run
  */
 export async function evaluateBug(
@@ -59,8 +60,8 @@ export async function evaluateBug(
 const checkTimeoutMs = 20_000;
 
 /**
- * Runs one service check. Only a failed assertion, or an error that the service returns to a client, kills the
- * bug.
+ * Runs one service check. Only a failed assertion, or an error that the service returns to a client, counts as
+ * detecting the bug.
  */
 async function runServiceCheck(internals: ServiceInternals, name: string): Promise<SimulationResult> {
   const check = Object.hasOwn(checks, name) ? checks[name] : undefined;

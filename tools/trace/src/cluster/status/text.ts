@@ -80,7 +80,7 @@ export function statusJson({ exitCode, problems, ...health }: ClusterHealth, ind
 /**
  * A short label for a member's state, shared by all tables.
  *
- * @param problem the reason why it cannot serve clients, if that was checked
+ * @param problem the reason why the member cannot serve clients, if that was checked
  */
 export function stateText(status: LogStatus | undefined, problem?: string): string {
   if (status === undefined) return 'unreachable';

@@ -9,7 +9,7 @@ export interface Tally {
 /**
  * A digest of a state graph, which lets two graphs be compared without storing either. A state's digest is the SHA-256
  * of its variables as canonical text, one per line. A transition's digest is the SHA-256 of its label and the digests
- * of its two states.
+ * of its source and target states.
  */
 export interface GraphCertificate {
   readonly initial: Tally;
@@ -51,7 +51,7 @@ export class Certifier {
     if (initial) this.#initial.add(digest);
   }
 
-  /** Whether the state has been added. Gives a false negative with probability 2^-32. */
+  /** Whether the state has been added. The probability of a false negative is 2^-32. */
   has(id: number): boolean {
     return this.#digests.has(id);
   }

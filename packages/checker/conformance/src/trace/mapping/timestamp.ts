@@ -38,7 +38,7 @@ const timestampPattern =
  * truncated, which never reverses the order of two times.
  *
  * @param defaultZone applies if the timestamp has no zone
- * @returns the time, or an error message without its subject, such as `is not a timestamp`
+ * @returns the time, or an error message that the caller completes with a subject, such as `is not a timestamp`
  */
 export function parseTimestamp(text: string, digits: number, defaultZone?: TimeZone): bigint | string {
   const invalid = 'is not a timestamp like "2024-05-01T12:00:00.123456Z"';

@@ -109,12 +109,12 @@ export function wildcardWarning(trace: Trace, unmatched: TraceEvent | undefined)
   // The event that fails may have no `{}` itself, if an earlier one left the state undetermined.
   const event = unmatched && (hasAny(unmatched) ? unmatched : trace.events.find(hasAny));
   return event === undefined
-    ? wildcardText(wildcardFields('init', trace.header.init), trace.header.place)
-    : wildcardText(eventWildcards(event), event.place);
+    ? emptyObjectWarningText(wildcardFields('init', trace.header.init), trace.header.place)
+    : emptyObjectWarningText(eventWildcards(event), event.place);
 }
 
 /** The warning for fields in which `{}` matched a non-empty function. */
-export function wildcardText(fields: readonly string[], place: Place = {}): string {
+export function emptyObjectWarningText(fields: readonly string[], place: Place = {}): string {
   const message = `${fields.join(' or ')}: {} compares nothing, because the specification has a non-empty function there. JSON.stringify writes {} for every Map: log its entries as {"#map":[[key,value],…]}, write [] for an empty function, or omit the field.`;
   return formatError(new InputError('empty-object', message, place));
 }
