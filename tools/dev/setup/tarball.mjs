@@ -50,8 +50,8 @@ function namesIn(folder) {
 }
 
 /**
- * Tries to acquire the lock. A dead owner's lock is removed for the next attempt; two processes that remove it may both
- * pack.
+ * Tries to acquire the lock. If its owner has died, the lock is removed for the next attempt. If two processes remove
+ * it at the same time, both may run `npm pack`.
  */
 function tryLock(lock) {
   try {

@@ -4,7 +4,7 @@ import type { Trace } from './trace.js';
 /** The result of `checkModel`. Only the verdict `holds` is a pass. */
 export type CheckResult = HoldsResult | ViolatedResult | InconclusiveResult;
 
-/** All reachable states were explored and every check passed. With `until`, it means only that the target state is reachable. */
+/** All reachable states were explored and every check passed. With the `until` option, it means only that a target state is reachable. */
 export interface HoldsResult extends ResultDetails {
   readonly verdict: 'holds';
   /** With `until`: a path to the target state. It is a shortest path, except in a simulation and with `depthFirst`. */

@@ -27,12 +27,16 @@ export interface ConstrainedAction {
   readonly position?: number | 'level';
 }
 
-/** Definitions are inlined at each use, which can take exponential space. */
+/** Limits the size of the tree: definitions are inlined at each use, which can take exponential space. */
 const maxNodes = 20_000;
 
 class TreeTooLargeError extends Error {}
 
-/** Compiles an action for `nearestPath`. Undefined if it is too large. */
+/**
+ * Compiles an action to the tree that `nearestPath` searches to explain why a trace event matches no step.
+ *
+ * @returns undefined if the tree is too large
+ */
 export function compileActionTree(source: ConstrainedAction, context: QueryContext): ActionTree | undefined {
   const { action, actionConstraints = [], constraints = [], position } = source;
   const write = (w: CodeWriter): string => {
@@ -74,7 +78,7 @@ interface NodeScope {
 
 type Fields = Parameters<typeof objectCode>[0];
 
-/** The code of a `LazyNode`. */
+/** The code of a `LazyNode`: a function that builds a tree node on demand. */
 function node(w: CodeWriter, type: Node['type'], fields: (inner: CodeWriter) => Fields): string {
   return w.function([], (inner) => objectCode({ type: JSON.stringify(type), ...fields(inner) }));
 }

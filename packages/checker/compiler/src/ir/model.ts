@@ -28,7 +28,7 @@ export interface Lowered
   readonly ignored: readonly string[];
   /** Warnings about likely errors that do not prevent model checking. */
   readonly warnings: readonly string[];
-  /** The properties with a liveness part, which `exploreEngine` does not check because it needs the state graph. */
+  /** The properties with a liveness part. `exploreEngine` does not check that part, which needs the state graph. */
   readonly unchecked: readonly Unchecked[];
   /**
    * Strings and names in the order in which TLC first encounters them, which determines the order of set elements.
@@ -37,6 +37,7 @@ export interface Lowered
   readonly texts: readonly string[];
   /** The values of the model's constants. */
   readonly constants: ReadonlyMap<string, TlaValue>;
+  /** The context that was used to lower the specification, with its caches. */
   readonly lowering: Lowering;
 }
 

@@ -54,9 +54,9 @@ type Kinds =
   | { readonly step: 'goto'; readonly id: number; readonly arguments: readonly Formula[] }
   /**
    * A phase boundary in `A \cdot B`. `first` precedes A, which assigns an intermediate state. `second` precedes B,
-   * which leads from the intermediate state to the next state. `last` restores the original current state. The
-   * variables in `kept`, which A does not mention and whose next values are already known, keep their current values in
-   * the intermediate state.
+   * which leads from the intermediate state to the next state. `last` follows B, and restores the original current
+   * state. `kept` lists the variables that A does not mention and whose next values are already known; they keep their
+   * current values in the intermediate state.
    */
   | {
       readonly step: 'between';
@@ -66,7 +66,7 @@ type Kinds =
     }
   /** A complete state. For Init there is no label. */
   | { readonly step: 'successor'; readonly label: PlanLabel | undefined }
-  /** Raises an error if it is reached. The error is that `variables` are unassigned, unless `message` is set. */
+  /** Raises an error if it is reached: `message` if it is set, and otherwise one that reports `variables` as unassigned. */
   | {
       readonly step: 'incomplete';
       readonly variables: readonly number[];

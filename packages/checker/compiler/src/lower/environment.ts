@@ -4,7 +4,7 @@ import type { Definition, Formula, Local } from '../ir/formula.js';
 import { type Expression, placeOf, type Span } from '../parse/syntax.js';
 import type { Entity, Scope } from '../resolve/scope.js';
 
-/** Shared by all formulas of one specification. */
+/** The context for lowering a syntax tree to the IR. It is shared by all formulas of one specification. */
 export interface Lowering {
   readonly constants: ReadonlyMap<string, TlaValue>;
   /** The name by which the root module refers to an entity: `Send`, `V!SafeAt`. */

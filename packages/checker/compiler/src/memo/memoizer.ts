@@ -31,7 +31,10 @@ export class Memoizer {
     this.layout = layout;
   }
 
-  /** A variable that is not packed, or whose arguments are not known, is read as a whole. */
+  /**
+   * Converts a read set to bit masks. A variable counts as read in full if it is not bit-packed, or if it is a function
+   * that is applied to unknown arguments.
+   */
   #packed({ whole, parts, applied }: ReadSet): PackedReadSet {
     const { sets, functions, words } = this.layout;
     const all = (variable: number): readonly WordMask[] => (words[variable] ?? []).map((word) => [word, -1]);
@@ -94,7 +97,8 @@ export class Memoizer {
     for (const part of parts) {
       const isIgnored = part.variable !== variable || speculate(() => part.ignores(element));
       if (isIgnored === false) table.widen(words[index >> 5] as number, 1 << (index & 31));
-      // If the filter fails on this element, read the whole set: any other element may determine whether evaluation reaches it.
+      // If the filter throws on this element, read the whole set: any other element may determine whether evaluation
+      // reaches this one.
       if (isIgnored === undefined) for (const word of words) table.widen(word, -1);
     }
   }
@@ -167,11 +171,13 @@ function signatureOf({ fields, parts }: PackedReadSet, width: number): string {
 
 interface MemoizedValue {
   readonly reads: ReadSet;
+  /** Computes the value, encoded as one 32-bit word. */
   readonly word: StateFunction<number>;
 }
 
 /**
- * Memoizes several values, and writes their words to a target array. Values with the same read set share one lookup.
+ * Memoizes several values, and writes each one to a target array as a 32-bit word. Values with the same read set share
+ * one lookup.
  */
 export function memoizeWords(
   memoizer: Memoizer,
@@ -205,7 +211,10 @@ export function memoizeWords(
   };
 }
 
-/** An operator is evaluated once per state, so a table keyed by the whole state would never have a hit. */
+/**
+ * Whether the state has set bits outside the table's read set. If not, memoizing is useless: each value is computed once
+ * per state, so a key that is the whole state would never be looked up again.
+ */
 function hasUnreadBits({ mask }: MemoTable, states: Int32Array, at: number): boolean {
   for (let word = 0; word < mask.length; word++)
     if (((states[at + word] as number) & ~(mask[word] as number)) !== 0) return true;

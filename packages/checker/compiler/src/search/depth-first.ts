@@ -23,7 +23,7 @@ export class DepthFirstSearch extends StateSearch {
   }
 
   step(): SearchEnd | undefined {
-    // Reading the clock between steps costs as much as expanding a state.
+    // Expand several states per step: the caller reads the clock between steps, which costs as much as expanding a state.
     for (let i = 0; i < 16; i++) {
       const row = this.#stack.pop();
       if (row === undefined) return this.#levelError() ?? 'complete';
@@ -47,6 +47,7 @@ export class DepthFirstSearch extends StateSearch {
     return row;
   }
 
+  /** Called for a successor that a constraint excludes. This search does not record them. */
   exclude(): void {}
 
   override result(end: SearchEnd): EngineExploration {

@@ -16,11 +16,11 @@ export interface SearchFailure {
     | { readonly type: 'memory' };
   /** The seen-set index of the counterexample's last stored state, or -1 if there is none. */
   readonly row: number;
-  /** The encoded successor of `row` that ends the counterexample, if any. It is not in the seen set if CONSTRAINT excludes it. */
+  /** The encoded successor of the state at `row` that ends the counterexample, if any. It is not in the seen set if CONSTRAINT excludes it. */
   readonly state?: Int32Array | undefined;
   /** The number of states generated since {@link Expander.expand} was called. */
   readonly generated: number;
-  /** For a check that was deferred: the counts of the whole search when the state was found. They replace `generated`. */
+  /** If the state was checked later than it was found: the search's totals at the time it was found. They replace `generated`. */
   readonly counts?: { readonly distinct: number; readonly generated: number };
 }
 
@@ -50,7 +50,7 @@ export function checkAssumptions(engine: Engine): Ending | undefined {
   return undefined;
 }
 
-/** @param prefix the states on the path to the failure's row */
+/** @param prefix the states on the path to the last stored state of the counterexample */
 export function outcomeOf(
   engine: Engine,
   { reason, state }: SearchFailure,

@@ -4,7 +4,7 @@ import { type Checks, firstViolation } from './checks.js';
 import { failureFromError, type SearchFailure } from './failure.js';
 import type { Rows } from './seen-set.js';
 
-/** A range of states (rows of the seen set) to expand or check. `initial` checks initial states, and `always` all others. */
+/** A range of states (rows of the seen set) to expand or check. `initial` checks initial states, and `always` checks all other states. */
 export interface Task {
   readonly kind: 'expand' | 'initial' | 'always';
   readonly from: number;
@@ -13,7 +13,7 @@ export interface Task {
 
 /** The result of a task that ran speculatively, ahead of the main thread. */
 export interface TaskResult {
-  /** False if the task failed or printed. The main thread then reruns it when it reaches those rows. */
+  /** False if the task failed or printed output. The main thread then reruns it when it reaches those rows. */
   readonly isUsable: boolean;
   /** The task's warnings, by source location. Rerunning the task might not raise them, because of memoization. */
   readonly warnings: ReadonlyMap<string, string>;
@@ -25,7 +25,7 @@ export interface TaskResult {
   readonly steps?: Int32Array;
 }
 
-/** Sentinels for a step whose target has no row: a state that a constraint excludes, or the next state in `entries`. */
+/** Sentinels for a step whose target has no row: a constraint excludes the target, or it is new and is the next item in `entries`. */
 export const stepTarget = { excluded: -1, unseen: -2 } as const;
 
 /** Checks the states of a task in order. @returns the first failure */

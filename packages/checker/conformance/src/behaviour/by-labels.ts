@@ -61,7 +61,7 @@ function createStepLookup(space: StateSpace): StepLookup {
       query = { action, parameters: label.parameters.map(patternOfValue) };
       queries.set(label.key, query);
     }
-    // A pattern matches a string against the model value of the same name, but labels must match exactly.
+    // In a query, a string also matches the model value of the same name, so filter the results by exact label.
     return Array.from(space.steps(state, query)).filter((step) => step.label.key === label.key);
   };
 }

@@ -1,10 +1,10 @@
-import { stateNetwork, stepNetwork } from './flow-network.js';
+import { stateNetwork, transitionNetwork } from './flow-network.js';
 import { minCostFlow } from './min-cost-flow.js';
 import { type CoveragePlan, type CoverageProblem, countEvents, type TestPath } from './test-paths.js';
 
 /** Covers every reachable transition with the fewest events (total steps), breaking ties by the fewest behaviours. */
 export function coverSteps(problem: CoverageProblem): CoveragePlan {
-  const network = stepNetwork(problem);
+  const network = transitionNetwork(problem);
   const { amounts, entryFlow } = minCostFlow(network);
   const multiplicities = Int32Array.from(problem.usable);
   network.steps.forEach((step, arc) => {

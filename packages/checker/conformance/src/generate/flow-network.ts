@@ -28,7 +28,7 @@ const eventCost = 2;
  * The network for covering every transition. Each transition is taken once up front. A state with more outgoing than
  * incoming transitions then needs extra visits, from states with a surplus of incoming ones or from an initial state.
  */
-export function stepNetwork({ graph, sources, usable }: CoverageProblem): Network {
+export function transitionNetwork({ graph, sources, usable }: CoverageProblem): Network {
   const balance = new Int32Array(graph.size);
   graph.targets.forEach((to, step) => {
     if (usable[step] === 0) return;

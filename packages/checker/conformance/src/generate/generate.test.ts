@@ -1,7 +1,7 @@
 import { type StateGraph, shortestPaths } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
 import { graphOf } from '../../test/small-graph.js';
-import { type Network, stateNetwork, stepNetwork } from './flow-network.js';
+import { type Network, stateNetwork, transitionNetwork } from './flow-network.js';
 import { type GeneratedSuite, type GenerateOptions, generateBehaviours } from './generate.js';
 import { type CoverageCriterion, coverageCriteria } from './goals.js';
 import { type Flow, minCostFlow } from './min-cost-flow.js';
@@ -153,7 +153,7 @@ describe('generated behaviours', () => {
   });
 
   it.each([
-    ['steps', stepNetwork],
+    ['steps', transitionNetwork],
     ['states', stateNetwork],
   ] as const)("have a lower bound for %s that the flow's potentials prove", (_, networkOf) => {
     for (const graph of graphs(60, 40, 150)) {

@@ -24,8 +24,8 @@ export interface LogStorageOptions {
   readonly folder: string;
   readonly node: NodeId;
   /**
-   * The cluster configuration. A directory written under another one is rejected, because its ballots belong to other
-   * members.
+   * The cluster configuration. A directory written under another configuration is rejected, because that
+   * configuration assigns ballot numbers to members differently.
    */
   readonly cluster: Cluster;
   /** The configuration number (default: 1). */
@@ -36,7 +36,7 @@ export interface LogStorageOptions {
   readonly segmentBytes?: number;
   /** The initial records of a new log that continues an earlier configuration. */
   readonly first?: InitialRecords;
-  /** Opens a sealed log (one whose stop command was executed), without checking its members. */
+  /** Opens a sealed log (one that a reconfiguration has ended), without checking its members. */
   readonly hasEnded?: boolean;
 }
 
@@ -70,9 +70,9 @@ export interface LogStorage extends LogStore {
 /**
  * Opens or creates the log in a member's directory, which stays locked until the log is closed.
  *
- * The previous process's last write may have failed even though its bytes are readable, so they are rewritten into a
- * new segment. All earlier writes are durable, because no write starts before the previous one is synced. Startup
- * therefore costs one small write, however long the log is.
+ * The previous process's last write may have failed even though its bytes are readable, so those bytes are rewritten
+ * into a new segment. All earlier writes are durable, because no write starts before the previous one is synced.
+ * Startup therefore costs one small write, however long the log is.
  *
  * The caller must ensure two things: that a member with a new log has not lost an old one (see `origin`, and
  * `identityHandshake` in `@synod/roles`), and that every command is smaller than 16 MiB.
@@ -128,7 +128,8 @@ async function open(
     purge: () =>
       purger.remove((old) => old.snapshots.filter((n) => !snapshots.isNeeded(n)).map(snapshotName)),
   });
-  // The previous process was interrupted while it dropped segments, perhaps before the checkpoint had a durable name.
+  // The previous process was interrupted while it dropped segments, perhaps before the checkpoint's directory entry
+  // was durable.
   if (files.segments.some((number) => number < (needed[0]?.number ?? 0)))
     await wal.dropCovered(latest?.slot ?? 0);
   purger.remove(() => obsoleteFiles(files, needed));
@@ -210,8 +211,8 @@ function newLog(
 }
 
 /**
- * Renames the latest snapshot. Its bytes are durable, but the sync of its directory entry may have failed, and a second
- * sync would succeed without writing anything. Creating the next segment syncs the directory.
+ * Renames the latest snapshot to force a new directory entry. Its bytes are durable, but the sync of the old entry may
+ * have failed, and a second sync would succeed without writing anything. Creating the next segment syncs the directory.
  */
 async function renameSnapshot(
   { disk, folder }: LogDirectory,

@@ -13,7 +13,7 @@ import { TraceSummary } from './summary.js';
 export interface MemberTrace extends Pick<Recorder, 'stamp' | 'flush' | 'close'> {
   /** Called for each effect, in order, before it runs. `next` is the effect that follows it. */
   observe(effect: LogEffect, next: LogEffect | undefined): void;
-  /** Called for each message from a peer, with the sender's clock if it records a trace. */
+  /** Called for each message from a peer, with the sender's vector clock if the sender records a trace. */
   receive(from: NodeId, clock: VectorClock | undefined): void;
   /** Called for each input before the replica processes it. */
   onInput?(input: LogInput): void;
@@ -31,7 +31,7 @@ export interface RotatingTraceContext {
   readonly disk: string;
   /** The identity of the cluster, or an empty string if it is not known. */
   readonly identity: () => string;
-  /** False while a node with an empty disk does not know whether it is a founding member, or has to be added later. */
+  /** False while a node with an empty disk does not know whether it is an initial member or must be added later. */
   readonly isMember: () => boolean;
   /** The recovered state: the snapshot's slot, the last executed slot, the promise, and the votes. */
   readonly base: number;
@@ -67,7 +67,7 @@ export class RotatingTrace implements MemberTrace {
   #hasStarted = false;
   /** The member's own clock entry in the last message that it sent. */
   #lastSentClockValue = 0;
-  /** The slot and the index of the last recorded digests. */
+  /** The slot of the last recorded results digest, and the command index of the last recorded state digest. */
   #appliedSlot = -1;
   #stateIndex = -1;
 
@@ -169,7 +169,10 @@ export class RotatingTrace implements MemberTrace {
     return this.#clock[this.#self] ?? 0;
   }
 
-  /** Any event since the last sent message can mark a read's arrival. If there is none, an `Ask` event marks it. */
+  /**
+   * Returns a clock value that no peer has seen yet, to timestamp the arrival of a read. If no event was recorded since
+   * the last message was sent, it first records an `Ask` (read request) event to advance the clock.
+   */
   #freshClockValue(): number {
     if (this.#ownClockValue <= this.#lastSentClockValue) this.#record('Ask', '');
     return this.#ownClockValue;

@@ -56,7 +56,7 @@ export async function serveEndpoint(
   return [200, `${query.has('verbose') ? report : ''}ok\n`];
 }
 
-/** `/readyz` also accepts the parameters of `/health`, as it did before it had named checks. */
+/** Whether the query excludes a check. For backward compatibility, `/readyz` also accepts the parameters of `/health`. */
 function isExcluded(name: string, query: URLSearchParams): boolean {
   const excluded = query.getAll('exclude');
   return (

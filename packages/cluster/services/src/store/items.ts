@@ -2,15 +2,17 @@ import type { KeyInterval } from './keys.js';
 import { allocateCell, type Slabs, slabOf, startOf } from './slabs.js';
 
 /**
- * One version of a key. Items are immutable, are stored in slabs, and are identified by a ref (see `Slabs`). The ref 0
- * means no item. A deletion does not create an item.
+ * One version of a key. Items are immutable, are stored in slabs, and are identified by a ref (an address in
+ * `Slabs`). The ref 0 means no item. A deletion does not create an item.
  */
 export interface Item {
   readonly key: string;
   readonly value: string;
+  /** The revisions at which the key was created and last modified. */
   readonly create: number;
   readonly mod: number;
   readonly version: number;
+  /** The client session that the key is attached to, or 0. */
   readonly lease: number;
   /** The lease id, if the key has a detached lease (one that is not tied to a client session). */
   readonly leaseId?: string | undefined;
@@ -21,9 +23,9 @@ export type SlabBuffers = readonly Buffer[];
 
 /**
  * An item starts with a link to the key's previous version: its ref, and the revision that deleted it, if any. The rest
- * is the stored form, which snapshots use too: a kind byte, the key and value lengths, the four fields of
- * `numberOffsets`, the key and the value. If the highest bit of the kind is set, the 8-byte id of a detached lease
- * follows.
+ * is the stored form, which snapshots use too: a kind byte (the record type in a snapshot), the key and value lengths,
+ * the four fields of `numberOffsets`, the key and the value. If the highest bit of the kind byte is set, the 8-byte id
+ * of a detached lease follows.
  */
 const linkBytes = 10;
 const numberOffsets = { create: 9, mod: 15, version: 21, lease: 27 } as const;

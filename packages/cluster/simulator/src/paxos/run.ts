@@ -8,7 +8,7 @@ import {
 } from '@synod/roles';
 import type { MachineMove } from '../simulation/node.js';
 
-/** Identifies an in-flight message by its content. If several match, it selects the oldest. */
+/** A selector that identifies an in-flight message by its content. If several messages match, it selects the oldest. */
 export interface MessageName {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -20,7 +20,7 @@ export interface MessageName {
 
 /**
  * One event in a simulation of single-decree Paxos. A schedule is a list of moves. On replay, a move that is not
- * enabled is skipped. `chance` is the random number that the role draws (default: 0).
+ * enabled is skipped. `chance` is the random number given to the Paxos role that handles the move (default: 0).
  */
 export type Move =
   /** A client proposes a value to a node. */
@@ -62,8 +62,8 @@ export interface Violation {
    * - `agreement`: two learners learned different values.
    * - `validity`: a learner learned a value that was never proposed.
    * - `durability`: a node lost a promise or vote that others may rely on.
-   * - `refinement`: the roles took a step that Paxos.tla does not allow.
-   * - `crash`: a role threw an error.
+   * - `refinement`: the implementation took a step that Paxos.tla does not allow.
+   * - `crash`: a proposer, acceptor or learner threw an error.
    */
   readonly type: 'agreement' | 'validity' | 'durability' | 'refinement' | 'crash';
   /** A description of the violation. */

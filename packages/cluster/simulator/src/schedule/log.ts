@@ -35,6 +35,7 @@ export function readLogSchedule(text: string): LogSchedule {
 }
 
 function readTiming(fields: FieldReader): LogSchedule['timing'] {
+  // In the file format, `patience` is the range of the election timeout.
   const rest = Object.keys(defaultReplicaTiming).filter((name) => name !== 'patience');
   return {
     ...readIntegers(fields, [...rest, 'startup'], 1),

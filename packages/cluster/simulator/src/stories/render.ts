@@ -13,7 +13,10 @@ import { createView, type View } from './view.js';
 
 const width = 96;
 
-/** The state of a narration. Each branch starts a new one by replaying the moves so far. */
+/**
+ * The state of a narration. A story is a scripted simulation: a list of moves (simulator events) with commentary. Each
+ * branch (an alternative continuation of the story) starts a new narration by replaying the moves so far.
+ */
 interface Narration {
   readonly story: Story;
   readonly view: View;

@@ -31,6 +31,7 @@ const maxGaps = 20;
 export class ConfigurationRun {
   readonly header: SegmentHeader;
   readonly cursors: readonly MemberCursor[];
+  /** The specification's state for a sliding window of recent slots, initialized from the members' checkpoints. */
   readonly window: CheckpointWindow;
   readonly reads: ReadCheck;
   readonly executions: ExecutionCheck;
@@ -42,9 +43,9 @@ export class ConfigurationRun {
   installCount = 0;
   /** The last executed slot. */
   lastSlot = 0;
-  /** The last slot with an event that was not fully checked. */
+  /** The last slot with an event that was assumed to be valid, because it could not be fully checked. */
   lastAssumedSlot = 0;
-  /** The number of events whose slots had left the window. */
+  /** The number of events that could not be checked, because their slots had left the sliding window. */
   uncheckedCount = 0;
   /** The member whose next entry violates the specification. */
   divergedCursor: MemberCursor | undefined;
@@ -78,7 +79,7 @@ export class ConfigurationRun {
 
   /**
    * @param segments the configuration's current segment files, in order
-   * @param isLast whether to record their current end as the read limit
+   * @param isLast whether to make the current end of each file its read limit, so that later data may be ignored
    */
   update(segments: readonly SegmentName[], isLast: boolean): void {
     const foreignSegment = segments.find(({ member }) => !this.header.members.includes(member));
@@ -109,8 +110,8 @@ export class ConfigurationRun {
   }
 
   /**
-   * Called when all cursors are blocked. Assumes one gap in the traces that could explain the stall. If there is none,
-   * records a divergence.
+   * Called when all cursors are blocked. If a gap in the traces could explain the stall, assumes one such gap.
+   * Otherwise records a divergence.
    *
    * @param isExpected whether a member without files in this configuration is known to have recorded a trace before
    */
@@ -215,7 +216,7 @@ export class ConfigurationRun {
       return false;
     }
     if (isFirst) {
-      // With `follow`, events may have been accepted on the assumption that this file does not exist.
+      // When following live traces, events may have been accepted on the assumption that this file does not exist.
       if (this.cursors.some((other) => (other.clock[cursor.index] ?? 0) > cursor.ownClock))
         this.#onGap(
           `${formatPosition(entry)}: this file arrived after the events that depend on it were checked.`,

@@ -113,7 +113,10 @@ async function readValue(key: string, query: (request: StoreQuery) => unknown): 
   return value && Buffer.from(value).toString();
 }
 
-/** Checks that run three members with partitions and leader changes. */
+/**
+ * Tests of a three-member cluster under partitions and leader changes. The keys are scenario names, which appear in JSON
+ * reports and cannot change.
+ */
 export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
   /** A partitioned member must neither serve stale reads nor acknowledge writes. */
   async 'members that are cut off'(internals) {
@@ -167,7 +170,7 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
         const newLeader = await cluster.leader(oldLeader);
         await newLeader.execute(put('k', 'new'));
         const seen: Promise<string | undefined>[] = [];
-        // The member that confirms the reads has closed its connection, so the first of these reads reconnects.
+        // The second member, which confirms the reads, has closed its connection, so the first of these reads reconnects.
         for (let i = 0; i < 10; i += 1) {
           seen.push(read(connection));
           await delay(5);

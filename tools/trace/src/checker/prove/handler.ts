@@ -12,6 +12,7 @@ import { findingsText, rowText } from './text.js';
 interface Target {
   readonly file: string;
   readonly theorems?: readonly string[] | undefined;
+  /** Theorems that have no proof yet. They are only listed in the report. */
   readonly open?: readonly OpenTheorem[];
 }
 

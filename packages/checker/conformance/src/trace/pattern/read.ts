@@ -50,7 +50,7 @@ function readPairs(pairs: readonly Json[], field: string, place: Place): readonl
     const pairPath = `${field}[${index}]`;
     if (!isArray(pair) || pair.length !== 2)
       throw invalidValue('#map must contain only [key, value] pairs', pairPath, place);
-    const argument = readWhole(pair[0] as Json, `${pairPath}[0]`, place);
+    const argument = readCompleteValue(pair[0] as Json, `${pairPath}[0]`, place);
     const pairEntry = entry(argument, readPart(pair[1] as Json, `${pairPath}[1]`, place));
     if (seen.has(pairEntry.key)) throw invalidValue('duplicate key in #map', `${pairPath}[0]`, place);
     seen.add(pairEntry.key);
@@ -65,7 +65,7 @@ function entry(argument: TlaValue, pattern: Pattern): PatternEntry {
 
 /** Parses a value that is compared in full, even if it is an object. */
 export function readExactPattern(json: Json, field: string, place: Place): Pattern {
-  const value = readWhole(json, field, place);
+  const value = readCompleteValue(json, field, place);
   const pattern = { type: 'whole', value, key: key(value), json } as const;
   if (countEmptyObjects(value) > 0) return { ...pattern, hasEmptyObject: true };
   return countIntegerKeyed(value) === 0 ? pattern : { ...pattern, hasIntegerKeys: true };
@@ -76,7 +76,7 @@ export function readExactPattern(json: Json, field: string, place: Place): Patte
  *
  * @throws InputError if it is invalid
  */
-export function readWhole(json: Json, field: string, place: Place): TlaValue {
+export function readCompleteValue(json: Json, field: string, place: Place): TlaValue {
   try {
     return fromJson(json, { place });
   } catch (error) {

@@ -8,7 +8,7 @@ import {
 } from '@synod/tla';
 import * as z from 'zod';
 import { type Pattern, typedPattern } from '../pattern/pattern.js';
-import { readWhole } from '../pattern/read.js';
+import { readCompleteValue } from '../pattern/read.js';
 import type { Observation, Trace, TraceEvent, TraceHeader } from '../trace.js';
 import { parseExactly } from './exact-numbers.js';
 import { abbreviate, checkFields, fieldStep, printable } from './field-errors.js';
@@ -88,7 +88,7 @@ function observe(
         );
       }
       const json = state[name] as Json;
-      return [name, typedPattern(readWhole(json, fieldStep(field, name), place), json)];
+      return [name, typedPattern(readCompleteValue(json, fieldStep(field, name), place), json)];
     }),
   );
 }
@@ -107,7 +107,7 @@ function constantsOf(
   return new Map(
     present.map((name) => {
       const json = first[name] as Json;
-      readWhole(json, fieldStep('states[0]', name), place);
+      readCompleteValue(json, fieldStep('states[0]', name), place);
       return [name, json];
     }),
   );
@@ -223,7 +223,7 @@ function patterns(
   return new Map(
     Object.entries(values).map(([name, json]): [string, Pattern] => {
       // Reject JSON that cannot be a value, as the other readers do.
-      readWhole(json, fieldStep(field, name), place);
+      readCompleteValue(json, fieldStep(field, name), place);
       return [name, { type: 'resembles', json }];
     }),
   );

@@ -1,7 +1,7 @@
 import { InputError, isTuple, key, type Place, set, TlaSet, type TlaValue } from '@synod/tla';
 import { mergePatterns } from '../pattern/merge.js';
 import type { Pattern } from '../pattern/pattern.js';
-import { readWhole } from '../pattern/read.js';
+import { readCompleteValue } from '../pattern/read.js';
 import type { Observation, Trace, TraceHeader } from '../trace.js';
 import { fieldText, printable } from './field-errors.js';
 import { createSequenceChecker, type FindEvent } from './sequence-numbers.js';
@@ -86,7 +86,7 @@ function constantText({ constants, place }: TraceHeader, name: string): string {
   const value = constants.get(name);
   return value === undefined
     ? 'not set'
-    : key(asSets(readWhole(value, fieldText(['constants', name]), place)));
+    : key(asSets(readCompleteValue(value, fieldText(['constants', name]), place)));
 }
 
 /** In constants, an array may denote a set, whose elements may come in any order. */

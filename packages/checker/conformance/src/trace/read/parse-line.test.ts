@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod';
 import { eventSchema, headerSchema } from './line-schema.js';
-import { isPlainEvent, isPlainHeader } from './parse-line.js';
+import { isValidEventFast, isValidHeaderFast } from './parse-line.js';
 
 const any = { complete: z.unknown(), observed: z.unknown() };
 const header = { trace: 1, spec: 'Paxos' };
@@ -14,7 +14,7 @@ describe('a valid line', () => {
     header,
     { ...header, constants: { N: 3 }, model: 'M', init: { x: 1 }, hidden: ['A'], order: 'clock', meta: 0 },
   ])('is accepted without the schema: the header %j', (line) => {
-    expect(isPlainHeader(line)).toBe(true);
+    expect(isValidHeaderFast(line)).toBe(true);
   });
 
   it.each([
@@ -24,14 +24,14 @@ describe('a valid line', () => {
     { state: { x: 1 }, meta: [] },
     { derived: { D: 1 } },
   ])('is accepted without the schema: the event %j', (line) => {
-    expect(isPlainEvent(line)).toBe(true);
+    expect(isValidEventFast(line)).toBe(true);
   });
 });
 
 describe('the schema accepts everything that the fast check accepts', () => {
   it.each([
-    ['header', header, headerSchema(z, any), isPlainHeader],
-    ['event', { action: 'A' }, eventSchema(z, any), isPlainEvent],
+    ['header', header, headerSchema(z, any), isValidHeaderFast],
+    ['event', { action: 'A' }, eventSchema(z, any), isValidEventFast],
   ] as const)('with any value in any field of the %s', (_, line, schema, isPlain) => {
     const fields = [
       'trace',
@@ -79,7 +79,7 @@ describe('the schema accepts everything that the fast check accepts', () => {
   it.each([null, 1, 'x', [], [1], {}, { params: [1] }, { state: {} }, { state: { x: 1 }, params: {} }])(
     '%j is neither a header nor an event',
     (json) => {
-      expect([isPlainHeader(json), isPlainEvent(json)]).toEqual([false, false]);
+      expect([isValidHeaderFast(json), isValidEventFast(json)]).toEqual([false, false]);
     },
   );
 });

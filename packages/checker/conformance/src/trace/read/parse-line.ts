@@ -2,9 +2,9 @@ import { InputError, type Json, type Place } from '@synod/tla';
 import { zod } from '#zod';
 import { isMidRun } from '../events.js';
 import type { Pattern } from '../pattern/pattern.js';
-import { type PatternReader, readWhole } from '../pattern/read.js';
+import { type PatternReader, readCompleteValue } from '../pattern/read.js';
 import type { EventParameters, TraceEvent, TraceHeader } from '../trace.js';
-import { splitTimes } from './exact-numbers.js';
+import { extractExactTimes } from './exact-numbers.js';
 import { checkFields, describeValue, fieldText } from './field-errors.js';
 import { type EventLine, eventSchema, type HeaderLine, headerSchema } from './line-schema.js';
 
@@ -45,12 +45,12 @@ const eventFields: { readonly [field: string]: Check } = {
 };
 
 /** Fast check for a valid header. If it returns true, the schema would accept the line too. */
-export function isPlainHeader(json: unknown): json is HeaderLine {
+export function isValidHeaderFast(json: unknown): json is HeaderLine {
   return hasValidFields(json, headerFields) && 'trace' in json && 'spec' in json;
 }
 
 /** Fast check for a valid event. If it returns true, the schema would accept the line too. */
-export function isPlainEvent(json: unknown): json is EventLine {
+export function isValidEventFast(json: unknown): json is EventLine {
   if (!hasValidFields(json, eventFields)) return false;
   const { action, params, state = {}, derived = {} } = json as EventLine;
   if (action !== undefined) return true;
@@ -83,11 +83,11 @@ export function readHeader(json: unknown, values: PatternReader, place: Place): 
     throw new InputError('trace-version', message, place);
   }
   const context = { subject: 'the header', knownFields: Object.keys(headerFields), place };
-  const header = isPlainHeader(json)
+  const header = isValidHeaderFast(json)
     ? json
     : checkFields(json, headerSchema(zod(), uncheckedValues()), context);
   const constants = new Map(Object.entries(header.constants ?? {}) as [string, Json][]);
-  for (const [name, value] of constants) readWhole(value, fieldText(['constants', name]), place);
+  for (const [name, value] of constants) readCompleteValue(value, fieldText(['constants', name]), place);
   return {
     format: 'synod',
     spec: header.spec,
@@ -109,8 +109,8 @@ export function readHeader(json: unknown, values: PatternReader, place: Place): 
  * @throws InputError that names the invalid field
  */
 export function readEvent(json: unknown, values: PatternReader, place: Place): TraceEvent {
-  const { line, exact } = splitTimes(json);
-  const event = isPlainEvent(line)
+  const { line, exact } = extractExactTimes(json);
+  const event = isValidEventFast(line)
     ? line
     : checkFields(line, eventSchema(zod(), uncheckedValues()), {
         subject: 'the event',
@@ -135,7 +135,7 @@ export function readEvent(json: unknown, values: PatternReader, place: Place): T
 }
 
 function readClock(clock: NonNullable<EventLine['clock']>, place: Place): ReadonlyMap<string, number> {
-  // zod does not validate this key.
+  // zod does not validate the key `__proto__`.
   if (Object.hasOwn(clock, '__proto__')) {
     throw new InputError('trace-field', 'clock: __proto__ is not a valid process name.', place);
   }

@@ -82,7 +82,7 @@ function skipValue(text: string, start: number): number {
   return scanned.type === 'wrong' && scanned.at === start ? start : text.length;
 }
 
-/** `Array.isArray` does not narrow readonly arrays. */
+/** Like `Array.isArray`, but also narrows readonly arrays. */
 export function isArray(json: Json): json is readonly Json[] {
   return Array.isArray(json);
 }

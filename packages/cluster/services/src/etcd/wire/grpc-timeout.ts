@@ -12,7 +12,7 @@ const millisecondsPerUnit: Readonly<Record<string, number>> = {
 /**
  * Parses a `grpc-timeout` header into milliseconds.
  *
- * @param kind the status for a malformed header, which in etcd differs between gRPC and the gateway
+ * @param kind the error status for a malformed header; etcd uses different ones for gRPC and for the JSON gateway
  */
 export function parseTimeout(header: string | undefined, kind: 'internal' | 'invalid'): number | EtcdError {
   if (header === undefined) return Number.POSITIVE_INFINITY;

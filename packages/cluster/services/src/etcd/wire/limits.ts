@@ -18,9 +18,9 @@ export interface PortLimits {
   readonly maxUnreadBytes: number;
   /** The time for a client to send its headers, the next 16 KiB of a request, or an acknowledgement. */
   readonly receiveTimeoutMs: number;
-  /** How long a response may stay unread while response memory is low. */
+  /** How long a response may stay unread while the memory budget for unread responses is running low. */
   readonly stallTimeoutMs: number;
-  /** How long a response may stay unread while response memory is exhausted. */
+  /** How long a response may stay unread while the memory budget for unread responses is exhausted. */
   readonly exhaustedStallTimeoutMs: number;
 }
 
@@ -41,7 +41,8 @@ export function portLimits(
     get maxMessageBytes() {
       return maxRequestBytes() + messageOverheadBytes;
     },
-    // A transaction has three lists, and an entry has up to 15 fields. Nested transactions may have 8,192 entries in total.
+    // A transaction has three lists (compare, success, failure), and an entry has up to 15 fields.
+    // Nested transactions may have 8,192 entries in total.
     get maxMessageFields() {
       return Math.max(262_144, 64 * maxTxnOps());
     },

@@ -28,7 +28,7 @@ export interface LockOptions {
 }
 
 /** The option types that `lock` and `campaign` share. `campaign` takes the holder as a separate argument. */
-export const campaignKinds: OptionKinds<Omit<LockOptions, 'holder'>> = {
+export const campaignOptionKinds: OptionKinds<Omit<LockOptions, 'holder'>> = {
   ttl: 'number',
   wait: 'number',
   signal: 'signal',
@@ -46,7 +46,7 @@ const cancelTimeoutMs = 500;
 export async function lock(store: LockStore, name: string, options: LockOptions = {}): Promise<Lock> {
   const { ttl = 10_000, wait, signal } = options;
   const holder = options.holder ?? `process ${process.pid} on ${hostname()}`;
-  checkFields(options, { ...campaignKinds, holder: 'text' }, 'lock');
+  checkFields(options, { ...campaignOptionKinds, holder: 'text' }, 'lock');
   signal?.throwIfAborted();
   const cancellation = new AbortController();
   const request: LockRequest = {
@@ -59,7 +59,8 @@ export async function lock(store: LockStore, name: string, options: LockOptions 
   };
   const stop = (): void => cancellation.abort(signal?.reason);
   signal?.addEventListener('abort', stop);
-  // If the store is slow, it is not yet known whether the lock is held. The next read of the queue then decides.
+  // If the store is slow, the timeout may expire before any holder has been seen. The next read of the queue then
+  // determines whether the attempt fails.
   const onWaitTimeout = (): void => {
     request.failsIfHeld = true;
     if (request.hasWaited) cancellation.abort(lockHeldError(name));
@@ -143,7 +144,7 @@ async function acquire(store: LockStore, ttl: number, request: LockRequest): Pro
     // Revoke the lease, so that the next waiter need not wait for it to expire.
     await lease.revoke();
     if (request.cancelSignal.aborted || !isLost) throw error;
-    // In a new cluster every waiter has lost its position, so start again.
+    // The cluster was restored from a backup or force-recovered, so every waiter has lost its position: start again.
     if (isNewCluster(reason)) return acquire(store, ttl, request);
     throw lockLostError();
   }

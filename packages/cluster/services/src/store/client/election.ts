@@ -1,5 +1,5 @@
 import { ServiceError } from '../../protocol/errors.js';
-import { campaignKinds, type LockOptions, lock } from './acquire-lock.js';
+import { campaignOptionKinds, type LockOptions, lock } from './acquire-lock.js';
 import { checkFields } from './arguments.js';
 import type { Lock, LockStore } from './held-lock.js';
 import type { KeyValueClient, StoredKeyValue } from './key-value.js';
@@ -21,7 +21,7 @@ export function createElection(store: LockStore & Pick<KeyValueClient, 'list'>, 
   const keys = { prefix: lockPrefix(name) };
   return {
     async campaign(value, options = {}) {
-      checkFields(options, campaignKinds, 'campaign');
+      checkFields(options, campaignOptionKinds, 'campaign');
       return lock(store, name, { ...options, holder: value });
     },
     async leader() {

@@ -1,6 +1,10 @@
 import { parseBugs, type SeededBug } from '../bug.js';
 
-/** Seeded bugs in the proposer, in ballot numbering and in quorum systems. */
+/**
+ * Seeded bugs in the proposer, in ballot numbering and in quorum systems. Each starts with its id and, in parentheses,
+ * the scenario that exposes it; "five nodes that duel" has duelling proposers. Ids and scenario names appear in JSON
+ * reports, and cannot change.
+ */
 export const proposerBugs: readonly SeededBug[] = parseBugs(`
 # Selecting the wrong value from the reported votes
 
