@@ -16,7 +16,7 @@ const maxRestarts = 16;
  * Checks the checkpoints in segment headers. A member's first checkpoint is trusted, and so is one that follows a gap. All
  * others are checked against the preceding events. No checkpoint may show that the member has lost a promise or a vote.
  *
- * A `Lane` is the cursor over one member's trace, and a gap is a sequence of events that is missing from that trace.
+ * A gap is a sequence of events that is missing from a member's trace.
  */
 export class ContinuityCheck {
   readonly #window: CheckpointWindow;
