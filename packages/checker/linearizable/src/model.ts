@@ -13,7 +13,8 @@ export interface Model<State = unknown> {
   /**
    * Applies one operation.
    *
-   * @param args the value of the invocation; null if it has none
+   * @param f the operation's name, as in Jepsen histories
+   * @param args the invocation's `value` field; null if it has none
    * @param result the recorded result. Undefined if it is unknown: the operation then takes effect, and any result is
    * accepted
    * @returns the next state, or undefined if this result is impossible in this state
@@ -45,7 +46,7 @@ export interface Model<State = unknown> {
    */
   on?(part: string, f: string, args: unknown, result: unknown): Projection;
   /**
-   * A search heuristic for concurrent operations whose order later results reveal. It assigns each operation a rank.
+   * A search heuristic that ranks operations, for models in which later results reveal the order of concurrent ones.
    * Lower ranks are tried first, and an operation with the rank `-Infinity` is tried as soon as it is possible. Ranks
    * do not affect the verdict.
    */
@@ -82,10 +83,10 @@ export interface Change {
   readonly revision: number;
 }
 
-/** The observed state of a part, such as a key, that exists. Fields that the result does not report are undefined. */
+/** The observed state of an existing part, such as a key. Fields that the result does not report are undefined. */
 export interface ObservedState {
   readonly value?: unknown;
-  /** Its create revision, mod revision and version. */
+  /** These three fields are etcd's create revision, mod revision and version. */
   readonly created?: number | undefined;
   readonly changed?: number | undefined;
   readonly version?: number | undefined;

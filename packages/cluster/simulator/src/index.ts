@@ -25,6 +25,7 @@ export type {
   LogViolation,
 } from './log/run.js';
 export { type SimulateLogOptions, simulateLog } from './log/simulate.js';
+// A world is a simulated cluster. A move is one step of it, such as a delivery or a crash; a schedule lists moves.
 export { type LogWorld, type LogWorldOptions, openLogWorld, replayLog } from './log/world.js';
 export type {
   Clock,
@@ -48,6 +49,7 @@ export {
   type WorldOptions,
 } from './paxos/world.js';
 export type { Cost } from './savings/cost.js';
+// `savings` measures the cost of consensus with and without each Paxos optimisation.
 export { type Saving, type SavingsOptions, savings } from './savings/optimisations.js';
 export { logScheduleText, readLogSchedule } from './schedule/log.js';
 export { readSchedule, scheduleText } from './schedule/paxos.js';
@@ -65,16 +67,18 @@ export {
   shrinkLog,
   shrinkSchedule,
 } from './simulation/shrink.js';
+// A story is a narrated scenario.
 export { logStories } from './stories/cases/new-leader.js';
 export { stories } from './stories/catalog.js';
-// A story is a narrated scenario. `Answer` is an acceptor's promise (1b), and `Fact` is a narrated event.
+// `Answer` is an acceptor's promise (1b), and `Fact` is a narrated event.
 export type { AcceptorPromise as Answer, StoryEvent as Fact, Vote } from './stories/event.js';
 export { type LogStory, logStorySchedule, narrateLogStory } from './stories/log-story.js';
 export { type NarrateOptions, narrateSchedule } from './stories/narrator.js';
 export { narrateStory, type StorySchedule, storySchedules } from './stories/render.js';
-// The state of a story, against which its claims are checked.
+// The state that a story has reached, against which its assertions are checked.
 export type { StoryState as Standing } from './stories/state.js';
 export type { Part, Story } from './stories/story.js';
+// A study program is a simple consensus algorithm, written for teaching, that is simulated to find its failures.
 export { studyPrograms } from './study/programs.js';
 export {
   findStudyFailure,

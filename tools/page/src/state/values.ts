@@ -34,8 +34,8 @@ function parseOrKeep(text: string): TlaValue {
 }
 
 /**
- * Formats a value as TLA+ that can be parsed again. A trace header may name a model value `node-1`, which TLA+ cannot
- * express; the model values are then written as strings.
+ * Formats a value as TLA+ that can be parsed again. A trace header may name a model value `node-1`, which is not a TLA+
+ * identifier; in that case, all model values in `value` are written as strings.
  */
 export function valueText(value: TlaValue): string {
   const text = key(value);

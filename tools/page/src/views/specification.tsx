@@ -36,7 +36,11 @@ export function SpecificationView(props: SpecificationProps): JSX.Element {
   };
   return (
     <>
-      <SpecificationHeader {...props} {...{ explorer, isEditing }} edit={() => setEditing(!isEditing)} />
+      <SpecificationHeader
+        {...props}
+        {...{ explorer, isEditing }}
+        toggleEditing={() => setEditing(!isEditing)}
+      />
       {problem !== undefined && <ErrorMessage problem={problem} />}
       {explorer.activity !== undefined && !isEditing && <Progress>{explorer.activity}</Progress>}
       {caption !== undefined && <p class="notice">{caption}</p>}
@@ -60,7 +64,7 @@ function searchResultText({ outcome, states, isComplete }: SearchResult): string
 interface HeaderProps extends SpecificationProps {
   readonly explorer: SpecificationExplorer;
   readonly isEditing: boolean;
-  readonly edit: () => void;
+  readonly toggleEditing: () => void;
 }
 
 function SpecificationHeader({
@@ -69,7 +73,7 @@ function SpecificationHeader({
   setViewState,
   explorer,
   isEditing,
-  edit,
+  toggleEditing,
 }: HeaderProps): JSX.Element {
   const { root } = viewState.source;
   const { title, description } = bundled.modelInfo(root);
@@ -89,7 +93,7 @@ function SpecificationHeader({
         current={root}
         onSelect={(name) => setViewState({ source: bundled.source(name), path: [] })}
       />
-      <button type="button" class="btn" aria-pressed={isEditing} onClick={edit}>
+      <button type="button" class="btn" aria-pressed={isEditing} onClick={toggleEditing}>
         Edit
       </button>
       <button type="button" class="btn" onClick={explorer.search}>
@@ -117,6 +121,7 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
   );
   const { values, ballots } = useMemo(() => diagramExtent(run.map((step) => step.state)), [run]);
   const ballotState = toBallotState(state.state);
+  // The valence of a state is the set of values that can still be decided from it.
   const valence = valences?.[0];
   const colours = values.length > 0 ? values : [...new Set(valences?.flat())].toSorted();
   return (

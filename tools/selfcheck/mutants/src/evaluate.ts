@@ -1,7 +1,7 @@
 import { checkMutantOnModel, type Kill } from './check-model.js';
 import { type HostedModel } from './host.js';
 import type { Mutant } from './mutant.js';
-import { withTree } from './tree.js';
+import { withMutatedTree } from './tree.js';
 import { witnessDifference } from './witnesses/evaluate.js';
 import type { UnitTests } from './witnesses/unit-tests.js';
 import type { Difference, StateWitness, TestWitness } from './witnesses/witness.js';
@@ -37,7 +37,7 @@ export function evaluateMutant(
   tests: UnitTests,
   scratch?: string,
 ): Promise<Verdict> {
-  return withTree([mutant], scratch, async (tree): Promise<Verdict> => {
+  return withMutatedTree([mutant], scratch, async (tree): Promise<Verdict> => {
     for (const name of names) {
       const kill = await checkMutantOnModel(await loadModel(name), mutant, tree);
       if (kill !== undefined) return { type: witness === undefined ? 'caught' : 'stale', by: kill };

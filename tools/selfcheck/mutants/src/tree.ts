@@ -55,7 +55,7 @@ export function identityMutant(mutant: Mutant): Mutant {
 }
 
 /** Creates a mutated copy, passes it to `use`, and removes it afterwards. */
-export async function withTree<T>(
+export async function withMutatedTree<T>(
   mutants: readonly Mutant[],
   scratch: string | undefined,
   use: (tree: MutatedTree) => Promise<T>,

@@ -1,5 +1,5 @@
 /**
- * Low-level API. Checks that the code's comments quote the specifications.
+ * Low-level API. Checks that the comments in the TypeScript ports quote the TLA+ specifications verbatim.
  *
  * @packageDocumentation
  */

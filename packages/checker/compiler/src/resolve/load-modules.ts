@@ -84,8 +84,8 @@ export async function loadModules(
 }
 
 /**
- * Finds a later module in the same file, which is TLC's last resort. The text before it is blanked to preserve
- * locations.
+ * Finds a module that is defined further down in the same file, as TLC does when all other lookups fail. The text
+ * before the module is replaced with spaces to preserve source locations.
  */
 function findInFile({ text, file }: SourceFile, name: string): SourceFile | undefined {
   const start = new RegExp(`^-{4,}[ \\t]*MODULE[ \\t]+${name}[ \\t]*-{4,}`, 'm').exec(text)?.index;
@@ -109,12 +109,12 @@ async function parseCached(
   throw new InputError('tla-module-name', message, { file, line: 1 });
 }
 
-/** Marks a module name as referring to `library/`, even if the user has a module of that name. */
+/** Marks a module name as referring to the built-in library, even if the user has a module of that name. */
 const libraryPrefix = 'synod!';
 
 const library = new Map<string, Promise<Module | undefined>>();
 
-/** A module of `library/`, or undefined if there is none of that name. */
+/** A module from the built-in library, or undefined if there is none of that name. */
 function libraryModule(name: string): Promise<Module | undefined> {
   return getOrCompute(library, name, () => loadLibraryModule(`${name}.tla`));
 }

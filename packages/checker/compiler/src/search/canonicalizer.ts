@@ -2,17 +2,17 @@ import { lazily } from '../cache.js';
 import type { Engine } from '../engine.js';
 import type { PackedSet, StateLayout } from '../memo/state-layout.js';
 import type { WithTable } from '../values/intern-table.js';
-import { type Coset, GroupAction, type Renaming } from '../values/symmetry.js';
+import { type Coset, GroupAction, type ValuePermutation } from '../values/symmetry.js';
 import type { ConcreteValue, Value } from '../values/types.js';
 import { hashOf, SeenSet } from './seen-set.js';
 
 type Layout = Pick<StateLayout, 'width' | 'out' | 'read' | 'write' | 'words' | 'sets'>;
 type Canonicalize = NonNullable<Engine['representative']>;
 
-/** Writes the representative of one variable under a coset. @returns the permutations that yield it */
-type Narrow = (coset: Coset, ...states: Parameters<Canonicalize>) => Coset;
+/** Canonicalizes one variable under a coset of permutations. @returns the permutations that yield its representative */
+type CanonicalizeVariable = (coset: Coset, ...states: Parameters<Canonicalize>) => Coset;
 
-/** Up to this many permutations, it is faster to apply each of them to a packed set than to decode the set. */
+/** Up to this many permutations, it is faster to apply each of them to a packed set (bitset) than to decode the set. */
 const maxEnumeratedPermutations = 128;
 
 /**
@@ -32,13 +32,13 @@ export function createCanonicalizer(
 ): Canonicalize {
   const prepared = lazily((): Canonicalize => {
     const action = new GroupAction(symmetry(), hasView ? 'first' : 'least');
-    // Packed sets take the most distinct values, so they come last, when few permutations remain.
+    // Packed sets have the largest number of distinct values, so they come last, when few permutations remain.
     const sets = hasView ? [] : layout.sets;
     const unpacked = [...layout.words.keys()].filter(
       (index) => !sets.some(({ variable }) => variable === index),
     );
     const steps = [...unpacked.toReversed(), ...sets.map(({ variable }) => variable)].map((variable) =>
-      createNarrower(action, layout, variable),
+      createVariableCanonicalizer(action, layout, variable),
     );
     const minimize = sets.map((_, index) => setMinimizer(sets.slice(index), layout.width));
     return (states, at, target, targetAt) => {
@@ -46,15 +46,19 @@ export function createCanonicalizer(
       for (let i = 0; i < steps.length; i++) {
         if (i >= unpacked.length && coset.size <= maxEnumeratedPermutations)
           return minimize[i - unpacked.length]?.(coset.members(), states, at, target, targetAt);
-        coset = (steps[i] as Narrow)(coset, states, at, target, targetAt);
+        coset = (steps[i] as CanonicalizeVariable)(coset, states, at, target, targetAt);
       }
     };
   });
   return (states, at, target, targetAt) => withTable(() => prepared()(states, at, target, targetAt));
 }
 
-/** Creates the `Narrow` function for one variable, memoized by the coset and the variable's encoded words. */
-function createNarrower(action: GroupAction, { out, read, write, words }: Layout, variable: number): Narrow {
+/** Creates the `CanonicalizeVariable` function for one variable, memoized by the coset and the variable's encoded words. */
+function createVariableCanonicalizer(
+  action: GroupAction,
+  { out, read, write, words }: Layout,
+  variable: number,
+): CanonicalizeVariable {
   const [firstWord = 0] = words[variable] ?? [];
   const count = words[variable]?.length ?? 0;
   // A cache row holds a coset and the words of a value, followed by the remaining coset and the words of the representative.
@@ -92,7 +96,7 @@ function createNarrower(action: GroupAction, { out, read, write, words }: Layout
 function setMinimizer(
   sets: readonly PackedSet[],
   width: number,
-): (candidates: readonly Renaming[], ...states: Parameters<Canonicalize>) => void {
+): (candidates: readonly ValuePermutation[], ...states: Parameters<Canonicalize>) => void {
   const image = new Int32Array(width);
   const words = sets.flatMap(({ firstWord, count }) =>
     Array.from({ length: count }, (_, i) => firstWord + i),
@@ -100,7 +104,7 @@ function setMinimizer(
   const permuters = sets.map((set) => setPermuter(set, image));
   return (candidates, states, at, target, targetAt) => {
     for (let index = 0; index < candidates.length; index++) {
-      for (const permute of permuters) permute(candidates[index] as Renaming, states, at);
+      for (const permute of permuters) permute(candidates[index] as ValuePermutation, states, at);
       let order = index === 0 ? -1 : 0;
       for (let i = 0; order === 0 && i < words.length; i++)
         order = (image[words[i] as number] as number) - (target[targetAt + (words[i] as number)] as number);
@@ -113,16 +117,17 @@ function setMinimizer(
 function setPermuter(
   { firstWord, count, elements, intern }: PackedSet,
   image: Int32Array,
-): (renaming: Renaming, states: Int32Array, at: number) => void {
-  /** For each renaming and element: the id of the element's image plus 1, or 0 if it is not known yet. */
+): (permutation: ValuePermutation, states: Int32Array, at: number) => void {
+  /** For each permutation and element: the id of the element's image plus 1, or 0 if it is not known yet. */
   const tables: Int32Array[] = [];
-  return (renaming, states, at) => {
-    const table = (tables[renaming.id] ??= new Int32Array(32 * count));
+  return (permutation, states, at) => {
+    const table = (tables[permutation.id] ??= new Int32Array(32 * count));
     for (let i = 0; i < count; i++) image[firstWord + i] = 0;
     for (let i = 0; i < count; i++) {
       for (let bits = states[at + firstWord + i] as number; bits !== 0; bits &= bits - 1) {
         const element = 32 * i + 31 - Math.clz32(bits & -bits);
-        const moved = (table[element] ||= 1 + intern(renaming.apply(elements[element] as ConcreteValue))) - 1;
+        const moved =
+          (table[element] ||= 1 + intern(permutation.apply(elements[element] as ConcreteValue))) - 1;
         image[firstWord + (moved >> 5)] = (image[firstWord + (moved >> 5)] as number) | (1 << (moved & 31));
       }
     }

@@ -6,8 +6,8 @@ const loadMs = 250;
 const intervalMs = 20;
 
 /**
- * Decides when workers pay off. Each worker has to repeat the main thread's warm-up: V8 optimizes its code anew, and it
- * fills its own memo tables. On a machine with few cores that takes time from the main thread, so workers pay off
+ * Decides when to start worker threads. Each worker has to repeat the main thread's warm-up: V8 optimizes its code anew, and it
+ * fills its own memo tables. On a machine with few cores that slows down the main thread, so workers pay off
  * only if the rest of the search takes longer than the warm-up.
  *
  * @returns a function that takes an estimator of the remaining time, and returns whether to start the workers

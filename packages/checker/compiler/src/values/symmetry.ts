@@ -23,7 +23,7 @@ import {
 type Images = ReadonlyMap<ConcreteValue, ConcreteValue>;
 
 /** A permutation of model values, extended to the values that contain them. */
-export class Renaming {
+export class ValuePermutation {
   readonly id: number;
   /** The images that have been computed, keyed by the encoded value (`wordOf`). */
   readonly #images = new Map<number, ConcreteValue>();
@@ -90,11 +90,11 @@ export interface Coset {
   /** Its index in {@link GroupAction.cosets}. */
   readonly id: number;
   readonly first: Permutation;
-  readonly renaming: Renaming;
+  readonly renaming: ValuePermutation;
   readonly subgroup: Subgroup;
   /** The number of its permutations. */
   readonly size: number;
-  readonly members: () => readonly Renaming[];
+  readonly members: () => readonly ValuePermutation[];
 }
 
 /** The action of a SYMMETRY group on values. */
@@ -103,7 +103,7 @@ export class GroupAction {
   readonly whole: Coset;
   /** The values that are permuted. */
   readonly #points: readonly ConcreteValue[];
-  readonly #renamings = new Map<string, Renaming>();
+  readonly #renamings = new Map<string, ValuePermutation>();
   readonly #choice: 'least' | 'first';
   /** Interned subgroups, keyed by group order. Interning lets equal subgroups share their computed orbits. */
   readonly #subgroups = new Map<bigint, Subgroup[]>();
@@ -181,13 +181,13 @@ export class GroupAction {
     return subgroup;
   }
 
-  #renaming(permutation: Permutation): Renaming {
+  #renaming(permutation: Permutation): ValuePermutation {
     const points = this.#points;
     return getOrCompute(this.#renamings, permutation.join(), () => {
       const pairs = permutation.map(
         (image, point) => [points[point], points[image]] as [ConcreteValue, ConcreteValue],
       );
-      return new Renaming(new Map(pairs), this.#renamings.size);
+      return new ValuePermutation(new Map(pairs), this.#renamings.size);
     });
   }
 
@@ -222,7 +222,7 @@ export function symmetryOfConstants(constants: ReadonlyMap<string, TlaValue>): T
       sets.push(elements);
   }
   const preservesConstants = (permutation: Images): boolean => {
-    const renaming = new Renaming(permutation);
+    const renaming = new ValuePermutation(permutation);
     return values.every((value) => renaming.apply(value) === value);
   };
   const symmetries = (allPermutations(sets) ?? swaps(sets)).filter(preservesConstants);

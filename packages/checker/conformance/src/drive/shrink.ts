@@ -40,6 +40,7 @@ export async function reproduceAndShrink(
     const isSame = failed?.kind === kind && failed.label?.action === label?.action;
     return isSame ? { ...run, failed } : undefined;
   };
+  // A probe attempts a disabled step, to check that the implementation rejects it.
   const withoutProbes = await rerun(plan, false);
   const withProbes = withoutProbes === undefined ? await rerun(plan, true) : undefined;
   const first = withoutProbes ?? withProbes;

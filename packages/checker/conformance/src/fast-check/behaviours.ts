@@ -20,9 +20,9 @@ export interface BehaviourConstraints {
 }
 
 /**
- * A fast-check arbitrary for behaviours of a specification. Each starts in an initial state and picks uniformly among
- * the enabled actions. As usual in fast-check, generation is biased towards short values. A behaviour ends early when
- * no step, or only a stuttering step, is enabled.
+ * A fast-check arbitrary for behaviours of a specification. Each behaviour starts in an initial state, and each step
+ * picks uniformly among the enabled actions. As usual in fast-check, generation is biased towards short values. A
+ * behaviour ends early when no step, or only a stuttering step, is enabled.
  *
  * Shrinking removes steps together with the steps that depend on them, until no single step can be removed. Behaviours
  * given as `examples` are shrunk too, as are lists of labels such as `['Phase1a(0)', 'Phase1b(a1)']`.

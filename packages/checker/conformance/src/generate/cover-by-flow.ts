@@ -15,8 +15,8 @@ export function coverSteps(problem: CoverageProblem): CoveragePlan {
 }
 
 /**
- * Covers every reachable state with few events. The minimum-cost flow is only a lower bound, because it may contain
- * cycles that no path reaches and that need an extra path.
+ * Covers every reachable state with few events, though not always the fewest. The minimum-cost flow gives only a lower
+ * bound, because it may contain disconnected cycles, each of which needs an extra path from an initial state.
  */
 export function coverStates(problem: CoverageProblem): CoveragePlan {
   const network = stateNetwork(problem);

@@ -38,13 +38,13 @@ export interface Validation {
 export interface SearchContext {
   readonly binder: Binder;
   readonly matcher: Matcher;
-  /** For each process, its events as indexes into `binder.kinds`. Events with equal conditions share a kind. */
+  /** For each process, its events as indexes into `binder.kinds`. A kind is a class of events that match the same steps. */
   readonly kinds: readonly ArrayLike<number>[];
   /** The initial states that match `init`. */
   readonly starts: readonly number[];
   /**
-   * Returns a behaviour that matches a cut (a prefix of the trace) in the outcome, as the state after each event.
-   * Undefined if no behaviour was stored.
+   * Takes one of the outcome's cuts (prefixes of the trace), and returns a matching behaviour as the state after each
+   * event. Returns undefined if no behaviour was stored.
    *
    * @param maxSteps if given, limits the result to the last `maxSteps` events
    */
@@ -52,8 +52,8 @@ export interface SearchContext {
 }
 
 /**
- * Checks whether a trace is a behaviour of a specification. It considers every state and cut that the trace allows, so
- * the result does not depend on the search order.
+ * Checks whether a trace is a behaviour of a specification. It considers every state and every consistent cut of the
+ * trace, so the result does not depend on the search order.
  *
  * @throws InputError if the trace uses a name that the specification lacks; `no-actions` if the result depends on
  * transition labels that do not identify an action; `limit` if a limit is reached
@@ -62,19 +62,19 @@ export function validateTrace(trace: Trace, space: StateSpace, options: SearchOp
   assertSameSpec(trace, space);
   const order = orderEvents(trace);
   const exact = runValidation(trace, order, space, options);
-  const { coarse } = space;
+  const { coarse: ambiguous } = space;
   const namesActions = exact.search.binder.kinds.some(
     ({ question: eventQuery }) => eventQuery?.action !== undefined,
   );
   if (exact.outcome.conforms)
     return { ...exact, warnings: [...exact.warnings, ...wildcardWarnings(exact, options)] };
-  if (coarse === undefined || !namesActions) return exact;
+  if (ambiguous === undefined || !namesActions) return exact;
   // A transition whose label does not identify its action may match the rejected event, so retry with such labels
   // as wildcards.
-  const relaxed = runValidation(trace, order, space, options, coarse.labels);
+  const relaxed = runValidation(trace, order, space, options, ambiguous.labels);
   if (!relaxed.outcome.conforms) return relaxed;
   const { action = 'this event', place = {} } = exact.outcome.first ?? {};
-  const message = `action: cannot determine whether ${action} is enabled here: ${describeUnlabelled(spaceName(space), coarse)}. ${labelledExportAdvice}.`;
+  const message = `action: cannot determine whether ${action} is enabled here: ${describeUnlabelled(spaceName(space), ambiguous)}. ${labelledExportAdvice}.`;
   throw new InputError('no-actions', message, place);
 }
 
@@ -184,7 +184,7 @@ function runValidation(
   return { trace, space, order, outcome, warnings: binder.warnings, search };
 }
 
-/** Binds a trace's header to a state space. */
+/** Resolves the names in a trace's header against a state space, and selects the matching initial states. */
 function bindHeader(
   header: Trace['header'],
   space: StateSpace,
@@ -205,7 +205,10 @@ function assertSameSpec({ header }: Pick<Trace, 'header'>, { name }: StateSpace)
   throw new InputError('other-spec', message, header.place);
 }
 
-/** Binds each distinct payload once, at its first occurrence, and returns the kind of each event. */
+/**
+ * Returns the kind of each event. Each distinct payload is resolved once: `log.said` lists the payloads, and
+ * `log.saidBy(i)` is the index of event i's payload.
+ */
 function kindsOf(log: EventLog, binder: Binder, markRepeat: ReturnType<Binder['markRepeats']>): Int32Array {
   const kinds = new Int32Array(log.length);
   const kindByPayload = new Int32Array(log.said.length).fill(-1);
@@ -284,7 +287,7 @@ export function nextEvents(order: EventOrder, cut: Cut): readonly { process: num
   });
 }
 
-/** Among the events that may directly follow one of the largest cuts, the first by process and then by index. */
+/** Returns the first event, ordered by process and then by index, that may directly follow one of the largest cuts. */
 export function firstUnmatched(order: EventOrder, maximal: readonly MaximalCut[]): TraceEvent | undefined {
   const maxSize = maximal.reduce((size, { cut }) => Math.max(size, cutSize(cut)), 0);
   const [first] = maximal

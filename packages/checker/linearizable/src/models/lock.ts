@@ -13,12 +13,12 @@ interface LockState {
 }
 
 /**
- * A lock with leases and fencing tokens. When a lease expires, the lock can be acquired again while its holder may still believe
- * that it holds it. So two clients may appear to hold it at once, and only the tokens show which came later.
+ * A lock with leases and fencing tokens. When a lease expires, the lock can be acquired again although the previous holder
+ * may not have noticed. Two clients may then appear to hold the lock at once, and only the tokens show which acquired it later.
  *
  * - `acquire`: returns a token higher than all earlier ones (bare or as `{ token }`), or false if the lock is held
- * - `release`: takes the token. It returns true if the token still held the lock
- * - `holds`: takes the token, and returns whether it holds the lock
+ * - `release`: takes the token. It returns true if that token's owner still held the lock
+ * - `holds`: takes the token, and returns whether its owner holds the lock
  */
 export function lock(): Model<LockState> {
   return {
@@ -37,8 +37,8 @@ export function lock(): Model<LockState> {
           held: isRelease ? 'no' : token === undefined ? state.held : 'yes',
         };
       }
-      // Without a token, the caller may not be the holder. With a token, a lease that was observed to have expired
-      // stays expired.
+      // Without a token, the caller may not be the holder. With the holder's token, a result of false shows that the
+      // lease has expired, so the lock is free from then on.
       const isHolder = mayHold && token !== undefined && state.held === 'yes';
       return isHolder && (isRelease || result === false) ? { ...state, held: 'no' } : state;
     },

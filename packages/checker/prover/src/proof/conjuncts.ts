@@ -33,7 +33,7 @@ export function isBuiltin(
 /** A definition is split only once, so that its conjuncts can be compared by identity. */
 const conjunctsOfDefinition = new WeakMap<object, readonly Conjunct[]>();
 
-/** Splits a formula into conjuncts, through definitions, LET, `\A` and the right-hand side of `=>`. */
+/** Splits a formula into conjuncts, descending into definitions, LET, `\A` and the right-hand side of `=>`. */
 export function splitConjuncts(formula: Formula, name: string): readonly Conjunct[] {
   const splitInside = (inner: Formula, wrap: (part: Formula) => Formula): readonly Conjunct[] =>
     splitConjuncts(inner, name).map((conjunct) => ({ ...conjunct, formula: wrap(conjunct.formula) }));
@@ -72,5 +72,5 @@ export function isConstantLevel({ analysis, variables }: Theory, formula: Formul
   return [...now, ...next].every((index) => index >= variables.length);
 }
 
-/** Names an action property by the start of its text. */
+/** A display name for an action property: the first 60 characters of its source text. */
 export const actionName = ({ span }: Formula): string => span.text.replaceAll(/\s+/g, ' ').slice(0, 60);

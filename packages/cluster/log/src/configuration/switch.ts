@@ -41,8 +41,8 @@ export async function startFirstConfiguration(state: ReconfigurationState): Prom
 }
 
 /**
- * Finds a later configuration that includes this node and took effect while the node was offline. The disk has the log
- * of the first configuration, but the options list other members, so the node could not start otherwise.
+ * Finds a later configuration that includes this node and took effect while the node was offline. Without it, the node
+ * cannot start: its disk has the log of the first configuration, but its options list different members.
  */
 async function findMissedConfiguration(
   { options, disk }: ReconfigurationState,
@@ -95,7 +95,8 @@ async function startInstance(
 
 /**
  * Whether peers rejected this node because they recorded a different disk identity for it, and its current disk is
- * empty. Such a node does not participate, but can be added: `reconfigurationTick` logs the command to run.
+ * empty. Such a node does not participate, but can be added to the cluster: `reconfigurationTick` logs the command
+ * that adds it.
  */
 function isRejectedEmptyNode(
   { options }: ReconfigurationState,
@@ -109,7 +110,7 @@ function isRejectedEmptyNode(
 }
 
 /**
- * Starts a configuration after the first.
+ * Starts any configuration other than the first.
  *
  * @param isNew whether this configuration's store is being created, and so cannot be a stale copy
  */
@@ -135,6 +136,7 @@ export async function startLaterConfiguration(
     ...Object.entries(members).flatMap(([node, { disk: peerIdentity }]) =>
       node === options.id ? [] : [{ type: 'known', node, identity: peerIdentity } as const],
     ),
+    // Marks the identity handshake as complete.
     { type: 'met' },
   ];
   const store = await disk.open(number, cluster, {
@@ -154,7 +156,7 @@ function addressesOf(members: Configuration['members']): Readonly<Record<NodeId,
   return Object.fromEntries(withAddress.map(([id, { address }]) => [id, parseMemberAddress(address, id)]));
 }
 
-/** Handles the execution of a configuration's stop command. */
+/** Handles the execution of a stop command, which seals a configuration's log and contains the next configuration. */
 async function handleStopCommand(
   state: ReconfigurationState,
   sealedInstance: MemberInstance,
@@ -176,13 +178,14 @@ async function handleStopCommand(
     sealedInstance.resolveNext(undefined);
     return;
   }
-  const { first = Object.keys(configuration.members).toSorted()[0], skipped = 0 } = configuration;
+  const { first: firstLeader = Object.keys(configuration.members).toSorted()[0], skipped = 0 } =
+    configuration;
   await switchConfiguration(state, {
     configuration,
     index: index + skipped,
     earlier: sealedInstance.configuration,
   });
-  if (first === state.options.id && state.current.configuration === configuration.number)
+  if (firstLeader === state.options.id && state.current.configuration === configuration.number)
     state.current.member.campaign();
 }
 
@@ -205,8 +208,9 @@ async function switchAfter(
   const { current, log } = state;
   const { number, members } = logStart.configuration;
   if (state.isStopped || number <= current.configuration) return;
-  // A node that did not execute the stop command may be running on a stale copy of its data and may have voted in the
-  // next configuration, so it first waits for the identity handshake with its peers.
+  // `earlier`, the previous configuration's number, is set only if this node executed the stop command. Otherwise the
+  // node may be running on a stale copy of its data and may already have voted in the next configuration, so it first
+  // waits for the identity handshake with its peers.
   const isNew = logStart.earlier !== undefined;
   const next = await startLaterConfiguration(state, logStart, isNew, current.store.origin.identity);
   state.retiring.push(current);

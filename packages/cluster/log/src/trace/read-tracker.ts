@@ -17,13 +17,14 @@ export interface ReadRecorder {
 const maxPendingReads = 100_000;
 
 /**
- * Derives the actions of Reads.tla from a replica's inputs and effects. It does not look at the replica's heartbeat
- * rounds, which are what is being checked: vector clocks show whether a confirmation came after a read.
+ * Derives the actions of Reads.tla from a replica's inputs and effects. The leader confirms its leadership before it
+ * serves a read (ReadIndex). Because that mechanism is under test, the tracker does not rely on its round numbers: it
+ * uses vector clocks to show that a follower's confirmation came after the read arrived.
  */
 export class ReadTracker {
   readonly #id: NodeId;
   readonly #recorder: ReadRecorder;
-  /** For each pending read: the clock entry and the executed index when it arrived. */
+  /** For each pending read: this member's clock entry and applied index at the time that the read arrived. */
   readonly #pending = new Map<number | string, { readonly clock: number; readonly index: number }>();
   #index = 0;
   /** The last ballot that this member has led. */
@@ -37,6 +38,7 @@ export class ReadTracker {
   }
 
   onInput(input: LogInput): void {
+    // A read is a local read barrier, or a forwarded request without a command. `life` is the sender's incarnation.
     if (input.type === 'barrier') this.#onReadArrival(input.id);
     else if (
       input.type === 'message' &&
@@ -60,8 +62,8 @@ export class ReadTracker {
     else if (message.type === 'answer' && this.#pending.size > 0)
       this.#answer(`${to} ${message.life} ${message.id}`, message.outcome);
     else if (message.type === 'alive' && message.round > 0) {
-      // A confirmation adds nothing unless the leader has taken a step since the previous confirmation, so idle
-      // heartbeats are not recorded.
+      // A follower's heartbeat response is a confirmation. It adds nothing unless the leader has taken a step since
+      // the previous one, so responses to idle heartbeats are not recorded.
       const confirm = `${message.bal} ${this.#recorder.clockEntryOf(to)}`;
       if (confirm !== this.#lastConfirm) this.#recorder.record('Confirm', `"b":${message.bal}`);
       this.#lastConfirm = confirm;

@@ -13,8 +13,9 @@ export class CodecError extends Error {
 }
 
 /**
- * Added to the tag if a batch holds a stop command; every batch then carries a stop flag. Older versions reject such a
- * tag, so they never mistake that batch for application commands.
+ * Added to the type tag of a record or message if one of its batches holds a stop command, which seals the log for a
+ * membership change. Each of its batches then carries a stop flag. Older versions reject such a tag, so they never
+ * mistake the stop command for an application command.
  */
 const stopTagOffset = 64;
 
@@ -34,7 +35,7 @@ const maxHeaderBytes = 8 * maxVarintBytes;
 /**
  * Starts encoding a record or a message.
  *
- * @param capacity enough bytes for its batches and commands
+ * @param capacity the number of bytes to reserve for its batches and commands
  * @param hasStopFlags whether one of its batches holds a stop command
  */
 export function createWriter(kind: number, capacity = 0, hasStopFlags = false): Writer {

@@ -89,7 +89,7 @@ export interface Configuration {
   readonly addresses: Readonly<Record<NodeId, Address>>;
   /** The addresses that nodes listen on, if they differ from the advertised ones. */
   readonly listen?: Readonly<Record<NodeId, Address>>;
-  /** The certificates, if any. `{id}` in a path is replaced with the node's ID, or with `client`. */
+  /** The certificates, if any. `{id}` in a path is replaced with the node's ID, or with `client` on a client. */
   readonly tls?: TlsFiles;
 }
 

@@ -25,12 +25,12 @@ export interface Envelope {
  */
 export type ClientRequestHandler = (request: ClientRequest, signal: AbortSignal) => Promise<ClientResponse>;
 
-/** Flow control for one client: its share of the memory budget of all clients. */
+/** Flow control for one client: its share of the memory budget for client connections. */
 export interface ClientFlowControl {
   /** Reserves memory for a request until it is answered. @returns false if the request must be refused */
   reserve(bytes: number): boolean;
   release(bytes: number): void;
-  /** Whether a response of this size fits now. If not, it should wait until clients have read earlier ones. */
+  /** Whether a response of this size fits now. If not, send it after clients have read earlier responses. */
   canSend(bytes: number): boolean;
 }
 
@@ -39,7 +39,7 @@ export interface ClientFlowControl {
  *
  * @param respond sends bytes to this client, any number of times
  * @param disconnected aborted when the client's connection closes
- * @param flow undefined if the transport does not limit the memory of clients
+ * @param flow undefined if the transport does not limit the memory used for clients
  */
 export type ByteRequestHandler = (
   request: Uint8Array,

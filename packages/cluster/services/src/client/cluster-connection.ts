@@ -82,6 +82,7 @@ function trackCluster(discovery: LeaderDiscovery, timing: DiscoveryTiming): Clus
   return cluster;
 }
 
+/** Keeps a connection to the member with the highest rank: 2 is the leader, 1 knows the leader, 0 is unavailable. */
 function followLeader(discovery: LeaderDiscovery, timing: DiscoveryTiming): ClusterConnection {
   const prober = createLeaderProbe(discovery, timing);
   let current: ConnectedMember | undefined;
@@ -177,16 +178,17 @@ interface LeaderProbe {
    * new leader. The client therefore switches to any other member, unless the connected one responds first.
    */
   probe(current: ConnectedMember): Promise<ProbeResult>;
+  /** How long the member may send no data, while a response is outstanding, before it counts as unresponsive. */
   readonly silenceTimeoutMs: number;
 }
 
 /**
- * Multiplies the silence timeout for a member that its peers still report as leader. If it has really failed, a new
- * leader is elected within that time.
+ * The factor by which the silence timeout is extended for a member that its peers still report as leader. If that
+ * member has really failed, a new leader is elected within the extended timeout.
  */
 const busyLeaderFactor = 8;
 
-/** The backoff of the silence timeout resets after this long without a switch. */
+/** The backoff of the silence timeout resets after this long without a switch to another member. */
 const backoffResetMs = 10_000;
 
 function createLeaderProbe(discovery: LeaderDiscovery, timing: DiscoveryTiming): LeaderProbe {
@@ -207,10 +209,10 @@ function createLeaderProbe(discovery: LeaderDiscovery, timing: DiscoveryTiming):
       const candidate = await discovery.connectBest().catch(() => undefined);
       const { member } = current.status;
       // If its peers still report it as leader, it may just be busy, and they would forward requests to it anyway.
-      const isFollowed = candidate?.status.member !== member && candidate?.status.leader === member;
+      const isReportedAsLeader = candidate?.status.member !== member && candidate?.status.leader === member;
       const isBetter = isSilent(
         current.connection,
-        isFollowed ? busyLeaderFactor * silenceTimeoutMs : silenceTimeoutMs,
+        isReportedAsLeader ? busyLeaderFactor * silenceTimeoutMs : silenceTimeoutMs,
       );
       const result = toProbeResult({ ...current, rank: 0 }, current, candidate, isBetter);
       if (result.betterMember !== undefined)

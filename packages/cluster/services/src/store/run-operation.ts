@@ -1,5 +1,5 @@
-// The wording of rejected commands is frozen, because members compare checksums of their results. Clients see the
-// wording in `protocol/rejection-text.ts`.
+// The rejection messages in this file must not change, because members compare checksums of command results. The
+// messages that clients see are in `protocol/rejection-text.ts`.
 
 import { CommandRejectedError } from '../protocol/errors.js';
 import type { CommandContext } from '../state/application.js';
@@ -38,7 +38,7 @@ export function runOperation(
   isOpen: CommandContext['isOpen'],
 ): StoreResult {
   const { bytes, quota, revision } = state;
-  const cost = { budget, growthBytes: 0, writtenBytes: 0, visits: 0, isOpen };
+  const cost = { budget, growthBytes: 0, writtenBytes: 0, scannedKeys: 0, isOpen };
   const step = plan(state, operation, cost);
   if (cost.growthBytes > 0 && bytes + cost.growthBytes > quota)
     throw new CommandRejectedError(
@@ -68,14 +68,15 @@ export function leaseNotFound(lease: number | string): CommandRejectedError {
   );
 }
 
-/** The remaining budget of the response, and the bytes by which the store grows. */
+/** The remaining size budget of the response, and the bytes by which the store grows. */
 interface PlanCost {
   readonly budget: ResultBudget;
   growthBytes: number;
   /** The bytes of all puts. The values that they replace move to the history. */
   writtenBytes: number;
   /** The number of keys that nested transactions scan. */
-  visits: number;
+  scannedKeys: number;
+  /** Whether the session that backs a lease is still open. */
   readonly isOpen: CommandContext['isOpen'];
 }
 
@@ -84,7 +85,7 @@ function plan(state: State, operation: Operation, cost: PlanCost, isNested = fal
   const { live, slabs } = state;
   switch (operation.type) {
     case 'txn': {
-      if (isNested) countVisits(state, operation, cost);
+      if (isNested) countScannedKeys(state, operation, cost);
       const succeeded = operation.compare.every((condition) => holds(state, condition));
       const branch = succeeded ? operation.success : operation.failure;
       return { type: 'txn', succeeded, steps: branch.map((child) => plan(state, child, cost, true)) };
@@ -106,13 +107,13 @@ function plan(state: State, operation: Operation, cost: PlanCost, isNested = fal
 }
 
 /**
- * Limits the keys that nested transactions scan. Thousands of entries that each scan all keys would stall every member
- * for minutes.
+ * Limits the number of keys that nested transactions scan. Thousands of comparisons or range reads that each scan all
+ * keys would stall every member for minutes.
  */
-const maxVisits = 2_000_000;
+const maxScannedKeys = 2_000_000;
 
 /** @throws CommandRejectedError */
-function countVisits(
+function countScannedKeys(
   { live }: State,
   { compare: conditions, success, failure }: Transaction,
   cost: PlanCost,
@@ -122,16 +123,17 @@ function countVisits(
       ? [child]
       : [],
   );
-  for (const { interval } of [...conditions, ...scans]) cost.visits += countItems(live, interval);
-  if (cost.visits <= maxVisits) return;
+  for (const { interval } of [...conditions, ...scans]) cost.scannedKeys += countItems(live, interval);
+  if (cost.scannedKeys <= maxScannedKeys) return;
   throw new CommandRejectedError(
     'too-much-work',
-    `transactions within others may go through ${maxVisits} keys in all.`,
+    `transactions within others may go through ${maxScannedKeys} keys in all.`,
   );
 }
 
 function planPut({ live, slabs: { buffers }, detachedLeases }: State, put: Put, cost: PlanCost): Step {
   const { key, prevKv } = put;
+  // A reference to the key's current item, or 0 if the key does not exist.
   const old = getItem(live, key);
   if (old === 0 && (put.value === undefined || put.lease === 'keep'))
     throw new CommandRejectedError(

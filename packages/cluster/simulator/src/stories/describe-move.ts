@@ -18,10 +18,11 @@ import type { DescribedEvent, StoryEvent, Vote } from './event.js';
 import { lastVote, type NodeView, type View } from './view.js';
 
 /**
- * Applies a move and describes what happened.
+ * Applies a move (one step of a simulator schedule), and describes it as an event for the narrator. The event types
+ * are public API; `EventFields` defines each of them.
  *
- * @param next the following move. If it syncs this move's records, it is applied too (`synced`), and both are narrated
- * as one.
+ * @param next the following move. If it syncs this move's WAL records, it is applied too (`synced`), and both moves
+ * are narrated as one event.
  * @returns undefined if the move is not enabled
  */
 export function applyAndDescribe(
@@ -68,8 +69,10 @@ function eventOfMove(
       return { type: 'crashes', who: node, forgotten: before.unsynced, kept, between, sync };
     }
     case 'empty':
+      // The node's WAL is wiped.
       return { type: 'is emptied', who: move.node };
     case 'greet':
+      // The node stops if the identity handshake shows that it has lost its state.
       return after.isDown ? { type: 'is outcast', who: move.to } : undefined;
     case 'restart':
       return { type: 'restarts', who: move.node, records: after.durable };
@@ -79,6 +82,7 @@ function eventOfMove(
     case 'timeout': {
       const node: NodeId = move.move === 'deliver' ? move.to : move.node;
       const input = inputOf(move, message, before);
+      // A node that is not a voter yet ignores the input.
       if (input !== undefined && !before.isVoter && requiresVoter(input))
         return { type: 'stands by', who: node };
       return input === undefined ? undefined : eventOfInput(node, cluster, input, before.state, after.state);
@@ -91,6 +95,7 @@ function inputOf(
   message: InFlight | undefined,
   { state }: NodeView,
 ): Input | undefined {
+  // `chance` is the random number that the node uses while it handles the input.
   const { chance = 0 } = move;
   switch (move.move) {
     case 'propose':
@@ -172,6 +177,7 @@ function learnerEvent(
   }
   if (input.type !== 'message' || before.chosen !== undefined) return undefined;
   const { from, message } = input;
+  // No value was or will be chosen below this ballot.
   if (message.type === 'nothing') return { type: 'hears of nothing', who: node, bal: message.bal };
   if (message.type === 'chosen') {
     return { type: 'learns', who: node, from, bal: message.bal, val: message.val, voters: undefined };
@@ -240,10 +246,11 @@ function proposerEvent(
     : undefined;
 }
 
-/** Describes how a proposer handled a learner's `finish` request, if it did not start a new ballot. */
+/** Describes how a proposer handled a learner's request for a proposal (`finish`) without starting a new ballot. */
 function finishRequestEvent(node: NodeId, from: NodeId, { phase }: ProposerState): StoryEvent | undefined {
   if (phase.type === 'decided')
     return { type: 'tells', who: node, to: from, vote: undefined, chosen: phase.val };
+  // Unless it is idle, the proposer is already running a ballot.
   return phase.type === 'idle' ? undefined : { type: 'is at it', who: node, from };
 }
 

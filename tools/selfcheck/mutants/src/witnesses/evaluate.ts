@@ -2,14 +2,15 @@ import { type Constants, instantiate, type Specification, type TransitionSystem 
 import { InputError, isTuple, key, parseValue, set, type TlaValue } from '@synod/tla';
 import { notEvaluated, rethrowUnlessFromMutant } from '../errors.js';
 import type { Mutant } from '../mutant.js';
-import { identityMutant, loadSpecification, type MutatedTree, withTree } from '../tree.js';
+import { identityMutant, loadSpecification, type MutatedTree, withMutatedTree } from '../tree.js';
 import type { Difference, StateWitness } from './witness.js';
 
 /**
  * Evaluates a witness (an operator or action call that should distinguish the mutant) with and without the mutant.
  *
  * @param baseMutant another mutant, which is applied in both evaluations
- * @returns the two results, if they differ
+ * @param scratch the parent directory of the mutated copy of the code
+ * @returns the results without the mutant (`specified`) and with it (`damaged`), if they differ
  * @throws InputError `not-evaluated` if the code cannot be loaded, or the call fails even without the mutant
  */
 export async function witnessDifference(
@@ -19,14 +20,14 @@ export async function witnessDifference(
   scratch: string | undefined,
 ): Promise<Difference | undefined> {
   const baseMutants = baseMutant === undefined ? [] : [baseMutant];
-  const original = await withTree(
+  const original = await withMutatedTree(
     baseMutant === undefined ? [identityMutant(mutant)] : baseMutants,
     scratch,
     (tree) => evaluate(witness, tree),
   );
   if (original.error)
     throw notEvaluated(`the witness ${witness.call} fails without the mutant`, original.error);
-  const mutated = await withTree([...baseMutants, mutant], scratch, (tree) => evaluate(witness, tree));
+  const mutated = await withMutatedTree([...baseMutants, mutant], scratch, (tree) => evaluate(witness, tree));
   if (original.text === mutated.text) return undefined;
   return { test: witness.test?.title ?? witness.call, specified: original.text, damaged: mutated.text };
 }

@@ -9,7 +9,7 @@ import { InputError, key, type TlaValue } from '@synod/tla';
 import { packageFolder } from '../compiled-source.js';
 import { notEvaluated, rethrowUnlessFromMutant } from '../errors.js';
 import type { Mutant } from '../mutant.js';
-import { identityMutant, importCopy, type MutatedTree, withTree } from '../tree.js';
+import { identityMutant, importCopy, type MutatedTree, withMutatedTree } from '../tree.js';
 import { drainTests } from './vitest-subset.js';
 import type { Difference } from './witness.js';
 
@@ -50,7 +50,7 @@ export function createUnitTestRunner(scratch: string): UnitTests {
     const cacheKey = [tests.name, file, baseMutant?.id].join(' ');
     const baseline =
       baselines.get(cacheKey) ??
-      (await withTree([identityMutant(mutant), ...baseMutants], scratch, (mutatedTree) =>
+      (await withMutatedTree([identityMutant(mutant), ...baseMutants], scratch, (mutatedTree) =>
         allResults(tests, mutatedTree),
       ));
     baselines.set(cacheKey, baseline);
@@ -60,7 +60,7 @@ export function createUnitTestRunner(scratch: string): UnitTests {
     }
     const compare = (mutatedTree: MutatedTree): Promise<Difference | undefined> =>
       firstDifference(tests, mutatedTree, baseline);
-    return baseMutant === undefined ? compare(tree) : withTree([mutant, baseMutant], scratch, compare);
+    return baseMutant === undefined ? compare(tree) : withMutatedTree([mutant, baseMutant], scratch, compare);
   };
 }
 

@@ -15,8 +15,8 @@ import { type ExportPlan, exportModel } from '@synod/tlc';
 import { terminalProgress } from '../../terminal/display.js';
 
 /**
- * Plans the TLC export of a bundled model. If its specification has no TypeScript port, the plan is derived from the
- * TLA+ source and includes transitions but no operators.
+ * Plans the export of a bundled model's state graph with TLC. If its specification has no transcription (TypeScript
+ * port), the plan is derived from the TLA+ source and includes transitions but no operator values.
  */
 export async function planExport(project: Project, entry: ModelEntry): Promise<ExportPlan> {
   if (isTranscribed(entry)) return planTranscribedExport(project, await openModel(project, entry));

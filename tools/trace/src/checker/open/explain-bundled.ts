@@ -46,7 +46,7 @@ function createEvaluator(modules: Modules, module: string, model: Pick<Model, 'c
 }
 
 /** Returns a factory that takes constants and a state space, and creates a guard explainer for a bundled module. */
-export async function guardsFor(
+export async function guardExplainerFactory(
   project: Project,
   module: string,
 ): Promise<(constants: Model['constants'], space: StateSpace) => ExplainGuards> {

@@ -12,16 +12,16 @@ import {
 import { type Model, type Project, transcriptionOf } from '@synod/models/internal';
 import { type Constants, instantiate } from '@synod/spec';
 import { InputError, interval, key, TlaSet, type TlaValue } from '@synod/tla';
-import { guardsFor } from './explain-bundled.js';
+import { guardExplainerFactory } from './explain-bundled.js';
 import { findMentions, inferConstants, inferredConstantsText } from './infer-constants.js';
 
 /** Limits the cost of the pairwise check that the set of ballots is downward closed. */
 const maxBallots = 5000;
 
 /**
- * Creates a validation target from the TypeScript specification. Each constant is taken from the trace's header, or else
- * from the model; any others are inferred. Ballots range up to the largest integer in the trace, unless the header or
- * `--ballots` bounds them.
+ * Creates a trace validator from the TypeScript port of a specification. Each constant is taken from the trace's
+ * header, or else from the model, or else inferred from the trace. Ballots range up to the largest integer in the
+ * trace, unless the header or `--ballots` bounds them.
  *
  * @param model supplies default constants; undefined if the traces declare all of them
  */
@@ -33,12 +33,12 @@ export async function typeScriptTarget(
 ): Promise<TraceValidator> {
   const { specification } = transcriptionOf(module);
   const { constantNames } = specification;
-  const createGuards = await guardsFor(project, module);
+  const createGuardExplainer = await guardExplainerFactory(project, module);
   const validateWith = (trace: Trace, constants: Constants, options: SearchOptions): ModelValidation => {
     const space = modelSpace(instantiate(specification, constants));
     // The ballot range is extended to fit the trace, so `Ballot` is not reported as one of the model's bounds.
     const { Ballot: _, ...bounds } = constants;
-    const target = { space, guards: createGuards(constants, space), constants: bounds };
+    const target = { space, guards: createGuardExplainer(constants, space), constants: bounds };
     return validateAgainstSpace(trace, target, options, (name, value) =>
       headerAdvice(module, bounds, name, value),
     );
@@ -87,7 +87,7 @@ export async function typeScriptTarget(
   };
 }
 
-/** Suggests a header with all constant sets, since one may depend on another, as `Quorum` does on `Acceptor`. */
+/** Suggests a header that lists all set-valued constants, since one may depend on another, as `Quorum` does on `Acceptor`. */
 function headerAdvice(module: string, constants: Constants, incomplete: string, value: TlaValue): string {
   const fields = Object.entries(constants).flatMap(([name, set]) => {
     if (name === incomplete && !(set instanceof TlaSet)) return [`"${name}":...`];

@@ -25,6 +25,7 @@ export async function modelsCommand(
     thousands(row.distinct),
     thousands(row.generated),
     `${row.depth}`,
+    // `explored` marks a model that is too large for a TLC export.
     row.explored ? 'none' : row.exported ? 'bundled' : 'on demand',
     Object.entries(row.constants)
       .map(([name, value]) => `${name} = ${value}`)

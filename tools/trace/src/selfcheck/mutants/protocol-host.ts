@@ -1,8 +1,8 @@
 import { openProject } from '@synod/models/internal';
 import type { GuardsOf } from '@synod/mutants';
-import { guardsFor } from '../../checker/open/explain-bundled.js';
+import { guardExplainerFactory } from '../../checker/open/explain-bundled.js';
 
 /** Provides the guards of Paxos.tla to the workers that test protocol mutants. */
 export async function guards(folder: string): Promise<GuardsOf> {
-  return guardsFor(await openProject(folder), 'Paxos');
+  return guardExplainerFactory(await openProject(folder), 'Paxos');
 }

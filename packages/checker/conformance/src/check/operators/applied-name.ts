@@ -22,7 +22,7 @@ export function parseAppliedName(name: string): AppliedName {
 }
 
 /** Resolves a name such as `Chosen(1)` to a partially applied operator, given a lookup for `Chosen`. */
-export function findApplied(
+export function resolveAppliedOperator(
   name: string,
   find: (name: string) => EngineOperator | undefined,
 ): EngineOperator | undefined {

@@ -4,7 +4,7 @@ import { InputError, key, type TlaValue } from '@synod/tla';
 import { type EngineStates } from '../../engine/state-graph.js';
 import { memoize } from '../../memoize.js';
 import { type OpenedEngine } from '../../model/module.js';
-import { findApplied } from './applied-name.js';
+import { resolveAppliedOperator } from './applied-name.js';
 import { createTruthSetBuilder, identityIds, lookUpAll, type OperatorColumn } from './table.js';
 
 /** The states of an engine, stored contiguously. */
@@ -21,8 +21,9 @@ export interface OperatorRequest {
 }
 
 /**
- * Evaluates operators in every state. For an operator with parameters, the value is the set of argument tuples for
- * which it is TRUE. The outer loop is over states, so that shared subexpressions are evaluated once.
+ * Evaluates operators in every state, and returns one column of values per operator. For an operator with parameters,
+ * the value is its truth set: the argument tuples for which it is TRUE. The outer loop is over states, so that shared
+ * subexpressions are evaluated once.
  */
 export function compiledColumns(
   requests: readonly OperatorRequest[],
@@ -43,7 +44,7 @@ export function compiledColumns(
   });
 }
 
-/** A bound operator, with `count` value IDs for each state. */
+/** An operator that is bound to `count` argument tuples. `valueIds` holds one result per state and tuple. */
 type Evaluation = BoundOperator & { readonly count: number; readonly valueIds: Int32Array };
 
 function evaluateInState(
@@ -139,7 +140,7 @@ export function operatorColumn(
 ): OperatorColumn {
   const variable = engine.variables.indexOf(name);
   if (variable >= 0) return variableColumn(states, variable);
-  const operator = findApplied(name, (baseName) => engine.operator(baseName));
+  const operator = resolveAppliedOperator(name, (baseName) => engine.operator(baseName));
   if (operator === undefined || operator.formals.length > 0) {
     const message = `${engine.name} has no variable or parameterless definition named ${name}`;
     throw new InputError('operator', message);

@@ -10,7 +10,7 @@ import { InputError, product, type TlaValue } from '@synod/tla';
 import { type StepGraph, stepGraphOf } from '../../engine/state-graph.js';
 import { stateValues } from '../../state-values.js';
 import { type PropertyDivergence, pathTo } from '../divergence.js';
-import { findApplied } from '../operators/applied-name.js';
+import { resolveAppliedOperator } from '../operators/applied-name.js';
 import { compiledColumns, type OperatorRequest, packStates } from '../operators/evaluate-compiled.js';
 import { operatorTable, type Signature } from '../operators/table.js';
 import { type CompiledResult, invariantViolations, maxStates } from './result.js';
@@ -106,7 +106,9 @@ interface NamedRequest extends OperatorRequest {
 
 /** @throws InputError if the compiled specification lacks the operator */
 function requireOperator(
-  { find = (name) => findApplied(name, (baseName) => engine.operator(baseName)) }: ExploreCompiledOptions,
+  {
+    find = (name) => resolveAppliedOperator(name, (baseName) => engine.operator(baseName)),
+  }: ExploreCompiledOptions,
   engine: Engine,
   { name, formals }: Signature,
 ): EngineOperator {

@@ -10,7 +10,7 @@ import {
 import type { Operator, Refinement, TransitionSystem } from '@synod/spec';
 import { InputError, key, product, type TlaValue } from '@synod/tla';
 import { extendedModules } from '../../model/module.js';
-import { findApplied, parseAppliedName } from '../operators/applied-name.js';
+import { parseAppliedName, resolveAppliedOperator } from '../operators/applied-name.js';
 import { implementedBy, type ParsedModule } from './open-sides.js';
 
 /** The operators that both a TypeScript specification and its TLA+ module define. */
@@ -45,7 +45,7 @@ export function commonOperators<S>(
     system: common,
     requests,
     find(name, lookUp) {
-      const operator = findApplied(name, lookUp);
+      const operator = resolveAppliedOperator(name, lookUp);
       return operator && operator.formals.length > 0 ? booleanOperator(name, operator) : operator;
     },
     missing,

@@ -29,8 +29,8 @@ export interface TcpOptions {
   /** This node's certificates (default: none, and no encryption). With them, all connections use mutual TLS. */
   readonly tls?: TlsFiles;
   /**
-   * The number or name of the configuration, if the nodes run a replicated log. Nodes of other configurations and
-   * single-decree nodes are rejected.
+   * The number or name of the membership configuration, if the nodes run a replicated log. Connections from nodes in
+   * other configurations, and from single-decree Paxos nodes, are rejected.
    */
   readonly logConfiguration?: number | string;
 }
@@ -42,7 +42,7 @@ const optionNames = namesOf<TcpOptions>()(
 /**
  * Validates the options, and returns the address to listen on.
  *
- * @throws RuntimeError `bad-name`, `bad-address`, `stranger`, `unknown-option`
+ * @throws RuntimeError `bad-name`, `bad-address`, `unknown-option`, or `stranger` if `id` is not in the cluster
  */
 export function validateTcpOptions(options: TcpOptions, nodes: ReadonlySet<NodeId>): Address {
   const { id, cluster, addresses } = options;

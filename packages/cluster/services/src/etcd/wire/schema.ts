@@ -194,7 +194,7 @@ export const enumerations = {
 
 /**
  * The JavaScript type of each scalar. `int64` and `uint64` are for values that are only compared with the store's own revisions,
- * counts and member IDs, so they saturate at the largest safe integer without changing a result. Values that a client chooses
+ * counts and member IDs, so clamping them to the largest safe integer changes no result. Values that a client chooses
  * and gets back, such as lease IDs, keep all 64 bits as decimal strings.
  */
 export interface Scalars {
@@ -216,13 +216,13 @@ export type MessageName = keyof Messages;
 
 type TypeOf<Field> = Field extends FieldDefinition ? Field[1] : never;
 
-/** An enum value without a name is undefined. */
-type Plain<Type> = Type extends keyof Scalars
+/** The JavaScript type of a scalar or an enum. An unknown enum number decodes to undefined. */
+type ScalarOrEnum<Type> = Type extends keyof Scalars
   ? Scalars[Type]
   : Enumerations[Type & keyof Enumerations][number] | undefined;
 
-type Decoded<Type> = Type extends MessageName ? Incoming<Type> : Plain<Type>;
-type Encodable<Type> = Type extends MessageName ? Outgoing<Type> : Plain<Type>;
+type Decoded<Type> = Type extends MessageName ? Incoming<Type> : ScalarOrEnum<Type>;
+type Encodable<Type> = Type extends MessageName ? Outgoing<Type> : ScalarOrEnum<Type>;
 
 /** A decoded message. An absent field has its default value, which for a message is undefined. */
 export type Incoming<Name extends MessageName> = {
@@ -233,7 +233,7 @@ export type Incoming<Name extends MessageName> = {
         | (TypeOf<Messages[Name][Key]> extends MessageName ? undefined : never);
 };
 
-/** A repeated field whose elements are created while it is encoded. It is iterated more than once, and must not change. */
+/** A repeated field whose elements are created during encoding. The list is iterated more than once, and must not change. */
 export interface LazyList<Element> extends Iterable<Element> {
   readonly length: number;
 }

@@ -21,7 +21,7 @@ Proof: The acceptor has promised no higher ballot, or it would have rejected the
 + if (false)
 
 proposer/ballot-written-late (three nodes): Persists its ballot before the 2a instead of before the 1a.
-Proof: Phase1a has no guard, so a ballot may be started twice, and its promises are valid whichever 1a they respond to. Only the 2a must not be repeated, and the ballot is durable before the 2a is sent. The simulator detects that a started ballot is missing from the WAL, but no trace can show it.
+Proof: Phase1a has no guard, so a ballot may be started twice, and its promises are valid regardless of which 1a they respond to. Only the 2a must not be repeated, and the ballot is durable before the 2a is sent. The simulator detects that a started ballot is missing from the WAL, but no trace can show it.
 @ proposer/ballots.js
 - { type: 'persist', record: { type: 'ballot', bal } },
 @ proposer/proposer.js
@@ -48,7 +48,7 @@ Proof: Each effect waits for all records appended before it, so no effect waits 
 /** Bugs that affect only liveness. Their executions are still behaviours of Paxos.tla. */
 const livenessOnly = parseBugs(`
 acceptor/votes-only-as-promised (three nodes): Votes only in a ballot that it has promised.
-Proof: Some votes are not cast, and Phase2b allows those that are.
+Proof: The acceptor casts fewer votes, and Phase2b allows every vote that it does cast.
 @ acceptor.js vote
 - bal < state.maxBal
 + bal !== state.maxBal
@@ -65,7 +65,7 @@ Proof: Rejections are not messages in Paxos.tla, and the acceptors still reject 
 - return handleRejection(context, state, from, message, random);
 + return { state, effects: [] };
 
-proposer/ignores-higher-ballots (three nodes): Starts its next ballot in sequence, although it has seen much higher ones.
+proposer/ignores-higher-ballots (three nodes): Advances only to its own next ballot, even if it has seen much higher ones.
 Proof: It still uses only its own ballots, in increasing order, and the acceptors reject those that are too low.
 @ proposer/ballots.js startBallot
 - Math.max(state.ballot, state.highest)
