@@ -18,9 +18,12 @@ try {
 async function main(): Promise<void> {
   const { values } = parseArgs({
     options: {
+      // Runs all nodes in one process, which writes a single trace file.
       'one-file': { type: 'boolean', default: false },
       seed: { type: 'string', default: '1' },
+      // The participants that vote no.
       unable: { type: 'string', multiple: true, default: [] },
+      // The name of a bug to inject.
       broken: { type: 'string' },
       out: { type: 'string', default: 'traces' },
       // Internal options, which the program passes to its child processes.

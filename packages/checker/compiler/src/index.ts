@@ -14,7 +14,7 @@ export {
   askFor,
   /** @deprecated Use `FinishedRun`. */
   type EndedRun,
-  /** @deprecated No engine has a table. Use `Engine.operator`. */
+  /** @deprecated Engines no longer provide operator tables. Use `Engine.operator`. */
   type EngineTable,
   /** @deprecated Use `programs` of the result of `compileModel`. */
   emitValues,
@@ -38,7 +38,7 @@ export {
   type StepNotes,
   /** @deprecated Use `withSearchEngine`. */
   searching,
-  /** @deprecated No engine has a table. Use `Engine.operator`. */
+  /** @deprecated Engines no longer provide operator tables. Use `Engine.operator`. */
   type TableColumn,
 } from './deprecated.js';
 export type { Atoms, Behaviour, Temporal } from './engine.js';

@@ -69,7 +69,7 @@ export function createOperators(
         return {
           evaluate: (states, at, target, targetAt) =>
             withTable(() => evaluateWords(states, at, target, targetAt)),
-          value: (number) => withTable(() => toTla(valueOf(number))),
+          value: (word) => withTable(() => toTla(valueOf(word))),
         };
       },
     };

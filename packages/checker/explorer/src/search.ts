@@ -40,7 +40,7 @@ async function explore(job: Job, stop: StopConditions): Promise<Search> {
   const { model, options } = job;
   const { maxStates: limit = Number.POSITIVE_INFINITY, depthFirst = false, onProgress, onPrint } = options;
   const recordsGraph = hasTemporalProperties(model) && !isReduced(model) && !depthFirst;
-  // `alwaysPossible` needs all states, so an early violation must not end the search.
+  // The `alwaysPossible` check (AG EF) needs all states, so an early liveness violation must not end the search.
   const partialChecker =
     recordsGraph && options.alwaysPossible === undefined
       ? (await import('./liveness/check.js')).partialGraphChecker()
@@ -60,7 +60,7 @@ async function explore(job: Job, stop: StopConditions): Promise<Search> {
   const needsGraph = model.unchecked.some(({ name }) => search.judged?.includes(name) !== true);
   if (!needsGraph || recordsGraph || search.ending.type !== 'complete' || search.left !== undefined)
     return { ...search, liveness: partialChecker?.violation(), atomCache: partialChecker?.atomCache };
-  // The unreduced graph may be infinite.
+  // Limit the second search, because the unreduced graph may be infinite.
   const graph = await unreducedGraph(model, {
     ...stop,
     limit: Math.min(limit, 20_000 + 50 * search.distinct),
@@ -69,8 +69,8 @@ async function explore(job: Job, stop: StopConditions): Promise<Search> {
 }
 
 /**
- * With VIEW or SYMMETRY, a cycle in the reduced graph need not be a behaviour, so liveness needs a second search without them. It also
- * needs one after a depth-first search, which records no graph.
+ * With VIEW or SYMMETRY, a cycle in the reduced graph need not be a behaviour, so liveness checking needs a second,
+ * unreduced search. A second search is also needed after a depth-first search, which records no graph.
  */
 async function unreducedGraph(
   { engine }: CompiledModel,
@@ -121,7 +121,7 @@ function requireSimulatable({
     );
 }
 
-/** The compiled model contains only the enabled invariants and properties. */
+/** Checks all invariants and properties, because the compiled model contains only the enabled ones. */
 function engineChecks({ config, options }: Job): CheckOptions {
   return { invariants: true, properties: true, deadlock: config.checkDeadlock, until: options.until };
 }

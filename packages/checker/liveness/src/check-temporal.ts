@@ -28,7 +28,7 @@ export type TemporalVerdict = {
 /**
  * Returns a function that searches a finite graph for a behaviour that violates a property. Time and memory are
  * proportional to the size of the graph times the number of fairness conditions. Each strong fairness condition can
- * require another SCC decomposition, and each nested `<>` can double the cost. The values of atoms are cached across
+ * require another SCC decomposition, and each nested `<>` can double the cost. The values of atomic predicates are cached across
  * claims.
  *
  * @throws InputError `liveness` from the returned function, if the tableau or its product with the graph is too large
@@ -132,7 +132,7 @@ function findShorterLasso(
     const state = states[i] as number;
     if (fairComponents[state] === 0) continue;
     const { start, steps: prefix } = product.path(node, state);
-    // Stop if no later state can give a shorter lasso, or if the budget is used up.
+    // Stop if no later state can give a shorter lasso, or if the cycle search has visited too many states.
     if (prefix.length >= maxLength || cycles.visitedCount() > 4 * graph.size + 10_000) break;
     const lasso: Lasso = { start, prefix, cycle: cycles.from(state) };
     if (length(lasso) >= maxLength) continue;

@@ -1,5 +1,5 @@
 import type { NodeId } from './message.js';
-import { lostOutcome, respond, respondLocally } from './responses.js';
+import { lostResponseOutcome, respond, respondLocally } from './responses.js';
 import { type Core, type ReplicaState, type Request, send } from './state.js';
 
 /** Follows an active leader, and forwards the requests that were queued while no leader was known. */
@@ -31,7 +31,7 @@ export function onLeaderKnown(core: Core, leader: { readonly id: NodeId; readonl
     if (to === leader.id) continue;
     // The previous leader may or may not have proposed the forwarded request.
     state.forwarded.delete(id);
-    respondLocally(core, id, lostOutcome(isRead));
+    respondLocally(core, id, lostResponseOutcome(isRead));
   }
 }
 

@@ -16,7 +16,12 @@ import {
   sendDurably,
   setVote,
 } from './state.js';
-import { phase2Targets, preferConfirmed, setPreferredQuorum, widenToAllPeers } from './thrifty-quorum.js';
+import {
+  phase2Targets,
+  setPreferredQuorum,
+  setPreferredQuorumFromHeartbeat,
+  widenToAllPeers,
+} from './thrifty-quorum.js';
 
 /**
  * Becomes leader after a quorum has promised. For each slot with reported votes, it re-proposes the batch with the
@@ -140,7 +145,7 @@ export function proposeQueued(core: Core): void {
     const slot = role.nextSlot;
     const batch: Batch = { bal: role.bal, slot, commands, ...(role.isStopProposed && { ends: true }) };
     role.nextSlot += 1;
-    // This member may have used the slot in an earlier ballot, with no vote for it in the phase 1 quorum.
+    // This member may have proposed a batch for this slot in an earlier ballot, which no promise reported.
     abandonProposal(core, slot);
     state.proposals.set(slot, { batch, requests, since: state.now });
     propose(core, role, slot, batch);
@@ -192,8 +197,9 @@ export function handleHeartbeatResponse(
   if (progress === undefined) return;
   progress.confirmedRound = Math.max(progress.confirmedRound, round);
   progress.executed = Math.max(progress.executed, executed);
-  // Votes are a better measure of speed than heartbeats, because they include the disk.
-  if (role.preferredQuorum === undefined && role.inflight.size === 0) preferConfirmed(core, role);
+  // Votes are a better measure of speed than heartbeats, because they include disk latency.
+  if (role.preferredQuorum === undefined && role.inflight.size === 0)
+    setPreferredQuorumFromHeartbeat(core, role);
   completeReads(core, role);
 }
 
@@ -227,7 +233,7 @@ export function tickLeader(core: Core, leader: LeaderState): void {
   // Step down without a quorum: the others may have elected a new leader, and clients should go there. Also step down
   // if the local disk has stalled, because unwritten records accumulate in memory.
   if (!quorums.isQuorum(active) || isDiskStalled(core)) return stepDown(core);
-  // Followers learn of commits from heartbeats, and their watches should not wait for a long interval.
+  // Followers learn of commits from heartbeats, so send one early to avoid delaying their watch events.
   if (state.now % timing.heartbeat === 0 || leader.unannouncedBytes > 0) broadcastHeartbeat(core, leader);
   // Reset the preferred quorum periodically: another follower may be faster by now.
   if (state.now % timing.requestTimeout === 0) leader.preferredQuorum = undefined;

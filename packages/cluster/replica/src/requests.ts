@@ -1,7 +1,7 @@
 import { forwardToLeader } from './follower.js';
 import type { LogMessage, NodeId } from './message.js';
 import { enqueueRead } from './read-index.js';
-import { lostOutcome, requestBytes, respond, respondLocally } from './responses.js';
+import { lostResponseOutcome, requestBytes, respond, respondLocally } from './responses.js';
 import type { Core, Request } from './state.js';
 
 /** Handles a local client's request: forwards it if another member is the leader, and otherwise queues it. */
@@ -38,7 +38,7 @@ export function handleForwardedRequest(
   if (role.type !== 'leading' || role.bal !== bal) {
     // This may be a duplicate of a request that this member accepted while it led that ballot, possibly before a
     // restart.
-    respond(core, request, lostOutcome(command === undefined));
+    respond(core, request, lostResponseOutcome(command === undefined));
     return;
   }
   let lastIds = role.lastRequestIds.get(from);

@@ -33,7 +33,7 @@ export function respondLocally(core: Core, id: number, outcome: Outcome): void {
 }
 
 /** The outcome of a request whose response is lost. A read has no effect, so it is always safe to retry. */
-export function lostOutcome(isRead: boolean): Outcome {
+export function lostResponseOutcome(isRead: boolean): Outcome {
   return { type: isRead ? 'not-executed' : 'unknown' };
 }
 
@@ -83,7 +83,7 @@ export function expireRequests(core: Core): void {
   for (const [id, forwarded] of state.forwarded) {
     if (!isExpired(forwarded)) break;
     state.forwarded.delete(id);
-    respondLocally(core, id, lostOutcome(forwarded.isRead));
+    respondLocally(core, id, lostResponseOutcome(forwarded.isRead));
   }
 }
 

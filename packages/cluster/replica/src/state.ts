@@ -38,7 +38,7 @@ export type Role =
       readonly bal: number;
       readonly promises: Map<NodeId, LogMessage & { type: '1b' }>;
       elapsed: number;
-      /** Set on a leadership transfer. The old leader's promise reports the proposals that its clients await. */
+      /** Set on a leadership transfer. The old leader's promise reports the proposals that its clients are waiting for. */
       readonly previousLeader: NodeId | undefined;
     }
   | LeaderState;
@@ -65,8 +65,9 @@ export interface LeaderState {
   readonly progress: ReadonlyMap<NodeId, Progress>;
   /** The members that receive proposals and read confirmations, or undefined for all. See `phase2Targets`. */
   preferredQuorum: ReadonlySet<NodeId> | undefined;
-  /** How many times the slow-peer timer has fired, and the tick at which the pending timer was armed. */
+  /** How many times the slow-peer timer has fired. Each time, the leader checks for overdue votes and acknowledgements. */
   slowPeerChecks: number;
+  /** The tick at which the pending slow-peer timer was armed. */
   timerArmedAt: number;
   /** The total size of the batches chosen since the last heartbeat to all followers. */
   unannouncedBytes: number;
@@ -107,9 +108,9 @@ export class ReplicaState {
   index = 0;
   /** Whether the log is sealed: its stop command has been executed. */
   isSealed = false;
-  /** The last slot whose execution is in the trace. */
+  /** The last slot whose execution was recorded in the conformance trace. */
   traced = 0;
-  /** The slot of the last `Snapshot` or `Install` in the trace. */
+  /** The slot of the last `Snapshot` or `Install` action in the conformance trace. */
   tracedBase = 0;
   role: Role = { type: 'follower' };
   /** The established leader, if this member knows of one. */

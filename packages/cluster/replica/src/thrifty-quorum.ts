@@ -29,7 +29,7 @@ export function setPreferredQuorum(leader: LeaderState, quorum: ReadonlySet<Node
 }
 
 /** Records the members that acknowledged the latest heartbeat round as the preferred quorum, if they form one. */
-export function preferConfirmed(core: Core, leader: LeaderState): void {
+export function setPreferredQuorumFromHeartbeat(core: Core, leader: LeaderState): void {
   const acknowledged = new Set([core.id]);
   for (const [member, { confirmedRound }] of leader.progress)
     if (confirmedRound === leader.round) acknowledged.add(member);

@@ -1,5 +1,5 @@
 /**
- * Low-level API. The module ReplicatedLog in TypeScript.
+ * Low-level API. A TypeScript transcription of ReplicatedLog.tla. The exports have the names of its definitions.
  *
  * @packageDocumentation
  */

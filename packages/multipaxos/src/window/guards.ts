@@ -49,7 +49,7 @@ function checkDomains({ acceptors }: WindowState, { params }: LogEvent): FalseGu
 /**
  * Appends the false guards to `falseGuards`.
  *
- * @returns an inconclusive result if a guard depends on a dropped slot; it matters only if no guard is false
+ * @returns an inconclusive result if a guard depends on a slot that is no longer retained; it matters only if no guard is false
  */
 function evaluateGuards(state: WindowState, event: LogEvent, falseGuards: FalseGuard[]): Problem | undefined {
   const fail = (guard: string, because: string): void => {
@@ -165,8 +165,8 @@ function checkQuorumGuard(
 }
 
 /**
- * `Allows(b, Q, s, v)`. Returns undefined if it holds, `dropped` or `unrecorded` if it cannot be evaluated, and otherwise the
- * reason why it is false.
+ * `Allows(b, Q, s, v)`. Returns undefined if it holds, or the reason why it is false. If it cannot be evaluated, returns
+ * `dropped` (the slot is no longer retained) or `unrecorded` (it depends on steps that are missing from the trace).
  */
 function allows(
   state: WindowState,
@@ -213,9 +213,9 @@ function lastVote(
 /** The end of the prefix of slots that are all proposed in `b` or chosen. Stops searching at `limit`. */
 function filledPrefixEnd(state: WindowState, b: number, limit: number): number {
   const ballot = state.ballots.get(b);
-  // The slots that precede a checkpoint are trusted.
-  const trusted = Number.isFinite(state.unrecorded.slot) ? state.unrecorded.slot : 0;
-  let slot = Math.max(ballot?.filledThrough ?? 0, state.chosenThrough, trusted);
+  // If the trace starts from a checkpoint, the slots before the checkpoint are assumed to be filled.
+  const assumedFilled = Number.isFinite(state.unrecorded.slot) ? state.unrecorded.slot : 0;
+  let slot = Math.max(ballot?.filledThrough ?? 0, state.chosenThrough, assumedFilled);
   while (slot < limit && (state.slots.get(slot + 1)?.chosen !== undefined || isProposed(state, b, slot + 1)))
     slot += 1;
   if (ballot !== undefined) ballot.filledThrough = slot;

@@ -31,12 +31,12 @@ const [maxLabelSearchStates, maxSearchStates] = [2000, 20_000];
 /** The maximum numbers of disabled and enabled steps that are listed for a state. */
 const [maxDisabledSteps, maxEnabledSteps] = [60, 200];
 
-/** The maximum number of states in a column of the valence graph. */
+/** The maximum number of states per level of the valence graph. */
 const maxStatesPerLevel = 30;
 
 /** The states that a breadth-first search has found, in discovery order. */
 interface StateGraph {
-  /** The incoming transitions of each state. The first lies on a shortest path to it. */
+  /** The incoming transitions of each state. The first transition lies on a shortest path to the state. */
   readonly incoming: ReadonlyMap<number, readonly { readonly from: number; readonly label: Label }[]>;
   readonly isComplete: boolean;
 }
@@ -122,8 +122,8 @@ export class ModelSession {
   }
 
   /**
-   * Returns the valence of each state: the values of `answers` or `chosen` in the states reachable from it. Returns
-   * undefined if the specification defines neither, or has too many states.
+   * Returns the valence of each state: the values that are decided in the states reachable from it. Returns
+   * undefined if the specification has too many states or no set of decided values (`answers` or `chosen`).
    */
   valences(states: readonly number[]): readonly (readonly string[])[] | undefined {
     const { isComplete, incoming } = this.#explore();
@@ -291,6 +291,7 @@ export class ModelSession {
     return existing;
   }
 
+  /** The encoded form of a state. */
   #words(stateId: number): Int32Array {
     const words = this.#states[stateId];
     if (words === undefined) throw new RangeError(`unknown state ${stateId}`);

@@ -81,7 +81,7 @@ function quoted(text: string): string {
   return text === '' ? 'nothing' : `"${text}"`;
 }
 
-/** Checks that a counterpart is the right kind of declaration and is exported. */
+/** Checks that the TypeScript counterpart of a definition is the right kind of declaration and is exported. */
 export function checkDeclaration(
   definition: SpecDefinition,
   counterpart: Counterpart,

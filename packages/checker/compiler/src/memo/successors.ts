@@ -28,7 +28,7 @@ interface Group {
 /** Consecutive leaves of one group. */
 interface Segment {
   readonly group: Group;
-  /** Its position among the segments of its group. */
+  /** The segment's position among the segments of its group. */
   readonly index: number;
   readonly runs: Run[];
 }
@@ -39,8 +39,8 @@ const notMemoized = -1;
 const noSuccessors = -2;
 
 /**
- * Generates successors, memoized by read set. They come in the order of the plain evaluator, which is TLC's, so a
- * search finds the same counterexample and stops with the same counts.
+ * Generates successors, memoized by read set. They are emitted in the same order as without memoization, which is
+ * TLC's order, so a search finds the same counterexample and stops with the same counts.
  */
 export class MemoizedSuccessors {
   /** How many times in a row the emitted state is generated. */
@@ -109,7 +109,7 @@ export class MemoizedSuccessors {
     }
   }
 
-  /** Emits the memoized successors of a segment. @param segment the index in `#lists` of the offset of its entries */
+  /** Emits the memoized successors of a segment. @param segment where `#lists` stores the segment's start offset */
   #replay(segment: number, states: Int32Array, at: number, emit: Emit): void {
     const lists = this.#lists;
     const end = lists[segment + 1] as number;
@@ -120,10 +120,15 @@ export class MemoizedSuccessors {
     }
   }
 
-  /** Evaluates a group on the masked state, and memoizes its successors. @returns the list offset, or a sentinel */
+  /**
+   * Evaluates a group on a copy of the state in which everything outside the group's read set is masked out, and
+   * memoizes the successors.
+   *
+   * @returns the list offset, or a sentinel
+   */
   #memoize({ table, segments }: Group, states: Int32Array, at: number): number {
     const maskedState = this.#memoizer.masked(table, states, at);
-    // A successor with a new element may widen the mask.
+    // Copy the mask, because it may widen when a successor introduces a new set element.
     for (let i = 0; i < maskedState.length; i++) this.#mask[i] = table.mask[i] as number;
     const end = this.#end;
     const start = speculate(() => this.#appendList(segments, maskedState)) ?? notMemoized;
@@ -177,7 +182,7 @@ export class MemoizedSuccessors {
 /** The bits of a word that a step leaves unchanged: those that it neither reads nor writes. */
 function unchangedBits(word: number, bits: number, mask: number): number {
   if (bits === 32) return word === maskedWord ? -1 : 0;
-  // Unless a set is read as a whole, only its added elements are known.
+  // For a bit set, the successor holds only the added elements, unless the step reads the whole set.
   if (bits === 1) return mask === -1 ? 0 : -1;
   let unchanged = 0;
   for (let shift = 0; shift + bits <= 32; shift += bits) {

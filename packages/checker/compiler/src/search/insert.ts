@@ -2,7 +2,7 @@ import { type Checks, type CheckViolation, firstViolation, type GoalReached } fr
 import { failureFromError, type SearchFailure } from './failure.js';
 import type { Rows } from './seen-set.js';
 
-/** The layout of a generated state in a batch: three header words, followed by its row as the seen set stores it. */
+/** The layout of a generated state in a batch: three header words, followed by its record (row) in the seen set's format. */
 export const batchEntry = { hash: 0, parent: 1, generated: 2, row: 3 } as const;
 
 /**
@@ -19,9 +19,9 @@ export interface StateSink {
   readonly limit: number;
   /** Reserves capacity for this many more states. Returns a failure if the search cannot continue. */
   reserve(count: number): SearchFailure | undefined;
-  /** Adds a state. @returns its row (index in the seen set) if it is new, or `~row` if it has been seen */
+  /** Adds a state. @returns its index in the seen set if it is new, or `~index` if it has been seen */
   add(entries: Int32Array, at: number): number;
-  /** Records that a constraint excludes a successor of this row. */
+  /** Records that a constraint excludes a successor of the state with index `parent`. */
   exclude(parent: number): void;
 }
 
@@ -34,7 +34,7 @@ export function failureAt({ layout }: Rows, entries: Int32Array, at: number): Om
   };
 }
 
-/** Checks every new state, even outside CONSTRAINT, and every step, even to a state that has been seen. */
+/** The returned function checks every new state, even if it violates CONSTRAINT, and every step, even to a seen state. */
 export function createInserter(seen: Rows, checks: Checks, sink: StateSink): InsertAndCheck {
   const { initial, always, step, constraints, actionConstraints } = checks;
   const { stateAt, stride } = seen.layout;

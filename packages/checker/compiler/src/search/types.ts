@@ -30,9 +30,9 @@ export interface EngineExploration {
   readonly left?: number;
   /** The names of the temporal properties that the search has already decided: those that read `TLCGet("queue")`. */
   readonly judged?: readonly string[];
-  /** For trace specifications: the path to the last state found at the deepest level. */
+  /** For trace validation: the path to the last state found at the deepest level. */
   readonly furthest?: () => readonly PathState[];
-  /** For trace specifications: up to `count` of the states with the highest score, the most recently found first. */
+  /** For trace validation: up to `count` of the states with the highest score, the most recently found first. */
   readonly highest?: (
     score: (state: PathState, level: number) => number,
     count: number,

@@ -2,7 +2,7 @@ import type { Span } from '../parse/syntax.js';
 
 /**
  * A run-time value. Integers and Booleans are JavaScript primitives. Strings, model values, sets and functions are
- * interned, so two concrete values are equal exactly if they are `===`. A large set or a recursive function may be lazy
+ * interned, so two concrete values are equal if and only if they are `===`. A large set or a recursive function may be lazy
  * instead, but a lazy value is never an element of an interned one.
  */
 export type Value = number | boolean | InternedValue | LazySet | LazyFunction;
@@ -83,7 +83,7 @@ export interface SetDescription {
   readonly parts?: readonly Value[];
 }
 
-/** A `ResultCache` whose key is an element. */
+/** Caches the results of membership tests, keyed by element. */
 interface MembershipCache {
   get(key: number): Value | undefined;
   set(isMember: boolean, key: number): Value;
@@ -95,7 +95,7 @@ export class LazySet {
   readonly description: SetDescription;
   /** The enumerated set, once it has been computed. */
   enumerated: InternedValue | undefined = undefined;
-  /** Its cache key, or 0 if none has been assigned. */
+  /** The ID that represents this value in cache keys, or 0 if none has been assigned. */
   key = 0;
   /** The results of membership tests. */
   members: MembershipCache | undefined = undefined;
@@ -111,7 +111,7 @@ export class LazyFunction {
   readonly domain: Value;
   readonly compute: (argument: ConcreteValue) => Value;
   readonly cache: Map<ConcreteValue, Value> = new Map();
-  /** Its cache key, or 0 if none has been assigned. */
+  /** The ID that represents this value in cache keys, or 0 if none has been assigned. */
   key = 0;
 
   constructor(domain: Value, compute: (argument: ConcreteValue) => Value) {

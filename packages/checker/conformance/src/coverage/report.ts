@@ -1,4 +1,7 @@
-/** Coverage counts: the `total`, those certainly covered (`taken`), and those only possibly covered (`perhaps`). */
+/**
+ * The number of actions, transitions or states: in total, certainly covered (`taken`), and only possibly covered
+ * (`perhaps`). Coverage is uncertain when a trace matches several behaviours.
+ */
 export interface CoverageCount {
   readonly total: number;
   readonly taken: number;
@@ -26,8 +29,8 @@ export interface CoverageReport {
     readonly steps: CoverageCount;
   }[];
   /**
-   * For each action, a shortest behaviour that ends in one of its transitions that is not certainly covered, if there
-   * is any. Sorted by length.
+   * For each action, a shortest behaviour that ends in an uncovered or only possibly covered transition of that
+   * action, if there is one. Sorted by length.
    */
   readonly missing: readonly MissingStep[];
   readonly traces: readonly CoveredTrace[];

@@ -55,7 +55,7 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     );
     return { graph, space };
   });
-  // The name is empty because `admit` checks the trace's module name more accurately.
+  // The name is empty to skip the generic check of the trace's module name: `Model.admit` has a more precise one.
   const space = lazySpace({ name: '', variables: engine.variables }, () => explored().space);
   const onDemandModel = once(() => {
     const onDemand = specSpace(opened);
@@ -97,7 +97,7 @@ export function specSpace({ engine, spec, config, asked: isGoalDirected }: Opene
   const { unfound: explainNoStep } = space;
   return {
     ...space,
-    // The name is empty because `admit` checks the trace's module name more accurately.
+    // The name is empty to skip the generic check of the trace's module name: `Model.admit` has a more precise one.
     name: '',
     called: spec.root,
     unfound:

@@ -51,7 +51,7 @@ interface Context {
   readonly lemmas: readonly ProvedFormula[];
 }
 
-/** The scenario at the end of a path, in which the unassigned variables have arbitrary values. */
+/** The symbolic state or step at the end of a symbolic execution path. Unassigned variables have arbitrary values. */
 function scenarioOf({ background, theorem }: Context, path: Path): Scenario {
   const { evaluator, assumptions, formulas } = background;
   const finder = new PathFinder(evaluator);

@@ -18,7 +18,7 @@ export interface ShrinkResult {
 
 /**
  * Shrinks a failing run. Unless the replay limit is reached, the result is 1-minimal: removing or simplifying any
- * single move makes the failure disappear. Shrinking is deterministic.
+ * single move (scheduled event) makes the failure disappear. Shrinking is deterministic.
  *
  * @param fails whether a run shows the failure; it must be a pure function of the run
  */
@@ -99,7 +99,10 @@ function simplify<M extends { readonly move: string }>(
   }
 }
 
-/** The simpler variants of a move, simplest first. */
+/**
+ * The simpler variants of a move, simplest first. They omit its optional details: a random draw (`chance`), or the
+ * timing of a crash and how much of a torn write survives it (`between`, `sync`, `kept`).
+ */
 function simplerVariants<M extends { readonly move: string }>(move: M): readonly M[] {
   const { chance, kept, between, sync, ...plain } = move as M & Partial<Crash> & { readonly chance?: number };
   const bare = plain as unknown as M;

@@ -13,7 +13,7 @@ synod ledger shop.backup`,
   async ({ color }, folder: string | undefined, options: Omit<LedgerOptions, 'color'>) =>
     (await import('./handler.js')).ledgerCommand(folder, { ...options, color }),
   {},
-  // Commander cannot express an option that replaces an argument.
+  // Commander cannot generate a usage line in which an option replaces an argument.
   (command) => command.usage('[options] <path>\n       synod ledger --crash-test [options]'),
 );
 

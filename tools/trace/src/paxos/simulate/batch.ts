@@ -74,11 +74,11 @@ export function writeTrace(folder: string, seed: number, text: string): void {
 
 /** Opens the checker and the coverage suite for a plan. */
 export async function openRunContext(plan: SimulationPlan, protocol?: Protocol): Promise<RunContext> {
-  return { plan, check: await openRunChecker(plan), suite: await openSuite(plan), protocol };
+  return { plan, check: await openRunChecker(plan), suite: await openCoverageSuite(plan), protocol };
 }
 
 /** Opens a suite that counts the covered states and transitions of the plan's model, if coverage was requested. */
-export async function openSuite(plan: SimulationPlan): Promise<RunContext['suite']> {
+export async function openCoverageSuite(plan: SimulationPlan): Promise<RunContext['suite']> {
   if (!plan.coverage || plan.model === undefined) return undefined;
   const { graph, spec, name } = await openBundled(plan.project, plan.model);
   return coverageSuite({ graph: graph(), spec, against: name });

@@ -3,13 +3,20 @@ import type { Project } from '@synod/models/internal';
 import { type Protocol, replay } from '@synod/simulator';
 import { colours } from '../../terminal/display.js';
 import { readScheduleFile } from '../schedule-file.js';
-import { emptyTally, explainRun, openRunContext, openSuite, shrinkFailure } from './batch.js';
+import { emptyTally, explainRun, openCoverageSuite, openRunContext, shrinkFailure } from './batch.js';
 import { openRunChecker } from './conformance.js';
 import { simulateLogCommand } from './log/handler.js';
 import { parseSeeds, readPlan, type SimulateOptions, type SimulationPlan } from './options.js';
 import { printReplay } from './replay-report.js';
 import { outcomeLines, printOutcome } from './report.js';
-import { contextPool, type Outcome, type RunPool, simulateSeeds, threadPool, workerCount } from './seeds.js';
+import {
+  type Outcome,
+  type RunPool,
+  simulateSeeds,
+  singleThreadPool,
+  threadPool,
+  workerCount,
+} from './seeds.js';
 
 /**
  * Runs `synod simulate`, which simulates one run per seed and checks each against the specification.
@@ -28,7 +35,7 @@ export async function simulateCommand(
   const plan = await readPlan(await openProject(), options);
   const workers = protocol === undefined ? workerCount(options, seeds.to - seeds.from + 1) : 1;
   const openPool = async (): Promise<RunPool> =>
-    workers === 1 ? contextPool(await openRunContext(plan, protocol)) : threadPool(plan, workers);
+    workers === 1 ? singleThreadPool(await openRunContext(plan, protocol)) : threadPool(plan, workers);
   const simulated = await simulateSeeds(seeds, workers, openPool, emptyTally);
   const { outcome } = simulated;
   const failure =
@@ -54,7 +61,7 @@ async function mergeCoverage(
   plan: SimulationPlan,
   { coverageReports }: Outcome,
 ): Promise<CoverageReport | undefined> {
-  const suite = await openSuite(plan);
+  const suite = await openCoverageSuite(plan);
   for (const report of coverageReports) suite?.merge(report);
   return suite?.report();
 }
@@ -76,7 +83,7 @@ async function replayCommand(
     ...new Set(schedule.moves.flatMap((move) => (move.move === 'propose' ? [move.value] : []))),
   ];
   const basePlan = await readPlan(await openProject(), { ...options, coverage: false });
-  // With a model, use the model's values.
+  // With --model, the proposable values come from the model. Otherwise they are those that the schedule proposes.
   const plan: SimulationPlan = {
     ...basePlan,
     cluster,

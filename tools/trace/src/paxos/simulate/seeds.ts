@@ -77,7 +77,7 @@ export interface RunPool<T = Tally> {
 }
 
 /** A pool that runs in this thread and yields to the event loop between batches. */
-export function contextPool(context: RunContext): RunPool {
+export function singleThreadPool(context: RunContext): RunPool {
   return localPool(
     (seeds) => runBatch(context, seeds),
     () => context.suite?.report(),

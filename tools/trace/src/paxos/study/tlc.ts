@@ -43,6 +43,7 @@ export async function crossCheckAlgorithm(checked: CheckedAlgorithm, tlc: Tlc): 
         `${model}: TLC's counterexample to ${property} has ${verdict.length} states, but Synod's has ${stateCount(failure)}`,
       );
   }
+  // `CalmSpec` is the specification under the assumption of a stable leader.
   if (stableLeaderFailures !== undefined) {
     const satisfiedWithLeader = formulas.filter(
       (property) => !isInvariant(property) && stableLeaderFailures[property] === undefined,

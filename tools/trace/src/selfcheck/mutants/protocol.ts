@@ -82,7 +82,7 @@ function reportJson({ results, deployed: baselines, seconds }: ProtocolReport): 
   };
 }
 
-/** A label for each way in which an event can fail to match. */
+/** A label for each way in which a trace event can fail to match the specification. */
 const mismatchLabels: Readonly<Record<NonNullable<SimulationResult['validation']>['kind'], string>> = {
   init: 'invalid initial state',
   action: 'action not enabled',
@@ -115,7 +115,9 @@ function outcomeText(
         ...checksText(simulation),
       ];
     case 'refuted':
-      return [`  ${paint.red('its witness refutes its proof')}: ${witness?.difference ?? ''}`];
+      return [
+        `  ${paint.red('differs from the unmodified code, despite a proof that it is undetectable')}: ${witness?.difference ?? ''}`,
+      ];
     case 'hidden': {
       const compared =
         witness === undefined ? '' : `; matches the unmodified code in ${thousands(witness.tried)} cases`;
@@ -131,7 +133,7 @@ function outcomeText(
 
 function checksText(simulation: SimulationResult): readonly string[] {
   const { validation, runs } = simulation;
-  const byTrace =
+  const validationLines =
     validation === undefined
       ? [`  validation: no divergence in ${runsText(runs)}`]
       : [
@@ -142,7 +144,7 @@ function checksText(simulation: SimulationResult): readonly string[] {
   const noViolationLines =
     visible.length === 0 ? [`  agreement check alone: no violation in ${runsText(runs)}`] : [];
   return [
-    ...byTrace,
+    ...validationLines,
     ...visible.map(([name, { seed, sentence: message }]) => `  ${name}, run ${seed}: ${message}`),
     ...noViolationLines,
     ...simulatorCheckLines(simulation),

@@ -13,7 +13,8 @@ export interface CertifyEngineOptions {
 }
 
 /**
- * Computes the certificate of a compiled specification while exploring it, without storing transitions.
+ * Computes the certificate (a digest of the state graph) of a compiled specification while exploring it, without
+ * storing transitions.
  *
  * @throws InputError `view` or `symmetry` if the model has a VIEW or SYMMETRY, because the reduced graph is not exact
  */
@@ -22,7 +23,7 @@ export function certifyEngine(
   { limit = Number.POSITIVE_INFINITY, onProgress }: CertifyEngineOptions = {},
 ): GraphCertificate {
   const certifier = new Certifier(engine.variables);
-  const labelOf = memoize((number: number) => engine.label(number).key);
+  const labelOf = memoize((labelId: number) => engine.label(labelId).key);
   // A transition that is generated twice counts once.
   const seenTargets = new Map<string, Set<number>>();
   visitEngine(
@@ -33,8 +34,8 @@ export function certifyEngine(
         certifier.state(state, engine.decode(engine.successor, 0).map(key), isInitial);
       },
       from: () => seenTargets.clear(),
-      step(from, number, to) {
-        const label = labelOf(number);
+      step(from, labelId, to) {
+        const label = labelOf(labelId);
         const targets = seenTargets.get(label) ?? new Set();
         if (targets.has(to)) return;
         seenTargets.set(label, targets.add(to));

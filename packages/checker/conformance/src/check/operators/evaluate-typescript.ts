@@ -39,21 +39,21 @@ export function evaluateOperators<S>(
 ): OperatorTable {
   const concrete = system.operators.map((operator) => evaluateColumn(operator, states.length, forAllStates));
   const abstractTables = (views ?? refinementViews(system, states, forAllStates)).map(
-    ({ refinement, numbers, distinct, forAllStates: forAllAbstract, further: nestedViews }) => {
+    ({ refinement, numbers: abstractIds, distinct, forAllStates: forAllAbstract, further: nestedViews }) => {
       const table = evaluateOperators(refinement.above, distinct, nestedViews, forAllAbstract);
-      const columns = table.columns.map(({ texts, numbers: values }) => ({
+      const columns = table.columns.map(({ texts, numbers: valueIds }) => ({
         texts,
-        numbers: lookUpAll(values, numbers),
+        numbers: lookUpAll(valueIds, abstractIds),
       }));
-      return { counts: table.arguments, columns };
+      return { argumentCounts: table.arguments, columns };
     },
   );
-  const counts = system.operators.map(({ formals }) =>
+  const argumentCounts = system.operators.map(({ formals }) =>
     formals.reduce((count, { domain }) => count * domain.length, 1),
   );
   return operatorTable(
     signatures(system),
-    [...counts, ...abstractTables.flatMap((table) => table.counts)],
+    [...argumentCounts, ...abstractTables.flatMap((table) => table.argumentCounts)],
     [...concrete, ...abstractTables.flatMap(({ columns }) => columns)],
   );
 }
@@ -67,15 +67,17 @@ function evaluateColumn<S>(
   const distinct = new Map<string, number>();
   const intern = (text: string): number => distinct.get(text) ?? distinct.set(text, distinct.size).size - 1;
   if (operator.formals.length === 0) {
-    const { numbers, outcomes } = forAllStates((state) => key(operator.value(state, [])));
+    const { numbers: outcomeIds, outcomes } = forAllStates((state) => key(operator.value(state, [])));
     const valueIds = outcomes.map(intern);
-    return { numbers: lookUpAll(Int32Array.from(valueIds), numbers), texts: [...distinct.keys()] };
+    return { numbers: lookUpAll(Int32Array.from(valueIds), outcomeIds), texts: [...distinct.keys()] };
   }
   const tuples = [...product(operator.formals.map(({ domain }) => domain))];
   const sets = createTruthSetBuilder(stateCount);
   for (const parameters of tuples) {
-    const { numbers, outcomes } = forAllStates((state) => operator.value(state, parameters) === true);
-    sets.add(numbers, Uint8Array.from(outcomes, Number));
+    const { numbers: outcomeIds, outcomes } = forAllStates(
+      (state) => operator.value(state, parameters) === true,
+    );
+    sets.add(outcomeIds, Uint8Array.from(outcomes, Number));
   }
   return sets.column(tuples);
 }

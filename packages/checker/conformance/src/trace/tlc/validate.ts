@@ -94,7 +94,8 @@ export async function validateEachWithTlc(
       return [];
     }
   });
-  // A trace that contains `{}` is also checked with `{}` restricted to empty values.
+  // In a trace, `{}` matches any function, possibly by accident. Such a trace is therefore also checked with `{}`
+  // matching only empty values.
   const exact = new Map<Trace, OrderedTrace>();
   for (const { trace } of ordered) {
     const variant = exactTrace(trace);
@@ -121,8 +122,8 @@ export async function validateEachWithTlc(
     const restricted = results.get(variant) as TlcTraceOutcome | InputError;
     if (restricted instanceof InputError) return restricted;
     if (restricted.conforms) return outcome;
-    const hasStart = restricted.maximal.some(({ states }) => states.length > 0);
-    const unmatched = hasStart
+    const hasInitialState = restricted.maximal.some(({ states }) => states.length > 0);
+    const unmatched = hasInitialState
       ? trace.events[variant.events.indexOf(restricted.first as TraceEvent)]
       : undefined;
     return { ...outcome, warnings: [...outcome.warnings, wildcardWarning(trace, unmatched)] };
@@ -215,6 +216,7 @@ async function runBatch(
   const module = traceModule(model, traces, run.invariants);
   const { variables } = model.formulas;
   const printed = await runModule(module, traces, run);
+  // TLC prints each cut that it reaches. A cut is a prefix of the trace's partial order of events.
   const reached = traces.map(() => new Set<string>());
   for await (const { trace, cut } of printed()) reached[trace]?.add(cut);
   const outcomes = traces.map(({ order }, i) => {
@@ -250,7 +252,7 @@ async function runBatch(
 export interface TlcTraceOutcome extends TlcOutcome {
   /** The variable names, in the order of the values in each state. */
   readonly variables: readonly string[];
-  /** Messages about the parts that could not be compared. */
+  /** Messages about the parts of the trace that could not be compared with the specification. */
   readonly warnings: readonly string[];
   readonly invariants: readonly InvariantReport[];
 }
@@ -278,7 +280,7 @@ const printedFile = 'printed.txt';
  * Runs TLC on a generated module.
  *
  * @param traces the traces that the module encodes
- * @returns a function that iterates over the printed lines; it remains valid until the next run
+ * @returns a function that iterates over the cuts that TLC printed; it remains valid until the next run
  * @throws InputError `tlc-failed` with TLC's error, located at the failing trace, if TLC did not complete
  * @throws SynodError `interrupted`
  */

@@ -6,7 +6,7 @@ import type { Call } from '../wire/call.js';
 import type { LazyList } from '../wire/schema.js';
 import { lazyList, runForCall } from './large-reads.js';
 import { sortIncrementally } from './merge-sort.js';
-import { smallRead } from './small-reads.js';
+import { smallReadLimits } from './small-reads.js';
 
 /** Memory per list entry: a reference to the lease ID or key, a sort key, and two indices. */
 const bytesPerEntry = 24;
@@ -17,9 +17,9 @@ function sequentialIndices(length: number): Uint32Array {
   return new Uint32Array(length).map((_, index) => index);
 }
 
-/** Reserves memory from the range budget for a long list. Short lists are exempt, so they never wait. */
+/** Reserves memory for a long list from the budget for range reads. Short lists are exempt, so they never wait. */
 async function reserveList(member: EtcdMember, call: Call, length: number): Promise<void> {
-  if (length > smallRead.keys) await member.context.budget.reserve(call, bytesPerEntry * length);
+  if (length > smallReadLimits.keys) await member.context.budget.reserve(call, bytesPerEntry * length);
 }
 
 /** The IDs of all detached leases (those not tied to a client session), sorted by remaining TTL. */

@@ -8,9 +8,9 @@ import { runOperation } from '../../store/run-operation.js';
 import type { State } from '../../store/state.js';
 
 /** A read within these limits is served synchronously, and never waits for the range budget. */
-export const smallRead = { keys: 1000, visits: 10_000, bytes: 1_048_576 } as const;
+export const smallReadLimits = { keys: 1000, visits: 10_000, bytes: 1_048_576 } as const;
 
-/** Whether the ranges stay within the key limits of `smallRead`. Single-key reads are exempt, because `maxTxnOps` bounds them. */
+/** Whether the ranges stay within the key limits of `smallReadLimits`. Single-key reads are exempt, because `maxTxnOps` bounds them. */
 export function hasFewKeys(
   { live, tombstones, history, revision }: State,
   ranges: readonly Range[],
@@ -25,7 +25,7 @@ export function hasFewKeys(
       visits += deleted + Math.min(candidates, history.end - changeAfter(history, range.revision));
     if (!range.countOnly) keys += Math.min(candidates, range.limit || Infinity);
     if (!range.countOnly && (range.sort !== 'key' || range.bounds.length > 0)) visits += candidates;
-    if (keys > smallRead.keys || visits > smallRead.visits) return false;
+    if (keys > smallReadLimits.keys || visits > smallReadLimits.visits) return false;
   }
   return true;
 }
@@ -34,12 +34,12 @@ function readIfSmall<Reply>(
   state: State,
   ranges: readonly Range[],
   read: (budget: ResultBudget) => Reply,
-  maxBytes: number = smallRead.bytes,
+  maxBytes: number = smallReadLimits.bytes,
 ): Reply | undefined {
   if (!hasFewKeys(state, ranges)) return undefined;
   try {
     // `chargeBudget` exempts the first key only from an unused budget, so a smaller `maxBytes` is a strict limit.
-    return read({ remainingBytes: maxBytes, totalBytes: smallRead.bytes });
+    return read({ remainingBytes: maxBytes, totalBytes: smallReadLimits.bytes });
   } catch (error) {
     if (hasCode(error, 'too-large')) return undefined;
     throw error;
