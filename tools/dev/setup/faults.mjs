@@ -1,5 +1,5 @@
 // `node tools/dev/setup/faults.mjs [text]` injects each bug listed in faults.json, or only those whose file path contains the text,
-// into a copy of the clone and runs the quick tests. Exit code 0: every bug is detected. 1: a bug survives. 2:
+// into a copy of the repository and runs the quick tests. Exit code 0: every bug is detected. 1: a bug survives. 2:
 // inconclusive.
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ function main() {
   if (faults.length === 0) return fail(`no seeded bug is in a file whose path contains "${process.argv[2]}"`);
   const folder = mkdtempSync(join(tmpdir(), 'synod-faults-'));
   try {
-    copyClone(folder);
+    copyRepository(folder);
     // The tests must pass on the unmodified code, or a failure would not show that a bug was detected.
     const failing = run(folder, [...new Set(faults.map(({ test }) => test))]);
     if (failing !== 0)
@@ -84,8 +84,8 @@ function run(folder, tests) {
   return undefined;
 }
 
-/** Copies the clone, because tests may write to it. Only node_modules is shared. */
-function copyClone(folder) {
+/** Copies the repository, because tests may write to it. Only node_modules is shared. */
+function copyRepository(folder) {
   const installed = ['.', ...packageFolders(root)].map((path) => join(path, 'node_modules'));
   const excluded = new Set([...installed, '.git'].map((name) => join(root, name)));
   cpSync(root, folder, { recursive: true, filter: (from) => !excluded.has(from) });

@@ -135,7 +135,7 @@ export {
 } from './trace/invariants.js';
 export { streamMappedLog } from './trace/mapping/read-log.js';
 export { type EventOrder, orderEvents } from './trace/order.js';
-export { recogniseExecution } from './trace/read/any-format.js';
+export { detectTraceFormat } from './trace/read/any-format.js';
 export { traceSchema } from './trace/read/json-schema.js';
 export { readTrace } from './trace/read/parser.js';
 export { createSequenceChecker, type SequenceChecker } from './trace/read/sequence-numbers.js';

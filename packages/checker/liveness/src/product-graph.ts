@@ -29,6 +29,7 @@ export interface ProductGraph {
  * Explores the product breadth first. A behaviour can move to another tableau node without taking a step, because TLA+
  * formulas are invariant under stuttering.
  *
+ * @param initialCount the number of initial tableau nodes, which come first in `nodes`
  * @param start the predicate that initial states must satisfy
  */
 export function exploreProduct(

@@ -1,9 +1,9 @@
 import {
+  detectTraceFormat,
   didYouMean,
   graphBytes,
   isMidRun,
   type Line,
-  recogniseExecution,
   type SkippedLines,
   splitLines,
   standardInput,
@@ -56,7 +56,7 @@ export interface TraceFile {
  */
 export async function openTrace(name: string, isPart: boolean): Promise<TraceFile> {
   const file = name === '-' ? standardInput : name;
-  const { kind, chunks } = await recogniseExecution(graphBytes(name), file);
+  const { kind, chunks } = await detectTraceFormat(graphBytes(name), file);
   if (kind !== 'trace') {
     const message = `--engine window reads only Synod's trace format: ${otherEngineHint}.`;
     throw new InputError('window', message, { file });

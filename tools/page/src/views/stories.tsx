@@ -12,7 +12,7 @@ import { type StoryItem, storyBranches, storyItems } from '../simulation/story.j
 import type { Scenario } from './cluster.js';
 
 interface StoriesProps {
-  /** The name of the story (a scripted scenario), the position in it, and the selected branch. */
+  /** The name of the story (a scripted scenario), the position in it, and the selected branch (one of its alternative endings). */
   readonly route: readonly string[];
   readonly bundled: BundledContent;
   readonly navigate: (route: readonly string[]) => void;

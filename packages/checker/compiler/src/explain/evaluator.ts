@@ -92,6 +92,7 @@ export interface Assumption {
   readonly place: Place;
   readonly holds: boolean;
 }
+
 /**
  * Evaluates the operators of a module with given constants. Its methods throw `EvaluationError` if an expression has no
  * value.
@@ -112,7 +113,7 @@ export interface Evaluator {
   ): TlaValue;
   /** Whether a step satisfies an action. */
   holds(action: string, parameters: readonly TlaValue[], before: State, after: State): boolean;
-  /** Why a step does not satisfy an action: the false conjuncts, for the closest witnesses. */
+  /** Why a step does not satisfy an action: the false conjuncts, for the `\E` witnesses that come closest to satisfying it. */
   explainStep(action: string, parameters: readonly TlaValue[], before: State, after: State): StepExplanation;
   /** Why an action is not enabled in a state: the false conjuncts among those that do not mention the next state. */
   explainGuards(action: string, parameters: readonly TlaValue[], before: State): GuardExplanation;

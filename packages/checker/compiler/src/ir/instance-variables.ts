@@ -9,7 +9,7 @@ import type { Definition, Formula } from './formula.js';
 /** An action in which the WITH substitutions for the variables of instantiated modules have been undone. */
 export interface BoundAction {
   readonly action: Formula;
-  /** The restored variables in index order, each with the formula that was substituted for it. */
+  /** The instance variables that this restores, in index order, each with the formula that was substituted for it. */
   readonly variables: readonly { readonly name: string; readonly value: Formula }[];
 }
 
@@ -72,7 +72,7 @@ export function bindInstanceVariables(root: Formula, firstIndex: number, lowerin
       return { op: 'instanceVariable', index, value, replaces: replaces.slice(0, position), span };
     }
     if (formula.op === 'call') {
-      // Under a prime, the parameters of the instance would otherwise seem to be read in the next state.
+      // Inline the call. Otherwise, under a prime, the instance's parameters would seem to be read in the next state.
       if (passesInstanceParameters(formula) && !analysis.isRecursive(formula.definition))
         return convert(inlineCall(formula.definition, formula.arguments, lowering), entered);
       const enteredByCall = [...new Set([...entered, ...(formula.enters ?? [])])].toSorted((a, b) => a - b);

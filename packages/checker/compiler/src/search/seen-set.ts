@@ -1,8 +1,8 @@
 import { SharedMemory } from '../platform.js';
 
 /**
- * The seen set: the states that a search has found, numbered from 0 in single-threaded order. Unlike TLC's fingerprint
- * set it stores whole states, so a hash collision cannot hide one.
+ * The seen set: the states that a search has found, numbered from 0 in the order in which a single-threaded search finds
+ * them. Unlike TLC's fingerprint set, it stores whole states, so a hash collision cannot hide one.
  *
  * Each state is stored in a row: its key, followed by the encoded state if that differs from the key (under VIEW or
  * SYMMETRY). Rows are stored in segments, so growing copies nothing. Each hash table slot holds a row number in its low

@@ -9,7 +9,8 @@ import { type ConcreteValue, InternedValue, isModelValue, SET, type Shape, type 
  * {@link stringOrder}, sets by size and then by element, and functions by size, and then by each argument and its value.
  * Model values, typed or not, come before everything else. Values that TLC cannot compare are an error.
  *
- * @param isEquality whether this is an equality test, which fails for some pairs of values that may be elements of one set
+ * @param isEquality whether this is an equality test, which is stricter: it throws for some pairs of values that can be
+ * sorted within a set
  */
 export function compare(left: Value, right: Value, span: Span, isEquality = false): number {
   if (left === right) return 0;
@@ -49,7 +50,7 @@ function compareItems(left: InternedValue, right: InternedValue, span: Span, isE
 
 /**
  * Compares functions with different domains of the same size. Only the domains need to be comparable, as in current TLC. The
- * order is that of TLC 2.18, which also looks at the values.
+ * resulting order is that of TLC 2.18, which also compares the functions' values.
  */
 function compareAcrossDomains(
   left: InternedValue,

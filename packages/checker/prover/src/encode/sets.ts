@@ -36,7 +36,7 @@ import {
 } from './core.js';
 import type { Encoding } from './encoding.js';
 import { functionShape, ifClosed, joinShapes, recordShapes, shapeKey } from './shape.js';
-import { conforms, genericValue, symbolic } from './symbolic.js';
+import { fitsShapes, genericValue, symbolic } from './symbolic.js';
 import {
   type FunctionValue,
   haveSameFields,
@@ -94,8 +94,8 @@ export function flatMap(encoding: Encoding, set: SetValue, image: (element: Valu
 }
 
 /**
- * Generates the well-definedness conditions of a set's elements now. An undefined element has no shape, so it would
- * otherwise be dropped silently wherever only the set's shapes are used.
+ * Generates the well-definedness conditions of a set's elements now. An undefined element has no shape (inferred type),
+ * so it would otherwise be dropped silently wherever only the set's shapes are used.
  */
 export function checkElements(set: SetValue): SetValue {
   set.generators();
@@ -180,7 +180,10 @@ export function recordSet(
   return result;
 }
 
-/** A set of sets or of functions, defined by a membership predicate. A quantifier over it ranges over `Box` indices. */
+/**
+ * A set of sets or of functions, defined by a membership predicate. A quantifier over it ranges over first-order handles
+ * for its elements (see `Box`).
+ */
 function higherOrderSet(
   encoding: Encoding,
   { shapes, has }: Pick<SetValue, 'shapes' | 'has'>,
@@ -280,7 +283,7 @@ export function choose(encoding: Encoding, set: SetValue, description: string): 
     const [statement, isDefined] = encoding.isolated(() =>
       implies(
         some(encoding, set, (element, guard) =>
-          element.kind === 'scalar' ? guard : conforms(encoding, element, shapes),
+          element.kind === 'scalar' ? guard : fitsShapes(encoding, element, shapes),
         ),
         memberByGenerators(encoding, value, set),
       ),

@@ -169,13 +169,11 @@ function comprehension(encoding: Encoding, sort: Sort, unbox: (index: Term) => V
 }
 
 /** Whether a value can be represented by {@link symbolic} with these shapes. False negatives are possible. */
-export function conforms(encoding: Encoding, value: Value, shapes: readonly Shape[]): Term {
-  return testCases(encoding, value, (item) =>
-    anyOf(shapes.map((shape) => conformsToShape(encoding, item, shape))),
-  );
+export function fitsShapes(encoding: Encoding, value: Value, shapes: readonly Shape[]): Term {
+  return testCases(encoding, value, (item) => anyOf(shapes.map((shape) => fitsShape(encoding, item, shape))));
 }
 
-function conformsToShape(encoding: Encoding, value: Value, shape: Shape): Term {
+function fitsShape(encoding: Encoding, value: Value, shape: Shape): Term {
   if (shape.kind === 'scalar') {
     if (isAtom(value) && isAtomSort(shape.sort) && value.sort !== shape.sort)
       encoding.merge(value.sort, shape.sort);
@@ -185,18 +183,22 @@ function conformsToShape(encoding: Encoding, value: Value, shape: Shape): Term {
   if (shape.kind === 'record') {
     if (value.kind !== 'record' || !haveSameFields(value, shape)) return false;
     return allOf(
-      [...shape.fields].map(([name, field]) => conforms(encoding, value.fields.get(name) as Value, [field])),
+      [...shape.fields].map(([name, field]) =>
+        fitsShapes(encoding, value.fields.get(name) as Value, [field]),
+      ),
     );
   }
   if (shape.kind === 'set') {
     if (value.kind !== 'set') return false;
-    const elementsConform = every(encoding, value, (element) => conforms(encoding, element, shape.elements));
+    const elementsConform = every(encoding, value, (element) =>
+      fitsShapes(encoding, element, shape.elements),
+    );
     return and(elementsConform, shape.superset === undefined || isSubset(encoding, value, shape.superset));
   }
   if (value.kind !== 'function' && value.kind !== 'record') return false;
   const f = asFunction(encoding, value);
   return shortCircuitAnd(encoding, domainConforms(encoding, f, shape), () =>
-    every(encoding, f.domain, (key) => conforms(encoding, f.at(key), shape.range)),
+    every(encoding, f.domain, (key) => fitsShapes(encoding, f.at(key), shape.range)),
   );
 }
 
@@ -208,5 +210,5 @@ function domainConforms(
   if (shape.kind === 'sequence')
     return f.length === undefined ? f.domain.interval?.[0] === 1 : atMost(0, f.length);
   if (shape.domain !== undefined) return equal(encoding, f.domain, shape.domain);
-  return every(encoding, f.domain, (key) => conforms(encoding, key, shape.keys));
+  return every(encoding, f.domain, (key) => fitsShapes(encoding, key, shape.keys));
 }

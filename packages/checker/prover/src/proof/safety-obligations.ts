@@ -1,6 +1,6 @@
 import type { Formula } from '@synod/compiler';
 import { type State, scopeOf } from '../encode/evaluate.js';
-import { conforms } from '../encode/symbolic.js';
+import { fitsShapes } from '../encode/symbolic.js';
 import type { Value } from '../encode/value.js';
 import { allOf, anyOf, keyOf, not } from '../smt/term.js';
 import { alternates } from '../smt/witnesses.js';
@@ -131,7 +131,7 @@ function shapeFacts(
 ): readonly Fact[] {
   const { encoding, theory } = evaluator;
   return [...inferred].map(([index, shapes]) => {
-    const [term, conditions] = encoding.collect(() => conforms(encoding, state[index] as Value, shapes));
+    const [term, conditions] = encoding.collect(() => fitsShapes(encoding, state[index] as Value, shapes));
     const formula: Formula = { op: 'variable', index, span: next.span };
     return {
       name: `the inferred type of ${theory.variables[index]}`,

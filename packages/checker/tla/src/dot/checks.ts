@@ -76,6 +76,7 @@ export class DotChecks {
   /**
    * Runs the final checks and returns the summary.
    *
+   * @param writer the TLC version that wrote the file: a 1.7 release, or a later development build (`head`)
    * @throws InputError if the graph is detectably incomplete or inexact
    */
   finish(writer: '1.7' | 'head'): DotSummary {

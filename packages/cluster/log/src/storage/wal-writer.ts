@@ -7,13 +7,14 @@ import { createSegmentWriter, type SegmentWriterOptions } from './segment-writer
 
 /** Appends records to the segments of the write-ahead log (WAL), with group commit. */
 export interface WalWriter {
+  /** The WAL's identity and handshake records, which peers use to detect a lost or stale WAL. */
   readonly origin: LedgerOrigin;
   /** @throws RuntimeError `too-large`, `closed`, or the error of a failed disk */
   append(records: readonly LogRecord[]): void;
   /**
    * Compacts the log after a snapshot, given records that supersede all earlier ones. If they are small enough, the
-   * next sync starts a segment with them. Otherwise they stay where they are, and only whole segments before them are
-   * dropped.
+   * next sync starts a segment with them. Otherwise nothing is rewritten, and only the segments that the snapshot
+   * covers completely are dropped.
    *
    * @param snapshot the last slot of the snapshot that the records depend on
    */
@@ -108,7 +109,10 @@ export async function startWalWriter(
   };
 }
 
-/** Keeps the handshake records that a new segment must repeat: each peer's first identity and its latest position. */
+/**
+ * Keeps the handshake records that a new segment must repeat: the first WAL identity seen for each peer (`known`), each
+ * peer's latest WAL position (`heard`), and the completion of the handshake (`met`).
+ */
 function retainHandshakeRecord(retained: Map<string, HandshakeRecord>, record: HandshakeRecord): void {
   const key = record.type === 'met' ? record.type : `${record.type} ${record.node}`;
   if (record.type !== 'known' || !retained.has(key)) retained.set(key, record);

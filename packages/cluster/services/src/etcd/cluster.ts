@@ -20,7 +20,7 @@ interface ListedMember {
   readonly peerURLs: readonly string[];
   readonly clientURLs: readonly string[];
   readonly isLearner: boolean;
-  /** Whether it is in the log's configuration. */
+  /** Whether it is in the replicated log's membership configuration. */
   readonly hasJoined: boolean;
 }
 
@@ -33,7 +33,7 @@ type ClusterHandlers = Pick<
 >;
 
 /**
- * The etcd Cluster service. In etcd a member is added first and started afterwards, whereas the log can add only a node
+ * The etcd Cluster service. In etcd a member is added first and started afterwards, whereas Synod can add only a node
  * that is already running and waiting to join. So `MemberAdd` records the expected address in a note (a replicated
  * metadata record), and `admitMember` reconfigures the log once the node is up. Until then the member does not count
  * towards the quorum.

@@ -125,7 +125,7 @@ export function bytesFrom(history: History, index: number): number {
 }
 
 /** The first change at or after a revision. */
-export function changeFrom(history: History, revision: number): number {
+export function firstChangeFrom(history: History, revision: number): number {
   return firstWhere(history, (index) => revisionOf(history, index) >= revision);
 }
 
@@ -139,7 +139,7 @@ export function changeAfter(history: History, revision: number): number {
 
 /** The value of `compactedBytes` once a revision and all earlier ones are compacted. */
 export function bytesUpTo(history: History, revision: number): number {
-  return history.totalBytes - bytesFrom(history, changeFrom(history, revision + 1));
+  return history.totalBytes - bytesFrom(history, firstChangeFrom(history, revision + 1));
 }
 
 /** The oldest revision at which compacting leaves at most `bytes` of history. */
@@ -167,7 +167,7 @@ function firstWhere(
 }
 
 export function compactHistory(history: History, revision: number): void {
-  const start = changeFrom(history, revision);
+  const start = firstChangeFrom(history, revision);
   if (start === history.start) return;
   history.compactedBytes = readColumn(history, start - 1, 'cumulativeBytes');
   history.start = start;

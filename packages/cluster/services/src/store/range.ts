@@ -1,9 +1,9 @@
-// The wording of rejected commands is frozen, because members compare checksums of their results. Clients see the
-// wording in `protocol/rejection-text.ts`.
+// The rejection messages here must not change, because members compare checksums of their results. Clients see the
+// reworded messages from `protocol/rejection-text.ts`.
 
 import { CommandRejectedError } from '../protocol/errors.js';
 import type { KeyValue, RangeReply } from './commands.js';
-import { changedItem, changeFrom, itemBefore, revisionOf } from './history.js';
+import { changedItem, firstChangeFrom, itemBefore, revisionOf } from './history.js';
 import {
   isItemWithin,
   itemAt,
@@ -48,7 +48,7 @@ export function checkReadable(state: State, requested: number): void {
   const { history, restoredAt } = state;
   // Revision 1 is the empty store, and has no change.
   if (requested <= 1 || requested >= restoredAt) return;
-  const next = changeFrom(history, requested);
+  const next = firstChangeFrom(history, requested);
   if (next < history.end && revisionOf(history, next) <= requested + 1) return;
   throw new CommandRejectedError(
     'compacted',
@@ -62,7 +62,7 @@ export interface ResultBudget {
   readonly totalBytes: number;
 }
 
-/** @param isLarge raises the limit for a write, whose response cannot be paginated */
+/** @param isLarge selects the higher limit, for writes, whose responses cannot be paginated */
 export function createResultBudget(isLarge = false): ResultBudget {
   const bytes = (isLarge ? 60 : 8) * 1024 * 1024;
   return { remainingBytes: bytes, totalBytes: bytes };
@@ -183,7 +183,7 @@ function countAt(state: State, range: Range, revision: number | undefined): numb
   const { interval } = range;
   const liveCount = countItems(live, interval);
   if (revision === undefined) return liveCount;
-  const start = changeFrom(history, revision + 1);
+  const start = firstChangeFrom(history, revision + 1);
   const candidates = liveCount + countItems(tombstones, interval);
   if (candidates < history.end - start)
     return itemsAt(state, { interval, bounds: [] }, revision, candidates).length;

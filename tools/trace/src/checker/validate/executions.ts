@@ -261,9 +261,9 @@ async function readPrefix(file: string): Promise<string> {
 }
 
 async function nonTraceReason(file: string): Promise<string | undefined> {
-  const { recogniseExecution } = await import('@synod/conformance/internal');
+  const { detectTraceFormat } = await import('@synod/conformance/internal');
   try {
-    await recogniseExecution(graphBytes(file), file);
+    await detectTraceFormat(graphBytes(file), file);
     return undefined;
   } catch (error) {
     if (error instanceof InputError && nonTraceCodes.has(error.code)) return error.message;

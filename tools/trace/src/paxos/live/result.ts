@@ -3,7 +3,7 @@ import type { LiveModel } from '@synod/models/internal';
 import type { StateGraph } from '@synod/spec';
 import type { TlcVerdict } from './tlc.js';
 
-/** The result of one liveness check of a model: the explorer's verdict, and TLC's verdict if TLC was run. */
+/** The result of one liveness check of a model: the built-in model checker's verdict, and TLC's verdict if TLC was run. */
 export interface LiveRow extends LivenessRow {
   readonly tlc: TlcVerdict | undefined;
 }
@@ -13,7 +13,7 @@ export interface LiveResult {
   readonly model: LiveModel;
   readonly graph: StateGraph;
   readonly rows: readonly LiveRow[];
-  /** The time that the explorer spent on exploration and lasso search. */
+  /** The time that the built-in model checker spent on exploration and lasso search. */
   readonly seconds: number;
 }
 

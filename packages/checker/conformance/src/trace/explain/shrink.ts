@@ -24,7 +24,7 @@ export function shrinkTrace(
   const { trace, order, outcome, space } = validation;
   const first = outcome.first as TraceEvent;
   const exact =
-    // Removing an event may change whether a later one is a repetition, so each subtrace must be validated anew.
+    // Removing an event may change whether a later one counts as a duplicate (`repeatable`), which rules out the exact search.
     trace.header.order === 'total' && trace.header.repeatable === undefined
       ? withLimitLocation(
           first.place,
@@ -113,7 +113,7 @@ function deltaDebug(
   return [...retained, first];
 }
 
-/** The reason why an event does not match after the longest prefix that it directly follows. */
+/** Why an event does not match, at the first maximal matched cut where it is one of the next events. */
 function reasonOf(validation: Validation, event: TraceEvent, guards: ExplainGuards | undefined): string {
   const { order, outcome, search, space } = validation;
   const report = createEventReporter(validation);

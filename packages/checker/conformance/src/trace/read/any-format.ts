@@ -13,7 +13,7 @@ import type { TraceSource } from './stream.js';
  */
 export async function readExecution(source: TraceSource): Promise<Trace> {
   const { file } = source;
-  const { kind, chunks } = await recogniseExecution(source.chunks, file);
+  const { kind, chunks } = await detectTraceFormat(source.chunks, file);
   if (kind === 'trace') return readTrace({ ...source, chunks });
   const text = await readAllText(chunks, file);
   // Readers for the other formats are loaded on demand, because most traces are in Synod's format.
@@ -53,7 +53,7 @@ async function readAllText(chunks: Chunks, file: string): Promise<string> {
 }
 
 /** The supported trace formats. */
-export type ExecutionKind =
+export type TraceFormat =
   /** Synod's trace format: a header, then one event per line. */
   | 'trace'
   /** The Informal Trace Format. */
@@ -62,8 +62,8 @@ export type ExecutionKind =
   | 'tlc';
 
 /** A file's detected format, and its complete content. */
-export interface RecognisedExecution {
-  readonly kind: ExecutionKind;
+export interface DetectedTrace {
+  readonly kind: TraceFormat;
   readonly chunks: AsyncGenerator<Uint8Array | string>;
 }
 
@@ -72,7 +72,7 @@ export interface RecognisedExecution {
  *
  * @throws InputError `empty` or `unknown-format`
  */
-export async function recogniseExecution(chunks: Chunks, file: string): Promise<RecognisedExecution> {
+export async function detectTraceFormat(chunks: Chunks, file: string): Promise<DetectedTrace> {
   const { head, allChunks } = await lookAhead(chunks);
   return { kind: detectFormat(head, { file }), chunks: allChunks };
 }
@@ -116,8 +116,8 @@ const traceFields = ['trace', 'spec', 'action', 'params', 'state', 'derived', 'p
 /** Matches the header's version field anywhere, because a line prefix may contain braces: `{req=7} {"trace":1,…}`. */
 const headerPattern = /"trace"\s*:\s*\d+\s*[,}]/;
 
-/** Detects the format from the start of a file; see {@link recogniseExecution}. */
-export function detectFormat(head: string, place: Place): ExecutionKind {
+/** Detects the format from the start of a file; see {@link detectTraceFormat}. */
+export function detectFormat(head: string, place: Place): TraceFormat {
   if (head.trim() === '') throw new InputError('empty', 'the file is empty; expected a trace.', place);
   const fields = members(head.replace(/^\ufeff/, ''));
   const has = (...names: readonly string[]): boolean => fields.some(({ name }) => names.includes(name));

@@ -21,9 +21,9 @@ const maxPairs = 40_000_000;
 const deadlineCheckInterval = 64;
 
 /**
- * Matches a totally ordered trace when hidden steps reach too many states to enumerate. It first expands the state that
- * has matched the most events with the fewest hidden steps since the last event, and backtracks if that fails. Each
- * (position, state) pair is expanded once, so the search is exhaustive if no behaviour matches.
+ * Matches a totally ordered trace when hidden (unlogged) steps reach too many states to enumerate. It first expands the
+ * state that has matched the most events with the fewest hidden steps since the last event, and backtracks if that fails.
+ * Each (position, state) pair is expanded once, so the search is exhaustive if no behaviour matches.
  */
 export class BestFirstSearch {
   readonly #matcher: Matcher;
@@ -123,7 +123,7 @@ export class BestFirstSearch {
       throw limitError(timeoutMessage, undefined);
     const [events, state] = [this.#pairs.at(pair, 0), this.#pairs.at(pair, 1)];
     const origin = this.#origins[pair] as number;
-    for (const next of this.#matcher.directly(this.#kinds[events] as number, state)) {
+    for (const next of this.#matcher.afterWithoutHiddenSteps(this.#kinds[events] as number, state)) {
       this.#add(events + 1, next, 0, -1, origin);
     }
     const hiddenSteps = (this.#hiddenStepCounts[pair] as number) + 1;

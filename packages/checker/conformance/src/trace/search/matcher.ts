@@ -137,7 +137,7 @@ export class Matcher {
   }
 
   /** Returns the states after an event of this kind, with no hidden steps before it. */
-  directly(kind: number, state: number): Iterable<number> {
+  afterWithoutHiddenSteps(kind: number, state: number): Iterable<number> {
     return this.#find(this.#kinds[kind] as EventKind, [state]);
   }
 

@@ -1,5 +1,5 @@
 import { CommandRejectedError } from '../../protocol/errors.js';
-import { changeFrom } from '../history.js';
+import { firstChangeFrom } from '../history.js';
 import { itemAt, keyOf } from '../items.js';
 import { getItem } from '../key-index.js';
 import { parseBoolean, parseInterval, parseObject, parseUnsigned } from '../parse-fields.js';
@@ -66,7 +66,7 @@ export function createWatchRegistry(): WatchRegistry {
     notify(state, isNew) {
       if (synced.size === 0) return;
       const { history } = state;
-      const start = isNew ? changeFrom(history, state.revision) : history.end;
+      const start = isNew ? firstChangeFrom(history, state.revision) : history.end;
       if (exceedsSyncLimit(history, start, synced.get(undefined)?.size))
         notifyAsynchronously(synced, state, unsynced);
       else if (start < history.end) notifyAll(synced, state, start);

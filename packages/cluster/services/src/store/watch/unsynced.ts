@@ -4,7 +4,7 @@ import { CommandRejectedError } from '../../protocol/errors.js';
 import { maxResultBytes } from '../../protocol/messages.js';
 import { encodedResults, toRejection } from '../../protocol/results.js';
 import type { StoreEvent, WatchReply } from '../commands.js';
-import { bytesFrom, changeFrom, type History, revisionOf, snapshotHistory } from '../history.js';
+import { bytesFrom, firstChangeFrom, type History, revisionOf, snapshotHistory } from '../history.js';
 import { type SlabBuffers, sizeAt } from '../items.js';
 import { snapshotBuffers } from '../slabs.js';
 import type { State } from '../state.js';
@@ -124,7 +124,7 @@ function* sendFromView(
   cache: ReplyCache,
 ): Generator<string, boolean> {
   const { history } = view;
-  for (let index = changeFrom(history, watcher.from); index < history.end; ) {
+  for (let index = firstChangeFrom(history, watcher.from); index < history.end; ) {
     const { reply, end } = yield* nextReply(view, watcher, index, cache);
     if (!isUnsynced(watcher) || (reply !== undefined && !sendTo(watcher, reply))) return false;
     watcher.from = revisionOf(history, end - 1) + 1;

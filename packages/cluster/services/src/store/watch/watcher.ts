@@ -1,6 +1,6 @@
 import type { Bytes, KeyValue, StoreEvent } from '../commands.js';
 import type { WatchReplyV2 } from '../commands-v2.js';
-import { changedItem, changeFrom, type History, itemBefore, revisionOf } from '../history.js';
+import { changedItem, firstChangeFrom, type History, itemBefore, revisionOf } from '../history.js';
 import { isItemWithin, keyOf, numericField, type SlabBuffers } from '../items.js';
 import { deletionRevision, getItem } from '../key-index.js';
 import { fromBinaryString, type KeyInterval } from '../keys.js';
@@ -86,7 +86,7 @@ export function firstMissedChange(state: State, { interval, from }: Watcher): nu
   const { history } = state;
   // Most single-key watchers have missed nothing, however much else was written.
   if (interval.to === undefined && lastChangeOf(state, interval.from) < from) return history.end;
-  return changeFrom(history, from);
+  return firstChangeFrom(history, from);
 }
 
 /**
