@@ -100,8 +100,8 @@ function simplify<M extends { readonly move: string }>(
 }
 
 /**
- * The simpler variants of a move, simplest first. They omit its optional details: a random draw (`chance`), or the
- * timing of a crash and how much of a torn write survives it (`between`, `sync`, `kept`).
+ * The simpler variants of a move, simplest first. They omit its optional details: a random draw (`chance`), the
+ * crash point (`between`), the bytes that survive a torn write (`kept`), or a failed sync (`sync`).
  */
 function simplerVariants<M extends { readonly move: string }>(move: M): readonly M[] {
   const { chance, kept, between, sync, ...plain } = move as M & Partial<Crash> & { readonly chance?: number };
