@@ -5,13 +5,13 @@ import type { Broadcast, Options, Vote } from './protocol.ts';
 import { sharedTracer } from './trace.ts';
 
 /** Runs all actors in one process, delivers messages in an order determined by the seed, and writes one trace file. */
-export function runInOneProcess({ participants, unable, rules, seed, out }: Options): void {
+export function runInOneProcess({ participants, unable: unableToCommit, rules, seed, out }: Options): void {
   const tracerFor = sharedTracer(join(out, 'all.ndjson'));
   const deliveries: (() => void)[] = [];
   const participantActors = participants.map((name) =>
     participant(
       name,
-      () => !unable.includes(name),
+      () => !unableToCommit.includes(name),
       rules,
       tracerFor(name),
       (vote) => deliveries.push(() => deliverToCoordinator(vote)),

@@ -50,7 +50,7 @@ export type State = {
   readonly msgs: TlaSet<Message>;
 };
 
-/** The trace signature of Paxos: its actions with their parameters, and its variables. */
+/** The names that a Paxos trace may use: the actions with their parameters, and the variables. */
 export type PaxosVocabulary = {
   readonly actions: {
     readonly Phase1a: { readonly b: number };

@@ -61,7 +61,7 @@ function replaceStream(name: 'stdin' | 'stdout' | 'stderr', open: () => Readable
 const isSignal = (name: string | symbol): name is NodeJS.Signals => Object.hasOwn(constants.signals, name);
 
 /**
- * Asks the main thread to add or remove a signal listener, and blocks until it has. After removing a listener, the
+ * Asks the main thread to add or remove a signal listener, and blocks until it has done so. After removing a listener, the
  * caller may raise the signal to terminate the process, or let V8 handle it.
  */
 function syncListener(type: 'listen' | 'ignore', signal: NodeJS.Signals): void {

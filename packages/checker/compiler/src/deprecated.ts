@@ -10,6 +10,7 @@ import type { ExploredGraph } from './search/state-graph.js';
 
 // Exports that are kept for compatibility. Their replacements are named here or in `index.ts`.
 
+// In each of these re-exports, the first name is the current one and the second is the deprecated one.
 export { emitProgram as emitValues } from './codegen/program.js';
 export { loadProgram as loadValues } from './load-program.js';
 export { specializeForQueries as askable } from './plan/query/specialize.js';
@@ -29,6 +30,7 @@ export type EndedRun = FinishedRun;
 /** @deprecated Use `ExploredGraph`. */
 export type FoundGraph = ExploredGraph;
 
+// `Ir` stands for the compiler's intermediate representation.
 export type Ir = Formula;
 export type IrBound = FormulaBound;
 export type IrDefinition = Definition;

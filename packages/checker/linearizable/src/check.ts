@@ -9,7 +9,7 @@ import { assignIntervals } from './revisions/intervals.js';
 import { findLinearizationPoints } from './revisions/linearization-points.js';
 import { mergeObjects, withTotalOrder } from './revisions/total-order.js';
 import { type Budget, linearize, type PlacedOperation, type StuckResult } from './search/linearize.js';
-import type { Span } from './search/schedule.js';
+import type { OperationSpan } from './search/schedule.js';
 import { canonical } from './values.js';
 
 /** Resource limits of a check. If one is reached, the verdict is `unknown`. */
@@ -68,7 +68,7 @@ export interface Unknown {
 interface Subhistory {
   readonly key?: unknown;
   /** The operations, each with the interval in which it took effect. */
-  readonly spans: readonly Span[];
+  readonly spans: readonly OperationSpan[];
   /** The partition that this subhistory was split into, or belongs to. */
   readonly partition: Partition | undefined;
 }
@@ -94,7 +94,7 @@ export function checkLinearizability(
   const spanOf = new Map(timing.spans.map((span) => [span.operation, span]));
   const subhistories = splitIntoObjects(operations, model).map(
     ({ operations: objectOperations, ...keyField }): Subhistory => {
-      const spans = objectOperations.map((operation) => spanOf.get(operation) as Span);
+      const spans = objectOperations.map((operation) => spanOf.get(operation) as OperationSpan);
       return { ...keyField, spans, partition: projectOntoParts(spans, timing.model) };
     },
   );
@@ -132,7 +132,7 @@ type TimedBudget = Omit<Budget, 'maxSteps'> & {
 interface CheckContext {
   readonly model: Model;
   readonly budget: TimedBudget;
-  readonly placedBySpans: Map<readonly Span[], readonly PlacedOperation[]>;
+  readonly placedBySpans: Map<readonly OperationSpan[], readonly PlacedOperation[]>;
 }
 
 /** The revisions in use, and a model in which no two writes share a revision. */

@@ -1,7 +1,7 @@
 import type { Operation } from './history.js';
 import type { Model } from './model.js';
 import { linearize, type StuckResult } from './search/linearize.js';
-import type { Span } from './search/schedule.js';
+import type { OperationSpan } from './search/schedule.js';
 
 /** The total number of search steps for one minimization strategy. */
 const maxSteps = 2_000_000;
@@ -22,14 +22,14 @@ export interface Counterexample {
  * - Look for recent operations that cannot be linearized from any state that the object has reached, such as a write
  *   followed by a read of another value. Operations that completed before them can be ignored.
  * - Look in the whole history. Operations outside the counterexample may take effect at any time after their
- *   invocation, or never. So their writes can be read, but only the real-time order within the counterexample counts.
+ *   invocation, or never. So their writes can be read, but real-time order constrains only the counterexample's operations.
  *
  * @param stuck the first operation that cannot be linearized
- * @param startDeadline starts the time limit of one strategy. When it passes, the smallest counterexample so far is
- * used
+ * @param startDeadline starts the time limit of one strategy. When the limit expires, the smallest counterexample
+ * so far is used
  */
 export function minimizeCounterexample(
-  spans: readonly Span[],
+  spans: readonly OperationSpan[],
   stuck: StuckResult,
   model: Model,
   startDeadline: () => Deadline,
@@ -47,7 +47,7 @@ export function minimizeCounterexample(
   if (recent !== undefined && recent.operations.length <= 2) return recent;
   const values = new Set(violating.flatMap((a) => a.values));
   const related = completed.filter((a) => a.values.some((scalar) => values.has(scalar)));
-  const fromAnyTime = new Shrinker(started, model, undefined, startDeadline()).minimize(
+  const fromWholeHistory = new Shrinker(started, model, undefined, startDeadline()).minimize(
     [...violating, ...related],
     completed,
   );
@@ -55,18 +55,18 @@ export function minimizeCounterexample(
     operations: [...violating, ...completed].map(({ operation }) => operation),
     isShortest: false,
   };
-  const [shortest = all] = [recent, fromAnyTime]
+  const [shortest = all] = [recent, fromWholeHistory]
     .filter((subset) => subset !== undefined)
     .sort((a, b) => a.operations.length - b.operations.length);
   return { ...shortest, operations: shortest.operations.toSorted((a, b) => a.called - b.called) };
 }
 
-interface SpanWithValues extends Span {
+interface SpanWithValues extends OperationSpan {
   readonly values: readonly string[];
 }
 
 /** Annotates an operation with the scalar values in its arguments and result. */
-function withValues(span: Span): SpanWithValues {
+function withValues(span: OperationSpan): SpanWithValues {
   const values = new Set<string>();
   const add = (value: unknown): void => {
     if (typeof value === 'object' && value !== null) Object.values(value).forEach(add);

@@ -1,6 +1,6 @@
 import type { Operation } from './history.js';
 import type { Model } from './model.js';
-import type { Span } from './search/schedule.js';
+import type { OperationSpan } from './search/schedule.js';
 import { canonical } from './values.js';
 
 /** The operations on one independent object. */
@@ -11,7 +11,7 @@ export interface ObjectHistory {
 }
 
 /**
- * Partitions a history into objects: one per key, or per set of keys that share operations. Linearizability is local: a
+ * Partitions a history into objects: one per key, or per group of keys linked by multi-key operations. Linearizability is local: a
  * history is linearizable if and only if the history of each object is.
  */
 export function splitIntoObjects(operations: readonly Operation[], model: Model): ObjectHistory[] {
@@ -84,7 +84,7 @@ class UnionFind {
 /** The operations on one part of an object (such as a key), projected onto that part. */
 export interface PartHistory {
   readonly key: string;
-  readonly spans: readonly Span[];
+  readonly spans: readonly OperationSpan[];
 }
 
 export interface Partition {
@@ -96,13 +96,13 @@ export interface Partition {
 }
 
 /**
- * Projects multi-part operations onto each part. If one part is not linearizable, neither is the history. The converse
+ * Projects multi-part operations onto each part. If one part's history is not linearizable, neither is the whole history. The converse
  * holds if every multi-part operation takes effect at a known instant.
  *
  * @returns undefined if the object has one part, or cannot be split
  */
-export function projectOntoParts(spans: readonly Span[], model: Model): Partition | undefined {
-  const byPart = new Map<string, Span[]>();
+export function projectOntoParts(spans: readonly OperationSpan[], model: Model): Partition | undefined {
+  const byPart = new Map<string, OperationSpan[]>();
   const originals = new Map<Operation, Operation>();
   let isExact = true;
   for (const span of spans) {

@@ -30,7 +30,7 @@ export interface Target {
   read(chunks: readonly (Uint8Array | string)[], text: string): Promise<void> | void;
 }
 
-/** Checks that a parsed value round-trips through its key and converts to JSON. Skips large values. */
+/** Checks that a parsed value round-trips through its canonical string (`key`) and converts to JSON. Skips large values. */
 function checkRoundTrip(value: TlaValue): void {
   const canonical = key(value);
   if (canonical.length > 5000) return;
@@ -48,7 +48,7 @@ const values = [
   '123456789012345678901',
 ];
 
-/** Every parser of the package that takes text. */
+/** One target for each of the package's text parsers. */
 export const targets: readonly Target[] = [
   {
     name: 'value',

@@ -3,7 +3,7 @@ import { maxUnexecutedBytes } from './backpressure.js';
 import { advanceChosen } from './catch-up.js';
 import { becomeFollower, follow, setLeader } from './follower.js';
 import { batchId, bytesOf, isSameBatch, type LogMessage, type NodeId } from './message.js';
-import { chosenFrom } from './replication.js';
+import { chosenBatchesFrom } from './replication.js';
 import { type Core, persist, send, sendDurably, setVote } from './state.js';
 
 /** Phase 1b: promises not to vote in a lower ballot, and reports this member's votes. */
@@ -15,9 +15,9 @@ export function promise(
   const { id, state } = core;
   if (rejectBallot(core, from, bal)) return;
   if (bal > state.maxBal) {
-    // Send the candidate what is already chosen, so that it need not propose those slots again.
+    // Send the candidate the batches that are already chosen, so that it need not propose those slots again.
     if (state.role.type === 'leading' && firstSlot > state.compactedThrough && firstSlot <= state.executed)
-      send(core, from, { type: 'chosen', from: firstSlot, batches: chosenFrom(core, firstSlot) });
+      send(core, from, { type: 'chosen', from: firstSlot, batches: chosenBatchesFrom(core, firstSlot) });
     becomeFollower(core, from, bal);
     setLeader(core, undefined);
     state.maxBal = bal;
@@ -26,7 +26,7 @@ export function promise(
     persist(core, { type: 'promise', bal });
     core.afterSync.push({ type: 'action', action: 'Phase1b', params: { a: id, b: bal } });
   }
-  // If this member has voted in the ballot, its leader already has a quorum of promises and needs no reply.
+  // If this member has voted in the ballot, that ballot's leader already has a quorum of promises and needs no reply.
   if (state.promised === bal) sendDurably(core, from, promiseMessage(core, bal, firstSlot));
 }
 
@@ -52,8 +52,8 @@ export function vote(core: Core, from: NodeId, message: LogMessage & { type: '2a
     return;
   }
   if (state.votes.get(slot)?.bal !== bal) {
-    // Votes stay in memory until their slots are executed, so they are limited. The next slot is exempt, to ensure
-    // progress.
+    // Votes stay in memory until their slots are executed, so their total size is limited. The next slot to execute
+    // is exempt, to ensure progress.
     const isFull =
       state.unexecutedBytes > limits.behindBytes ||
       state.unexecutedBytes + bytesOf(batch) > maxUnexecutedBytes.follower;
@@ -72,7 +72,7 @@ export function handleHeartbeat(core: Core, from: NodeId, message: LogMessage & 
   if (rejectBallot(core, from, bal)) return;
   follow(core, from, bal);
   advanceChosen(core, from, bal, chosen);
-  // Round 0 only announces chosen slots and needs no response.
+  // A heartbeat with round 0 only announces the commit index (`chosen`) and needs no response.
   if (round === 0) return;
   send(core, from, { type: 'alive', bal, round, executed: core.state.executed });
 }

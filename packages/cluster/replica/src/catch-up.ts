@@ -1,7 +1,7 @@
 import { isThrottled } from './backpressure.js';
 import { execute } from './execution.js';
 import type { LogMessage, NodeId } from './message.js';
-import { chosenFrom, resendFactor } from './replication.js';
+import { chosenBatchesFrom, resendFactor } from './replication.js';
 import { type Core, send } from './state.js';
 
 /**
@@ -36,7 +36,7 @@ export function handleFetch(core: Core, to: NodeId, { from }: LogMessage & { rea
   // The requester may retry while a large response is still in transit, so do not resend it yet.
   const last = state.largeResponses.get(to);
   if (last?.from === from && state.now < last.until) return;
-  const batches = chosenFrom(core, from);
+  const batches = chosenBatchesFrom(core, from);
   const factor = resendFactor(batches);
   if (factor > 1) state.largeResponses.set(to, { from, until: state.now + factor * timing.resend });
   send(core, to, { type: 'chosen', from, batches });

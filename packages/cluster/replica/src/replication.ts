@@ -24,12 +24,12 @@ function sendMissingChosen(core: Core, to: NodeId, progress: Progress): void {
   const from = Math.max(progress.sentSlot, progress.executed) + 1;
   progress.sentSlot = Math.max(progress.sentSlot, state.executed);
   if (from > state.executed || progress.ticksSinceContact >= timing.electionTimeout.min) return;
-  const batches = chosenFrom(core, from);
+  const batches = chosenBatchesFrom(core, from);
   if (batches.length > 0) send(core, to, { type: 'chosen', from, batches });
 }
 
 /** The retained chosen batches starting at slot `from`, as many as fit in one message. */
-export function chosenFrom({ state, limits }: Core, from: number): readonly Batch[] {
+export function chosenBatchesFrom({ state, limits }: Core, from: number): readonly Batch[] {
   const batches: Batch[] = [];
   let bytes = 0;
   for (let slot = from; slot <= state.executed && bytes < limits.batchBytes; slot += 1) {

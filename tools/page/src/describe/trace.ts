@@ -15,7 +15,7 @@ export interface DivergenceExplanation {
   readonly text: string;
   /** A sentence that says what could go wrong as a result. */
   readonly consequence?: string;
-  /** The text of the event's row in the run list. */
+  /** The event's description in the UI's list of steps. */
   readonly row: string;
   /** The illegal vote, to show in the ballot diagram. */
   readonly illegalVote?: Vote | undefined;
@@ -33,7 +33,7 @@ export function violatedInvariant({ invariants }: TraceReport): InvariantReport 
   return invariants?.find(({ status }) => status === 'violated');
 }
 
-/** The index of the step after which an invariant is first violated, or -1. */
+/** The index of the first step that results in an invariant violation, or -1. */
 export function violatingStep({ report, steps }: ValidatedTrace): number {
   const { file, line } = violatedInvariant(report) ?? {};
   return line === undefined ? -1 : steps.findIndex((step) => step.line === line && step.file === file);
@@ -68,12 +68,12 @@ export function explainDivergence(
   const location = line === undefined ? `Step ${index + 1}` : `Line ${line}`;
   const generic = { text: `${location} diverges from the specification: ${text}.`, row: text };
   const args = Object.values(typeof params === 'object' && params !== null ? params : {}).map(String);
-  const [firstArg = '', second = '', third = ''] = args;
+  const [firstArg = '', secondArg = '', thirdArg = ''] = args;
   if (ballotState === undefined) return generic;
   const promised = ballotState.promised.get(firstArg) ?? -1;
   const brokenPromise = { acceptor: firstArg, ballot: promised };
   if (action === 'Phase1b' || action === 'IncreaseMaxBal') {
-    const ballot = recordedValue(first, 'maxBal', firstArg) ?? second;
+    const ballot = recordedValue(first, 'maxBal', firstArg) ?? secondArg;
     if (ballot === '' || Number(ballot) > promised) return generic;
     return {
       text: `${firstArg} promised ballot ${ballot} after it had promised ballot ${promised}.`,
@@ -85,9 +85,9 @@ export function explainDivergence(
     const ballot = Number(
       recordedValue(first, 'maxVBal', firstArg) ??
         recordedValue(first, 'maxBal', firstArg) ??
-        (second || Number.NaN),
+        (secondArg || Number.NaN),
     );
-    const value = recordedValue(first, 'maxVal', firstArg) ?? (third || ballotState.proposed.get(ballot));
+    const value = recordedValue(first, 'maxVal', firstArg) ?? (thirdArg || ballotState.proposed.get(ballot));
     if (Number.isNaN(ballot) || value === undefined) return generic;
     const row = `${firstArg} votes for ${value} in ballot ${ballot}`;
     const illegalVote = { acceptor: firstArg, ballot, value };
@@ -102,7 +102,7 @@ export function explainDivergence(
     const proposed = ballotState.proposed.get(ballot);
     if (action === 'Phase2b' && proposed !== value)
       return {
-        text: `${firstArg} voted for ${value} in ballot ${ballot}, which had proposed ${proposed ?? 'nothing'}.`,
+        text: `${firstArg} voted for ${value} in ballot ${ballot}, whose proposer had proposed ${proposed ?? 'nothing'}.`,
         row,
         illegalVote,
       };
@@ -113,14 +113,14 @@ export function explainDivergence(
     };
   }
   if (action !== 'Phase2a') return generic;
-  const row = `ballot ${firstArg} proposes ${second}`;
+  const row = `ballot ${firstArg} proposes ${secondArg}`;
   const proposed = ballotState.proposed.get(Number(firstArg));
   if (proposed !== undefined)
-    return { text: `Ballot ${firstArg} proposed ${second} after it had proposed ${proposed}.`, row };
+    return { text: `Ballot ${firstArg} proposed ${secondArg} after it had proposed ${proposed}.`, row };
   const promises = [...ballotState.promised.values()].filter((ballot) => ballot >= Number(firstArg)).length;
   const lacksQuorum = 2 * promises <= ballotState.acceptors.length;
   return {
-    text: `Ballot ${firstArg} proposed ${second} ${lacksQuorum ? 'without a quorum of promises' : 'although a promise reported a vote for another value'}.`,
+    text: `Ballot ${firstArg} proposed ${secondArg} ${lacksQuorum ? 'without a quorum of promises' : 'although a promise reported a vote for another value'}.`,
     row,
   };
 }
@@ -133,7 +133,7 @@ function recordedValue({ state }: EventReport, variable: string, acceptor: strin
   return typeof entry === 'number' || typeof entry === 'string' ? String(entry) : undefined;
 }
 
-/** Converts the events of a trace to rows of the run list. */
+/** Converts the events of a trace to rows in the UI's list of steps. */
 export function traceRows(
   result: ValidatedTrace,
   explanation: DivergenceExplanation | undefined,
@@ -197,7 +197,7 @@ export function traceFolds(result: ValidatedTrace, rows: readonly RunRow[]): rea
 const isRecorded = ({ isHidden }: TraceStep): boolean => isHidden !== true;
 
 /**
- * The state after `position` steps, if it was retained. Hidden (unlogged) steps have no state, so the state after the
+ * The state after `position` steps, if it was retained (a long trace keeps only some states). Hidden (unlogged) steps have no state, so the state after the
  * last recorded event is returned for them.
  */
 export function stateAfter(

@@ -5,7 +5,7 @@ import { simulate } from './paxos.js';
 export interface StoryItem {
   readonly type: 'text' | 'step' | 'title';
   readonly text: string;
-  /** The simulator moves applied up to this item. */
+  /** The simulator inputs (such as message deliveries and crashes) applied up to this item. */
   readonly moves: readonly Move[];
 }
 
@@ -20,18 +20,18 @@ export function storyBranches({ parts }: Story): readonly Branch[] {
 /**
  * Flattens a story into items, each with the moves up to that point.
  *
- * @param branch the ending to append
+ * @param branch the name of the alternative ending to append
  */
 export function storyItems(story: Story, branch: string | undefined): readonly StoryItem[] {
-  const trunk = story.parts.filter((part): part is LinearPart => part.type !== 'branch');
-  const selectedBranch = storyBranches(story).find(({ name }) => name === branch);
-  const trunkItems = partItems(story, trunk, []);
-  if (selectedBranch === undefined) return trunkItems;
-  const moves = trunkItems.at(-1)?.moves ?? [];
+  const commonParts = story.parts.filter((part): part is LinearPart => part.type !== 'branch');
+  const ending = storyBranches(story).find(({ name }) => name === branch);
+  const commonItems = partItems(story, commonParts, []);
+  if (ending === undefined) return commonItems;
+  const moves = commonItems.at(-1)?.moves ?? [];
   return [
-    ...trunkItems,
-    { type: 'title', text: selectedBranch.title, moves },
-    ...partItems(story, selectedBranch.parts, moves),
+    ...commonItems,
+    { type: 'title', text: ending.title, moves },
+    ...partItems(story, ending.parts, moves),
   ];
 }
 

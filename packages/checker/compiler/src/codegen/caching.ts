@@ -29,7 +29,7 @@ export function evaluatedOnce(
  * in the generated code.
  */
 export function constantBody(w: CodeWriter, formula: Formula, write: (inner: CodeWriter) => string): Body {
-  // A constant with side effects is not shared, so that each search prints its output.
+  // A constant with side effects is not shared, so that its output (from `Print`, for example) appears in every search.
   if (contains(formula, (part) => w.analysis.hasEffects(part))) return evaluatedOnce(w, w.topLevel, write);
   const result = w.fresh('result');
   w.topLevel.push(`let ${result} = C.${result};`);
@@ -55,7 +55,7 @@ function declareCache(
   return { get: `${cache}.get(${keys})`, set: (result) => `${cache}.${store}(${result}, ${keys})` };
 }
 
-/** Wraps the body of a function, so that its results are cached by its parameters. */
+/** Wraps the body of a function, so that it is memoized on its parameters. */
 export function cachedByParameters(
   parameters: readonly string[],
   write: (inner: CodeWriter) => string,
@@ -91,7 +91,7 @@ export function cachedByOperands(
   return `${name}(${operands.join(', ')})`;
 }
 
-/** A call of a runtime function whose results are cached by its operands. */
+/** Generates a call to a runtime function, memoized on its operands. */
 export function cachedCall(
   w: CodeWriter,
   formula: Formula,
@@ -104,8 +104,8 @@ export function cachedCall(
 type Loop = Formula<'choose' | 'filter' | 'map' | 'function'>;
 
 /**
- * Writes a cached comprehension or CHOOSE. The cache key is the value of the first set that it ranges over, plus its
- * other free variables. That set often has the same value in different states.
+ * Writes a cached comprehension or CHOOSE. The cache key is the value of the first set that it ranges over, plus the
+ * formula's other free variables. That set often has the same value in different states.
  */
 export function cachedLoop<Kind extends Loop>(
   w: CodeWriter,

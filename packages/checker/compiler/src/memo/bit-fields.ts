@@ -36,7 +36,7 @@ function fieldFor(size: number, distinct: number): BitField | undefined {
   return words > maxWords.function ? undefined : { words, bits: widened, size };
 }
 
-/** Widens the field of a variable that overflowed. If it cannot stay packed, it is stored as one interned value. */
+/** Widens the bit field of a variable that overflowed. If the variable cannot stay packed, it is stored as one interned value. */
 export function resizeField(bitLayout: BitLayout, variable: number, overflowed: boolean): BitLayout {
   const { words, bits, size } = bitLayout.get(variable) as BitField;
   const larger = overflowed ? fieldFor(size, size === 0 ? words * 64 : 2 ** (bits + 4) - 1) : undefined;
@@ -44,15 +44,15 @@ export function resizeField(bitLayout: BitLayout, variable: number, overflowed: 
   return new Map(larger === undefined ? otherFields : [...otherFields, [variable, larger]]);
 }
 
-/** The variables that the read-set analysis allows to be packed: as sets, or as functions. */
+/** The variables that can be bit-packed as sets or as functions, according to the read-set analysis. */
 export interface Packable {
   readonly sets: readonly number[];
   readonly functions: readonly number[];
 }
 
-/** Estimates the field that each variable needs from a few random walks. Also returns a sample value of each. */
+/** Uses a few random walks to estimate the bit field that each variable needs. Also returns a sample value per variable. */
 export function estimateBitLayout(
-  plain: Engine,
+  engine: Engine,
   { sets, functions }: Packable,
 ): { readonly bitLayout: BitLayout; readonly values: ReadonlyMap<number, InternedValue> } {
   const distinctParts = new Map(
@@ -61,7 +61,7 @@ export function estimateBitLayout(
   const values = new Map<number, InternedValue>();
   const visit = (): void => {
     for (const [variable, seen] of distinctParts) {
-      const value = valueOf(plain.successor[variable] as number);
+      const value = valueOf(engine.successor[variable] as number);
       if (isPackable(value, sets.includes(variable) ? SET : FUNCTION, values.get(variable))) {
         values.set(variable, value);
         for (const part of value.items) seen.add(part);
@@ -69,7 +69,7 @@ export function estimateBitLayout(
     }
   };
   try {
-    sampleStates(plain, visit);
+    sampleStates(engine, visit);
   } catch {
     // The search will report the error.
   }
@@ -94,39 +94,39 @@ function isPackable(
 /**
  * Takes a few random walks with a fixed seed.
  *
- * @param visit is called for each generated state, which is in `plain.successor`
+ * @param visit is called for each generated state, which is in `engine.successor`
  */
-function sampleStates(plain: Engine, visit: () => void): void {
+function sampleStates(engine: Engine, visit: () => void): void {
   const random = randomNumbers(1);
-  const initial = firstInitialStates(plain, visit);
+  const initial = firstInitialStates(engine, visit);
   for (let walks = 0; walks < 4; walks++) {
     let state = initial[Math.floor(random() * initial.length)];
     for (let step = 0; step < 40 && state !== undefined; step++) {
       const from: Int32Array = state;
       // Beyond the states that the search would expand, values may grow without bound.
-      if (![...plain.constraints, ...plain.invariants].every(({ holds }) => holds(from, 0))) break;
+      if (![...engine.constraints, ...engine.invariants].every(({ holds }) => holds(from, 0))) break;
       let count = 0;
       state = undefined;
-      plain.next(from, 0, () => {
+      engine.next(from, 0, () => {
         visit();
-        if (!plain.actionConstraints.every(({ holds }) => holds(from, 0, plain.successor, 0))) return;
+        if (!engine.actionConstraints.every(({ holds }) => holds(from, 0, engine.successor, 0))) return;
         count += 1;
-        if (random() * count < 1) state = plain.successor.slice();
+        if (random() * count < 1) state = engine.successor.slice();
       });
     }
   }
 }
 
-/** There may be millions of initial states, so a sample has only the first ones. */
+/** There may be millions of initial states, so only the first ones are sampled. */
 const maxSampledInitialStates = 1000;
 
-function firstInitialStates(plain: Engine, visit: () => void): readonly Int32Array[] {
+function firstInitialStates(engine: Engine, visit: () => void): readonly Int32Array[] {
   const states: Int32Array[] = [];
   const sampleComplete = new Error('the sample is complete');
   try {
-    plain.init(() => {
+    engine.init(() => {
       visit();
-      if (states.push(plain.successor.slice()) === maxSampledInitialStates) throw sampleComplete;
+      if (states.push(engine.successor.slice()) === maxSampledInitialStates) throw sampleComplete;
     });
   } catch (error) {
     if (error !== sampleComplete) throw error;

@@ -6,6 +6,7 @@ import { identityIds } from './operators/table.js';
 
 /** One side of a comparison: a graph to compare with the expected graph. */
 export interface OtherSide {
+  /** `actual` is the TypeScript specification's graph, and `compiled` is the graph from Synod's TLA+ compiler. */
   readonly side: Exclude<Side, 'expected'>;
   readonly graph: StateGraph;
   /** The states with an ID below this were fully expanded. Default: all states. */
@@ -66,9 +67,9 @@ function alignStates(
     const localIds = new Int32Array(expected.size).fill(-1);
     const commonIds = Int32Array.from({ length: graph.size }, (_, state) => {
       const values = graph.values(state);
-      const localId = expected.find(values);
-      if (localId >= 0) localIds[localId] = state;
-      if (localId >= 0) return localId;
+      const expectedId = expected.find(values);
+      if (expectedId >= 0) localIds[expectedId] = state;
+      if (expectedId >= 0) return expectedId;
       // With only two graphs, no other side can share this state, so it need not be stored.
       if (otherSides.length === 1) return size++;
       const text = values.map(key).join('\n');
@@ -159,7 +160,7 @@ function createStepComparer(
     compared: number,
     mismatches: Map<string, Mismatch>,
   ): void {
-    const first = firstOf(presentIn);
+    const first = firstSide(presentIn);
     const index = sides.findIndex(({ side }) => side === first);
     const { graph, localIds, commonIds } = sides[index] as AlignedSide;
     let edge = graph.offsets[localIds[state] as number] as number;
@@ -204,7 +205,7 @@ function stepDivergence(
 }
 
 function targetsOf(graph: StateGraph, state: number, label: string): readonly number[] {
-  // Labels may coincide when their parameters are omitted.
+  // Several transitions can have the same label and target if action parameters are omitted.
   const targets = new Set<number>();
   for (let i = graph.offsets[state] as number; i < (graph.offsets[state + 1] as number); i++) {
     if (graph.labels[graph.stepLabels[i] as number]?.key === label) targets.add(graph.targets[i] as number);
@@ -222,7 +223,7 @@ function sidesOf(bits: number): readonly Side[] {
 }
 
 /** The first side in a mask, in the order expected, actual, compiled. */
-function firstOf(bits: number): Side {
+function firstSide(bits: number): Side {
   return (bits & 1) !== 0 ? 'expected' : (bits & 2) !== 0 ? 'actual' : 'compiled';
 }
 
@@ -231,7 +232,7 @@ function attributeToSides(
   presentIn: number,
   compared: number,
 ): { readonly onlyIn: Side; readonly sides?: Sides } {
-  const onlyIn = firstOf(presentIn);
+  const onlyIn = firstSide(presentIn);
   if ((compared & bitOf.compiled) === 0) return { onlyIn };
   return { onlyIn, sides: { has: sidesOf(presentIn), lacks: sidesOf(compared & ~presentIn) } };
 }

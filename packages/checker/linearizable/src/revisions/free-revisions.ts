@@ -1,7 +1,7 @@
 import type { Operation } from '../history.js';
 import type { Model } from '../model.js';
 import type { PlacedOperation } from '../search/linearize.js';
-import { inCompletionOrder, type Span } from '../search/schedule.js';
+import { inCompletionOrder, type OperationSpan } from '../search/schedule.js';
 import { canonical } from '../values.js';
 
 /**
@@ -20,12 +20,12 @@ export interface RevisionWindow {
  * @param placed the writes of unknown outcome, in linearization order
  */
 export function revisionWindows(
-  spans: readonly Span[],
+  spans: readonly OperationSpan[],
   placed: readonly PlacedOperation[],
   model: Model,
 ): RevisionWindow[] {
   if (placed.length === 0) return [];
-  const partsOf = ({ operation }: Span): readonly string[] => constrainedParts(operation, model);
+  const partsOf = ({ operation }: OperationSpan): readonly string[] => constrainedParts(operation, model);
   const completions = inCompletionOrder(spans);
   /** For each part, the last revision that accessed it (forward pass), and the next one (backward pass). */
   const latest = new Map<string, number>();

@@ -1,12 +1,12 @@
 import type { Operation } from '../history.js';
 import type { Model, Revision, RevisionedModel } from '../model.js';
-import type { Span } from '../search/schedule.js';
+import type { OperationSpan } from '../search/schedule.js';
 import { withFreeRevisions } from './free-revisions.js';
 import { type Conflict, findContradiction } from './observations.js';
 
 /** The interval in which each operation takes effect, and the model to check the operations against. */
 export interface Timing {
-  readonly spans: readonly Span[];
+  readonly spans: readonly OperationSpan[];
   readonly model: Model;
   /** The revisions created by operations of known outcome. Undefined if the intervals are based on real time. */
   readonly usedRevisions: ReadonlySet<number> | undefined;
@@ -92,12 +92,12 @@ function findDisagreement(
 }
 
 /** Computes intervals in logical time: revision n is created at time 2n, and read at time 2n + 1. */
-function spansByRevision(revisioned: readonly RevisionedOperation[]): readonly Span[] | Conflict {
+function spansByRevision(revisioned: readonly RevisionedOperation[]): readonly OperationSpan[] | Conflict {
   const completions = revisioned
     .filter(({ operation }) => operation.answer !== undefined)
     .sort((a, b) => a.operation.returned - b.operation.returned);
-  const spans: Span[] = [];
-  let latest: Span | undefined;
+  const spans: OperationSpan[] = [];
+  let latest: OperationSpan | undefined;
   let next = 0;
   for (const { operation, revision } of revisioned) {
     for (let end = completions[next]; end !== undefined; end = completions[++next]) {
@@ -116,7 +116,7 @@ function spansByRevision(revisioned: readonly RevisionedOperation[]): readonly S
   return spans;
 }
 
-function spanOf(operation: Operation, revision: Revision | undefined): Span {
+function spanOf(operation: Operation, revision: Revision | undefined): OperationSpan {
   const time = (revision?.number ?? 0) * 2;
   return {
     operation,

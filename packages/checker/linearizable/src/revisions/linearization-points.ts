@@ -2,11 +2,11 @@ import type { Operation } from '../history.js';
 import type { Model } from '../model.js';
 import type { Partition } from '../partition.js';
 import { type Budget, linearize, type PlacedOperation } from '../search/linearize.js';
-import type { Span } from '../search/schedule.js';
+import type { OperationSpan } from '../search/schedule.js';
 
 /** A multi-key operation of unknown outcome, and its projection onto each key. */
 interface UnplacedOperation {
-  readonly span: Span;
+  readonly span: OperationSpan;
   readonly projections: ReadonlyMap<string, Operation>;
 }
 
@@ -15,7 +15,7 @@ interface UnplacedOperation {
  * `Infinity`.
  */
 interface KeyResult {
-  readonly spans: readonly Span[];
+  readonly spans: readonly OperationSpan[];
   readonly violationTime: number;
   /** If there is no violation: the single-key operations of unknown outcome that the linearization needs. */
   readonly placed: readonly PlacedOperation[];
@@ -39,12 +39,12 @@ export function findLinearizationPoints(
 ): PlacedOperation[] | undefined {
   const unplaced = new Map<
     Operation,
-    { readonly span: Span; readonly projections: Map<string, Operation> }
+    { readonly span: OperationSpan; readonly projections: Map<string, Operation> }
   >();
   const results = new Map<string, KeyResult>();
   const usedTimes = new Set<number>();
   for (const { key, spans } of subhistories) {
-    const fixedSpans: Span[] = [];
+    const fixedSpans: OperationSpan[] = [];
     for (const span of spans) {
       const operation = originals.get(span.operation);
       if (span.from === span.to) usedTimes.add(span.to);
@@ -129,7 +129,7 @@ function earliestViolation(
 }
 
 /** Checks one key's history. An inconclusive check counts as a violation at time `-Infinity`. */
-function checkKey(spans: readonly Span[], model: Model, budget: Budget): KeyResult {
+function checkKey(spans: readonly OperationSpan[], model: Model, budget: Budget): KeyResult {
   const outcome = linearize(spans, model, budget);
   if (outcome.type === 'linearizable') return { spans, violationTime: Infinity, placed: outcome.placed };
   const violating = outcome.type === 'stuck' ? outcome.operation : undefined;

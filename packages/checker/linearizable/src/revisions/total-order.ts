@@ -1,6 +1,6 @@
 import type { Operation } from '../history.js';
 import type { Model } from '../model.js';
-import type { Span } from '../search/schedule.js';
+import type { OperationSpan } from '../search/schedule.js';
 import { canonical } from '../values.js';
 
 /** A state, and the revision that created it. */
@@ -11,14 +11,14 @@ interface RevisionedState {
 
 /** The operations of several objects that are checked together, with a map to the original operations. */
 export interface MergedObjects {
-  readonly spans: readonly Span[];
+  readonly spans: readonly OperationSpan[];
   readonly originals: ReadonlyMap<Operation, Operation>;
 }
 
 /** Prepares the operations of several objects for a model from `withTotalOrder`. */
-export function mergeObjects(objects: readonly (readonly Span[])[]): MergedObjects {
+export function mergeObjects(objects: readonly (readonly OperationSpan[])[]): MergedObjects {
   const originals = new Map<Operation, Operation>();
-  const spans = objects.flat().map((span): Span => {
+  const spans = objects.flat().map((span): OperationSpan => {
     const { operation, from } = span;
     // Record a lower bound on this operation's revision, because its predecessors may be on other objects.
     const after = operation.answer === undefined ? Math.max(0, Math.floor(from / 2)) : 0;

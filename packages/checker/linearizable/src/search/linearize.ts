@@ -6,8 +6,8 @@ import {
   type Completion,
   candidatesByDistance,
   completionsOf,
+  type OperationSpan,
   type PendingOperation,
-  type Span,
 } from './schedule.js';
 import { StateTable } from './state-table.js';
 
@@ -33,7 +33,7 @@ type Outcome =
 
 /** An operation of unknown outcome that takes effect in a linearization. */
 export interface PlacedOperation {
-  readonly span: Span;
+  readonly span: OperationSpan;
   /** The operation is linearized before the one that completes at this time. */
   readonly before: number;
 }
@@ -97,7 +97,7 @@ const maxSlotSets = 2 ** 26;
  * @param initialStates the possible initial states
  */
 export function linearize(
-  spans: readonly Span[],
+  spans: readonly OperationSpan[],
   model: Model,
   budget: Budget,
   initialStates: readonly unknown[] = [model.init],
@@ -227,7 +227,7 @@ class Levels {
     for (const { kind, count, spans } of unknown) {
       const usedCount = this.#used.count(used, kind);
       if (usedCount === count) continue;
-      const chain = { span: spans[usedCount] as Span, before, rest: placed };
+      const chain = { span: spans[usedCount] as OperationSpan, before, rest: placed };
       for (const next of this.#states.outcomes(state, kind)) {
         this.#add(depth, { state: next, linearized, used: this.#used.with(used, kind), placed: chain });
       }

@@ -3,7 +3,7 @@ import type { Model } from '../model.js';
 import type { StateTable } from './state-table.js';
 
 /** An operation with the interval in which it takes effect. One precedes another if it ends before the other starts. */
-export interface Span {
+export interface OperationSpan {
   readonly operation: Operation;
   readonly from: number;
   /** `Infinity` if it may take effect at any later time, or never. */
@@ -38,25 +38,25 @@ export interface UnknownGroup {
   /** The number of operations of this kind that have been invoked. */
   readonly count: number;
   /** All operations of this kind, in invocation order. The array grows as more are invoked. */
-  readonly spans: readonly Span[];
+  readonly spans: readonly OperationSpan[];
   readonly parts: readonly string[] | undefined;
 }
 
 /** The operations that complete, in completion order. */
-export function inCompletionOrder(spans: readonly Span[]): Span[] {
+export function inCompletionOrder(spans: readonly OperationSpan[]): OperationSpan[] {
   return spans.filter(({ to }) => to < Infinity).sort((a, b) => a.to - b.to);
 }
 
 /** The completions of a history, in order. */
 export function* completionsOf(
-  spans: readonly Span[],
+  spans: readonly OperationSpan[],
   model: Model,
   states: StateTable,
 ): Generator<Completion> {
   const calls = spans.toSorted((a, b) => a.from - b.from);
   const completions = inCompletionOrder(spans);
   const order = model.order?.(spans.map(({ operation }) => operation));
-  const active = new Map<Span, PendingOperation>();
+  const active = new Map<OperationSpan, PendingOperation>();
   const slots: number[] = [];
   let unknown: readonly UnknownGroup[] = [];
   let next = 0;
@@ -82,10 +82,10 @@ export function* completionsOf(
 
 function addUnknown(
   unknown: readonly UnknownGroup[],
-  { kind, parts, span }: Pick<UnknownGroup, 'kind' | 'parts'> & { readonly span: Span },
+  { kind, parts, span }: Pick<UnknownGroup, 'kind' | 'parts'> & { readonly span: OperationSpan },
 ): UnknownGroup[] {
   const existing = unknown.find((group) => group.kind === kind);
-  const spans = (existing?.spans ?? []) as Span[];
+  const spans = (existing?.spans ?? []) as OperationSpan[];
   // Earlier completions share the array, with a smaller count.
   spans.push(span);
   return [...unknown.filter((group) => group !== existing), { kind, count: spans.length, spans, parts }];

@@ -61,7 +61,7 @@ export function abstractionOf(
 ): { readonly name: string; readonly isNew: boolean; readonly args: readonly Scalar[] } {
   const description = structuralTerm(encoding, value);
   const variables = freeIn(description);
-  const owner = encoding.allocateOwnerName(
+  const owner = encoding.allocateSymbolPrefix(
     prefix,
     variant + keyOf(quantifier('forall', variables, description)),
   );

@@ -134,7 +134,7 @@ export class Encoding {
   }
 
   /** Allocates the prefix (see `ownerOf`) that names a group of auxiliary SMT symbols. The same key gives the same name. Without a key, the name is fresh. */
-  allocateOwnerName(
+  allocateSymbolPrefix(
     prefix: string,
     key: string = `new ${this.#owners.size}`,
   ): { readonly name: string; readonly isNew: boolean } {

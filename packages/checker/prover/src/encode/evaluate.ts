@@ -20,7 +20,7 @@ import { applyFunction, isTupleOf, update } from './functions.js';
 import { checkElements, choose, filter, flatMap, functionSet, product, recordSet } from './sets.js';
 import { boolean, integer, type SetValue, tuple, type Value } from './value.js';
 
-/** An argument, which is passed by name. */
+/** An unevaluated operator argument and its environment (call by name). */
 interface Closure {
   readonly formula: Formula;
   readonly locals: Locals;
@@ -120,7 +120,7 @@ export class Evaluator {
     return { ...scope, locals: new Map([...scope.locals, ...values]) };
   }
 
-  /** The body that a call or a parameter stands for, with its scope. Undefined for other formulas. */
+  /** Expands a LET, an operator call or a parameter to the formula it stands for, with its scope. Undefined for other formulas. */
   expand(formula: Formula, scope: Scope): readonly [Formula, Scope] | undefined {
     const enter = (
       body: Formula,
@@ -255,7 +255,7 @@ export class Evaluator {
   #case(formula: Formula<'case'>, scope: Scope): Value {
     const { encoding } = this;
     const conditions = this.caseConditions(formula, scope);
-    const from = (index: number): Value => {
+    const evaluateArms = (index: number): Value => {
       const arm = formula.arms[index];
       if (arm === undefined)
         return formula.other
@@ -265,10 +265,10 @@ export class Evaluator {
         encoding,
         conditions[index] as Term,
         () => this.value(arm.value, scope),
-        () => from(index + 1),
+        () => evaluateArms(index + 1),
       );
     };
-    return from(0);
+    return evaluateArms(0);
   }
 
   #binder(
@@ -284,13 +284,13 @@ export class Evaluator {
       over: (encoding: Encoding, set: SetValue, body: (element: Value) => T) => T,
       leaf: (inner: Scope) => T,
     ): T => {
-      const from = (index: number, outer: Scope): T =>
+      const bindFrom = (index: number, outer: Scope): T =>
         index === bounds.length
           ? leaf(outer)
           : over(encoding, sets[index] as SetValue, (element) =>
-              from(index + 1, this.bind(outer, bounds[index] as FormulaBound, element)),
+              bindFrom(index + 1, this.bind(outer, bounds[index] as FormulaBound, element)),
             );
-      return from(0, scope);
+      return bindFrom(0, scope);
     };
     if (formula.op === 'forall' || formula.op === 'exists')
       return boolean(

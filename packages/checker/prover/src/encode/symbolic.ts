@@ -138,7 +138,7 @@ export const sharedBoxSort = 'shared:';
 export function genericBox(encoding: Encoding, shapes: readonly Shape[], path?: string): GenericValue {
   const symbolPrefix =
     path === undefined
-      ? encoding.allocateOwnerName('box', shapeKey(encoding, shapes))
+      ? encoding.allocateSymbolPrefix('box', shapeKey(encoding, shapes))
       : { name: path, isNew: false };
   const sort: Sort = `${path === undefined ? sharedBoxSort : 'box:'}${symbolPrefix.name}`;
   const unbox = (index: Term): Value => {

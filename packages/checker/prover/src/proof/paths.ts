@@ -11,14 +11,14 @@ import { allOf, anyOf, not, type Term } from '../smt/term.js';
 import { primed } from './conjuncts.js';
 
 /**
- * One branch of a predicate or an action. As in TLC, `x' = e` gives x' the value of e, regardless of its shape. Declaring a
+ * One branch of a predicate or an action. As in TLC, `x' = e` gives x' the value of e, whatever its type. Declaring a
  * typed next state instead would silently exclude the steps that break the type invariant.
  */
 export interface Path {
   /** The action name, such as `Phase2b`: the last definition that was expanded before the first conjunction. */
   readonly label: string;
   readonly isLabelFinal: boolean;
-  /** The free variables of the guards are the witnesses of `\E`. */
+  /** The path condition, as a list of conjuncts. Its free variables are the witnesses of `\E`. */
   readonly guards: readonly Term[];
   readonly now: State;
   readonly next: State;
@@ -71,7 +71,7 @@ export class PathFinder {
     return result;
   }
 
-  /** Evaluates on a path. The well-definedness conditions are kept only if the evaluation succeeds. */
+  /** Calls `evaluate` with a path's states and guards. The well-definedness conditions are kept only if the evaluation succeeds. */
   #evaluateOn<Result>(path: Path, pathScope: PathScope, evaluate: (scope: Scope) => Result): Result {
     const { encoding } = this.#evaluator;
     const scope = { ...pathScope, now: path.now, next: path.next };
@@ -178,7 +178,7 @@ export class PathFinder {
     );
   }
 
-  /** `x = e`, `x \in S` or `x \subseteq S` for an unassigned x. */
+  /** Assigns x if the formula is `x = e`, `x \in S` or `x \subseteq S` and x is unassigned. */
   #assign(
     path: Path,
     { name, arguments: [left, right] }: Formula<'builtin'>,
@@ -204,7 +204,7 @@ export class PathFinder {
       const value = symbolic(
         encoding,
         joinShapes(encoding, set.shapes()),
-        encoding.allocateOwnerName('chosen').name,
+        encoding.allocateSymbolPrefix('chosen').name,
       );
       return guarded(assign(path, target, value), member(encoding, value, set));
     });
@@ -222,7 +222,10 @@ export class PathFinder {
 
   #assignArbitrary(path: Path, target: Target): Path {
     const { encoding, theory } = this.#evaluator;
-    const value = scalar(opaqueSort, encoding.apply(encoding.allocateOwnerName('any').name, [], opaqueSort));
+    const value = scalar(
+      opaqueSort,
+      encoding.apply(encoding.allocateSymbolPrefix('any').name, [], opaqueSort),
+    );
     const name = `${theory.variables[target.index]}${target.isPrimed ? "'" : ''}`;
     return { ...assign(path, target, value), unassigned: [...path.unassigned, name] };
   }

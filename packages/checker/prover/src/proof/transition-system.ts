@@ -72,7 +72,8 @@ export function encodeSystem(
     // Each round has new symbols, because the axioms of earlier rounds rely on narrower shapes.
     const now = theory.variables.map(
       (name, index) =>
-        typed[index] ?? symbolic(encoding, current.get(index) ?? [], encoding.allocateOwnerName(name).name),
+        typed[index] ??
+        symbolic(encoding, current.get(index) ?? [], encoding.allocateSymbolPrefix(name).name),
     );
     const next = branchesOf(background, (finder) =>
       finder.extend([startPath('Next', now, false)], system.next).map((path) => finder.complete(path, true)),

@@ -109,7 +109,7 @@ export function typeVariables(
       const shapes =
         now[index] === undefined ? shapesFromFacts(evaluator, facts, index, { ...scope, now }) : undefined;
       if (shapes === undefined) continue;
-      now[index] = symbolic(evaluator.encoding, shapes, evaluator.encoding.allocateOwnerName(name).name);
+      now[index] = symbolic(evaluator.encoding, shapes, evaluator.encoding.allocateSymbolPrefix(name).name);
       hasChanged = true;
     }
   }

@@ -22,14 +22,14 @@ import { decodeFrame, encodeFrame, headerLength } from './wire/codec.js';
 export interface MemoryNetwork {
   /** Creates a node's transport. A second one with the same ID replaces the first, as after a restart. */
   transport(id: NodeId): Transport & { readonly channel: ByteChannel };
-  /** Creates a client of a node. Its requests have no timeout. */
+  /** Creates a client connected to a node. Its requests have no timeout. */
   client(id: NodeId): Client;
 }
 
 export interface MemoryNetworkOptions {
   /**
-   * The delay of a frame in milliseconds. With 0 (the default), it arrives in a later turn of the event loop. With
-   * undefined, it is lost.
+   * The delay of a frame in milliseconds. Return 0 (the default) to deliver the frame in a later turn of the event
+   * loop, or undefined to drop it.
    */
   readonly delay?: (from: NodeId, to: NodeId) => number | undefined;
   /** The cluster name reported to clients (default `synod`). */
@@ -42,7 +42,7 @@ const optionNames = namesOf<MemoryNetworkOptions>()('delay cluster log limits');
 
 /**
  * An in-process network, for tests and for applications that run several nodes. Each message is encoded and decoded as
- * over TCP, so nodes never share an object, and a message that TCP would not carry does not arrive.
+ * over TCP, so nodes never share an object, and a message that the TCP transport would reject is not delivered.
  *
  * @param nodes the IDs of all nodes
  */
@@ -82,7 +82,7 @@ function memoryClient(
   node: NodeId,
   cluster: string,
   find: () => MemoryNode | undefined,
-  limits: Omit<RequestContext, 'onRequest'>,
+  context: Omit<RequestContext, 'onRequest'>,
 ): Client {
   const closing = new AbortController();
   return createClient({
@@ -96,7 +96,7 @@ function memoryClient(
       const ended = new Promise<ClientResponse>((_, reject) => {
         signal.addEventListener('abort', () => reject(connectionLostError(node)), { once: true });
       });
-      return Promise.race([handleRequest({ ...limits, onRequest }, request, signal), ended]);
+      return Promise.race([handleRequest({ ...context, onRequest }, request, signal), ended]);
     },
     close() {
       closing.abort();

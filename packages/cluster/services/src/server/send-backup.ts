@@ -31,7 +31,7 @@ const maxConcurrentBackups = 4;
 const activeBackups = new WeakMap<object, number>();
 
 /**
- * Streams a snapshot that includes every write acknowledged before the call. Commands continue meanwhile: chunks are
+ * Streams a snapshot that includes every write acknowledged before the call. The member keeps executing commands: chunks are
  * sent no faster than the client consumes them, and take at most half of the event loop's time.
  *
  * @param respond called with each encoded `Result`, or with undefined if the member cannot provide a snapshot now
@@ -56,6 +56,7 @@ export function sendBackup(
     }
   };
   const streamSnapshot = async (): Promise<void> => {
+    // The first message only tells the client that this member supports backups.
     await send(null);
     await source.readBarrier();
     const { index } = machine;

@@ -2,7 +2,7 @@ import { type Cluster, type NodeId, quorumSystem, safeValue } from '@synod/roles
 import type { StoryEvent, Vote } from './event.js';
 import { lastVote, type View } from './view.js';
 
-/** Queries on the current state of a story, for its claims. */
+/** Queries on the current state of a story (a scripted Paxos scenario), for use in its assertions. */
 export interface StoryState {
   /** The last vote in an acceptor's write-ahead log. */
   readonly vote: (acceptor: NodeId) => Vote | undefined;
@@ -20,7 +20,7 @@ export interface StoryState {
   readonly knows: (learner: NodeId) => string | undefined;
   /** All events narrated so far. */
   readonly facts: readonly StoryEvent[];
-  /** The serialized state that a `remember` part saved under this name. */
+  /** The serialized state that the story's `remember` step saved under this name. */
   readonly remembered: (name: string) => string | undefined;
   /**
    * Serializes all node states and in-flight messages for comparison. Subtracts `ballotOffset` from every ballot, and
@@ -48,7 +48,7 @@ export function storyState(
     chosen: chosenValues(view, cluster, (voters) => quorums.isQuorum(voters)),
     allowed: (ids) =>
       safeValue(
-        ids.map((id) => reported(vote(id))),
+        ids.map((id) => toPromiseFields(vote(id))),
         undefined,
       ),
     quorums: minimal,
@@ -59,7 +59,10 @@ export function storyState(
   };
 }
 
-function reported(vote: Vote | undefined): { readonly mbal: number; readonly mval: string | undefined } {
+function toPromiseFields(vote: Vote | undefined): {
+  readonly mbal: number;
+  readonly mval: string | undefined;
+} {
   return { mbal: vote?.bal ?? -1, mval: vote?.val };
 }
 

@@ -8,7 +8,7 @@ import type {
 import { guardLine, guardsOf, type ModuleText } from '../report.js';
 import type { MemberCursor, Violation } from './member-cursor.js';
 import type { Entry } from './reader.js';
-import type { ConfigurationRun } from './run.js';
+import type { ConfigurationValidator } from './run.js';
 
 /** The number of recent events that a divergence report shows for each member. */
 const contextEvents = 4;
@@ -19,8 +19,8 @@ const contextEvents = 4;
  * @param incompleteReasons why the traces of some members are incomplete
  * @param module the module that the run violates, if it diverges
  */
-export function runReport(
-  run: ConfigurationRun,
+export function configurationReport(
+  run: ConfigurationValidator,
   incompleteReasons: readonly string[],
   module: ModuleText | undefined,
 ): Omit<TraceReport, 'seconds'> {
@@ -55,7 +55,7 @@ export function runReport(
   return { ...report, covered, verdict: 'could not tell', reason: `${gaps[0]}${more}` };
 }
 
-function coveredRange(run: ConfigurationRun, gaps: readonly string[]): CoveredRange {
+function coveredRange(run: ConfigurationValidator, gaps: readonly string[]): CoveredRange {
   const { window, cursors, lastSlot: to, header } = run;
   const from = Math.max(window.trustedThrough, run.lastAssumedSlot) + 1;
   const isCovered = from <= to && cursors.every(({ firstHeader }) => firstHeader !== undefined);
@@ -82,7 +82,7 @@ function coveredRange(run: ConfigurationRun, gaps: readonly string[]): CoveredRa
 }
 
 function divergenceOf(
-  { cursors, events }: ConfigurationRun,
+  { cursors, events }: ConfigurationValidator,
   divergedCursor: MemberCursor,
   module: ModuleText,
 ): DivergenceReport {

@@ -28,7 +28,7 @@ const maxGaps = 20;
  * their vector clocks; `EventMerger` explains why one order suffices. Each member has a cursor into its trace,
  * which reads one entry ahead.
  */
-export class ConfigurationRun {
+export class ConfigurationValidator {
   readonly header: SegmentHeader;
   readonly cursors: readonly MemberCursor[];
   /** The specification's state for a sliding window of recent slots, initialized from the members' checkpoints. */

@@ -8,14 +8,14 @@ import type { Project } from '../../project.js';
 import { type ConfigurationBoundaries, reconfigurationReports } from '../reconfiguration.js';
 import { type SegmentHeader, type SegmentName, segmentName } from './format.js';
 import { SegmentReader } from './reader.js';
-import { runReport } from './report.js';
-import { ConfigurationRun, incompleteTraceReason } from './run.js';
+import { configurationReport } from './report.js';
+import { ConfigurationValidator, incompleteTraceReason } from './run.js';
 import { createClusterCheck } from './same-cluster.js';
 
 export interface SegmentOptions {
   /** Lists the current files. Files that are not trace segments are ignored. */
   readonly list: () => readonly string[];
-  /** Keeps reading until this signal is aborted or a trace diverges. Without it, only the current contents are read. */
+  /** Keeps reading until this signal is aborted or a trace diverges. By default, only the files' current contents are read. */
   readonly follow?: AbortSignal;
   /** Whether the timeout has expired. */
   readonly expired?: () => boolean;
@@ -63,9 +63,9 @@ async function follow(cluster: ClusterValidation, options: SegmentOptions, stop:
   while (!stop.aborted && !cluster.hasDiverged) {
     cluster.update();
     let isIdle = true;
-    for (const run of cluster.runs.values()) {
-      if (runTimeSlice(run, () => false)) isIdle = false;
-      if (isStalled(run, graceMs)) cluster.resolveStall(run);
+    for (const validator of cluster.validators.values()) {
+      if (runTimeSlice(validator, () => false)) isIdle = false;
+      if (isStalled(validator, graceMs)) cluster.resolveStall(validator);
     }
     cluster.retire();
     progress?.(`${counted(cluster.events, 'event')} checked; waiting for more`);
@@ -74,10 +74,10 @@ async function follow(cluster: ClusterValidation, options: SegmentOptions, stop:
 }
 
 /** Whether each member is either at the end of its trace or has been blocked for the grace period, and at least one is blocked. */
-function isStalled(run: ConfigurationRun, graceMs: number): boolean {
-  if (run.step()) return false;
+function isStalled(validator: ConfigurationValidator, graceMs: number): boolean {
+  if (validator.step()) return false;
   const now = performance.now();
-  const blocked = run.cursors.filter(({ head }) => head !== undefined);
+  const blocked = validator.cursors.filter(({ head }) => head !== undefined);
   for (const cursor of blocked) cursor.blockedSince ??= now;
   // An entry that was read a moment ago may depend on a file that has not been listed yet.
   return blocked.length > 0 && blocked.every(({ blockedSince = now }) => now - blockedSince >= graceMs);
@@ -88,12 +88,12 @@ async function drain(cluster: ClusterValidation, { expired, progress }: SegmentO
   if (cluster.hasDiverged) return;
   cluster.update(true);
   // Configurations that start after this point are ignored.
-  const runs = [...cluster.runs.values()];
-  for (const run of runs) {
-    while (!run.isAtReadLimit && run.divergedCursor === undefined) {
+  const validators = [...cluster.validators.values()];
+  for (const validator of validators) {
+    while (!validator.isAtReadLimit && validator.divergedCursor === undefined) {
       cluster.update();
       // A member writes its events before others can depend on them, so listing the files again finds them.
-      if (!runTimeSlice(run, () => run.isAtReadLimit)) cluster.resolveStall(run);
+      if (!runTimeSlice(validator, () => validator.isAtReadLimit)) cluster.resolveStall(validator);
       progress?.(`${counted(cluster.events, 'event')} checked`);
       if (expired?.() === true)
         throw new InputError(
@@ -102,21 +102,21 @@ async function drain(cluster: ClusterValidation, { expired, progress }: SegmentO
         );
       await nextTurn();
     }
-    cluster.retire(run);
+    cluster.retire(validator);
   }
 }
 
 /** Validates entries for one time slice. @returns whether any entry was consumed */
-function runTimeSlice(run: ConfigurationRun, isDone: () => boolean): boolean {
+function runTimeSlice(validator: ConfigurationValidator, isDone: () => boolean): boolean {
   const deadline = performance.now() + sliceMs;
-  if (!run.step()) return false;
-  while (!isDone() && performance.now() < deadline && run.step());
+  if (!validator.step()) return false;
+  while (!isDone() && performance.now() < deadline && validator.step());
   return true;
 }
 
 type Report = Omit<TraceReport, 'seconds'>;
 
-interface RetiredRun {
+interface ConfigurationResult {
   readonly report: Report;
   readonly boundaries: ConfigurationBoundaries;
 }
@@ -125,22 +125,22 @@ interface RetiredRun {
  * Omits the membership changes that precede the range covered by all members' traces. A removed member's files remain
  * even after the other members have deleted their files from that period.
  */
-function coveredBoundaries(runs: readonly RetiredRun[]): readonly ConfigurationBoundaries[] {
-  const numbers = runs.map(({ report }) => report.covered?.configuration ?? 0);
-  const first = runs.findIndex(
+function coveredBoundaries(results: readonly ConfigurationResult[]): readonly ConfigurationBoundaries[] {
+  const numbers = results.map(({ report }) => report.covered?.configuration ?? 0);
+  const first = results.findIndex(
     ({ report, boundaries }, i) =>
       report.covered?.slots !== undefined ||
       (boundaries.ends.length > 0 && numbers[i + 1] === (numbers[i] ?? 0) + 1),
   );
-  return first < 0 ? [] : runs.slice(first).map(({ boundaries }) => boundaries);
+  return first < 0 ? [] : results.slice(first).map(({ boundaries }) => boundaries);
 }
 
-/** Validates a cluster's traces, with one `ConfigurationRun` per configuration. */
+/** Validates a cluster's traces, with one validator per membership configuration. */
 class ClusterValidation {
-  readonly runs = new Map<number, ConfigurationRun>();
+  readonly validators = new Map<number, ConfigurationValidator>();
   readonly #options: SegmentOptions;
-  /** The results of finished runs. */
-  readonly #retired = new Map<number, RetiredRun>();
+  /** The results of the finished validators, by configuration number. */
+  readonly #retired = new Map<number, ConfigurationResult>();
   /** The first configuration in which each member has a file. */
   readonly #firstTraced = new Map<string, number>();
   /** Maps each configuration that has no valid header yet to one of its files. */
@@ -152,11 +152,11 @@ class ClusterValidation {
   }
 
   get hasDiverged(): boolean {
-    return [...this.runs.values()].some(({ divergedCursor }) => divergedCursor !== undefined);
+    return [...this.validators.values()].some(({ divergedCursor }) => divergedCursor !== undefined);
   }
 
   get events(): number {
-    const all = [...this.runs.values(), ...Array.from(this.#retired.values(), ({ report }) => report)];
+    const all = [...this.validators.values(), ...Array.from(this.#retired.values(), ({ report }) => report)];
     return all.reduce((sum, { events }) => sum + events, 0);
   }
 
@@ -168,52 +168,58 @@ class ClusterValidation {
     for (const number of new Set(names.map(({ configuration }) => configuration))) {
       if (this.#retired.has(number)) continue;
       const segments = names.filter(({ configuration }) => configuration === number);
-      const run = this.runs.get(number) ?? this.#startRun(number, segments);
-      run?.update(segments, isLast);
+      const validator = this.validators.get(number) ?? this.#createValidator(number, segments);
+      validator?.update(segments, isLast);
     }
   }
 
-  resolveStall(run: ConfigurationRun): void {
-    run.resolveStall((member) => (this.#firstTraced.get(member) ?? Infinity) < run.header.configuration);
+  resolveStall(validator: ConfigurationValidator): void {
+    validator.resolveStall(
+      (member) => (this.#firstTraced.get(member) ?? Infinity) < validator.header.configuration,
+    );
   }
 
-  /** Frees the memory of completed runs: the given run, or else idle runs that are at least two configurations old. */
-  retire(complete?: ConfigurationRun): void {
-    const latest = Math.max(...this.runs.keys());
-    for (const [number, run] of this.runs) {
-      const isSuperseded = number + 2 <= latest && run.cursors.every((cursor) => cursor.peek() === undefined);
-      if (run.divergedCursor !== undefined || (complete === undefined ? !isSuperseded : run !== complete))
+  /** Closes finished validators and keeps their results: `complete` if given, or else every idle one at least two configurations old. */
+  retire(complete?: ConfigurationValidator): void {
+    const latest = Math.max(...this.validators.keys());
+    for (const [number, validator] of this.validators) {
+      const isSuperseded =
+        number + 2 <= latest && validator.cursors.every((cursor) => cursor.peek() === undefined);
+      if (
+        validator.divergedCursor !== undefined ||
+        (complete === undefined ? !isSuperseded : validator !== complete)
+      )
         continue;
-      run.close();
-      const report = runReport(
-        run,
-        [...this.#missingTraceReasons(run), ...this.#missingSuccessorReasons(run)],
+      validator.close();
+      const report = configurationReport(
+        validator,
+        [...this.#missingTraceReasons(validator), ...this.#missingSuccessorReasons(validator)],
         undefined,
       );
       this.#retired.set(number, {
         report,
-        boundaries: { files: report.files, starts: run.starts, ends: run.ends },
+        boundaries: { files: report.files, starts: validator.starts, ends: validator.ends },
       });
-      this.runs.delete(number);
+      this.validators.delete(number);
     }
   }
 
   close(): void {
-    for (const run of this.runs.values()) run.close();
+    for (const validator of this.validators.values()) validator.close();
   }
 
   async reports(
     openProject: () => Promise<Project>,
     failure: string | undefined,
   ): Promise<readonly Report[]> {
-    const retired = [...this.#retired].toSorted(([a], [b]) => a - b).map(([, run]) => run);
+    const retired = [...this.#retired].toSorted(([a], [b]) => a - b).map(([, result]) => result);
     const reports = retired.map(({ report }) => report);
-    for (const run of this.runs.values()) {
-      const module = run.divergedCursor?.violation?.module;
+    for (const validator of this.validators.values()) {
+      const module = validator.divergedCursor?.violation?.module;
       if (module === undefined) continue;
       const path = join((await openProject()).specs, `${module}.tla`);
       const text = (await readModuleText(path)) ?? '';
-      reports.push(runReport(run, [], { file: relative(process.cwd(), path), text }));
+      reports.push(configurationReport(validator, [], { file: relative(process.cwd(), path), text }));
     }
     const headerErrors = [...this.#unreadable.values()].map(
       (file) => `${file}:1: expected the header of a trace segment.`,
@@ -231,24 +237,24 @@ class ClusterValidation {
     );
   }
 
-  #startRun(number: number, segments: readonly SegmentName[]): ConfigurationRun | undefined {
+  #createValidator(number: number, segments: readonly SegmentName[]): ConfigurationValidator | undefined {
     const header = firstHeader(segments);
     if (header === undefined) {
       this.#unreadable.set(number, segments[0]?.file ?? '');
       return undefined;
     }
     this.#unreadable.delete(number);
-    const run = new ConfigurationRun(
+    const validator = new ConfigurationValidator(
       header,
       this.#checkCluster,
       this.#options.onGap ?? (() => {}),
       this.#options.limits,
     );
-    this.runs.set(number, run);
-    return run;
+    this.validators.set(number, validator);
+    return validator;
   }
 
-  #missingTraceReasons({ cursors, header: { configuration } }: ConfigurationRun): readonly string[] {
+  #missingTraceReasons({ cursors, header: { configuration } }: ConfigurationValidator): readonly string[] {
     const isTraced = (member: string): boolean => this.#firstTraced.has(member);
     // A member whose trace starts in a later configuration has no gap. This configuration merely precedes the covered range.
     const startsLater = (member: string): boolean => (this.#firstTraced.get(member) ?? 0) > configuration;
@@ -257,11 +263,11 @@ class ClusterValidation {
     );
   }
 
-  /** A stop command proves that the configuration has a successor, even if the successor has no trace files. */
-  #missingSuccessorReasons({ ends: [end] }: ConfigurationRun): readonly string[] {
+  /** A stop command (the log entry that ends a configuration) proves that the configuration has a successor, even if the successor has no trace files. */
+  #missingSuccessorReasons({ ends: [end] }: ConfigurationValidator): readonly string[] {
     if (end === undefined) return [];
     const { number, members } = end;
-    const known = [...this.runs.keys(), ...this.#retired.keys()];
+    const known = [...this.validators.keys(), ...this.#retired.keys()];
     if (known.includes(number)) return [];
     // Only removed members have files from this period: the others have deleted theirs, oldest first.
     const isDeleted =

@@ -35,6 +35,7 @@ func main() {
 		_, err := first.Put(ctx, "keys/first", "before the mirrors")
 		return err
 	})
+	// A mirror copies the keys and then follows their changes with a watch.
 	// A mirror with a single endpoint reconnects to the same member after that member restarts. The last mirror fails over to another member.
 	var mirrors sync.WaitGroup
 	for i := range endpoints {

@@ -10,6 +10,7 @@ import type { Findings } from '../report.js';
 
 /** Nodes that are repeatedly killed and restarted. */
 export interface CrashingNodes {
+  /** The number of kills at each crash point. `any` counts the kills at arbitrary times. */
   readonly kills: Readonly<Record<CrashPoint['moment'] | 'any', number>>;
   readonly restarts: number;
   /** Starts a round, which resets the kill budget. */
@@ -31,7 +32,7 @@ export interface CrashingNodes {
 /** Once this many nodes have been killed in a round, restarted nodes get no crash point. */
 const maxKillsPerRound = 2;
 
-/** Roughly how often a node passes each crash point in one round. */
+/** Roughly how often a node passes each crash point (WAL sync, trace write, message send) in one round. */
 const crashPointHits = { ledger: 2, trace: 3, send: 10 } as const;
 
 export interface CrashingNodesOptions {

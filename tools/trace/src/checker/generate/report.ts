@@ -43,7 +43,7 @@ function statisticsText(statistics: GenerationStatistics, colours: Colours): str
   const minBehaviours = bound.behaviours === undefined ? '' : ` in ${counted(bound.behaviours, 'behaviour')}`;
   const comparison = bound.exact
     ? 'the event count is optimal'
-    : `the test cases have ${ratio.toFixed(3)} times as many events`;
+    : `the generated behaviours have ${ratio.toFixed(3)} times as many events`;
   const rows = [
     ['covered', `${thousands(covered)} of ${thousands(total)} ${coverNoun(cover)}`],
     ['behaviours', `${thousands(behaviours)}, longest ${counted(maxSteps, 'step')}`],

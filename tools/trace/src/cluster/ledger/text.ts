@@ -6,7 +6,7 @@ import { counted, thousands } from '@synod/tla';
 /** Longer values are truncated. */
 const maxValueLength = 60;
 
-/** Formats a single-decree node's WAL: its owner, and each instance's records, numbered in file order. */
+/** Formats the write-ahead log ("ledger") of a single-decree Paxos node: its owner, and each Paxos instance's records, numbered in file order. */
 export function ledgerText({
   file,
   length,
@@ -22,7 +22,7 @@ export function ledgerText({
     lines.push('', instance === undefined ? 'no instance' : `instance ${formatName(instance)}`);
     const width = `${entries.length}`.length;
     for (const [index, record] of numbered) {
-      lines.push(`  ${`${index + 1}`.padStart(width)}  ${formatLedgerRecord(record)}`);
+      lines.push(`  ${`${index + 1}`.padStart(width)}  ${formatWalRecord(record)}`);
     }
   }
   if (tail === 'torn' && header !== undefined) {
@@ -50,7 +50,7 @@ function groupByInstance(
   return groups;
 }
 
-function formatLedgerRecord(record: LedgerRecord): string {
+function formatWalRecord(record: LedgerRecord): string {
   switch (record.type) {
     case 'promise':
       return `promised ballot ${record.bal}`;

@@ -36,7 +36,7 @@ export interface SimulationPlan {
   /** The maximum number of moves (simulator steps) in a run. */
   readonly moves: number | undefined;
   readonly project: Project;
-  /** The bounded model that the runs stay within. They are validated against its exported graph. */
+  /** The bounded model that the runs stay within. They are validated against its exported state graph. */
   readonly model: string | undefined;
   /** Whether to measure the runs' coverage of the model's state graph. */
   readonly coverage: boolean;
@@ -186,7 +186,7 @@ function names(value: TlaValue | undefined): readonly string[] {
   return elements(value).map((element) => (typeof element === 'string' ? element : key(element)));
 }
 
-/** Returns a function that appends a prime to a name that is already taken. */
+/** Returns a function that appends a prime (`'`) to a name that is already taken. */
 function uniqueNamer(taken: readonly string[]): (name: string) => string {
   return (name) => (taken.includes(name) ? `${name}'` : name);
 }

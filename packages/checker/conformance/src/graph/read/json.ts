@@ -108,7 +108,7 @@ function readErrorTraceGraph(text: string, source: GraphSource): ExportedGraph {
       values: false,
       complete: false,
     },
-    formals: formalsOf(trace),
+    formals: formalParametersOf(trace),
     warnings: [
       'a JSON error trace represents sets, tuples and empty functions as tuples, and model values as strings; ' +
         "TLC's console output preserves their types",
@@ -120,7 +120,7 @@ function hasArguments(step: TraceStep): boolean {
   return step.parameters.every((name) => Object.hasOwn(step.arguments, name));
 }
 
-function formalsOf({ steps }: ErrorTrace): ReadonlyMap<string, readonly string[]> {
+function formalParametersOf({ steps }: ErrorTrace): ReadonlyMap<string, readonly string[]> {
   const withParameters = steps.filter(({ parameters }) => parameters.length > 0);
   return new Map(withParameters.map(({ action, parameters }) => [action, parameters]));
 }

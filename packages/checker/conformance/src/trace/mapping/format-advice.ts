@@ -1,7 +1,7 @@
 import type { Json } from '@synod/tla';
 import { namedFormats } from './formats.js';
 
-/** A format that a text appears to be in. */
+/** The detected format of a log line or string field. */
 interface Guess {
   readonly description: string;
   readonly format: keyof typeof namedFormats;
@@ -23,7 +23,8 @@ export function formatAdvice(text: string): string {
   const { description, format } = guessFormat(text);
   if (format === 'text')
     return `looks like plain text; set "format" in the mapping to a regular expression with named groups, such as ${patternExample}`;
-  const paths = format === 'json-in-text' ? ', which provides the text as $.#before and $.#after' : '';
+  const paths =
+    format === 'json-in-text' ? ', which provides the surrounding text as $.#before and $.#after' : '';
   return `looks like ${description}; set "format": "${format}" in the mapping${paths}`;
 }
 

@@ -15,7 +15,7 @@ export interface LogSource extends TraceSource {
   /** The number of events per process in earlier files of the same execution. Numbering continues from these counts. */
   readonly counts?: Map<string, number> | undefined;
   /**
-   * Collects the titles of the rules that match. If it is given, the caller warns about unused rules, once for all
+   * Collects the titles of the rules that match. If this set is given, the caller warns about unused rules, once for all
    * files.
    */
   readonly usedRules?: Set<string> | undefined;
@@ -67,7 +67,7 @@ export function mapLog(mapping: Mapping, source: LogSource): MappedLog {
   return { header: mapping.headerLine, batches: batches(), warnings, skippedLines };
 }
 
-/** @param source has the log's current name even for an archive, so that `#file` stays the same across rotations */
+/** @param source has the log's current name even for a rotated file, so that the record field `#file` is stable across rotations */
 async function* mapFile(
   mapping: Mapping,
   source: TraceSource,
@@ -87,7 +87,7 @@ async function* mapFile(
   function* events(items: readonly LogItem[], text: string): Generator<MappedLine> {
     for (const item of items) {
       if (item.json === undefined) {
-        tally.addUnreadable(isSelected(mapping.rules, item.record) ? { ...item, isCorrupt: true } : item);
+        tally.addUnreadable(isCorruptEvent(mapping.rules, item.record) ? { ...item, isCorrupt: true } : item);
         continue;
       }
       const { json, place } = item;
@@ -108,7 +108,7 @@ async function* mapFile(
 /**
  * Whether a record with an undecodable field matches a rule by its other fields, and so is a corrupt event.
  */
-function isSelected(rules: readonly Rule[], record: Json | undefined): boolean {
+function isCorruptEvent(rules: readonly Rule[], record: Json | undefined): boolean {
   if (record === undefined) return false;
   const rule = rules.find((candidate) => matchRule(candidate, record).type === 'match');
   return rule !== undefined && !rule.ignore && rule.conditions.length > 0;

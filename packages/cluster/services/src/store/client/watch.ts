@@ -31,8 +31,8 @@ const optionKinds: OptionKinds<WatchOptions> = {
 };
 
 /**
- * Iterates over changes to the given keys. After a lost connection, it resumes on another member after the last revision
- * received.
+ * Iterates over changes to the given keys. After a lost connection, the watch resumes on another member, starting after
+ * the last revision received.
  */
 export function watch(
   service: Service,
@@ -78,7 +78,7 @@ async function* changesFrom(
     if (isNewCluster(error)) throw newClusterError(rereadAdvice);
     if (error.code === 'compacted') throw new CompactedError((await readStatus(service)).compacted);
     if (error.code !== 'too-large') throw error;
-    // The usual advice to ask for less does not apply, because a revision is never split.
+    // The server's advice to request less data does not apply, because a revision is never split.
     const message = `a revision at or after ${cursor.next} has more changes than fit in one response. ${rereadAdvice}.`;
     throw new ServiceError(error.code, message);
   }

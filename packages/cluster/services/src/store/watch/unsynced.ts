@@ -25,7 +25,7 @@ import {
  * after another.
  */
 export interface UnsyncedWatchers {
-  /** @param first what to deliver before anything else, even if it has been compacted by then */
+  /** @param first the changes to deliver first, even if they have been compacted by then */
   add(state: State, watcher: Watcher, first?: HistoryView | PendingChange): void;
   remove(watcher: Watcher): void;
   clear(): void;
@@ -37,7 +37,7 @@ export interface HistoryView {
   readonly buffers: SlabBuffers;
 }
 
-/** An undelivered change for a single-key watcher, with a view of the items at that time. */
+/** An undelivered change for a single-key watcher, with a snapshot of the key-value buffers at the time of the change. */
 export interface PendingChange {
   readonly buffers: SlabBuffers;
   readonly revision: number;
@@ -116,7 +116,7 @@ export function viewHistory({ history, slabs }: State): HistoryView {
   return { history: snapshotHistory(history), buffers: snapshotBuffers(slabs) };
 }
 
-/** Sends a watcher all its changes in a view. @returns false if nothing more can be sent */
+/** Sends a watcher all matching changes in a history view. @returns false if nothing more can be sent */
 function* sendFromView(
   view: HistoryView,
   watcher: Watcher,
@@ -133,7 +133,7 @@ function* sendFromView(
   return true;
 }
 
-/** Finds the next revision that affects a watcher. Most do not, so skipping one must be cheap. */
+/** Finds the next revision that affects a watcher. Most revisions do not, so skipping one must be cheap. */
 function* nextReply(
   { history, buffers }: HistoryView,
   watcher: Watcher,
@@ -168,7 +168,7 @@ export function isFarBehind(state: State, watcher: Watcher): boolean {
   );
 }
 
-/** Whether the changes from `start`, the first change of a revision, are too many to deliver synchronously. */
+/** Whether there are too many changes from index `start` onwards to deliver synchronously. `start` must begin a revision. */
 export function exceedsSyncLimit(history: History, start: number, watchers = 1): boolean {
   const count = history.end - start;
   // A hundred changes are delivered synchronously to ten watchers, but not to a thousand.
@@ -176,8 +176,8 @@ export function exceedsSyncLimit(history: History, start: number, watchers = 1):
   return count > 1 && bytesFrom(history, start) > maxSyncBytes;
 }
 
-/** The changes of one revision. They must not be modified any more. */
-interface LargeRevision {
+/** The changes of one revision. They must not be modified while the reply is being built. */
+interface RevisionChanges {
   readonly revision: number;
   readonly prevKv: boolean;
   readonly changes: readonly Change[];
@@ -186,7 +186,7 @@ interface LargeRevision {
 /** Builds a reply incrementally. */
 function* buildReply(
   buffers: SlabBuffers,
-  { revision, prevKv, changes }: LargeRevision,
+  { revision, prevKv, changes }: RevisionChanges,
 ): Generator<string, WatchReply> {
   const events: StoreEvent[] = [];
   for (const change of changes)
@@ -207,7 +207,7 @@ const stepBytes = 262_144;
  */
 function* encodeReply(
   buffers: SlabBuffers,
-  { revision, prevKv, changes }: LargeRevision,
+  { revision, prevKv, changes }: RevisionChanges,
 ): Generator<string, WatchReply> {
   const parts: Uint8Array[] = [];
   let bytes = 0;
