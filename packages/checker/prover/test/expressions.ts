@@ -5,7 +5,7 @@ import { type Encoding, withEncoding } from '../dist/encode/encoding.js';
 import { type State, scopeOf } from '../dist/encode/evaluate.js';
 import { distinctConjuncts } from '../dist/proof/conjuncts.js';
 import { encodeConstants } from '../dist/proof/constants.js';
-import { typeVariables } from '../dist/proof/typing.js';
+import { assignSymbolicValues } from '../dist/proof/typing.js';
 import { allOf, type Term } from '../dist/smt/term.js';
 import { declarations, toTotal } from './generate.js';
 import { moduleFile, sourceOf } from './support.js';
@@ -31,7 +31,7 @@ export async function createTranslator(): Promise<(text: string) => Promise<Tran
     const [partial, total] = [await theory.parse(text), await theory.parse(toTotal(text))];
     return withEncoding(uses, (encoding) => {
       const { evaluator, constants } = encodeConstants(encoding, theory, []);
-      const now = typeVariables(evaluator, types, scopeOf([]));
+      const now = assignSymbolicValues(evaluator, types, scopeOf([]));
       const [term, conditions] = encoding.collect(() => evaluator.predicate(partial, scopeOf(now)));
       return {
         encoding,

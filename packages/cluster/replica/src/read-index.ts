@@ -5,7 +5,7 @@ import { phase2Targets } from './thrifty-quorum.js';
 
 /**
  * Queues a linearizable read (Raft's ReadIndex). It completes once a quorum has acknowledged a heartbeat that was sent
- * after the read arrived, so it waits for the next round.
+ * after the read arrived, so it waits for the next heartbeat round.
  */
 export function enqueueRead(core: Core, leader: LeaderState, request: Request): void {
   leader.pendingReads.push({ request, round: leader.round + 1, since: core.state.now });
@@ -26,10 +26,11 @@ export function confirmLeadership(core: Core): void {
   completeReads(core, role);
 }
 
-/** Completes the reads whose heartbeat round a quorum has acknowledged: this is where a linearizable read is confirmed. */
+/** Completes the linearizable reads whose heartbeat round a quorum has acknowledged. */
 export function completeReads(core: Core, leader: LeaderState): void {
   const { state } = core;
   // Slots recovered in phase 1 may have been acknowledged by an earlier leader, so they must be executed first.
+  // Once a reconfiguration (stop command) is proposed, reads are not served: the next configuration may accept writes.
   if (state.role !== leader || leader.pendingReads.length === 0 || state.executed < leader.recoveredThrough)
     return;
   if (leader.isStopProposed) return;

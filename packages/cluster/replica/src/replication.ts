@@ -18,7 +18,7 @@ export function sendToFollowers(
   }
 }
 
-/** Sends a follower the chosen batches that it was not asked to vote on. This saves it a `fetch`. */
+/** Sends a follower the chosen batches that it was not asked to vote on. This saves the follower a `fetch` request. */
 function sendMissingChosen(core: Core, to: NodeId, progress: Progress): void {
   const { state, timing } = core;
   const from = Math.max(progress.sentSlot, progress.executed) + 1;
@@ -44,8 +44,8 @@ export function chosenBatchesFrom({ state, limits }: Core, from: number): readon
 const mebibyte = 1_048_576;
 
 /**
- * Caps the resend delay. A throttled follower drops batches, and they must be retransmitted well before their clients
- * time out.
+ * Caps the resend delay. A throttled follower drops batches, which must be retransmitted well before the
+ * clients time out.
  */
 const maxResendFactor = 8;
 

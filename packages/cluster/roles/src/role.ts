@@ -1,8 +1,9 @@
 import type { Message, Message1a, Message1b, Message2a, Message2b, NodeId } from './message.js';
 
 /**
- * An action of Paxos.tla that a role takes: its name, its parameters under the module's names, and the message that it
- * sends. All other state changes follow from the message: see `refinement.ts`.
+ * An action of Paxos.tla that a role (proposer, acceptor or learner) takes: its name, its parameters as Paxos.tla names
+ * them, and the message that it sends.
+ * All other state changes follow from the message: see `refinement.ts`.
  */
 export type Action =
   | ActionOf<'Phase1a', { readonly b: number }, Message1a>
@@ -22,7 +23,7 @@ export type LedgerRecord =
   | { readonly type: 'promise'; readonly bal: number }
   /** The acceptor has voted, which also counts as a promise. */
   | { readonly type: 'vote'; readonly bal: number; readonly val: string }
-  /** The proposer has started this ballot and may have proposed a value in it, so it must never reuse it. */
+  /** The proposer has started this ballot and may have proposed a value in it, so it must never reuse the ballot. */
   | { readonly type: 'ballot'; readonly bal: number };
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Low-level API. The module Log in TypeScript.
+ * Low-level API. The TypeScript transcription of Log.tla.
  *
  * @packageDocumentation
  */

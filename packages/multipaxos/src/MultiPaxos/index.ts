@@ -1,5 +1,5 @@
 /**
- * Low-level API. The module MultiPaxos in TypeScript.
+ * Low-level API. The TypeScript transcription of MultiPaxos.tla.
  *
  * @packageDocumentation
  */

@@ -1,5 +1,5 @@
 /**
- * Low-level API. The module MultiPaxosLeader in TypeScript.
+ * Low-level API. The TypeScript transcription of MultiPaxosLeader.tla.
  *
  * @packageDocumentation
  */

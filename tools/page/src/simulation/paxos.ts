@@ -6,7 +6,7 @@ import { describeStep, messageSources, type StepDescription } from '../describe/
 import { toBallotState } from '../state/ballot-state.js';
 import type { StateText } from '../types.js';
 
-/** A row of a simulation: a step of the specification, or a stuttering step such as a lost message. */
+/** A row in a simulation's step list: a step of the specification, or a stuttering step such as a lost message. */
 export interface SimulationRow extends RunRow {
   /** The number of moves applied up to and including this row. */
   readonly moves: number;
@@ -18,6 +18,7 @@ export interface SimulationRow extends RunRow {
 export interface Simulation {
   readonly world: World;
   readonly rows: readonly SimulationRow[];
+  /** The initial state. */
   readonly start: StateText;
   /** The proposed values, which determine the colours in the ballot diagram. */
   readonly values: readonly string[];
@@ -38,7 +39,7 @@ export interface ClusterSetup {
 export function simulate({ cluster, protocol }: ClusterSetup, moves: readonly Move[]): Simulation {
   const drafts: DraftRow[] = [];
   // A node may respond to a message only after its disk has synced. Hold back the row for the delivery, and drop it if
-  // the sync produces a step, which already describes it.
+  // the sync produces a step, whose row already describes the delivery.
   let pendingDelivery: DraftRow | undefined;
   let moveCount = 0;
   const world = openWorld(cluster, {
@@ -143,7 +144,7 @@ export function messageText(message: Message): string {
   }
 }
 
-/** Formats a number or an identifier as it is, and anything else as a TLA+ string. */
+/** Leaves a number or an identifier unquoted, and formats anything else as a TLA+ string. */
 function toTla(value: string | number): string {
   return /^\w+$/u.test(String(value)) ? String(value) : key(String(value));
 }
@@ -163,6 +164,7 @@ function stateText(world: World): StateText {
   );
 }
 
+/** The node in whose diagram lane a move is drawn. */
 function moveLane(move: Move): string {
   return 'node' in move ? move.node : move.to;
 }

@@ -11,7 +11,7 @@ import { eventually, type Processes, superviseProcesses } from './processes.js';
 /** The argument of a member process. Members that run an earlier release read it too, so its property names must not change. */
 export interface MemberTask {
   readonly id: string;
-  /** A replicated log of text lines, or the key-value store. A faulty store supports fault injection but not membership changes. */
+  /** A replicated log of text lines, or the key-value store. `faulty store` is a store that supports fault injection but not membership changes. */
   readonly program: 'log' | 'store' | 'faulty store';
   /** The file to which the member writes all its commands or keys when it stops, one per line. */
   readonly commands: string;
@@ -23,7 +23,7 @@ export interface MemberTask {
     readonly snapshotEvery: number;
     /** The disk space that the member must keep free, in bytes. */
     readonly reserve?: number;
-    /** The number of slots retained before the latest snapshot. A member that lags further receives the snapshot. */
+    /** The number of log slots retained before the latest snapshot. A member that lags further behind receives the snapshot. */
     readonly limits?: { readonly kept: number };
   };
 }
@@ -90,6 +90,7 @@ export interface TestClusterOptions extends Pick<MemberTask, 'program'> {
   readonly snapshotEvery: number;
   /** The number of slots retained before the latest snapshot. */
   readonly kept?: number;
+  /** Whether the members write traces (default: true). */
   readonly isTraced?: boolean;
   /** The directory of a built checkout of an earlier version. */
   readonly earlier?: string | undefined;
@@ -178,7 +179,7 @@ function createClientPool(
   };
 }
 
-/** Exchanges JSON lines with faulty stores over standard input and output. */
+/** Exchanges JSON lines with `faulty store` members over standard input and output. */
 function createControlChannel(
   send: (id: string, message: MemberMessage) => void,
 ): Pick<TestCluster, 'trouble' | 'ask'> & { readonly attach: (child: Child) => void } {
@@ -188,6 +189,7 @@ function createControlChannel(
   return {
     attach(child) {
       faults.delete(child.id);
+      // `onSaid` receives each line of the child's standard output.
       child.onSaid = (line) => {
         if (!line.startsWith('{')) return;
         const response = JSON.parse(line) as ReadResponse;

@@ -4,7 +4,7 @@ import { operators } from './operators.js';
 import type { Expression, Sequent, Statement } from './syntax.js';
 import { TokenCursor } from './token-cursor.js';
 
-/** Parses the statement of a theorem: a formula, or `ASSUME … PROVE …`, which is opaque. */
+/** Parses the statement of a theorem: a formula, or `ASSUME … PROVE …`, whose `body` cannot be evaluated. */
 export function parseStatementBody(cursor: TokenCursor): Pick<Statement, 'body' | 'sequent'> {
   const first = cursor.peek();
   const types = [0, 1, 2].map((count) => cursor.peek(count).type);
@@ -19,7 +19,10 @@ export function parseStatementBody(cursor: TokenCursor): Pick<Statement, 'body' 
   return isFirstOrder ? { body, sequent: { assumptions, goal } } : { body };
 }
 
-/** A formula, or `NEW x \in S`, `NEW VARIABLE x`, `CONSTANT F(_)`. Undefined if it declares anything but a constant value. */
+/**
+ * Parses a formula, or a declaration such as `NEW x \in S`, `NEW VARIABLE x` or `CONSTANT F(_)`. Returns undefined for
+ * a declaration of anything but a constant value.
+ */
 function parseAssumption(cursor: TokenCursor): Sequent['assumptions'][number] | undefined {
   const keywords: string[] = [];
   while (/^(?:NEW|CONSTANT|VARIABLE|STATE|ACTION|TEMPORAL)$/.test(cursor.peekType()))
@@ -94,7 +97,7 @@ function requireFactName(fact: Expression): void {
   throw errorAt(fact.span, `HIDE expects names of theorems, assumptions or steps, got \`${fact.span.text}\``);
 }
 
-/** `BY a, MODULE M DEF b`, USE and HIDE. */
+/** Parses a BY, USE or HIDE clause, such as `BY a, MODULE M DEF b`. */
 function parseFacts(cursor: TokenCursor): void {
   const isHide = cursor.consume().type === 'HIDE';
   cursor.skip('ONLY');

@@ -10,7 +10,7 @@ export abstract class TokenCursor {
   /** The index of the next token. */
   position: number;
   /**
-   * The column of the innermost bulleted list, or 0 outside lists. The tokens of an item must be to the right of it.
+   * The column of the innermost `/\` or `\/` list, or 0 outside lists. The tokens of an item must be to its right.
    */
   listColumn = 0;
   /** The RECURSIVE declarations so far, including those inside expressions. */

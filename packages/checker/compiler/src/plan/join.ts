@@ -5,7 +5,7 @@ import { subformulas } from '../ir/traverse.js';
 import type { Span } from '../parse/syntax.js';
 import type { Continuation, Planner, PlanPath } from './path.js';
 
-/** The branches of a join that assign the same variables leave it through one exit. */
+/** An exit of a join (a point where branches merge). Branches that assign the same variables share one exit. */
 interface Exit extends Omit<SharedPlan, 'rest'> {
   readonly path: PlanPath;
 }
@@ -40,7 +40,7 @@ export function planJoin(
   joins.set(next, { entry, sharedPlans });
   if (terminals.has(then)) terminals.add(next);
   const body = build(next);
-  // A shared plan is declared before those that jump to it.
+  // A shared plan is declared before the plans that jump to it.
   const shared = [...planExits(planner, entry, [...exits.values()], then, span), ...sharedPlans.values()];
   return shared.reduceRight<Plan>((inner, target) => ({ step: 'join', ...target, body: inner, span }), body);
 }
@@ -65,8 +65,8 @@ function planExits(
   );
   const differs = (index: number): boolean =>
     paths.some((path) => path.assigned.has(index) || path.flags.get(index) !== entry.flags.get(index));
-  const touched = new Set(paths.flatMap((path) => [...path.assigned, ...path.flags.keys()]));
-  const flagged = [...touched].filter((index) => !assigned.has(index) && differs(index));
+  const possiblyAssigned = new Set(paths.flatMap((path) => [...path.assigned, ...path.flags.keys()]));
+  const flagged = [...possiblyAssigned].filter((index) => !assigned.has(index) && differs(index));
   const merged = withFlags(planner, { ...first.path, assigned, flags: entry.flags }, flagged, span);
   const id = planner.lowering.nextId();
   return [
@@ -109,20 +109,21 @@ export function planSharedCall(
   if (!isLarge || enclosing === undefined) return plan(formula);
   if (enclosing.entry.label !== path.label || enclosing.entry.flags !== path.flags) return plan(formula);
   // The callee may assign a variable that is passed to it.
-  const names = operands.map((operand) => operand.op === 'variable' && `x${operand.index}`);
+  const variableNames = operands.map((operand) => operand.op === 'variable' && `x${operand.index}`);
   const isValue = (operand: Formula, index: number): boolean =>
     operand.op !== 'lambda' &&
     effects(operand).size === 0 &&
     !analysis.isPrimed(definition.parameters[index] as Local) &&
     [...analysis.reads(operand)[primed ? 'next' : 'now']].every((variable) => path.assigned.has(variable));
-  if (!operands.every((operand, index) => names[index] || isValue(operand, index))) return plan(formula);
+  if (!operands.every((operand, index) => variableNames[index] || isValue(operand, index)))
+    return plan(formula);
   const { id } = getOrCompute(
     enclosing.sharedPlans,
-    [definition.id, path.labelDepth, [...path.assigned], names].join(' '),
+    [definition.id, path.labelDepth, [...path.assigned], variableNames].join(' '),
     () => {
       const parameters = definition.parameters.map(({ name }) => newLocal({ nextId }, name));
       const actuals = operands.map((operand, index) =>
-        names[index] ? operand : localUse(parameters[index] as Local, span),
+        variableNames[index] ? operand : localUse(parameters[index] as Local, span),
       );
       return { id: nextId(), parameters, rest: plan({ ...formula, arguments: actuals }) };
     },

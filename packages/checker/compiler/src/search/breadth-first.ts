@@ -18,7 +18,7 @@ import { workerStartTimer } from './worker-start.js';
 const firstGraphSize = 100_000;
 const graphSizeGrowth = 8;
 
-/** The number of a worker's states that are looked up at a time. */
+/** The number of states from a worker whose hash table slots are prefetched at a time. */
 const mergeChunkStates = 128;
 
 /** A breadth-first search. A row is a state's index in the seen set. The frontier is the rows from `#next` on. */
@@ -73,7 +73,7 @@ export class BreadthFirstSearch extends StateSearch {
     }
     if (this.tlcRuntime !== undefined) return this.expandOne(this.#next++);
     const failure = this.#expandBatch();
-    // The unchecked states were found before this failure, so a violation in one of them takes precedence.
+    // States whose checks were deferred were found before this failure, so a violation in one of them takes precedence.
     return failure === undefined || failure.counts !== undefined
       ? failure
       : (this.#deferred?.finish() ?? failure);
@@ -132,7 +132,7 @@ export class BreadthFirstSearch extends StateSearch {
     return rows - 1;
   }
 
-  /** A conservative estimate of the remaining time. Levels grow and then shrink, so a search whose levels still grow is not half done. */
+  /** A conservative estimate of the remaining time. Levels grow and then shrink, so a search whose levels are still growing is less than half done. */
   #remainingMs(elapsedMs: number): number {
     if (this.depth === 0) return elapsedMs;
     const [previous, start] = [this.#levelStarts.at(-3), this.#levelStarts.at(-2) as number];

@@ -36,7 +36,7 @@ export interface Checks extends Pick<Engine, 'constraints' | 'actionConstraints'
   readonly initial: readonly StateCheck[];
   /** Checked in every new non-initial state. */
   readonly always: readonly StateCheck[];
-  /** Checked over every step, including steps to states that have been seen. */
+  /** Checked on every step, including steps to states that have been seen. */
   readonly step: readonly { readonly violation: CheckViolation; readonly holds: StepPredicate['holds'] }[];
 }
 

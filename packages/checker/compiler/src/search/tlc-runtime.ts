@@ -11,6 +11,7 @@ interface SearchCounters {
   readonly seen: { readonly rows: number };
 }
 
+/** A temporal property that reads the queue size, `TLCGet("queue")`. */
 interface QueueProperty {
   readonly name: string;
   readonly check: (states: Int32Array, at: number) => 'holds' | 'violated' | 'undecided';
@@ -25,12 +26,12 @@ export class TlcRuntime {
   };
   /** The search that `TLCGet` reports on. */
   search: SearchCounters | undefined;
-  /** Whether the specification has read a value that depends on the lengths of the paths that the search took. */
+  /** Whether the specification has read a value that depends on the search depth, such as `TLCGet("level")`. */
   hasReadLevel = false;
   readonly #engine: Engine;
   /** The properties that are checked state by state, because they read the queue size. */
   readonly #queueProperties: readonly QueueProperty[];
-  /** The queue properties that single states cannot decide. They are left to the liveness check. */
+  /** The queue properties that cannot be decided from a single state. They are left to the liveness check. */
   readonly #undecided = new Set<string>();
   readonly #startedAt = performance.now();
   /** 0 while evaluating in the state that is being expanded, and 1 in its successors. */
@@ -117,9 +118,9 @@ export function tlcGetValues(
 }
 
 /**
- * The properties of the form `[](A => []B)` in which B reads the queue size. TLC reports a violation as soon as B is
- * false after it has expanded a state that satisfies A. Trace specifications use this to assert that the whole trace
- * was matched.
+ * The properties of the form `[](A => []B)` in which B reads the queue size. TLC reports a violation as soon as it
+ * has expanded a state that satisfies A and finds B false. Trace specifications use such a property to assert that the
+ * whole trace was matched.
  *
  * A state in which both A and B are false is undecided: it violates the property only if it follows one in which A
  * holds.

@@ -8,7 +8,7 @@ import { legacyNumbering, type Numbering, translateTally } from './legacy-number
 import type { CoverageReport, CoverageSets } from './report.js';
 import { actionsIn, countsOf, normalizeTally, type Tally } from './tally.js';
 
-/** A parsed report and its decoded sets. */
+/** A parsed report, and its decoded sets of covered (`taken`) and possibly covered (`perhaps`) actions, steps and states. */
 interface ParsedReport {
   readonly report: StoredReport;
   readonly tally: Tally;
@@ -42,7 +42,7 @@ export function readReport(
   return { report, tally: numbering === undefined ? tally : translateTally(tally, numbering) };
 }
 
-/** @throws InputError unless the report is for the same graph, as an earlier version numbered it */
+/** @throws InputError unless the report is for the same graph, with the state numbering of an earlier version */
 function findNumbering(
   report: StoredReport,
   graph: StateGraph,
@@ -154,6 +154,7 @@ const traceSchema = z.object(
     verdict: z.literal(verdicts, `must be one of ${verdicts.join(', ')}`),
     reason: z.exactOptional(textSchema),
     steps: countSchema,
+    // The number of transitions that this trace was the first to cover.
     fresh: countSchema,
     exact: z.boolean('must be true or false'),
   },

@@ -6,6 +6,7 @@ import {
   anyOf,
   atMost,
   bindings,
+  cartesianProduct,
   copyVariable,
   equals,
   exists,
@@ -16,13 +17,12 @@ import {
   or,
   substitute,
   type Term,
-  tuples,
   type Variable,
 } from '../smt/term.js';
 import { abstractionOf } from './abstraction.js';
 import { equal, every, memberByGenerators } from './core.js';
 import type { Encoding } from './encoding.js';
-import { ifClosed, joinShapes, setKey, shapeKey } from './shape.js';
+import { ifNoFreeVariables, joinShapes, setKey, shapeKey } from './shape.js';
 import { genericBox, genericValue } from './symbolic.js';
 import { isAtomSort, type SetValue, type Value } from './value.js';
 
@@ -109,7 +109,7 @@ function describeFamily(
   const shapes = joinShapes(encoding, set.shapes());
   const [only, second] = shapes;
   const { variables, value } = only && !second ? genericValue(encoding, only) : genericBox(encoding, shapes);
-  const superset = set.superset && ifClosed(encoding, set.superset);
+  const superset = set.superset && ifNoFreeVariables(encoding, set.superset);
   const [supersetInfo, isDefined] = encoding.isolated(
     () =>
       superset && {
@@ -176,7 +176,7 @@ function pigeonholeAxiom(a: SetFamily, b: SetFamily): Term {
 }
 
 function exactSizeAxiom({ parameters, size, element, contains }: SetFamily, domains: Domains): Term {
-  const count = tuples(element.map(({ sort }) => domains(sort))).reduce<Term>(
+  const count = cartesianProduct(element.map(({ sort }) => domains(sort))).reduce<Term>(
     (sum, values) => add(sum, ite(substitute(contains, bindings(element, values)), 1, 0)),
     0,
   );

@@ -54,7 +54,7 @@ export function withEncoding<Result>(uses: ConstantUses, encode: (encoding: Enco
   }
 }
 
-/** A well-definedness condition of a partial operation. The translation is faithful only if the condition holds. */
+/** A well-definedness condition of a partial operation. The SMT encoding is sound only if the condition holds. */
 export interface Condition {
   readonly term: Term;
   /** Implies `term`. It omits most of the context, so it is much smaller, and usually still provable. */
@@ -63,7 +63,7 @@ export interface Condition {
   readonly span: Span | undefined;
 }
 
-/** A fact about auxiliary symbols. It is added to every query that mentions a symbol of each of its `owners`. */
+/** A fact about auxiliary symbols. It is added to every query that mentions all of its `owners` (see `ownerOf`). */
 interface Axiom {
   readonly owners: readonly string[];
   readonly term: Term;
@@ -179,16 +179,18 @@ export class Encoding {
   require(condition: Term, description: string): void {
     if (this.#conditions === undefined || condition === true) return;
     const known = this.#context.flatMap(({ guard }) => conjuncts(guard));
-    const open = allOf(conjuncts(condition).filter((part) => !known.some((fact) => same(fact, part))));
-    const close = (relevant: (guard: Term) => Term): Term =>
+    const unproved = allOf(conjuncts(condition).filter((part) => !known.some((fact) => same(fact, part))));
+    const withContext = (relevant: (guard: Term) => Term): Term =>
       this.#context.reduceRight<Term>(
         (body, { variables, guard }) =>
           forall(variables, implies(variables.length > 0 ? guard : relevant(guard), body)),
-        open,
+        unproved,
       );
-    const term = close((guard) => guard);
+    const term = withContext((guard) => guard);
     if (term === true) return;
-    const stronger = close((guard) => allOf(conjuncts(guard).filter((fact) => isSmallFactAbout(fact, open))));
+    const stronger = withContext((guard) =>
+      allOf(conjuncts(guard).filter((fact) => isSmallFactAbout(fact, unproved))),
+    );
     this.#conditions.push({ term, stronger, description, span: this.span });
   }
 

@@ -3,6 +3,7 @@ import {
   allOf,
   and,
   atMost,
+  cartesianProduct,
   forall,
   implies,
   ite,
@@ -10,7 +11,6 @@ import {
   or,
   subtract,
   type Term,
-  tuples,
   type Variable,
 } from '../smt/term.js';
 import { abstractionOf, uninterpreted } from './abstraction.js';
@@ -35,7 +35,7 @@ import {
   unknownFiniteness,
 } from './core.js';
 import type { Encoding } from './encoding.js';
-import { functionShape, ifClosed, joinShapes, recordShapes, shapeKey } from './shape.js';
+import { functionShape, ifNoFreeVariables, joinShapes, recordShapes, shapeKey } from './shape.js';
 import { fitsShapes, genericValue, symbolic } from './symbolic.js';
 import {
   type FunctionValue,
@@ -153,7 +153,7 @@ export function recordSet(
   const factors = [...sets.values()];
   const result = makeSet(encoding, {
     generators: () =>
-      tuples(factors.map((set) => set.generators())).map((parts) => ({
+      cartesianProduct(factors.map((set) => set.generators())).map((parts) => ({
         variables: parts.flatMap(({ variables }) => variables),
         guard: allOf(parts.map(({ guard }) => guard)),
         value: {
@@ -208,7 +208,7 @@ function higherOrderSet(
 
 export function powerSet(encoding: Encoding, set: SetValue): SetValue {
   const shapes: SetValue['shapes'] = () => [
-    { kind: 'set', elements: joinShapes(encoding, set.shapes()), superset: ifClosed(encoding, set) },
+    { kind: 'set', elements: joinShapes(encoding, set.shapes()), superset: ifNoFreeVariables(encoding, set) },
   ];
   return higherOrderSet(
     encoding,

@@ -1,4 +1,4 @@
-import { freeIn, is, keyOf, tuples } from '../smt/term.js';
+import { cartesianProduct, freeIn, is, keyOf } from '../smt/term.js';
 import { structuralTerm } from './abstraction.js';
 import type { Encoding } from './encoding.js';
 import { haveSameFields, isAtomSort, mapFields, type SetValue, type Shape, type Value } from './value.js';
@@ -51,7 +51,7 @@ export function recordShapes(
   const lists = [...fields.values()].map((shapes) => joinShapes(encoding, shapes));
   if (lists.reduce((count, { length }) => count * length, 1) > maxShapes)
     encoding.unsupported('a record with this many fields of mixed type');
-  return tuples(lists).map((shapes) => ({
+  return cartesianProduct(lists).map((shapes) => ({
     kind: 'record',
     isTuple,
     fields: new Map(shapes.map((shape, index) => [names[index] as string, shape])),
@@ -59,13 +59,13 @@ export function recordShapes(
 }
 
 export function functionShape(encoding: Encoding, domain: SetValue, range: readonly Shape[]): Shape {
-  const fixed = ifClosed(encoding, domain);
+  const fixed = ifNoFreeVariables(encoding, domain);
   if (fixed === undefined && domain.interval?.[0] === 1) return { kind: 'sequence', range };
   return { kind: 'function', domain: fixed, keys: joinShapes(encoding, domain.shapes()), range };
 }
 
 /** Returns the set if it has no free variables. A shape may refer only to such sets, because it escapes quantifier scope. */
-export function ifClosed(encoding: Encoding, set: SetValue): SetValue | undefined {
+export function ifNoFreeVariables(encoding: Encoding, set: SetValue): SetValue | undefined {
   return freeIn(encoding.unchecked(() => structuralTerm(encoding, set))).length === 0 ? set : undefined;
 }
 

@@ -21,7 +21,7 @@ import {
   validityObligations,
 } from './obligation.js';
 import { type Path, PathFinder, startPath } from './paths.js';
-import { typeVariables } from './typing.js';
+import { assignSymbolicValues } from './typing.js';
 
 /**
  * The obligations for a formula without temporal operators, which must hold in every state or pair of states. A variable
@@ -103,7 +103,7 @@ function visit(context: Context, original: Formula, path: Path, locals: Locals):
     return conclusionObligations(context, original, scenarioOf(context, path), locals);
   const [premise, conclusion] = formula.arguments;
   const facts = distinctConjuncts([premise], theorem.name);
-  const typed = { ...path, now: typeVariables(evaluator, facts, scope) };
+  const typed = { ...path, now: assignSymbolicValues(evaluator, facts, scope) };
   const finder = new PathFinder(evaluator);
   const paths = facts.reduce<readonly Path[]>(
     (extended, fact) => finder.extend(extended, fact.formula, locals),

@@ -9,7 +9,7 @@ import type { System } from './claim.js';
 import type { Conjunct } from './conjuncts.js';
 import { type Background, constantPrefix } from './constants.js';
 import { type Path, PathFinder, startPath } from './paths.js';
-import { typeVariables } from './typing.js';
+import { assignSymbolicValues } from './typing.js';
 
 /** The branches of Init or Next, with their well-definedness conditions. */
 export interface Branches {
@@ -47,7 +47,7 @@ export function encodeSystem(
       )
       .map((path) => finder.complete(path, false)),
   );
-  const typed = typeVariables(evaluator, invariant, scopeOf([]));
+  const typed = assignSymbolicValues(evaluator, invariant, scopeOf([]));
   const untyped = theory.variables.flatMap((_, index) => (typed[index] === undefined ? [index] : []));
   const widen = (index: number, shapes: readonly Shape[], states: readonly State[]): readonly Shape[] => {
     if (shapes === opaqueShapes) return shapes;
@@ -69,7 +69,7 @@ export function encodeSystem(
   );
   for (let round = 1; ; round++) {
     const current = shapes;
-    // Each round has new symbols, because the axioms of earlier rounds rely on narrower shapes.
+    // Each round declares fresh symbols, because the axioms for the old ones assume narrower shapes.
     const now = theory.variables.map(
       (name, index) =>
         typed[index] ??
@@ -100,7 +100,7 @@ function branchesOf({ evaluator }: Background, find: (finder: PathFinder) => rea
   return { paths: find(finder), conditions: finder.conditions };
 }
 
-/** Whether a set is built from the constants alone. */
+/** Whether a set depends only on the specification's constants. `marker` symbols just encode the set's structure. */
 function isConstant({ evaluator: { encoding } }: Background, set: SetValue): boolean {
   return !hasSubterm(
     encoding.unchecked(() => structuralTerm(encoding, set)),

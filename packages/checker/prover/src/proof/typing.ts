@@ -3,7 +3,7 @@ import { splitBounds, type Theory } from '@synod/compiler/internal';
 import { UnsupportedError } from '../encode/encoding.js';
 import { type Evaluator, type Scope, UnassignedError } from '../encode/evaluate.js';
 import { product } from '../encode/sets.js';
-import { ifClosed, joinShapes, shapesOf } from '../encode/shape.js';
+import { ifNoFreeVariables, joinShapes, shapesOf } from '../encode/shape.js';
 import { symbolic } from '../encode/symbolic.js';
 import type { Shape, Value } from '../encode/value.js';
 import { type Conjunct, isBuiltin, isConstantLevel, unfold } from './conjuncts.js';
@@ -59,7 +59,9 @@ function shapesFromFact(
   if (fact.name === '=') return shapesOf(encoding, evaluator.value(right, scope));
   const set = evaluator.set(right, scope);
   const elements = joinShapes(encoding, set.shapes());
-  return fact.name === '\\in' ? elements : [{ kind: 'set', elements, superset: ifClosed(encoding, set) }];
+  return fact.name === '\\in'
+    ? elements
+    : [{ kind: 'set', elements, superset: ifNoFreeVariables(encoding, set) }];
 }
 
 /** `\A a \in S, b \in T : F(a, b) \in R` makes the constant operator F a function on `S \X T`. */
@@ -96,7 +98,7 @@ function operatorShapes(
 }
 
 /** Assigns a symbolic value to each unassigned variable whose type follows from the facts. A type may mention other variables. */
-export function typeVariables(
+export function assignSymbolicValues(
   evaluator: Evaluator,
   facts: readonly Conjunct[],
   scope: Scope,

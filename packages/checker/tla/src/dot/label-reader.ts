@@ -31,7 +31,7 @@ interface Column {
 }
 
 /**
- * Parses node labels into the values of the variables. A label with the same layout as the first label is read
+ * Parses the node labels of TLC's DOT output into variable values. A label with the same layout as the first label is read
  * directly from its bytes; other labels are parsed as text.
  */
 export class LabelReader implements StateLabels<readonly TlaValue[]> {
@@ -53,6 +53,7 @@ export class LabelReader implements StateLabels<readonly TlaValue[]> {
     this.#onVariables = onVariables;
   }
 
+  /** Reads a label into `state`. Returns the offset of its closing quote, or -1 if it must be parsed as text. */
   read(bytes: Uint8Array, offset: number): number {
     const columns = this.#columns;
     if (columns.length === 0) return -1;
@@ -83,6 +84,7 @@ export class LabelReader implements StateLabels<readonly TlaValue[]> {
     if (cache !== undefined) {
       column.lookups += 1;
       column.hits += 1;
+      // `again` checks for the value that followed the previous one last time, which avoids a scan and a hash lookup.
       const predicted = cache.again(bytes, offset, span);
       if (predicted >= 0 && endsValue(bytes, span.end)) return cache.at(predicted);
     } else {
@@ -162,6 +164,7 @@ class ValueBytesReader {
   /** The end offset of the value that was read last. */
   end = 0;
   readonly #cache = new ByteMemo<RankedEntry>();
+  /** The cached elements in canonical order. Their ranks let sets be sorted by comparing numbers. */
   readonly #order: RankedEntry[] = [];
   readonly #decode = strictDecoder();
   readonly #span: ByteSpan = { end: 0, hash: 0 };
@@ -191,7 +194,7 @@ class ValueBytesReader {
       // Do not cache a set expanded from an expression such as `1..9`: every occurrence must count against the size limit.
       return cursor.budget.elements === elements ? value : undefined;
     } catch {
-      // The text path parses it again, and reports the error with its location.
+      // `readText` parses the label again, and reports the error with its location.
       return undefined;
     }
   }

@@ -11,6 +11,6 @@ export interface NodeContext extends Required<Omit<NodeOptions, 'traces' | 'limi
   readonly traces: OpenTraces | undefined;
   readonly instances: Instances;
   readonly handshake: Handshake;
-  /** Passes an input to the roles of an instance, if the node may process it now. */
+  /** Passes an input to the roles (proposer, acceptor, learner) of a Paxos instance, if the node may process it now. */
   readonly step: (instance: Instance, input: Input) => void;
 }

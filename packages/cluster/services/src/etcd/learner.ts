@@ -20,7 +20,7 @@ export interface LearnerOptions extends Pick<MemberContext, 'url' | 'peerOptions
 }
 
 /**
- * A node that is waiting to be added, and that was registered as a learner through the etcd API. It has no state until
+ * A node that is waiting to join the cluster and was registered as a learner through the etcd API. It has no state until
  * it is promoted, so it relies on the voting members to answer the few requests that a learner supports.
  */
 export class Learner {
@@ -28,7 +28,7 @@ export class Learner {
   handlers: Pick<Handlers, 'Range' | 'Status'> | undefined;
   readonly #options: LearnerOptions;
   #client: Promise<ServiceClient> | undefined;
-  #heldBytes = 0;
+  #bufferedBytes = 0;
 
   constructor(options: LearnerOptions) {
     this.#options = options;
@@ -46,10 +46,10 @@ export class Learner {
       this.#client = undefined;
       throw error;
     });
-    const notes = new ClusterMetadata(await client.read({ type: 'notes' }));
+    const metadata = new ClusterMetadata(await client.read({ type: 'notes' }));
     const { id } =
-      notes.members.find(
-        (note) => note.isLearner === true && urlToAddress(note.peerURLs?.[0]) === localAddress,
+      metadata.members.find(
+        (member) => member.isLearner === true && urlToAddress(member.peerURLs?.[0]) === localAddress,
       ) ?? {};
     const status = await client.status();
     const header = (revision: number): Outgoing<'Header'> => ({
@@ -69,9 +69,9 @@ export class Learner {
               return rangeResponse(reply, header(reply.revision));
             },
             async Status() {
-              const leader = status.leader === undefined ? 0 : memberIdOf(status.leader, status, notes);
+              const leader = status.leader === undefined ? 0 : memberIdOf(status.leader, status, metadata);
               return {
-                header: header(notes.revision),
+                header: header(metadata.revision),
                 version,
                 leader,
                 raftTerm: termOf(status),
@@ -79,8 +79,9 @@ export class Learner {
               };
             },
           };
+    // A note is an entry of the replicated cluster metadata.
     const text = `${name} ${url}`;
-    if (id !== undefined && notes.ofKind('learner').get(String(id)) !== text)
+    if (id !== undefined && metadata.ofKind('learner').get(String(id)) !== text)
       await client.execute({ type: 'note', name: `learner ${id}`, text });
   }
 
@@ -88,10 +89,10 @@ export class Learner {
   #forwarder(client: ServiceClient, call: Call): ReadRange<KeyValue> {
     const maxBytes = Math.min(this.#options.maxRangeBytes, getHeapStatistics().heap_size_limit / 8);
     let [callBytes, queryCount] = [0, 0];
-    call.onEnd(() => (this.#heldBytes -= callBytes));
+    call.onEnd(() => (this.#bufferedBytes -= callBytes));
     return async (range) => {
       // The first query is for the whole range. Only a range that needs pagination can be rejected.
-      if (queryCount++ > 0 && this.#heldBytes > maxBytes)
+      if (queryCount++ > 0 && this.#bufferedBytes > maxBytes)
         throw new EtcdError(
           'exhausted',
           'synod: the range is too large for a learner. Set a limit and paginate.',
@@ -100,7 +101,7 @@ export class Learner {
       call.checkActive();
       const bytes = reply.kvs.reduce((sum, { key, value }) => sum + key.length + value.length + 200, 0);
       callBytes += bytes;
-      this.#heldBytes += bytes;
+      this.#bufferedBytes += bytes;
       return reply;
     };
   }

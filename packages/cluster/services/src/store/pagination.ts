@@ -6,7 +6,7 @@ import type { AnyRange } from './commands-v2.js';
 /** Runs one range query. */
 export type ReadRange<Kv> = (query: AnyRange) => Promise<RangeReply<Kv>>;
 
-/** Uses the `filtered-range` type only if the range has bounds, so that earlier versions can serve unfiltered ranges. */
+/** Uses the `filtered-range` type only if the range has revision bounds, so that earlier versions can serve unfiltered ranges. */
 export function withRevisionFilters(range: RangeQuery & RevisionBounds): AnyRange {
   const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = range;
   const hasBounds = minModRevision || maxModRevision || minCreateRevision || maxCreateRevision;

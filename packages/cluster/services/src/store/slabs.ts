@@ -1,7 +1,7 @@
 /**
  * A slab allocator outside the JavaScript heap. Garbage collection pauses grow with the number of objects, and a store
- * would have millions. So cells are allocated from a few large buffers, and each is identified by a ref: a nonzero
- * integer below 2 ** 32.
+ * would have millions. So memory blocks (cells) are allocated from a few large buffers, and each is identified by a
+ * ref: a nonzero integer below 2 ** 32.
  */
 export interface Slabs {
   /** The buffers, by slab number. */
@@ -67,7 +67,7 @@ export function createSlabs(): Slabs {
   };
 }
 
-/** Decode a ref into its slab number and its byte offset in that slab. */
+/** These two functions decode a ref into its slab number and its byte offset in that slab. */
 export const slabOf = (ref: number): number => ref >>> 12;
 export const startOf = (ref: number): number => (ref & 0xfff) << 4;
 
@@ -80,7 +80,7 @@ export function allocateCell(slabs: Slabs, length: number): number {
     partialSlabs = new Set();
     if (rounded <= maxSharedCellBytes) slabs.partialSlabs.set(rounded, partialSlabs);
   }
-  // Fill one slab before using the next, because each may have to be copied first.
+  // Fill one slab before using the next, because each slab may have to be copied before it is written.
   const [number = addSlab(slabs, rounded)] = partialSlabs;
   const slab = slabs.slabs[number] as Slab;
   if (slab.generation !== slabs.generation) {

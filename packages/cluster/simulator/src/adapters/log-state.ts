@@ -52,7 +52,7 @@ function votesOf(
   });
 }
 
-/** Encodes a message as in MultiPaxos!Message. A real 2b omits the command, so it is looked up in the matching 2a. */
+/** Encodes a message as in MultiPaxos!Message. The implementation's 2b omits the command, so the command is taken from the matching 2a. */
 export function traceMessage(
   { from, message }: SentMessage,
   messages: Iterable<SentMessage>,

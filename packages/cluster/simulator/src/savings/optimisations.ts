@@ -42,8 +42,8 @@ export function savings(options: SavingsOptions): readonly Saving[] {
 }
 
 function distinguishedProposer(runs: number): Saving {
-  const cost = (nodeOf: (node: NodeId) => NodeId): Cost =>
-    average(runs, (seed) => costOfValue({ cluster, moves: clients(seed, nodeOf) }, seed));
+  const cost = (proposerFor: (node: NodeId) => NodeId): Cost =>
+    average(runs, (seed) => costOfValue({ cluster, moves: clientProposals(seed, proposerFor) }, seed));
   return {
     optimisation: 'one proposer for all clients',
     situation: 'five clients within four message delays',
@@ -52,13 +52,13 @@ function distinguishedProposer(runs: number): Saving {
   };
 }
 
-/** One client per node. The first proposes at time 0, and the others at random times during its ballot. */
-function clients(seed: number, nodeOf: (node: NodeId) => NodeId): ValueScenario['moves'] {
+/** One client per node. A random client proposes at time 0, and the others at random times during its ballot. */
+function clientProposals(seed: number, proposerFor: (node: NodeId) => NodeId): ValueScenario['moves'] {
   const random = seededRandom(seed);
   const start = random.below(nodes.length);
   return nodes.map((node, i) => ({
     time: i === start ? 0 : random.below(4 * messageDelayMs),
-    move: { move: 'propose', node: nodeOf(node), value: `value of ${node}` },
+    move: { move: 'propose', node: proposerFor(node), value: `value of ${node}` },
   }));
 }
 
@@ -111,8 +111,9 @@ function votesToAll(): Saving {
 }
 
 /** The first two nodes are close to each other, and the other three are far away. */
-const isNear = (node: NodeId): boolean => node === first || node === second;
-const distance = (from: NodeId, to: NodeId): number => (isNear(from) === isNear(to) ? 1 : 3);
+const isInLeaderRegion = (node: NodeId): boolean => node === first || node === second;
+const distance = (from: NodeId, to: NodeId): number =>
+  isInLeaderRegion(from) === isInLeaderRegion(to) ? 1 : 3;
 
 function smallerQuorums(): Saving {
   return {
@@ -128,7 +129,7 @@ function smallerQuorums(): Saving {
  * quorum only.
  */
 function costWithQuorums(phase1Size: number, phase2Size: number): Cost {
-  const open = openFlexible(combinations(phase1Size, nodes), combinations(phase2Size, nodes));
+  const open = withFlexibleQuorums(combinations(phase1Size, nodes), combinations(phase2Size, nodes));
   const protocol = logWithPhase1('once', open);
   return costOfCommand({ cluster, protocol, limits: { spare: 0 }, distance }, commands);
 }
@@ -192,8 +193,8 @@ function logWithPhase1(
 }
 
 /**
- * The input that makes a replica start a ballot. Once there is a leader, only a leadership transfer does that, so the
- * leader transfers leadership to itself.
+ * The input that makes a replica start a ballot. Once there is a leader, only a leadership transfer starts one, so
+ * the leader transfers leadership to itself.
  */
 function startBallot(id: NodeId, { status }: Replica, frequency: Phase1Frequency): readonly LogInput[] {
   if (status.leader === undefined) return [{ type: 'lead' }];
@@ -206,7 +207,7 @@ function startBallot(id: NodeId, { status }: Replica, frequency: Phase1Frequency
  * Replicas with separate phase 1 and phase 2 quorums, as in FlexiblePaxos.tla. A replica has only one quorum system, so
  * this wrapper switches between the two sets of quorums according to the messages in each step.
  */
-function openFlexible(
+function withFlexibleQuorums(
   phase1Quorums: readonly (readonly NodeId[])[],
   phase2Quorums: readonly (readonly NodeId[])[],
 ): LogProtocol['openReplica'] {

@@ -7,6 +7,9 @@ export const scheduleVersion = 1;
 
 const maxMoves = 1_000_000;
 
+// A schedule is a replayable simulation in NDJSON: a header line, then one move (a simulator step, such as a message
+// delivery or a crash) per line.
+
 /** The parts common to Paxos and replicated log schedules. The caller reads the remaining header fields. */
 interface ParsedSchedule {
   readonly header: FieldReader;
@@ -58,8 +61,11 @@ function parseLine(line: string, lineNumber: number): unknown {
 /** The fields of each kind of move, in order. A question mark makes a field optional. */
 export type MoveFields<M extends { readonly move: string }> = Readonly<Record<M['move'], readonly string[]>>;
 
-/** The moves common to single-decree Paxos and replicated log schedules. */
-export const machineMoves: MoveFields<MachineMove> = {
+/**
+ * The moves common to single-decree Paxos and replicated log schedules. `empty` wipes a node's disk, and `greet`
+ * delivers a handshake message.
+ */
+export const commonMoveFields: MoveFields<MachineMove> = {
   sync: ['node'],
   crash: ['node', 'kept?', 'between?', 'sync?'],
   restart: ['node'],

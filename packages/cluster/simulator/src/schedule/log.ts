@@ -2,7 +2,7 @@ import { defaultReplicaLimits, defaultReplicaTiming } from '@synod/replica';
 import { ScheduleError } from '../errors.js';
 import type { LogMove, LogSchedule } from '../log/run.js';
 import type { FieldReader } from './field-reader.js';
-import { type MoveFields, machineMoves, parseSchedule, readMoves } from './format.js';
+import { commonMoveFields, type MoveFields, parseSchedule, readMoves } from './format.js';
 
 /**
  * Serializes a schedule of the replicated log, like `scheduleText`. The header line also contains the timing and
@@ -65,5 +65,5 @@ const moveFields: MoveFields<LogMove> = {
   lose: ['from', 'to', 'type', 'bal?', 'slot?', 'nth?'],
   duplicate: ['from', 'to', 'type', 'bal?', 'slot?', 'nth?'],
   snapshot: ['node', 'behind?'],
-  ...machineMoves,
+  ...commonMoveFields,
 };

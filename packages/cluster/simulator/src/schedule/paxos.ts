@@ -1,8 +1,8 @@
 import { ScheduleError } from '../errors.js';
 import type { Move, Schedule } from '../paxos/run.js';
-import { type MoveFields, machineMoves, parseSchedule, readMoves, scheduleVersion } from './format.js';
+import { commonMoveFields, type MoveFields, parseSchedule, readMoves, scheduleVersion } from './format.js';
 
-/** Serializes a schedule as JSON lines: a header with the cluster and the seed, then one move per line. */
+/** Serializes a schedule as JSON lines: a header with the cluster and the seed, then one move (simulator input) per line. */
 export function scheduleText({ cluster, moves, seed }: Schedule): string {
   return [{ schedule: scheduleVersion, seed, cluster }, ...moves]
     .map((line) => `${JSON.stringify(line)}\n`)
@@ -32,5 +32,5 @@ const moveFields: MoveFields<Move> = {
   lose: ['from', 'to', 'type', 'bal?'],
   duplicate: ['from', 'to', 'type', 'bal?'],
   timeout: ['node', 'of', 'chance?'],
-  ...machineMoves,
+  ...commonMoveFields,
 };

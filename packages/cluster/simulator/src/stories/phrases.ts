@@ -4,6 +4,7 @@ import type { StoryEvent } from './event.js';
 /** A sentence whose subject is a node. */
 export interface Phrase {
   readonly subject: NodeId;
+  /** The rest of the sentence, for a single subject. */
   readonly singular: string;
   /** The plural form, for several subjects. */
   readonly plural?: string;
@@ -11,7 +12,7 @@ export interface Phrase {
   readonly from?: { readonly name: NodeId; readonly template: string };
 }
 
-/** A narration vocabulary. */
+/** The wording with which the events of a simulated run are narrated. */
 export interface Vocabulary {
   /** @param records the durable records that were written for this event */
   describe(event: StoryEvent, records: readonly LedgerRecord[]): Phrase;
@@ -19,6 +20,7 @@ export interface Vocabulary {
   describeUnsynced(node: NodeId, records: readonly LedgerRecord[]): Phrase;
   /** The prefix of a sentence about an effect that waited for a sync. */
   readonly afterSyncPrefix: string;
+  /** Describes a write-ahead log record. */
   record(record: LedgerRecord): string;
 }
 

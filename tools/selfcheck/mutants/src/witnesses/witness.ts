@@ -1,4 +1,4 @@
-/** Evidence for mutants that no bounded model distinguishes from the specification. */
+/** A witness: evidence that mutants which no bounded model detects are not equivalent to the original code. */
 interface WitnessBase {
   /** Why no model detects the mutants. */
   readonly why: string;

@@ -20,7 +20,7 @@ import { cacheDirectory } from '@synod/tlc';
 
 /**
  * A side of a state graph comparison whose result can be cached: TLC's export (`expected`) or the compiled specification
- * (`compiled`). Both depend only on files and on this program. The TypeScript specification (`actual`) is always rerun.
+ * (`compiled`). Both depend only on input files and on this program. The TypeScript specification (`actual`) is always rerun.
  */
 export type CacheableSide = Exclude<Side, 'actual'>;
 

@@ -25,7 +25,7 @@ export function reportJson({ exitCode, verdict, message, modules }: Report): str
 const verdictJson = (verdict: ProofResult['verdict']): string =>
   verdict === 'unknown' ? 'could not tell' : verdict;
 
-/** `path` has the same format as in the output of `synod explore`. */
+/** The `path` field (the error trace) has the same format as in the output of `synod explore`. */
 function counterexampleJson({ constants, states, ...rest }: Counterexample): object {
   return {
     ...rest,

@@ -8,7 +8,7 @@ import type { ValidateOptions } from './command.js';
 import { searchOptions } from './executions.js';
 import { traceFiles } from './trace-files.js';
 
-/** Whether the arguments ask to follow a cluster's trace directories, which may still be empty. */
+/** Whether the command line uses `--follow --together` on a cluster's trace directories, which may still be empty. */
 export function followsDirectories(paths: readonly string[], { follow, together }: ValidateOptions): boolean {
   return follow === true && together === true && paths.every(isDirectory);
 }

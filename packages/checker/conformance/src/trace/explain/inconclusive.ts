@@ -1,7 +1,7 @@
 import type { Constants } from '@synod/spec';
 import { key, type Place, TlaSet, type TlaValue } from '@synod/tla';
 import { getOrCreate } from '../../memoize.js';
-import { looseKey, matches } from '../pattern/pattern.js';
+import { matches, traceKey } from '../pattern/pattern.js';
 import type { DivergenceReport } from '../report.js';
 import type { EventKind } from '../search/bind.js';
 import type { StateSpace } from '../space/state-space.js';
@@ -94,14 +94,14 @@ function excludeDependants(inBounds: number[], predecessorsOf: Validation['order
   }
 }
 
-/** Returns a cached lookup of an action parameter's domain. Its keys treat model values as strings (`looseKey`). */
+/** Returns a cached lookup of an action parameter's domain. Its keys treat model values as strings (`traceKey`). */
 function createDomainLookup(
   space: StateSpace,
 ): (action: string, parameter: number) => ReadonlyMap<string, TlaValue> {
   const cache = new Map<string, ReadonlyMap<string, TlaValue>>();
   return (action, parameter) =>
     getOrCreate(cache, `${action} ${parameter}`, () => {
-      return new Map(rangeOf(space, action, parameter).map((value) => [looseKey(value), value]));
+      return new Map(rangeOf(space, action, parameter).map((value) => [traceKey(value), value]));
     });
 }
 
@@ -146,12 +146,12 @@ function outOfBoundsKey(
   for (const [index, pattern] of (stepQuery.after ?? []).entries()) {
     if (pattern?.type !== 'at') continue;
     const entries = entriesOf(space.values(initial)[index] as TlaValue);
-    const domain = new Set(entries.map(([argument]) => looseKey(argument)));
+    const domain = new Set(entries.map(([argument]) => traceKey(argument)));
     for (const { argument, key: name } of pattern.entries) {
       if (domain.has(name) || typeof argument !== 'string' || literalType(argument) !== undefined) continue;
       const bound = boundingSet(domain, name, constants);
       if (bound === undefined || bound[1].elements.length !== domain.size) continue;
-      if (Object.values(constants).some((value) => looseKey(value).includes(name))) continue;
+      if (Object.values(constants).some((value) => traceKey(value).includes(name))) continue;
       const text = `${space.variables[index]} has the key ${argument}, but ${bound[0]} is ${key(bound[1])} in the model`;
       return { constant: bound[0], value: argument, text };
     }
@@ -188,7 +188,7 @@ function boundingSet(
 ): readonly [name: string, set: TlaSet] | undefined {
   const sets = Object.entries(constants).flatMap(([name, set]) => {
     if (!(set instanceof TlaSet)) return [];
-    const elements = new Set(set.elements.map(looseKey));
+    const elements = new Set(set.elements.map(traceKey));
     return [...domain].every((element) => elements.has(element)) ? [{ name, set, elements }] : [];
   });
   const [smallest] = sets.toSorted((a, b) => a.elements.size - b.elements.size);

@@ -1,5 +1,5 @@
 import { isTuple, key, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
-import { integerKey, looseKey, matches, type Pattern } from '../pattern/pattern.js';
+import { integerKey, matches, type Pattern, traceKey } from '../pattern/pattern.js';
 import type { EventKind } from '../search/bind.js';
 import type { SpaceStep, StateSpace, StepQuery } from '../space/state-space.js';
 import type { Validation } from '../validate.js';
@@ -41,15 +41,15 @@ export function firstOf<T, U>(items: Iterable<T>, find: (item: T) => U | undefin
 
 function compare(logged: TlaValue, value: TlaValue, path: string): TypeMismatch | undefined {
   if (typeof logged !== 'object') return compareScalars(logged, value, path);
-  if (looseKey(logged) === looseKey(value)) return undefined;
+  if (traceKey(logged) === traceKey(value)) return undefined;
   if (value instanceof TlaSet) {
     if (isTuple(logged)) {
       const message = `${path} is an array in the trace, which denotes a sequence, but a set is expected; write {"#set": [...]}`;
       return { kind: 'array', message };
     }
     if (!(logged instanceof TlaSet)) return undefined;
-    const present = new Set(value.elements.map(looseKey));
-    const extra = logged.elements.filter((element) => !present.has(looseKey(element))).slice(0, maxElements);
+    const present = new Set(value.elements.map(traceKey));
+    const extra = logged.elements.filter((element) => !present.has(traceKey(element))).slice(0, maxElements);
     return firstOf(extra, (element) =>
       mismatchWithAllElements(value, (candidate) => compare(element, candidate, `an element of ${path}`)),
     );
@@ -93,9 +93,9 @@ function compareEntry(
   compareValues: (inner: TlaValue, path: string) => TypeMismatch | undefined,
 ): TypeMismatch | undefined {
   const entries = entriesOf(value);
-  const argumentKey = looseKey(argument);
+  const argumentKey = traceKey(argument);
   const entry =
-    entries.find(([candidate]) => looseKey(candidate) === argumentKey) ??
+    entries.find(([candidate]) => traceKey(candidate) === argumentKey) ??
     entries.find(([candidate]) => candidate === integerKey(argument));
   if (entry === undefined && integerKey(argument) !== undefined) return undefined;
   if (entry !== undefined) return compareValues(entry[1], `${path}[${textOf(entry[0])}]`);

@@ -14,7 +14,7 @@ export type Parsed =
 
 /** A way to parse text into a record. */
 export interface LineFormat {
-  /** The name in messages, where it follows "this line is not". */
+  /** The name of the format in error messages of the form "this line is not NAME". */
   readonly name: string;
   parse(text: string): Parsed;
 }

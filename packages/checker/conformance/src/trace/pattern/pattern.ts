@@ -21,7 +21,7 @@ export type Pattern =
       readonly type: 'whole';
       readonly value: TlaValue;
       readonly key: string;
-      /** `key` without the type suffixes that Apalache adds to names. Set only if there are any. */
+      /** `key` without the type suffixes that Apalache adds to names. Set only if `key` has such suffixes. */
       readonly untyped?: string;
       /** The JSON contains `{}`, which equals both the empty set and the empty function. */
       readonly hasEmptyObject?: true;
@@ -39,18 +39,18 @@ export type Pattern =
 /** A pattern for the value of a function at one argument. */
 export interface PatternEntry {
   readonly argument: TlaValue;
-  /** The argument's canonical text; see `looseKey`. */
+  /** The argument's canonical text; see `traceKey`. */
   readonly key: string;
   readonly pattern: Pattern;
 }
 
 /** A point at which a value does not match a pattern. */
 export interface Difference {
-  /** The path from the variable, such as `maxBal[a1]`. */
+  /** The variable name and the path within its value, such as `maxBal[a1]`. */
   readonly path: string;
   /** The value in the trace, as JSON. */
   readonly trace: Json;
-  /** The value in the specification, as TLA+ text; undefined if there is none. */
+  /** The value in the specification, as TLA+ text; undefined if the path does not exist there. */
   readonly specification: string | undefined;
 }
 
@@ -59,7 +59,7 @@ export function matches(pattern: Pattern, value: TlaValue): boolean {
   switch (pattern.type) {
     case 'whole':
       return (
-        looseKey(value) === pattern.key ||
+        traceKey(value) === pattern.key ||
         (pattern.untyped !== undefined && untypedKey(value) === pattern.untyped) ||
         ((pattern.hasEmptyObject ?? pattern.hasIntegerKeys) === true && equalsLogged(pattern.value, value))
       );
@@ -163,7 +163,7 @@ function isEmpty(value: TlaValue): boolean {
  * such as `"1"` may match an integer.
  */
 function equalsLogged(logged: TlaValue, value: TlaValue): boolean {
-  if (typeof logged !== 'object' || typeof value !== 'object') return looseKey(logged) === looseKey(value);
+  if (typeof logged !== 'object' || typeof value !== 'object') return traceKey(logged) === traceKey(value);
   if (isEmptyObject(logged)) return isEmpty(value);
   if (logged instanceof TlaSet || value instanceof TlaSet) {
     return (
@@ -182,7 +182,7 @@ function equalsLogged(logged: TlaValue, value: TlaValue): boolean {
   // A #map may have both 1 and "1", which must not match the same argument.
   const lookUp = domain.every((argument) => typeof argument === 'string') ? valueAt : valueAtExactKey;
   return domain.every((argument, i) => {
-    const entryValue = lookUp(value, { argument, key: looseKey(argument) });
+    const entryValue = lookUp(value, { argument, key: traceKey(argument) });
     return entryValue !== undefined && equalsLogged(values[i] as TlaValue, entryValue);
   });
 }
@@ -214,11 +214,11 @@ function valueAtExactKey(value: TlaValue, entry: Omit<PatternEntry, 'pattern'>):
   return value.values[value.domain.findIndex((argument) => equalsLogged(entry.argument, argument))];
 }
 
-/** The value of a function, tuple or record at the argument with this loose key. */
+/** The value of a function, tuple or record at the argument with this `traceKey`. */
 function apply(value: TlaValue, argument: string): TlaValue | undefined {
   if (typeof value !== 'object' || value instanceof TlaSet) return undefined;
   if (value instanceof TlaFunction) {
-    const index = value.domain.findIndex((candidate) => looseKey(candidate) === argument);
+    const index = value.domain.findIndex((candidate) => traceKey(candidate) === argument);
     return index < 0 ? undefined : value.values[index];
   }
   if (isTuple(value)) {
@@ -231,8 +231,8 @@ function apply(value: TlaValue, argument: string): TlaValue | undefined {
 
 /** Creates a pattern that matches exactly one value. */
 export function exactPattern(value: TlaValue, json: Json): Pattern & { readonly type: 'whole' } {
-  const loose = loosen(value);
-  return { type: 'whole', value: loose, key: key(loose), json };
+  const normalized = modelValuesToStrings(value);
+  return { type: 'whole', value: normalized, key: key(normalized), json };
 }
 
 /** Like `exactPattern`, for a value from Apalache, which appends types to names: `m1_OF_PERSON`. */
@@ -242,20 +242,19 @@ export function typedPattern(value: TlaValue, json: Json): Pattern {
   return untyped === whole.key ? whole : { ...whole, untyped };
 }
 
-const looseKeys = new WeakMap<object, string>();
+const traceKeys = new WeakMap<object, string>();
 
 /** A value's canonical text with model values treated as strings, because a trace does not distinguish them. */
-export function looseKey(value: TlaValue): string {
-  if (typeof value !== 'object') return key(loosen(value));
-  const cached = looseKeys.get(value);
+export function traceKey(value: TlaValue): string {
+  if (typeof value !== 'object') return key(modelValuesToStrings(value));
+  const cached = traceKeys.get(value);
   if (cached !== undefined) return cached;
-  const loose = key(loosen(value));
-  looseKeys.set(value, loose);
-  return loose;
+  const text = key(modelValuesToStrings(value));
+  traceKeys.set(value, text);
+  return text;
 }
 
-/** Replaces each model value with a string. */
-function loosen(value: TlaValue): TlaValue {
+function modelValuesToStrings(value: TlaValue): TlaValue {
   return mapNames(value, (name) => name);
 }
 
@@ -266,7 +265,7 @@ export function withoutType(name: string): string {
 
 const untypedKeys = new WeakMap<object, string>();
 
-/** The loose key of a value, ignoring Apalache's type suffixes. */
+/** The `traceKey` of a value, ignoring Apalache's type suffixes. */
 export function untypedKey(value: TlaValue): string {
   if (typeof value !== 'object') return key(mapNames(value, withoutType));
   const untyped = untypedKeys.get(value) ?? key(mapNames(value, withoutType));
@@ -279,8 +278,8 @@ const maxAmbiguousNames = 6;
 
 /**
  * Lists the values that a logged value may denote: a string that names a model value may be the string or the model
- * value. If there are many such strings, all occurrences of a name are resolved the same way. In the last result, all
- * are model values. Returns undefined if there are too many distinct names.
+ * value. If there are many such strings, all occurrences of a name are resolved the same way. The last result resolves
+ * every such string to its model value. Returns undefined if there are too many distinct names.
  */
 export function resolveModelValues(
   value: TlaValue,

@@ -58,7 +58,7 @@ function readPairs(pairs: readonly Json[], field: string, place: Place): readonl
   });
 }
 
-/** Parsed arguments contain no model values, so their key is already the loose key. */
+/** Parsed arguments contain no model values, so their key is already their `traceKey`. */
 function entry(argument: TlaValue, pattern: Pattern): PatternEntry {
   return { argument, key: key(argument), pattern };
 }

@@ -33,9 +33,9 @@ export async function* readLines(chunks: Chunks, file: string): AsyncGenerator<L
 export const splitLines = (file: string): LineSplitter => new LineSplitter(file);
 
 /** A sentinel chunk, compared by identity, that marks a log rotation: the following chunks belong to a new file. */
-export const rotation: Uint8Array = new Uint8Array();
+export const rotationMarker: Uint8Array = new Uint8Array();
 
-/** Like `splitLines`, but restarts the line numbers at each {@link rotation}. */
+/** Like `splitLines`, but restarts the line numbers at each {@link rotationMarker}. */
 export function rotatingLines(file: string): Pick<LineSplitter, 'push' | 'end'> {
   let splitter = splitLines(file);
   let isFirst = false;
@@ -61,7 +61,7 @@ export function rotatingLines(file: string): Pick<LineSplitter, 'push' | 'end'> 
   };
   return {
     *push(chunk) {
-      if (chunk !== rotation) {
+      if (chunk !== rotationMarker) {
         for (const line of splitter.push(chunk)) {
           if (isFirst) yield* firstAfterRotation(line);
           else yield line;

@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
-import { rotation } from './split-lines.js';
+import { rotationMarker } from './split-lines.js';
 import { streamTrace } from './stream.js';
 import { tail } from './tail.js';
 
@@ -27,7 +27,7 @@ beforeEach(() => {
 /** The text, with `|` for each rotation. */
 async function textOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
   const parts: Uint8Array[] = [];
-  for await (const chunk of chunks) parts.push(chunk === rotation ? Buffer.from('|') : chunk.slice());
+  for await (const chunk of chunks) parts.push(chunk === rotationMarker ? Buffer.from('|') : chunk.slice());
   return Buffer.concat(parts).toString();
 }
 

@@ -4,7 +4,7 @@ import { basename, dirname, extname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { describeFileError, InputError } from '@synod/tla';
 import { utf8Bytes } from '@synod/tla/node';
-import { rotation } from './split-lines.js';
+import { rotationMarker } from './split-lines.js';
 
 /** Callbacks of {@link tail}. */
 export interface TailListener {
@@ -21,7 +21,7 @@ const chunkBytes = 65_536;
 const fingerprintBytes = 1024;
 
 /**
- * Reads a log as UTF-8 while it is written, and follows it across rotation. A `rotation` chunk precedes each new
+ * Reads a log as UTF-8 while it is written, and follows it across rotation. A `rotationMarker` chunk precedes each new
  * file. When the signal is aborted, it reads what has been written by then and ends.
  *
  * @throws InputError if the log cannot be read
@@ -37,7 +37,7 @@ export async function* tail(
     while (file !== undefined) {
       yield* utf8Bytes(log.read(file), path);
       file = log.queue.shift();
-      if (file !== undefined) yield rotation;
+      if (file !== undefined) yield rotationMarker;
     }
   } finally {
     await log.close();
@@ -92,7 +92,7 @@ class FollowedLog {
       const isLastPoll = this.#signal.aborted;
       const current = statOf(this.#path);
       const stats = await file.handle.stat({ bigint: true });
-      // The writer may keep using a renamed file until it reopens the log, so an empty successor is not yet a rotation.
+      // The writer may keep using a renamed file until it reopens the log, so an empty new file does not yet count as a rotation.
       const isReplaced =
         current !== undefined &&
         !isSameFile(current, stats) &&
@@ -233,7 +233,7 @@ function archivesOf(path: string): readonly Archive[] {
   const stem = basename(path, extension);
   const archives = namesIn(directory).flatMap((other) => {
     const isSuffixed = other.startsWith(name) && /^[._-]\d[\dT:._-]*$/.test(other.slice(name.length));
-    // Before the extension only a date counts: `node-1.log` is more likely another process's log than an archive of `node.log`.
+    // Only a date is accepted before the extension: `node-1.log` is more likely another process's log than an archive of `node.log`.
     const isDated =
       other.startsWith(stem) &&
       /^[._-]\d{4}-?\d\d-?\d\d[\dT:._-]*$/.test(basename(other, extension).slice(stem.length));

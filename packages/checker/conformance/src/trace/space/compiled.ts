@@ -11,7 +11,7 @@ import type { Conjunct } from '../../conjunct.js';
 import { type EngineStates, engineStates, satisfiesConstraints } from '../../engine/state-graph.js';
 import { getOrCreate } from '../../memoize.js';
 import { interpretations } from '../pattern/empty-objects.js';
-import { integerKey, looseKey, matches, type Pattern, resolveModelValues } from '../pattern/pattern.js';
+import { integerKey, matches, type Pattern, resolveModelValues, traceKey } from '../pattern/pattern.js';
 import { matchesQuery } from '../search/bind.js';
 import type { NoStepReason, SpaceStep, StateInvariant, StateSpace, StepQuery } from './state-space.js';
 
@@ -288,7 +288,7 @@ function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValu
     partial: true,
     at(argument) {
       const field =
-        pattern.entries.find((entry) => entry.key === looseKey(argument)) ??
+        pattern.entries.find((entry) => entry.key === traceKey(argument)) ??
         pattern.entries.find((entry) => integerKey(entry.argument) === argument);
       return field && knownValueOf(field.pattern, modelValue);
     },
