@@ -20,7 +20,7 @@ const tasks = {
     build('cli');
     return assemble(root);
   },
-  // npm runs `prepare` when it installs from a git URL. pnpm runs it after every installation, where nothing needs building yet.
+  // npm runs `prepare` when it installs from a git URL. pnpm runs it after every installation, when nothing needs building yet.
   prepare: () => (process.env.npm_config_user_agent?.startsWith('pnpm') ? 0 : tasks.assemble()),
   synod(args) {
     build('cli');
@@ -41,7 +41,11 @@ function needsSolver(args) {
   return command === 'prove' && !args.includes('--help') && !args.includes('-h');
 }
 
-/** Whether `conform` checks a model by default. The state limit admits at least one model of every TypeScript specification. MCVoting exceeds the limit, but is Voting's main model. */
+/**
+ * Whether `conform` checks a model by default. The state limit admits at least one model of every TypeScript
+ * specification. MCVoting exceeds the limit, but is Voting's main model. `byName` marks a model that is checked only on
+ * request.
+ */
 const isQuick = ({ name, distinct, byName }) => name === 'MCVoting' || (distinct <= 4000 && !byName);
 
 /** Runs `synod check` on the named models. The default is the small models; `--all` selects every model with a committed TLC export. */
@@ -64,8 +68,8 @@ async function conform(args) {
 }
 
 /** Runs a script with Node and resolves to its exit code. Signals are forwarded, so stopping `./synod serve` stops the server. */
-function runScript(script, args, cwd = root, variables = {}) {
-  const env = { ...process.env, ...variables };
+function runScript(script, args, cwd = root, extraEnv = {}) {
+  const env = { ...process.env, ...extraEnv };
   const child = spawn(process.execPath, [join(root, script), ...args], { cwd, env, stdio: 'inherit' });
   for (const signal of ['SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
   // The terminal sends Ctrl-C to both processes.

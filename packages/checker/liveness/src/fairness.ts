@@ -32,7 +32,7 @@ export function strongFairness(graph: StateGraph, name: string, matchesAction: L
 }
 
 /**
- * `[][~A]_vars`, as a filter for `allowed`.
+ * `[][~A]_vars`, as a step filter for `LivenessProblem.allowed`.
  *
  * @returns a predicate on step indices that rejects the steps of A
  */

@@ -9,7 +9,7 @@ import type { GraphAtoms, Temporal } from './temporal-formula.js';
 export type LivenessVerdict = {
   /** The number of reachable states. */
   readonly states: number;
-  /** The number of states that a behaviour can reach while the goal is pending. */
+  /** The number of states that a behaviour can reach while it has yet to satisfy the goal. */
   readonly avoiding: number;
 } & ({ readonly holds: true } | { readonly holds: false; readonly lasso: Lasso });
 
@@ -30,6 +30,7 @@ export function findLasso(problem: LivenessProblem): LivenessVerdict {
         : atom === triggerAtom
           ? goal.from(state)
           : goal.to(state),
+    // A negative step index means stuttering.
     step: (atom, _from, _to, step) =>
       atom === allowedAtom
         ? step < 0 || allowed?.(step) !== false

@@ -1,4 +1,4 @@
-/** A deferred: a promise with its resolve function. Only the first call has an effect. */
+/** A deferred: a promise with its resolve function. Only the first call to `resolve` has an effect. */
 export interface Deferred<T> {
   readonly promise: Promise<T>;
   readonly resolve: (value: T | Promise<T>) => void;

@@ -12,7 +12,7 @@ export function executed(k: Constants, state: State): readonly Command[] {
       at(state.done, c).length <= at(state.done, a).length)) as Acceptor);  //       Len(done[c]) <= Len(done[a])]
 }
 
-/** The refinement mapping to Log, through the executed log. @spec ReplicatedLog!E */
+/** The refinement mapping to Log: its `log` is the executed log. @spec ReplicatedLog!E */
 export function E(k: Constants, state: State): LogState {
   return { log: executed(k, state) };                                       // INSTANCE Log WITH MaxLen <- LastSlot, log <- executed
 }

@@ -11,7 +11,7 @@ import { printedFields } from './json-fields.js';
 import type { Names } from './releases.js';
 
 export interface ServerRecord {
-  /** The fields that each command line prints. */
+  /** The JSON fields that each command line prints. */
   readonly json: Names;
   readonly metrics: Names;
   readonly routes: Names;
@@ -58,7 +58,7 @@ export function observeServers(root: string): Promise<ServerRecord> {
   });
 }
 
-/** Runs a command line, and records its fields. `extra` has the arguments that differ between runs. */
+/** Runs a command line, and records the fields of its JSON output. `extra` has the arguments that differ between runs. */
 async function run({ root, folder, record }: Observer, line: string, ...extra: string[]): Promise<void> {
   const args = line
     .split(' ')
@@ -138,13 +138,13 @@ async function observeMembership(observer: Observer, a1: string, client: readonl
   const config = writeConfiguration(observer, 'grown', { a1, a2: addresses.a2, a3: addresses.a3 });
   /** Starts an empty server and runs the command that admits it. Only then does the server finish starting. */
   const admit = async (id: string, http: string, line: string, ...extra: string[]): Promise<ServedStore> => {
-    let isWaiting = false;
+    let isWaitingToJoin = false;
     const starting = serve(
       observer,
       { config, id, http },
-      ({ event }) => void (isWaiting ||= event === 'joining'),
+      ({ event }) => void (isWaitingToJoin ||= event === 'joining'),
     );
-    await Promise.race([starting, until(`${id} to wait for admission`, () => isWaiting)]);
+    await Promise.race([starting, until(`${id} to wait for admission`, () => isWaitingToJoin)]);
     await runUntilSuccess(observer, line, ...extra, ...client);
     return starting;
   };
@@ -156,7 +156,7 @@ async function observeMembership(observer: Observer, a1: string, client: readonl
   await run(observer, 'member remove absent', ...client);
 }
 
-/** Some metrics appear only after a failed request, or with a certificate. */
+/** Some metrics appear only after a failed request, or when TLS is configured. */
 async function observeLeaderless({ root, folder, defer, record }: Observer): Promise<void> {
   const [{ replicate, store }, { memoryNetwork }] = [
     await importPackage(root, 'services'),

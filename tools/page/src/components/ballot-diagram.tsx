@@ -49,7 +49,7 @@ function ballotColumns({ ballotState, ballots, illegalVote }: DiagramProps): rea
 
 type TrackProps = DiagramProps & { readonly columns: readonly number[] };
 
-/** Draws a grid with one row per acceptor and one column per ballot. A promise excludes all lower ballots, to its left. */
+/** Draws a grid with one row per acceptor and one column per ballot. A promise excludes the lower ballots, which are to its left. */
 export function BallotDiagram(props: DiagramProps): JSX.Element {
   const { ballotState } = props;
   const columns = ballotColumns(props);

@@ -9,7 +9,7 @@ import { logicOperators } from './operators/logic.js';
 import type { Mutation, MutationOperator } from './operators/operator.js';
 import { setOperators } from './operators/set.js';
 import { specificMutationsFor } from './operators/specific.js';
-import { analyzeReach, type Reach } from './reach.js';
+import { analyzeImpact, type Reach } from './reach.js';
 
 /**
  * Lists all mutants of the transcriptions (the TypeScript versions of the TLA+ modules). Applies every mutation operator
@@ -19,17 +19,17 @@ import { analyzeReach, type Reach } from './reach.js';
  */
 export async function catalogue(): Promise<readonly Mutant[]> {
   const files = (await Promise.all(transcribedPackages.map(sourceFiles))).flat();
-  const reach = analyzeReach(files);
-  return withUniqueIds(files.flatMap((file) => mutantsOf(file, reach)));
+  const impactOf = analyzeImpact(files);
+  return withUniqueIds(files.flatMap((file) => mutantsOf(file, impactOf)));
 }
 
-function mutantsOf(file: SourceFile, reach: (definition: string) => Reach): readonly Mutant[] {
+function mutantsOf(file: SourceFile, impactOf: (definition: string) => Reach): readonly Mutant[] {
   const module = moduleOf(file);
   const mutants: Mutant[] = [];
   const texts = new Set<string>();
   const add = (definition: string, operatorName: string, mutation: Mutation): void => {
     const id = `${module}!${definition}`;
-    const mutant = createMutant(file, id, operatorName, mutation, reach(id));
+    const mutant = createMutant(file, id, operatorName, mutation, impactOf(id));
     const { start, end, text } = mutant.change;
     const result = (file.text.slice(0, start) + text.trim() + file.text.slice(end)).replace(/\s+/g, '');
     if (texts.has(result)) return;
@@ -72,7 +72,7 @@ function createMutant(
   definition: string,
   operatorName: string,
   { node, text, from, to }: Mutation,
-  reach: Reach,
+  impact: Reach,
 ): Mutant {
   const { line, conjunct } = file.origin(node.start);
   // Preserve the number of lines, so that the source map stays valid for the code that follows.
@@ -89,7 +89,7 @@ function createMutant(
     mutated: text.replaceAll('$', ''),
     source: { file: `packages/${file.transcription}/src/${file.file.replace(/js$/, 'ts')}`, line },
     conjunct,
-    reach,
+    reach: impact,
   };
 }
 

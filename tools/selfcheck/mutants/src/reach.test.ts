@@ -1,10 +1,10 @@
 import { transcriptions } from '@synod/models/internal';
 import { describe, expect, it } from 'vitest';
 import { sourceFiles } from './compiled-source.js';
-import { analyzeReach } from './reach.js';
+import { analyzeImpact } from './reach.js';
 
 const files = await Promise.all(transcriptions.map(({ package: name }) => sourceFiles(name)));
-const reach = analyzeReach(files.flat());
+const reach = analyzeImpact(files.flat());
 
 describe('the reach of a mutation', () => {
   it.each([

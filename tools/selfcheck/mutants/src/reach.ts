@@ -18,7 +18,7 @@ export interface Reach {
  * Computes the impact of mutating each definition, from a dependency graph based on identifier names. Shadowed names can
  * only cause an overapproximation.
  */
-export function analyzeReach(files: readonly SourceFile[]): (definition: string) => Reach {
+export function analyzeImpact(files: readonly SourceFile[]): (definition: string) => Reach {
   const stepDefinitions = new Set<string>();
   const users = new Map<string, Set<string>>();
   for (const file of files) {

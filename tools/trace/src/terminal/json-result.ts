@@ -21,7 +21,7 @@ export function resultJson(exitCode: number, fields: object, indent: number = 2)
 }
 
 /** Formats the JSON result of a command that checks nothing. Its verdict is `done`. */
-export function doneJson(fields: object, indent?: number): string {
+export function successJson(fields: object, indent?: number): string {
   return resultJson(0, { verdict: 'done', ...fields }, indent);
 }
 

@@ -142,7 +142,7 @@ export const tlcOperations: Operations = {
     if (number === (number | 0)) return number;
     return fail(span, `atoi expects a string that represents an integer, got ${show(text)}`);
   }),
-  // The position of the n-th of m points on a circle.
+  // The position of point n, out of m points evenly spaced on a circle.
   NodeOfRingNetwork: {
     run: (cx: Value, cy: Value, r: Value, n: Value, m: Value) => {
       const angle = (2 * Math.PI * Number(n)) / Number(m);

@@ -20,8 +20,8 @@ export interface ExportPlan {
   readonly operators: readonly ExportedOperator[];
   /**
    * The statistics that TLC must report, if known. As in TLC, `generated` includes initial states. If omitted, the
-   * statistics of the export run must match those of the preceding run that checks the model. If that run is skipped
-   * too, the consumer of the export must verify that the instances cover all of Next.
+   * export run must report the same statistics as the model-checking run that precedes it. If there is no such run
+   * either, the consumer of the export must verify that the instances cover all of Next.
    */
   readonly expected?: SearchStatistics;
 }

@@ -5,7 +5,7 @@ import { type LogOptions, parseMemberAddress } from '../options.js';
 import type { MemberDisk } from '../storage/member-disk.js';
 import { tcpLimits } from '../transport.js';
 import type { ConfigurationStart } from './configuration.js';
-import { isUnrecordedFounder, probeLatestConfiguration } from './probe-peers.js';
+import { isInitialMemberBeforeHandshake, probeLatestConfiguration } from './probe-peers.js';
 import { logWaitingToJoin, waitingStatus } from './state.js';
 
 /** The configuration that added this node, and the transport that it listened on while waiting. */
@@ -25,7 +25,7 @@ const pollMs = { normal: 250, fast: 20, fastFor: 3000 };
 /**
  * For a node with an empty data directory: if the cluster already exists, waits until the node is added as a member.
  *
- * @returns undefined if the node is a founding member of a new cluster
+ * @returns undefined if the node is an initial member of a new cluster
  */
 export async function waitToJoin(
   options: LogOptions,
@@ -40,14 +40,14 @@ export async function waitToJoin(
     Object.keys(addresses).flatMap((member) => (member === id ? [] : [addresses[member] ?? ''])),
   );
   let latest = await probeLatestConfiguration(peerAddresses, options);
-  if (latest === undefined || isUnrecordedFounder(latest, id)) return undefined;
+  if (latest === undefined || isInitialMemberBeforeHandshake(latest, id)) return undefined;
   const ownAddress = addresses[id] ?? '';
   const identity = await disk.identity();
   const transport = tcpTransport({
     id,
     cluster: clusterOf([id], { name: cluster }),
     addresses: { [id]: parseMemberAddress(ownAddress, id) },
-    // The node keeps this transport's port and limits once it is a member.
+    // Use a member's limits, because they still apply to this port after the node has joined.
     limits: tcpLimits,
     logConfiguration: 0,
     log,

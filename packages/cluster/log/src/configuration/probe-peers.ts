@@ -71,7 +71,7 @@ export function pickLatest(
 }
 
 /**
- * The identity of a cluster in its first configuration, derived from the identities of its members' disks.
+ * The identity of a cluster in its first configuration, derived from the identities of its members' data directories.
  *
  * @returns an empty string until all members have completed the handshake
  */
@@ -80,7 +80,7 @@ export function clusterIdentity(disks: readonly string[]): string {
   return createHash('sha256').update(disks.toSorted().join(' ')).digest('hex').slice(0, 32);
 }
 
-/** Whether a node is a founding member whose disk identity has not been recorded by its peers yet. */
-export function isUnrecordedFounder({ number, members }: Configuration, id: string): boolean {
+/** Whether a node is an initial member whose peers have not yet recorded the identity of its data directory. */
+export function isInitialMemberBeforeHandshake({ number, members }: Configuration, id: string): boolean {
   return number === 1 && members[id]?.disk === '';
 }

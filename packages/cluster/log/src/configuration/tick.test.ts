@@ -43,7 +43,7 @@ it('a removed member checks whether it may leave, even while it still knows a le
   await expect(reconfigurationTick(removed, removedAt(1))).rejects.toMatchObject({ code: 'removed' });
 });
 
-it('a node with a new disk joins the configuration that added it, even if it started as a founding member', async () => {
+it('a node with a new disk joins the configuration that added it, even if it started as an initial member', async () => {
   const disk = 'a new disk';
   const waiting = {
     ...leaderless(),

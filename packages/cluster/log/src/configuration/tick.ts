@@ -1,4 +1,4 @@
-import { isUnrecordedFounder, probeLatestConfiguration } from './probe-peers.js';
+import { isInitialMemberBeforeHandshake, probeLatestConfiguration } from './probe-peers.js';
 import { currentConfiguration, logWaitingToJoin, type ReconfigurationState, removedError } from './state.js';
 import { switchConfiguration } from './switch.js';
 
@@ -69,7 +69,7 @@ async function checkForNewerConfiguration(
   if (latest === undefined || state.isStopped || state.current !== current) return;
   const { reportedBy, ...configuration } = latest;
   const isMember = latest.members[options.id]?.disk === current.store.origin.identity;
-  if (isEmpty(state) && !isMember && !isUnrecordedFounder(latest, options.id)) {
+  if (isEmpty(state) && !isMember && !isInitialMemberBeforeHandshake(latest, options.id)) {
     if (!state.isWaitingToJoin) logWaitingToJoin(log, options.id, members[options.id]?.address ?? '', latest);
     state.isWaitingToJoin = true;
     return;

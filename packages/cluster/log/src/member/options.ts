@@ -4,9 +4,10 @@ import type { ApplyStream } from '../apply/stream.js';
 import type { LogOptions, Members } from '../options.js';
 import type { LogStore } from '../store.js';
 
-/** The dependencies of a member in one configuration. */
+/** The dependencies of a member for one membership configuration. */
 export interface MemberOptions extends Pick<Members, 'cluster'> {
   readonly options: LogOptions;
+  /** The configuration number. */
   readonly configuration: number;
   readonly store: LogStore;
   readonly applyStream: ApplyStream;
@@ -16,7 +17,7 @@ export interface MemberOptions extends Pick<Members, 'cluster'> {
   readonly handshake: Handshake;
   readonly log: NodeLog;
   readonly fail: (error: unknown) => void;
-  /** Called when the stop command seals the log after `index` commands. `next` is the encoded next configuration. */
+  /** Called when a reconfiguration seals the log after `index` commands. `next` is the encoded next configuration. */
   readonly onStopExecuted: (index: number, next: Uint8Array) => void;
   /** Called when a peer reports that the next configuration has committed its first slot. */
   readonly onSuccessorActive: () => void;

@@ -128,7 +128,7 @@ export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
   };
 }
 
-/** The operations that only a replicated log needs. */
+/** The disk operations that the replicated log needs, but a single-decree Paxos node does not. */
 function replicatedLogOperations(
   names: Map<string, MemoryFile>,
   changed: Set<string>,
@@ -232,7 +232,7 @@ function memoryFile(initial: Uint8Array): MemoryFile {
     sync() {
       const written = changes.slice(skipped);
       durable = hasLostWrites ? written.reduce(applyChange, durable) : current;
-      // After further writes, it no longer matters which bytes the failed sync did write.
+      // The skipped changes may still survive a crash, but only until later writes are synced.
       if (written.length > 0) changes = [];
       skipped = changes.length;
     },

@@ -19,6 +19,7 @@ import type { ServiceStatus } from '../protocol/status.js';
 /** A connection to one member. It multiplexes concurrent requests. */
 export interface MemberConnection {
   readonly isOpen: boolean;
+  /** Whether any request or stream is pending. */
   readonly isBusy: boolean;
   /** The time since data was last received, while a response is outstanding. Undefined if no response is outstanding. */
   readonly silenceMs: number | undefined;
@@ -52,8 +53,9 @@ export interface ResponseStream {
 export type Dial = (address: string, signal?: AbortSignal) => Promise<ClientChannel>;
 
 /**
- * The connection closes after three missed heartbeats. The interval is long because the leader probe fails over much
- * sooner if a better member is available. Otherwise, reconnecting would only resend the same requests to a busy member.
+ * The connection closes after three missed heartbeats. The interval is long because the client also polls for the
+ * leader, and fails over much sooner if it finds a new one. If there is none, reconnecting would only resend the same
+ * requests to a busy member.
  */
 const heartbeatIntervalMs = 10_000;
 

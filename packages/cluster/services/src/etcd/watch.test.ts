@@ -13,11 +13,11 @@ import { WatchStream } from './watch.js';
 import { Call } from './wire/call.js';
 import { portLimits } from './wire/limits.js';
 import { decodeMessage } from './wire/protobuf.js';
-import { ResponseBudget, ResponseShare } from './wire/response-budget.js';
+import { ConnectionBudget, ResponseBudget } from './wire/response-budget.js';
 import type { Incoming, Outgoing } from './wire/schema.js';
 
 /** A watch stream on a store without a log. Its client reads responses only while it is not `slow`. */
-function openStream(progressIntervalMs = 2 ** 30, responses?: ResponseShare) {
+function openStream(progressIntervalMs = 2 ** 30, responses?: ConnectionBudget) {
   const { machine } = memoryService(store);
   const status = () => ({ member: 'a1', cluster: 'log', addresses: {}, configuration: 1, ballot: 0 });
   const member = new EtcdMember({
@@ -181,8 +181,8 @@ it("delays a revision above the connection's limit while other watches hold too 
     maxUnreadBytesPerConnection: 10_000,
     maxUnreadBytes: 80_000,
   });
-  const { watch, execute, received, settled } = openStream(undefined, new ResponseShare(budget));
-  const other = openStream(undefined, new ResponseShare(budget)).call;
+  const { watch, execute, received, settled } = openStream(undefined, new ConnectionBudget(budget));
+  const other = openStream(undefined, new ConnectionBudget(budget)).call;
   const receivedKeys = () =>
     received.flatMap(({ events = [] }) => [...events]).map(({ kv }) => String(kv?.key));
   other.hold(1_000_000);

@@ -48,12 +48,12 @@ export type FilteredRange = Omit<RangeQuery, 'type'> & RevisionBounds & { readon
 export type AnyRange = RangeQuery | FilteredRange;
 
 export type CommandV2 =
-  /** With `large`, the response limit is 60 MiB instead of 8 MiB. All members stall while they build it. */
+  /** With `large`, the response limit is 60 MiB instead of 8 MiB. All members stall while they build the response. */
   | (Exclude<OperationV2, AnyRange> & { readonly large?: boolean | undefined })
   | Extract<StoreCommand, { type: 'compact' }>
   /**
-   * With `mode`, `history` is not a fixed limit: `managed` marks the commands of automatic retention, and `auto`
-   * returns to automatic retention. Earlier versions ignore it, and it changes neither results nor snapshots.
+   * If `mode` is set, `history` is not a fixed limit: `managed` marks a command issued by automatic history retention,
+   * and `auto` re-enables automatic retention. Earlier versions ignore `mode`; it affects neither results nor snapshots.
    */
   | (Extract<StoreCommand, { type: 'quota' }> & { readonly mode?: 'managed' | 'auto' | undefined })
   /**
@@ -63,7 +63,7 @@ export type CommandV2 =
   | { readonly type: 'grant'; readonly id: string; readonly ttl: number }
   | { readonly type: 'renew' | 'revoke'; readonly id: string }
   /**
-   * Sets or deletes a note: replicated metadata outside the key space, such as settings and etcd's members and alarms.
+   * Sets or deletes a note: replicated metadata outside the key space, such as settings, etcd members and alarms.
    */
   | { readonly type: 'note'; readonly name: string; readonly text?: string | undefined };
 
@@ -87,7 +87,7 @@ export type QueryV2 =
 export interface WatchReplyV2 extends WatchReply {
   /**
    * With `inProcess`: the watcher is unsynced, and further events come later. A reply with neither events nor this flag
-   * means that it is synced again.
+   * means that the watcher is synced again.
    */
   readonly isBehind?: true;
 }

@@ -132,7 +132,7 @@ async function startLoad(harness: Harness, api: ApiServer, collection: string): 
     api.watch(collection, resourceVersion),
     ({ object }) => nameOf(object) === 'load-end',
   );
-  // `verify` reports a failure.
+  // Avoid an unhandled rejection: `verify` awaits this promise and reports any failure.
   watched.catch(() => {});
   const acknowledged: Resource[] = [];
   const stopController = new AbortController();

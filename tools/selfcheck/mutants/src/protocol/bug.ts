@@ -28,7 +28,7 @@ export interface SeededBug {
 
 /** An undetectable seeded bug (an equivalent mutant): neither trace validation nor the agreement check can kill it. */
 export interface UndetectableBug extends SeededBug {
-  /** The argument for why its executions are still behaviours of the specification. */
+  /** Explains why the patched code still produces only behaviours that the specification allows. */
   readonly proof: string;
 }
 

@@ -7,7 +7,7 @@ import type {
 } from '@synod/conformance';
 import { counted, thousands } from '@synod/tla';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
-import { doneJson } from '../../terminal/json-result.js';
+import { successJson } from '../../terminal/json-result.js';
 import { coverNoun, type GenerateCommandOptions } from './options.js';
 
 /** Limits for the terminal report. Behaviours are shown only without `--out`. */
@@ -172,5 +172,5 @@ export function statisticsJson(statistics: GenerationStatistics): string {
         }
       : { ...item, needs: item.needs ?? null },
   );
-  return doneJson({ ...statistics, uncovered });
+  return successJson({ ...statistics, uncovered });
 }

@@ -15,7 +15,7 @@ import {
 } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import { doneJson } from '../../terminal/json-result.js';
+import { successJson } from '../../terminal/json-result.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import { findState } from './find-state.js';
 import { statisticsText } from './text.js';
@@ -66,7 +66,7 @@ export async function graphCommand(path: string, options: GraphOptions): Promise
   if (options.stats === true) {
     const statistics = graphStatistics(exported, numbering);
     const text =
-      options.json === true ? doneJson(statistics) : statisticsText(statistics, colours(options.color));
+      options.json === true ? successJson(statistics) : statisticsText(statistics, colours(options.color));
     console.log(text);
   }
   return 0;

@@ -64,10 +64,10 @@ async function follow(
   progress: ReturnType<typeof terminalProgress>,
 ): Promise<Report> {
   const hooks: { onIdle?: () => void } = {};
-  const lossWarnings = new Set<string>();
+  const dataLossWarnings = new Set<string>();
   const listener = {
     onIdle: () => hooks.onIdle?.(),
-    onLoss: (message: string) => void lossWarnings.add(message),
+    onLoss: (message: string) => void dataLossWarnings.add(message),
   };
   const chunks =
     file === '-' ? untilAborted(graphBytes(file), stop.signal) : tail(file, stop.signal, listener);
@@ -79,7 +79,7 @@ async function follow(
   const trace = (): Trace => ({
     header,
     events: received,
-    warnings: [...warnings, ...lossWarnings],
+    warnings: [...warnings, ...dataLossWarnings],
     leftOut: isRejected ? markRotatedLines(received.at(-1) as TraceEvent, skippedLines) : skippedLines,
   });
   const choice = await createTargetChooser(openProject, options)(trace());
@@ -120,7 +120,10 @@ async function follow(
   }
   progress.done();
   if (stop.signal.reason !== 'timeout')
-    return inconclusiveIfIncomplete(reportNow(), options.strict === true ? [...lossWarnings][0] : undefined);
+    return inconclusiveIfIncomplete(
+      reportNow(),
+      options.strict === true ? [...dataLossWarnings][0] : undefined,
+    );
   const timeoutReason = `${name}: timed out after ${counted(received.length, 'event')}; increase --timeout`;
   return inconclusiveIfIncomplete(reportNow(), timeoutReason);
 }
@@ -155,7 +158,9 @@ function createEventValidator(
 ): ((event: TraceEvent) => boolean) | undefined {
   // A target with its own validation function (`judge`) builds its state space from the whole trace.
   if (header.order !== 'total' || 'judge' in target) return undefined;
+  // Throws if the header does not match the model.
   target.admit?.({ header });
+  // Prefer the state space that is explored on demand (`searched`), if there is one.
   const { space } = target.searched ?? target;
   const follower = followTrace(header, space, search);
   return (event) => follower.push(event);

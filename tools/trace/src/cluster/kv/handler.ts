@@ -3,7 +3,7 @@ import type { Keys, NestedAnswer, StoredKeyValue, WatchResponse } from '@synod/s
 import { untilInterrupted } from '@synod/signals/internal';
 import { decodeText, InputError } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';
-import { doneJson, printResult, resultJson } from '../../terminal/json-result.js';
+import { printResult, resultJson, successJson } from '../../terminal/json-result.js';
 import { type StoreOptions, withStore } from '../client/connect.js';
 import {
   bytesToJson,
@@ -51,7 +51,9 @@ export function get(options: KvOptions, key: string): Promise<0 | 1> {
     const entry = await store.get(key, { revision, stale });
     if (json === true) {
       console.log(
-        entry === undefined ? resultJson(1, { verdict: 'no such key' }) : doneJson(toJson(entry) as object),
+        entry === undefined
+          ? resultJson(1, { verdict: 'no such key' })
+          : successJson(toJson(entry) as object),
       );
     } else if (entry === undefined) console.error(`synod: key not found: ${key}`);
     else if (base64 === true) console.log(entry.value.toString('base64'));
@@ -73,7 +75,7 @@ export function range(options: KvOptions, prefix?: string): Promise<0> {
       if (json === true) kvs.push(kv);
       else console.log(keysOnly === true ? formatBytes(kv.key) : formatEntry(kv, base64));
     }
-    if (json === true) console.log(doneJson({ kvs: toJson(kvs) }));
+    if (json === true) console.log(successJson({ kvs: toJson(kvs) }));
     return 0;
   });
 }
@@ -90,7 +92,7 @@ function remove(options: KvOptions, key: string): Promise<0 | 1> {
     const { deleted, revision } = await store.delete(keyOrPrefix(options, key));
     if (options.json === true)
       console.log(
-        deleted > 0 ? doneJson({ revision, deleted }) : resultJson(1, { verdict: 'no such key', deleted }),
+        deleted > 0 ? successJson({ revision, deleted }) : resultJson(1, { verdict: 'no such key', deleted }),
       );
     else console.log(deleted === 1 ? 'deleted 1 key' : `deleted ${deleted} keys`);
     return deleted > 0 ? 0 : 1;
@@ -103,7 +105,9 @@ export function watch(options: KvOptions, key: string): Promise<0> {
     withStore<0>(options, async (store) => {
       const watchOptions = { revision, progress, prevKv, signal };
       for await (const changes of store.watch(keyOrPrefix(options, key), watchOptions)) {
-        console.log(json === true ? doneJson(toJson(changes) as object, 0) : formatChanges(changes, base64));
+        console.log(
+          json === true ? successJson(toJson(changes) as object, 0) : formatChanges(changes, base64),
+        );
         if (once === true && changes.events.length > 0) break;
       }
       return 0;

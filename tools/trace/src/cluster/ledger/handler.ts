@@ -2,7 +2,7 @@ import { inspectLogs } from '@synod/log';
 import { inspectLedger } from '@synod/runtime';
 import { InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import { doneJson, resultJson } from '../../terminal/json-result.js';
+import { resultJson, successJson } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
 import { withUserErrors } from '../user-errors.js';
 import type { LedgerOptions } from './command.js';
@@ -42,7 +42,7 @@ async function printRecords(folder: string, { json = false }: LedgerOptions): Pr
     const earlierField = earlierLogs.length === 0 ? {} : { earlier: earlierLogs.map(logJson) };
     console.log(
       json
-        ? doneJson({ ...logJson(log), ...earlierField })
+        ? successJson({ ...logJson(log), ...earlierField })
         : logs.map((storedLog) => logText(folder, storedLog)).join('\n\n'),
     );
     return 0;
@@ -55,7 +55,7 @@ async function printRecords(folder: string, { json = false }: LedgerOptions): Pr
   console.log(
     json
       ? isIntact
-        ? doneJson(fields)
+        ? successJson(fields)
         : resultJson(2, { verdict: 'damaged', ...fields })
       : ledgerText(ledger),
   );

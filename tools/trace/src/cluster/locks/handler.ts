@@ -1,7 +1,7 @@
 import type { LockPlace } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { colours } from '../../terminal/display.js';
-import { doneJson, printResult } from '../../terminal/json-result.js';
+import { printResult, successJson } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
 import { type StoreOptions, withStore } from '../client/connect.js';
 import { parseInteger } from '../client/values.js';
@@ -42,7 +42,7 @@ export function leader(options: LocksOptions, name: string): Promise<0 | 1> {
     withStore<0>(options, async (store) => {
       // An empty line means that there is no leader.
       for await (const current of store.election(name).leaders({ signal }))
-        console.log(json === true ? doneJson({ leader: current ?? null }, 0) : (current?.holder ?? ''));
+        console.log(json === true ? successJson({ leader: current ?? null }, 0) : (current?.holder ?? ''));
       return 0;
     }),
   );

@@ -3,6 +3,7 @@ import type { ClientCommandOptions } from '../propose/commands.js';
 import { readConfigFile } from '../user-errors.js';
 import type { RequestTarget } from './request.js';
 
+/** @param waitingNodes a message that names the nodes that are still waiting for handshakes */
 export function bootstrapPendingMessage(waitingNodes: string): string {
   return `${waitingNodes}; a new cluster cannot choose a value until all its acceptors have completed their first handshake`;
 }

@@ -1,5 +1,5 @@
 import { InputError } from '@synod/tla';
-import { doneJson } from '../../terminal/json-result.js';
+import { successJson } from '../../terminal/json-result.js';
 import { withUserErrors } from '../user-errors.js';
 import { bootstrapPendingMessage, print, resolveTarget } from './client.js';
 import type { ClientCommandOptions } from './commands.js';
@@ -31,7 +31,7 @@ export function proposeCommand(value: string, options: ClientCommandOptions): Pr
     const note = val === value ? '' : `, not ${JSON.stringify(value)}`;
     print(
       json,
-      doneJson({ instance, chosen: val, node: result.node }, 0),
+      successJson({ instance, chosen: val, node: result.node }, 0),
       `${instance}: ${JSON.stringify(val)} is chosen${note}`,
     );
     return 0;

@@ -1,5 +1,5 @@
 import { InputError } from '@synod/tla';
-import { doneJson, resultJson } from '../../terminal/json-result.js';
+import { resultJson, successJson } from '../../terminal/json-result.js';
 import { withUserErrors } from '../user-errors.js';
 import { bootstrapPendingMessage, print, resolveTarget } from './client.js';
 import type { ClientCommandOptions } from './commands.js';
@@ -36,7 +36,7 @@ export function queryCommand(options: ClientCommandOptions): Promise<0 | 1> {
     }
     print(
       json,
-      doneJson({ instance, ...chosen }, 0),
+      successJson({ instance, ...chosen }, 0),
       `${instance}: ${JSON.stringify(chosen.chosen)} is chosen`,
     );
     return 0;

@@ -7,7 +7,7 @@ import { findState } from '../../checker/graph/find-state.js';
 import { chooseModels } from '../../checker/open/specification.js';
 import { committedExport } from '../../checker/open/tlc-export.js';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { doneJson } from '../../terminal/json-result.js';
+import { successJson } from '../../terminal/json-result.js';
 
 /**
  * Runs `synod show MODEL STATE`, which prints a state from TLC's export, its incoming and outgoing transitions, and the
@@ -27,7 +27,7 @@ export async function showCommand(
   const { order, numbers } = numberStates(exported.graph);
   const state = order[findState(exported.graph, order, selector)] as number;
   const view: StateView = { exported, numbers, state };
-  console.log(options.json === true ? doneJson(viewJson(view)) : viewText(view));
+  console.log(options.json === true ? successJson(viewJson(view)) : viewText(view));
   return 0;
 }
 

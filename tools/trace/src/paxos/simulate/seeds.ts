@@ -76,7 +76,7 @@ export interface RunPool<T = Tally> {
   readonly end: () => Promise<void>;
 }
 
-/** A pool that runs in this thread and yields to the event loop between batches. */
+/** A {@link localPool} for single-decree Paxos simulations. */
 export function singleThreadPool(context: RunContext): RunPool {
   return localPool(
     (seeds) => runBatch(context, seeds),
@@ -84,6 +84,7 @@ export function singleThreadPool(context: RunContext): RunPool {
   );
 }
 
+/** A pool that runs in this thread and yields to the event loop between batches. */
 export function localPool<T>(
   run: (seeds: Seeds) => BatchResult<T>,
   coverageReport: () => unknown = () => undefined,
@@ -110,7 +111,7 @@ export function threadPool<T = Tally>(plan: SimulationPlan | LogPlan, size: numb
     worker: new URL('./worker.js', import.meta.url),
     data: plan,
     most: size,
-    nursery: 64,
+    nursery: 64, // V8 young generation size, in MB
   });
   return {
     size,

@@ -1,10 +1,19 @@
 import { stateValues } from '@synod/conformance/internal';
 import type { Path } from '@synod/explorer/internal';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { doneJson } from '../../terminal/json-result.js';
+import { successJson } from '../../terminal/json-result.js';
 import { type Report, stepLabels } from './report.js';
 
-/** The output of `--json`. */
+/**
+ * The output of `synod valence --json`. The field names are stable:
+ *
+ * - `open`: the number of multivalent states; `answered`: how many of those already have a decided value
+ * - `settled`: the nearest critical state; `others`: how the other processes decide without the first process in `by`
+ * - `twice`: a path to a state with two decisions
+ * - `loop`: a livelock
+ * - `withOneMore`: how many critical states remain critical with one more ballot
+ * - `repaired`: a variant of the algorithm that does not wait for a slow process, and a run in which it decides two values
+ */
 export function reportJson({
   valenceGraph,
   outcome,
@@ -16,7 +25,7 @@ export function reportJson({
 }: Report): string {
   const { model, graph, valence, decided, decisions } = valenceGraph;
   const stateAt = (state: number): object => stateJson(stateValues(graph, state));
-  return doneJson({
+  return successJson({
     model: model.engine.name,
     outcome,
     decided,

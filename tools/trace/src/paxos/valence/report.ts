@@ -1,6 +1,6 @@
 import type { SlowProcessRun, ValenceGraph, ValenceReport } from '@synod/explorer/internal';
 
-/** Everything that `synod valence` prints. */
+/** The output of `synod valence`, which classifies states as bivalent or univalent, as in the FLP proof. */
 export interface Report extends ValenceReport {
   readonly valenceGraph: ValenceGraph;
   readonly variant: Variant | undefined;

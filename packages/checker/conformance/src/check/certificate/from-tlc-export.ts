@@ -17,7 +17,7 @@ export interface CertifiedSource extends Pick<TlcExportSource, 'variables' | 'la
 
 /** Options for `certifyExport`. */
 export interface CertifyExportOptions {
-  /** The maximum number of lines between two transitions of one state before the file needs a second pass. */
+  /** The maximum number of lines between two transitions of one state. A larger gap requires a second pass. */
   readonly window?: number;
 }
 
@@ -31,6 +31,7 @@ export async function certifyExport(
   source: CertifiedSource,
   { window = 1 << 16 }: CertifyExportOptions = {},
 ): Promise<GraphCertificate> {
+  // The states whose transitions are more than `window` lines apart. Each pass returns the new ones as `reopened`.
   const scattered = new Set<number>();
   for (;;) {
     const { certificate, reopened } = await readOnce(source, { window, scattered });

@@ -21,9 +21,9 @@ export interface Mapping {
   /** The file name, for messages. */
   readonly file: string;
   readonly rules: readonly Rule[];
-  /** The named values of `let`, in order. */
+  /** The definitions in the file's `let` field, in order. */
   readonly names: ReadonlyMap<string, Template>;
-  /** The header of the resulting trace, as JSON and parsed. */
+  /** The header of the resulting trace, as raw JSON (`headerLine`) and in parsed form (`header`). */
   readonly headerLine: { readonly [field: string]: Json };
   readonly header: TraceHeader;
   /** How lines that are not in the log's format are handled. */
@@ -32,7 +32,7 @@ export interface Mapping {
   readonly takesArrays: boolean;
   /** How lines are parsed into records. By default, each JSON value is one record. */
   readonly layout?: LogLayout;
-  /** Whether any path refers to `#file`. */
+  /** Whether the mapping refers to `#file`, the name of the log file. */
   readonly usesFileName?: boolean;
 }
 

@@ -10,15 +10,15 @@ const standardModules = {
 } as const;
 
 /** Generates a call of a standard operator. */
-export type Call = (
+export type CallGenerator = (
   operator: (typeof standardModules)[keyof typeof standardModules][number],
   ...operands: readonly (string | number)[]
 ) => string;
 
 /** @returns the instance definitions, and a generator for calls of their operators */
-export function standardOperators({ fresh }: Names): {
+export function standardOperators({ fresh }: NameAllocator): {
   readonly definitions: readonly string[];
-  readonly call: Call;
+  readonly call: CallGenerator;
 } {
   const instances = Object.entries(standardModules).map(([module, operators]) => ({
     module,
@@ -33,7 +33,7 @@ export function standardOperators({ fresh }: Names): {
 }
 
 /** Allocates names for a generated module that do not clash with the modules that it extends. */
-export interface Names {
+export interface NameAllocator {
   /** Returns an unused name based on the preferred one. */
   readonly fresh: (preferred: string) => string;
   /** Returns a series of numbered names: `Matches1`, `Matches2`. */
@@ -41,7 +41,7 @@ export interface Names {
 }
 
 /** @param reserved the identifiers of all modules that the generated one extends */
-export function createNameAllocator(reserved: ReadonlySet<string>): Names {
+export function createNameAllocator(reserved: ReadonlySet<string>): NameAllocator {
   const allocated = new Set<string>();
   const fresh = (preferred: string): string => {
     // Append digits, because underscores are used to rename the bound variables of copied formulas.
@@ -80,7 +80,7 @@ export class StringTable {
 export function selectByIndex(
   { texts }: StringTable,
   parameter: string,
-  call: Call,
+  call: CallGenerator,
   fallback: string,
 ): string {
   const selectInRange = (from: number, to: number): string => {
@@ -101,7 +101,7 @@ export type Test = (expression: string) => string;
 
 /** Collects the definitions of a generated module, deduplicated and in dependency order. */
 export function createDefinitions(
-  { series }: Names,
+  { series }: NameAllocator,
   operators: string,
   constants: string,
 ): {
@@ -136,8 +136,8 @@ export function createDefinitions(
  * function, but matches no observation.
  */
 export function typeTests(
-  { fresh }: Names,
-  call: Call,
+  { fresh }: NameAllocator,
+  call: CallGenerator,
 ): { readonly definitions: readonly string[]; readonly isSet: Test; readonly isFunction: Test } {
   const [isSet, isFunction, isRange, openings, digits, text, first, i] = [
     'TextOfSet',

@@ -5,7 +5,7 @@ import type { EventOrder } from '../order.js';
 import { Binder, type Check, type EventKind } from '../search/bind.js';
 import type { StateSpace, StepQuery } from '../space/state-space.js';
 import type { Trace } from '../trace.js';
-import { type Names, StringTable, tupleText } from './codegen.js';
+import { type NameAllocator, StringTable, tupleText } from './codegen.js';
 import type { Matchers } from './matchers.js';
 
 /** The distinct TLA+ formulas for the events of a batch of traces. */
@@ -31,7 +31,7 @@ export function createEventFormulas(
   formulas: StepFormulas,
   { subject }: ModuleSignature,
   matchers: Matchers,
-  names: Names,
+  names: NameAllocator,
   actionConstraints: readonly string[],
 ): EventFormulas {
   const [kinds, hidden, initial, steps] = [

@@ -4,9 +4,9 @@ import type { EventOrder } from '../order.js';
 import { entriesOf } from '../pattern/pattern.js';
 import type { Trace } from '../trace.js';
 import {
-  type Call,
+  type CallGenerator,
   createNameAllocator,
-  type Names,
+  type NameAllocator,
   type StringTable,
   selectByIndex,
   standardOperators,
@@ -32,7 +32,7 @@ export interface TraceModel {
   readonly config: Config;
   /** Constant values as TLA+ text. They override those of the cfg file. */
   readonly constants: ReadonlyMap<string, string>;
-  /** Every identifier in the modules. */
+  /** Every identifier in the modules. Generated names must avoid these. */
   readonly taken: ReadonlySet<string>;
 }
 
@@ -51,14 +51,16 @@ export interface TraceModule {
   readonly trace: string;
   /** The tag at the start of the lines that the module prints. */
   readonly tag: string;
+  /** The tag of the lines that list violated invariants. */
   readonly violatedTag: string;
   /** Each trace's warnings about what could not be compared. */
   readonly warnings: readonly (readonly string[])[];
 }
 
 /**
- * Generates a module that makes TLC validate all traces in one run. For each cut that a trace reaches and each possible
- * state directly after it, the module prints a line for `parseReachedCut`.
+ * Generates a module that makes TLC validate all traces in one run. A cut is the number of events matched so far in each
+ * process. For each reachable cut and each possible state directly after its last event, the module prints a line that
+ * `parseReachedCut` reads.
  *
  * @param invariants if given, the module also prints the indices of the invariants that were violated on the path to
  * the state, tagged with `violatedTag`
@@ -130,8 +132,8 @@ function constantTexts(
   config: Config,
   overrides: ReadonlyMap<string, string>,
   moduleConstants: readonly string[],
-  names: Names,
-  call: Call,
+  names: NameAllocator,
+  call: CallGenerator,
 ) {
   const values = new Map(Object.entries(config.constants));
   for (const [name, text] of overrides) {
@@ -199,8 +201,8 @@ function addModelValues(value: TlaValue, modelValueNames: Set<string>): void {
 interface SearchSource {
   readonly formulas: StepFormulas;
   readonly config: Config;
-  readonly names: Names;
-  readonly call: Call;
+  readonly names: NameAllocator;
+  readonly call: CallGenerator;
   readonly events: EventFormulas;
   readonly tables: EventTables;
   readonly invariants: readonly string[];
@@ -235,9 +237,9 @@ const preferredNames = {
 type SearchNames = { readonly [Name in keyof typeof preferredNames]: string };
 
 /**
- * Generates the search. Its state consists of a specification state, a trace number, a cut, and a flag for states
- * directly after an event, which are printed. A step is either the next event of some process or a hidden step. No
- * steps are taken after the last event.
+ * Generates the search. Its state consists of a specification state, a trace number, a cut, and a flag that
+ * says whether the last step was an event. Only flagged states are printed. A step is either the next event of some
+ * process or a hidden step (one that the trace does not record). No steps are taken after the last event.
  */
 function searchText(source: SearchSource) {
   const { formulas, names, tables, events, call } = source;

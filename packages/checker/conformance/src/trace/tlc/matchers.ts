@@ -3,7 +3,13 @@ import { getOrCreate } from '../../memoize.js';
 import { countAmbiguous } from '../pattern/empty-objects.js';
 import { entriesOf, integerKey, isEmptyObject, type Pattern, withIntegerKeys } from '../pattern/pattern.js';
 import { isArray } from '../read/scan-json.js';
-import { type Call, createDefinitions, type Names, type Test, typeTests } from './codegen.js';
+import {
+  type CallGenerator,
+  createDefinitions,
+  type NameAllocator,
+  type Test,
+  typeTests,
+} from './codegen.js';
 import { isBuildable, type ModelValueNames, namesModelValue, stringText, valueText } from './value-text.js';
 
 /** Generates the TLA+ formulas that test whether a value matches a pattern. */
@@ -18,7 +24,11 @@ export interface Matchers {
  * formulas therefore compare `ToString` results: equal strings mean equal values. If the strings differ, the values may
  * still match, because a logged string can denote a model value. They are then compared element by element.
  */
-export function createMatchers(names: Names, call: Call, modelValues: ModelValueNames): Matchers {
+export function createMatchers(
+  names: NameAllocator,
+  call: CallGenerator,
+  modelValues: ModelValueNames,
+): Matchers {
   const emitter = createTestEmitter(names, call, modelValues);
   const exact = exactTest(emitter);
   const matchErrorTraceJson = errorTraceJsonTest(emitter, exact);
@@ -238,7 +248,7 @@ function anyOf(tests: readonly Test[]): Test {
   return (value) => `(${tests.map((test) => test(value)).join(' \\/ ')})`;
 }
 
-function createTestEmitter(names: Names, call: Call, modelValues: ModelValueNames) {
+function createTestEmitter(names: NameAllocator, call: CallGenerator, modelValues: ModelValueNames) {
   const typeChecks = typeTests(names, call);
   const [parameter, e, d] = ['value', 'element', 'argument'].map(names.fresh) as [string, string, string];
   const definitions = createDefinitions(names, 'Matches', 'Text');

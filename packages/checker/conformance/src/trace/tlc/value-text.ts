@@ -1,6 +1,6 @@
 import { isTuple, key, nameOf, quote, TlaSet, type TlaValue } from '@synod/tla';
 import { entriesOf, withoutType } from '../pattern/pattern.js';
-import type { Call } from './codegen.js';
+import type { CallGenerator } from './codegen.js';
 
 /** The names of model values in a generated module. */
 export type ModelValueNames = ReadonlyMap<string, string>;
@@ -16,7 +16,7 @@ const unrepresentable = /[\u0000-\u0008\u000B\u000E-\u001F\u007F]/;
  * @returns undefined if TLC cannot represent the value: an integer of more than 32 bits, or a control character in a
  * string
  */
-export function valueText(value: TlaValue, names: ModelValueNames, call: Call): string | undefined {
+export function valueText(value: TlaValue, names: ModelValueNames, call: CallGenerator): string | undefined {
   const all = (values: readonly TlaValue[]): readonly string[] | undefined => {
     const texts = values.map((inner) => valueText(inner, names, call));
     return texts.includes(undefined) ? undefined : (texts as readonly string[]);
@@ -67,7 +67,7 @@ export function namesModelValue(value: TlaValue, names: ModelValueNames): boolea
 }
 
 /** TLC's integers have 32 bits. */
-function integerText(value: number, call: Call): string | undefined {
+function integerText(value: number, call: CallGenerator): string | undefined {
   if (!Number.isInteger(value) || value < -(2 ** 31) || value >= 2 ** 31) return undefined;
   if (value >= 0) return String(value);
   // -2^31 cannot be written as a negation, because 2^31 overflows.

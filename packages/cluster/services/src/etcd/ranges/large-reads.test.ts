@@ -17,7 +17,7 @@ import { asEtcdError, type EtcdError } from '../wire/errors.js';
 import { portLimits } from '../wire/limits.js';
 import { grpcMethods, type Method } from '../wire/methods.js';
 import { decodeMessage, encodeInChunks, encodeMessage } from '../wire/protobuf.js';
-import { ResponseBudget, ResponseShare } from '../wire/response-budget.js';
+import { ConnectionBudget, ResponseBudget } from '../wire/response-budget.js';
 import type { Incoming } from '../wire/schema.js';
 import { RangeBudget } from './range-budget.js';
 
@@ -57,7 +57,7 @@ function createMember(maxBytes?: number) {
     name: keyof typeof handlers,
     request: object,
     isStalled = false,
-    responses?: ResponseShare,
+    responses?: ConnectionBudget,
   ) => {
     const method = [...grpcMethods.values()].find((candidate) => candidate.name === name) as Method;
     const chunks: Uint8Array[] = [];
@@ -266,7 +266,7 @@ describe('the budget', () => {
     onTestFinished(() => void vi.useRealTimers());
     const fixture = createMember(5 * mebibyte);
     fixture.fill(3000, 1000);
-    const stall = async (responses?: ResponseShare) => {
+    const stall = async (responses?: ConnectionBudget) => {
       const started = fixture.start('Range', all, true, responses);
       await until(() => started.call.stalledSince !== undefined);
       return started;
@@ -277,7 +277,7 @@ describe('the budget', () => {
     return { ...fixture, stall, settle };
   }
 
-  const connection = () => new ResponseShare(new ResponseBudget(portLimits()));
+  const connection = () => new ConnectionBudget(new ResponseBudget(portLimits()));
   const rejection = (reason: string) => ({ code: 8, error: expect.stringMatching(`${reason}.*paginate`) });
 
   it('makes large reads wait, but not small ones, until a cancelled call returns its memory', async () => {

@@ -1,7 +1,7 @@
 import { runInSlices, schedule, type YieldingTask } from '../../util/time-slices.js';
 import { asEtcdError, EtcdError, etcdError } from './errors.js';
-import { type Chunks, weightOf } from './message-pages.js';
-import type { ResponseShare } from './response-budget.js';
+import { type Chunks, encodingCost } from './message-pages.js';
+import type { ConnectionBudget } from './response-budget.js';
 
 /** Writes the responses of a call, over gRPC or the JSON gateway. */
 export interface Responder {
@@ -16,8 +16,8 @@ export interface Responder {
 const maxUnreadBytes = 1_048_576;
 
 /**
- * A streamed response buffers only about one page, so that small reads still fit in the connection's budget when many
- * responses are streamed.
+ * A streamed response buffers only about one encoded chunk, so that small reads still fit in the connection's budget
+ * when many responses are streamed.
  */
 const maxStreamedUnreadBytes = 65_536;
 
@@ -28,10 +28,10 @@ export interface CallOptions {
   /** The client's `grpc-timeout`. */
   readonly timeoutMs?: number;
   /** The response budget of the connection. */
-  readonly responses?: ResponseShare;
+  readonly responses?: ConnectionBudget;
 }
 
-/** One RPC. Its responses are sent in order, even if one is so large that it is written in steps. */
+/** One RPC. Its responses are sent in order, even if one is so large that it is written incrementally. */
 export class Call<Response extends object = object> {
   /** Whether the call should fail if there is no leader, instead of waiting for one (etcd's `hasleader` metadata). */
   readonly needsLeader: boolean;
@@ -50,7 +50,7 @@ export class Call<Response extends object = object> {
    */
   allowsExcess = false;
   /** Shared by all calls of the connection. */
-  readonly responses: ResponseShare | undefined;
+  readonly responses: ConnectionBudget | undefined;
   readonly #responder: Responder;
   readonly #deadline: number;
   #maxUnreadBytes = maxUnreadBytes;
@@ -78,7 +78,7 @@ export class Call<Response extends object = object> {
     this.onEnd(() => clearTimeout(timer));
   }
 
-  /** Whether the backlog is so large that nothing more should be sent before `whenWritable`. */
+  /** Whether the backlog is so large that the sender should wait for `whenWritable` before it sends more. */
   get isCongested(): boolean {
     return (
       this.#unwritten.length > 0 ||
@@ -87,13 +87,16 @@ export class Call<Response extends object = object> {
     );
   }
 
-  /** Unlike `isCongested`, this does not depend on other calls draining, because lease keep-alives must still be served. */
+  /**
+   * Whether the call can take another request. Unlike `isCongested`, this does not depend on other calls draining,
+   * because lease keep-alives must still be served.
+   */
   get acceptsRequests(): boolean {
     const limitBytes = this.responses?.isFull === true ? 0 : maxUnreadBytes;
     return !this.#isPaused && this.#unwritten.length === 0 && this.#responder.unreadBytes <= limitBytes;
   }
 
-  /** Whether the client still waits for the result. A deadline counts even if its timer has not fired yet. */
+  /** Whether the client still waits for the result. False after the deadline, even if the timer has not fired yet. */
   get isActive(): boolean {
     return !this.hasEnded && performance.now() < this.#deadline;
   }
@@ -146,7 +149,11 @@ export class Call<Response extends object = object> {
     if (this.responses?.isFull === true) await this.waitToRespond();
   }
 
-  /** Aborts the call unless `wait` resolves in time. `wait` must settle when the call ends. @throws EtcdError if it has ended */
+  /**
+   * Aborts the call unless `wait` resolves in time. `wait` must settle when the call ends.
+   *
+   * @throws EtcdError if the call has ended
+   */
   async withTimeout(timeoutMs: number, wait: Promise<void>): Promise<void> {
     const timer = setTimeout(() => this.abort(etcdError('timed-out')), timeoutMs);
     try {
@@ -175,9 +182,9 @@ export class Call<Response extends object = object> {
     if (this.hasEnded) return;
     if (this.#unwritten.push(this.#responder.encode(message)) === 1) this.#write();
     if (this.#unwritten.length === 0) return;
-    // `weightOf` returns infinity for a lazy list, which takes no memory.
-    const weight = weightOf(message, Number.POSITIVE_INFINITY);
-    if (Number.isFinite(weight)) this.#setQueued(this.#queuedBytes + weight);
+    // `encodingCost` returns infinity for a lazy list, which takes no memory.
+    const costBytes = encodingCost(message, Number.POSITIVE_INFINITY);
+    if (Number.isFinite(costBytes)) this.#setQueued(this.#queuedBytes + costBytes);
   }
 
   /** Sets the number of bytes that the handler has buffered for later messages. They count as unread. */

@@ -1,17 +1,17 @@
 import type { Socket } from 'node:net';
 import type { PortLimits } from './limits.js';
 import type { RequestBudget, RequestShare } from './request-budget.js';
-import { ResponseBudget, ResponseShare } from './response-budget.js';
+import { ConnectionBudget, ResponseBudget } from './response-budget.js';
 
 /** The part of an `Exchange` (a request and its response) that the connection needs for timeouts and cleanup. */
 interface OpenExchange {
-  /** How long the client has not read any of the pending response. */
+  /** The time since the client last read any of the pending response. */
   readonly stalledMs: number;
   tick(elapsedMs: number): void;
   onClose(): void;
 }
 
-/** Serves one version of HTTP on the connections that the port passes to it. */
+/** Serves either HTTP/1 or HTTP/2 on connections accepted by the etcd client port. */
 export interface HttpServer {
   accept(connection: Connection): void;
   /** Tells clients to send new calls to another member. Running calls continue. */
@@ -24,19 +24,22 @@ const lightConnectionMaxCalls = 64;
 /** A client that reads this much within each stall timeout is slow, not stalled. */
 const progressBytes = 262_144;
 
-/** Node passes the pending data of all HTTP/2 streams to one write, and `bytesWritten` counts that write when it starts. */
+/**
+ * The bytes actually sent, excluding those still queued. Node batches the pending data of all HTTP/2 streams into one
+ * write, and `bytesWritten` counts that whole write as soon as it starts.
+ */
 function bytesSent(socket: Socket): number {
   const { _handle: handle } = socket as { _handle?: { writeQueueSize?: number } | null };
   return socket.bytesWritten - (handle?.writeQueueSize ?? 0);
 }
 
-/** One client connection, over either version of HTTP. */
+/** One client connection, over HTTP/1 or HTTP/2. */
 export class Connection {
   readonly port: Connections;
   readonly socket: Socket;
   readonly exchanges: Set<OpenExchange> = new Set();
   readonly requests: RequestShare;
-  readonly responses: ResponseShare;
+  readonly responses: ConnectionBudget;
   /** Checks the timeouts that are specific to HTTP/1 or HTTP/2. */
   onTick: ((elapsedMs: number) => void) | undefined;
   /** PINGs since the last tick or the last response data. */
@@ -47,7 +50,7 @@ export class Connection {
     this.port = port;
     this.socket = socket;
     this.requests = { port: port.requests, bytes: 0 };
-    this.responses = new ResponseShare(port.responses);
+    this.responses = new ConnectionBudget(port.responses);
   }
 
   /** @returns the reason to reject another call, if any */
@@ -106,7 +109,7 @@ export class Connection {
   }
 }
 
-/** The connections of a port, with the budgets that they share and the clock for their timeouts. */
+/** All connections on the etcd client port, with their shared memory budgets and the timer that drives their timeouts. */
 export class Connections {
   readonly limits: PortLimits;
   readonly report: (reason: string) => void;
@@ -161,7 +164,7 @@ export class Connections {
         connection.responses.unreadBytes >= maxUnreadBytesPerConnection;
       if (!isMemoryNeeded) return;
       if (connection.hasStalledFor(timeoutMs))
-        connection.drop(`it has not read a response for ${timeoutMs / 1000} s, and response memory is short`);
+        connection.drop(`it has not read a response for ${timeoutMs / 1000} s, and response memory is low`);
     }
   }
 

@@ -3,28 +3,28 @@ import type { Field, Fields, MessageType } from './message-types.js';
 /** Generates an encoded message in chunks, and returns the last chunk. It yields undefined for a step without output. */
 export type Chunks = Generator<Uint8Array | undefined, Uint8Array | undefined, undefined>;
 
-/** The maximum weight (see `weightOf`) of a page, the part of a message that is encoded in one step of a few milliseconds. */
-const pageWeight = 262_144;
+/** The maximum `encodingCost` of a page, the part of a message that is encoded in one step of a few milliseconds. */
+const maxPageCost = 262_144;
 
 /** The fixed time and heap overhead of an object or buffer. */
-const objectWeight = 64;
+const objectCost = 64;
 
 /** Estimates the cost of encoding a value, in bytes. It stops counting beyond `max`. */
-export function weightOf(value: unknown, max: number = pageWeight): number {
+export function encodingCost(value: unknown, max: number = maxPageCost): number {
   if (typeof value === 'string') return value.length;
   if (typeof value !== 'object' || value === null) return 0;
-  if (value instanceof Uint8Array) return objectWeight + value.length;
-  let weight = objectWeight;
+  if (value instanceof Uint8Array) return objectCost + value.length;
+  let cost = objectCost;
   if (Array.isArray(value))
-    for (let i = 0; i < value.length && weight <= max; i += 1) weight += 8 + weightOf(value[i], max);
+    for (let i = 0; i < value.length && cost <= max; i += 1) cost += 8 + encodingCost(value[i], max);
   else if (Symbol.iterator in value) return Infinity;
-  else for (const name in value) weight += weightOf((value as Fields)[name], max);
-  return weight;
+  else for (const name in value) cost += encodingCost((value as Fields)[name], max);
+  return cost;
 }
 
 /** Whether a message must be encoded page by page: it is too large for one step, or has a lazy list. */
 export function isLarge(message: object): boolean {
-  return weightOf(message) > pageWeight;
+  return encodingCost(message) > maxPageCost;
 }
 
 /** A part of a field: either a message that has only this field, or one nested message that must be split further. */
@@ -43,22 +43,22 @@ export function* splitMessage({ fields }: MessageType, message: object): Generat
     const value = (message as Fields)[field.name];
     if (value === undefined) continue;
     let elements: unknown[] = [];
-    let weight = 0;
+    let cost = 0;
     const flush = (): Page => {
       const partial = { [field.name]: field.isRepeated ? elements : value };
-      [elements, weight] = [[], 0];
+      [elements, cost] = [[], 0];
       return { field, partial };
     };
     for (const element of field.isRepeated ? (value as Iterable<unknown>) : [value]) {
-      const added = 8 + weightOf(element);
-      if (weight > 0 && weight + added > pageWeight) yield flush();
-      if (added > pageWeight && field.message !== undefined && hasList(field.message))
+      const added = 8 + encodingCost(element);
+      if (cost > 0 && cost + added > maxPageCost) yield flush();
+      if (added > maxPageCost && field.message !== undefined && hasList(field.message))
         yield { field, type: field.message, nested: element as object };
       else {
         elements.push(element);
-        weight += added;
+        cost += added;
       }
     }
-    if (weight > 0) yield flush();
+    if (cost > 0) yield flush();
   }
 }

@@ -17,7 +17,7 @@ export class ResponseBudget {
   excessBytes = 0;
   readonly excessWaiters: Set<() => void> = new Set();
   /** The connections with calls that wait for capacity, in round-robin order. */
-  readonly blocked: Set<ResponseShare> = new Set();
+  readonly blocked: Set<ConnectionBudget> = new Set();
   readonly #reservations = new Set<() => void>();
   #isExpiring = false;
   #isWaking = false;
@@ -60,7 +60,7 @@ export class ResponseBudget {
 const maxWritesReturningValues = 128;
 
 /** The part of the response budget that one connection uses. */
-export class ResponseShare {
+export class ConnectionBudget {
   unreadBytes = 0;
   /** The last time at which the client was seen to read at a useful rate. */
   progressedAt: number = Number.NEGATIVE_INFINITY;

@@ -14,16 +14,20 @@ import { claim, moves, prose, type Story } from '../story.js';
 
 const quorum = ['a1', 'a2'];
 
-/** A proposer's 2a messages are rejected. It backs off, and its next ballot preempts the other proposer's. */
-function preempt(proposer: string, rejectedBallot: number, nextBallot: number, chance = 0): readonly Move[] {
+/**
+ * A proposer's 2a messages are rejected. It backs off, and its next ballot preempts the other proposer's.
+ *
+ * @param jitter the random number in [0, 1) that determines the backoff
+ */
+function preempt(proposer: string, rejectedBallot: number, nextBallot: number, jitter = 0): readonly Move[] {
   const rejected = [
     ...deliverRequests('2a', rejectedBallot, proposer, quorum),
     ...deliverResponses('rejected', rejectedBallot, quorum, proposer),
   ];
-  const withChance = rejected.map(
-    (move): Move => (move.move === 'deliver' && chance > 0 ? { ...move, chance } : move),
+  const withJitter = rejected.map(
+    (move): Move => (move.move === 'deliver' && jitter > 0 ? { ...move, chance: jitter } : move),
   );
-  return [...withChance, ...fireTimer(proposer), ...prepare(nextBallot, proposer, quorum)];
+  return [...withJitter, ...fireTimer(proposer), ...prepare(nextBallot, proposer, quorum)];
 }
 
 /** Both proposers have started, and p1's ballot 1 has preempted p0's ballot 0. */

@@ -28,6 +28,7 @@ export const sixAcceptors: Story = {
       prepare(3, 'p3', ['a1', 'a4', 'a5', 'a6']),
       deliverRequests('2a', 3, 'p3', ['a6']),
     ),
+    // Show a table of the acceptors' promises and votes.
     { type: 'holdings' },
     claim(
       "The highest vote is a6's, for A in ballot 3. A also has the most votes.",

@@ -5,7 +5,10 @@ import { invariantReason } from './reasons.js';
 const impliedReason =
   'The conjunct is implied by the others: compacted slots are executed, and executed slots are chosen.';
 
-/** Witnesses for mutants of the invariants of ReplicatedLog. */
+/**
+ * Witnesses for mutants of ReplicatedLog's invariants: states in which the mutant and the original evaluate differently.
+ * `beneath` names a base mutant that is first applied to both.
+ */
 export const replicatedLogInvariants: readonly StateWitness[] = [
   ...logWitnesses(invariantReason, [
     {
