@@ -44,12 +44,19 @@ export async function loadSource(file: string, { libraries }: ProveOptions): Pro
 
 export async function loadConfig(file: string, options: ProveOptions): Promise<Config> {
   const cfg = options.cfg === undefined ? file.replace(/\.tla$/, '.cfg') : toPath(options.cfg);
-  return parseConfig(await read(cfg, 'the cfg file, which inference needs for a small instance'), cfg);
+  return parseConfig(
+    await read(cfg, 'the cfg file, which invariant inference needs to build a small model'),
+    cfg,
+  );
 }
 
 const hintsFile = (file: string): string => file.replace(/\.tla$/, '.proof.json');
 
-/** @throws InputError `proof-hints` if the file exists but is invalid */
+/**
+ * Reads `NAME.proof.json`, which records the solver strategy that proved each goal.
+ *
+ * @throws InputError `proof-hints` if the file exists but is invalid
+ */
 export async function loadHints(module: string): Promise<Hints> {
   const file = hintsFile(module);
   if (!existsSync(file)) return new Map();

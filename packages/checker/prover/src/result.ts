@@ -25,7 +25,7 @@ export interface TheoremResult {
   readonly outcome: 'proved' | 'failed' | 'unknown' | 'not attempted';
   /** Why the theorem was not proved, and what to do about it. Absent if it was proved. */
   readonly reason?: string;
-  /** The location of the failed or open obligation, or of the unsupported construct. */
+  /** The location of the failed or unproved obligation, or of the unsupported construct. */
   readonly at?: Place;
   /** Present if and only if the outcome is `failed`. */
   readonly counterexample?: Counterexample;
@@ -58,7 +58,7 @@ export interface Counterexample {
 }
 
 export interface CounterexampleState {
-  /** The action that leads to this state. Absent for the first one. */
+  /** The action that leads to this state. Absent for the first state. */
   readonly action?: string;
   readonly values: { readonly [variable: string]: TlaValue };
 }

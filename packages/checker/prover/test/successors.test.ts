@@ -13,7 +13,7 @@ import type { Path } from '../dist/proof/paths.js';
 import { reify } from '../dist/proof/reify.js';
 import { encodeSystem } from '../dist/proof/transition-system.js';
 import { interpret, type Model } from '../dist/smt/finite-model.js';
-import { allOf, bindings, freeIn, tuples } from '../dist/smt/term.js';
+import { allOf, bindings, cartesianProduct, freeIn } from '../dist/smt/term.js';
 import { modelOf } from './finite-state.js';
 import { bundled, createPicker, type Pick, runs, sourceOf } from './support.js';
 
@@ -44,7 +44,7 @@ function encodedSuccessors(paths: readonly Path[], end: 'now' | 'next', model: M
   return paths.flatMap((path) => {
     const guard = allOf(path.guards);
     const witnesses = freeIn(guard);
-    return tuples(witnesses.map(({ sort }) => model.domains(sort)))
+    return cartesianProduct(witnesses.map(({ sort }) => model.domains(sort)))
       .map((values) => bindings(witnesses, values))
       .filter((environment) => interpret(guard, model, environment) === true)
       .map((environment) => path[end].map((value) => reify(value as Value, model, new Map(), environment)));

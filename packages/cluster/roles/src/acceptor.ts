@@ -118,9 +118,9 @@ function reportLastVote(acc: NodeId, state: AcceptorState, learner: NodeId): Ste
 }
 
 /**
- * Reports the acceptor's ballot, so that the proposer does not have to time out. This is not an action of the
- * specification. The acceptor's ballot is either higher than the proposer's, or so much lower that the proposer must
- * first raise it through intermediate ballots (see `exceedsMaxJump`).
+ * Sends a NACK with `maxBal`, so that the proposer does not have to time out. This is not an action of the
+ * specification. `maxBal` is either higher than the proposer's ballot, or so much lower that the proposer must first
+ * raise `maxBal` through intermediate ballots (see `exceedsMaxJump`).
  */
 function reject(state: AcceptorState, bal: number, proposer: NodeId): Step<AcceptorState> {
   const message = { type: 'rejected', bal, maxBal: Math.max(state.maxBal, 0) } as const;

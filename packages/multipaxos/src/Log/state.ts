@@ -1,7 +1,7 @@
 import type { TlaSet } from '@synod/tla';
 import type { Value } from '@synod/voting';
 
-/** An opaque command: a model value, a string or a number. Voting calls it a value. */
+/** An opaque command: a model value, a string or a number. It corresponds to a value in Voting.tla. */
 export type Command = Value;
 
 /** The constants of Log. */

@@ -13,7 +13,7 @@ export interface Processes<Options> {
   readonly signal: (id: string, signal: NodeJS.Signals) => void;
   /** Writes a line of JSON to a process's standard input. */
   readonly tell: (id: string, message: unknown) => void;
-  /** Resolves when a process exits for any reason, without counting a failure. `lastWords` is its last stderr output. */
+  /** Waits for a process to exit, and does not count the exit as a failure. `lastWords` is its last stderr output. */
   readonly untilEnded: (id: string) => Promise<Exit & { readonly lastWords: string }>;
   readonly pid: (id: string) => number | undefined;
   readonly stop: () => Promise<void>;
@@ -90,7 +90,7 @@ export async function eventually<T>(
 }
 
 /**
- * Creates a directory, and makes sure that no existing files can be overwritten.
+ * Creates a directory if needed, and checks that it is empty, so that no existing files are overwritten.
  *
  * @throws InputError if the directory is not empty
  */

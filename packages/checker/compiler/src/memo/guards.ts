@@ -12,8 +12,8 @@ export interface Guard {
 const maxGuards = 30;
 
 /**
- * Guards with the same read set. They read less than their actions, so the table is small, and one lookup rules out most of the
- * actions.
+ * A memo table for guards with the same read set. A guard reads less of the state than its action does, so the table is
+ * small, and one lookup rules out most of the actions.
  */
 export class GuardTable {
   readonly guards: readonly Guard[];

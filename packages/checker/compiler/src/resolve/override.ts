@@ -12,7 +12,7 @@ export interface Overrides extends Partial<Pick<Config, 'substitutions' | 'place
   readonly constants?: { readonly [name: string]: unknown };
 }
 
-/** The entity that a name in the cfg file refers to, and a test for the uses that are replaced. */
+/** The entity that a name in the cfg file refers to, and a predicate that selects the uses to replace. */
 interface Target {
   readonly entity: Entity;
   readonly matches: (entity: Entity, scope: Scope) => boolean;
@@ -21,8 +21,8 @@ interface Target {
 type Replacement = Target & { readonly substitute: Entity };
 
 /**
- * Applies the overrides of a cfg file as TLC does. An unqualified override replaces the root's entity of that name
- * wherever it is used. One with `[Module]` replaces that module's entity in all its instances.
+ * Applies the overrides of a cfg file as TLC does. An unqualified override replaces the root module's constant or
+ * definition wherever it is used. An override with `[Module]` replaces that module's definition in all its instances.
  *
  * @returns the definitions that are assigned values, as constants
  * @throws InputError `cfg` for an unknown name, a wrong number of parameters, or a replacement that is itself replaced
@@ -98,7 +98,10 @@ function valueFor(
   };
 }
 
-/** The parameters of an operator, under names that cannot clash with a name in a module. */
+/**
+ * An operator's own parameters, renamed so that they cannot clash with a name in a module. The first `ofInstances`
+ * parameters belong to enclosing instances, and are skipped.
+ */
 function parametersOf(operator: Entity): readonly Parameter[] {
   const arities =
     operator.type === 'definition'
@@ -124,7 +127,7 @@ function operatorOf(substitution: Substitution, { names }: Scope, all: readonly 
 }
 
 /**
- * Finds a name in the root module. TLC treats `I!Name` as the root's own operator, so overriding it does
+ * Finds a name in the root module. TLC treats `I!Name` as an operator of the root module, so overriding it does
  * not affect other modules that use the instance I.
  */
 function find(name: string, root: Scope): Target | undefined {
@@ -184,7 +187,7 @@ function replacedUses(name: string, original: Entity, { context }: Scope): Targe
   }
   return (entity, scope) => {
     if (entity === original) return true;
-    // The names after `I!` are not in any module's scope.
+    // Qualified names (`I!Name`) are not looked up in a module scope.
     const isModuleScope = scope.context.scopes.get(scope.module.name) === scope;
     if (entity.type !== 'definition' || !isSame(entity, original) || !isModuleScope) return false;
     return entity.scope.context === scope.context || (declaresNothing && !scope.local.has(name));

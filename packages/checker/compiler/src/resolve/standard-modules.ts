@@ -60,7 +60,7 @@ export const standardOperators: ReadonlyMap<string, StandardOperator> = new Map(
   operators.map((item) => [item.name, item]),
 );
 
-/** The modules that a standard module extends, and its native operators. */
+/** A standard module: its EXTENDS list, and the names of its native operators. */
 export interface StandardModule {
   readonly extends: readonly string[];
   readonly names: readonly string[];
@@ -68,7 +68,7 @@ export interface StandardModule {
 
 const extended: Readonly<Record<string, readonly string[]>> = { Integers: ['Naturals'], Reals: ['Integers'] };
 
-/** The modules that come with TLC. Only Bags has TLA+ source here. */
+/** The modules that come with TLC. Of these, only Bags has TLA+ source in `library/`. */
 export const standardModules: ReadonlyMap<string, StandardModule> = new Map(
   ['Naturals', 'Integers', 'Reals', 'FiniteSets', 'Sequences', 'TLC', 'Bags'].map((module) => {
     const names = operators.filter((item) => item.module === module).map(({ name }) => name);

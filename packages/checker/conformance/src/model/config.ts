@@ -41,7 +41,7 @@ export function isConstrained(
   { constraints, actionConstraints }: Config,
   printsTransitions: boolean,
 ): boolean {
-  // TLC prints transitions from an ACTION_CONSTRAINT that is always true, so that constraint does not count.
+  // Transitions are printed as a side effect of an always-true ACTION_CONSTRAINT, which does not count as a constraint.
   return constraints.length > 0 || actionConstraints.length > (printsTransitions ? 1 : 0);
 }
 

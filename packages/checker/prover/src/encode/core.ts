@@ -43,7 +43,7 @@ import {
 
 export const string = (text: string): Scalar => scalar('String', literal('String', text));
 
-/** The result of an operation that is undefined in the current context. */
+/** Reports an undefined operation, and returns the undefined value. `description` states the violated precondition. */
 export function fail(encoding: Encoding, description: string): Value {
   encoding.require(false, description);
   return undefinedValue;
@@ -188,6 +188,7 @@ export function equal(encoding: Encoding, a: Value, b: Value): Term {
   );
 }
 
+/** A box is a first-order handle for a set or a function. Values with the same box are equal. */
 function haveSameBox(a: Value, b: Value): boolean {
   return 'box' in a && 'box' in b && a.box.sort === b.box.sort && same(a.box.index, b.box.index);
 }
@@ -223,7 +224,7 @@ export function unknownFiniteness(encoding: Encoding, set: SetValue): Term {
   return uninterpreted(encoding, 'finite$', [set], 'Bool');
 }
 
-/** Calls `evaluate` for a generic element of each generator of a set. */
+/** Calls `evaluate` on the symbolic element of each of a set's generators. A generator is `{value : variables, guard}`. */
 export function forEachGenerator<T>(
   encoding: Encoding,
   set: SetValue,
@@ -260,7 +261,7 @@ export function member(encoding: Encoding, value: Value, set: SetValue): Term {
 
 /**
  * Membership according to the set's generators. Axioms use this instead of `has`, because they must hold even where the
- * set is undefined, and there `has` may disagree with the generators.
+ * set is undefined, in which case `has` may disagree with the generators.
  */
 export function memberByGenerators(encoding: Encoding, value: Value, set: SetValue): Term {
   return some(encoding, set, (element) => equal(encoding, element, value));

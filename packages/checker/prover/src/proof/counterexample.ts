@@ -17,11 +17,11 @@ import type { Obligation } from './obligation.js';
 import { NotRepresentableError, reify } from './reify.js';
 import { findSmallModel, type ModelSize } from './small-models.js';
 
-/** Values for which an obligation fails, according to the concrete (non-symbolic) evaluator. */
+/** A counterexample to a proof obligation, confirmed by the concrete (non-symbolic) evaluator. */
 export interface Refutation {
   readonly obligation: Obligation;
   readonly constants: readonly TlaValue[];
-  /** Empty if the obligation is about the constants alone. */
+  /** The current state. Empty if the obligation involves only constants. */
   readonly now: readonly TlaValue[];
   readonly next: readonly TlaValue[] | undefined;
   /** The evaluation error, if the formula has no value. */
@@ -89,7 +89,7 @@ function valuesIn(
   model: Model,
 ): Values {
   return encoding.unchecked(() => {
-    // A model value that is a constant's value, and is in no constant set, is named after that constant.
+    // If a constant is a model value that belongs to no constant set, name the model value after the constant.
     const constantValues = constants.map((value) => reify(value, model));
     const names = new Map<string, string>();
     constantValues.forEach((value, index) => {
@@ -143,7 +143,7 @@ function confirm(
   }
 }
 
-/** Whether the evaluator failed in the expression for which the model violates a condition. */
+/** Whether an evaluation error is located inside the expression that a well-definedness condition belongs to. */
 function isErrorAtCondition(
   { place: { file, line = 0, column = 0 } }: EvaluationError,
   { span }: Condition,

@@ -1,6 +1,6 @@
 import type { Solver } from '../smt/solver.js';
 import { allOf, keyOf, not, type Term } from '../smt/term.js';
-import { alternates } from '../smt/witnesses.js';
+import { hasQuantifierAlternation } from '../smt/witnesses.js';
 import { findRefutation, type Refutation } from './counterexample.js';
 import type { Lemma, Obligation, Problem } from './obligation.js';
 import { largerSizes, type ModelSize, smallSizes } from './small-models.js';
@@ -129,7 +129,7 @@ class GoalProver {
     const proved = new Set<Obligation>();
     for (const scenario of new Set(obligations.map((obligation) => obligation.scenario))) {
       const easy = obligations.filter(
-        (item) => item.scenario === scenario && !alternates(not(strongerGoal(item))),
+        (item) => item.scenario === scenario && !hasQuantifierAlternation(not(strongerGoal(item))),
       );
       const [first] = easy;
       if (first === undefined || (easy.length === 1 && first.kind !== 'defined')) continue;

@@ -1,7 +1,7 @@
 import { key as keyText, mapping, modelValue, set, type TlaValue } from '@synod/tla';
 import { integer, type SetValue, type Value } from '../encode/value.js';
 import { interpret, type Model } from '../smt/finite-model.js';
-import { bindings, is, type Term, tuples, type Variable } from '../smt/term.js';
+import { bindings, cartesianProduct, is, type Term, type Variable } from '../smt/term.js';
 
 /** The value is undefined or too large in this model. */
 export class NotRepresentableError extends Error {}
@@ -35,7 +35,7 @@ export function reify(
     interval
       ? range(...interval, outer).map((element) => [element, outer])
       : generators().flatMap(({ variables, guard, value }) =>
-          tuples(variables.map(({ sort }) => model.domains(sort)))
+          cartesianProduct(variables.map(({ sort }) => model.domains(sort)))
             .map((values) => new Map([...outer, ...bindings(variables, values)]))
             .filter((environment) => interpret(guard, model, environment) === true)
             .map((environment) => [value, environment] as const),

@@ -3,7 +3,7 @@ import { type State, scopeOf } from '../encode/evaluate.js';
 import { fitsShapes } from '../encode/symbolic.js';
 import type { Value } from '../encode/value.js';
 import { allOf, anyOf, keyOf, not } from '../smt/term.js';
-import { alternates } from '../smt/witnesses.js';
+import { hasQuantifierAlternation } from '../smt/witnesses.js';
 import type { System } from './claim.js';
 import { actionName, type Conjunct, distinctConjuncts, primed } from './conjuncts.js';
 import type { Background, Fact } from './constants.js';
@@ -32,7 +32,9 @@ export interface SafetyGoals {
   readonly inductive?: readonly Formula[];
   /** Invariants to derive from the others, without induction. */
   readonly implied?: readonly Formula[];
+  /** Predicates that every initial state must satisfy. */
   readonly initial?: readonly Formula[];
+  /** Action properties that every step must satisfy. */
   readonly steps?: readonly Formula[];
 }
 
@@ -48,6 +50,7 @@ interface Context {
   readonly before: readonly Fact[];
   /** The keys of the invariant's well-definedness conditions, which `hypothesisObligations` covers. */
   readonly knownConditions: ReadonlySet<string>;
+  /** An arbitrary state that satisfies the invariant. */
   readonly state: Scenario;
   /** The lemmas, instantiated in `state`. */
   readonly lemmas: readonly Lemma[];
@@ -188,7 +191,7 @@ function initialObligations(context: Context, path: Path): readonly Obligation[]
 
 /**
  * Each conjunct of the invariant must be well defined in every state that satisfies the preceding conjuncts.
- * Well-definedness in the next state is not enough, because every operation is defined on an untyped value there.
+ * Checking only the next state is not enough, because there every operation on an untyped value counts as defined.
  */
 function hypothesisObligations({
   background,
@@ -250,12 +253,12 @@ function stepObligations(context: Context, path: Path): readonly Obligation[] {
   }));
   const changed = after.map(({ term }) => newConjuncts(scenario, term));
   const induction = after.flatMap((fact, index) => {
-    // The conjuncts before this one are known or proved for the next state.
+    // The preceding conjuncts may be assumed in the next state: each is already proved or has its own obligation.
     const earlier = changed.slice(0, index).flat();
     if (index < provedCount) return definednessObligations(scenario, fact, earlier, knownConditions);
     const extraFacts = {
       inductionHypothesis: before[index]?.term,
-      earlier: earlier.filter((term) => alternates(not(term))),
+      earlier: earlier.filter((term) => hasQuantifierAlternation(not(term))),
       lemmas: context.lemmas,
     };
     return [

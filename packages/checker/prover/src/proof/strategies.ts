@@ -1,5 +1,5 @@
-// Strategies for turning an obligation into a query. Each only drops hypotheses or instantiates them, so `unsat` is
-// always a proof.
+// Strategies for turning a proof obligation into an SMT query. A strategy only drops or instantiates hypotheses, so
+// `unsat` is always a proof.
 import type { Encoding } from '../encode/encoding.js';
 import { toClauses } from '../smt/clauses.js';
 import { scriptOf } from '../smt/script.js';
@@ -7,6 +7,7 @@ import {
   allOf,
   anyOf,
   apply,
+  cartesianProduct,
   conjuncts,
   disjuncts,
   freeIn,
@@ -14,9 +15,8 @@ import {
   not,
   substitute,
   type Term,
-  tuples,
 } from '../smt/term.js';
-import { alternates, guessWitnesses, type WitnessSource } from '../smt/witnesses.js';
+import { guessWitnesses, hasQuantifierAlternation, type WitnessSource } from '../smt/witnesses.js';
 import type { Lemma, Obligation } from './obligation.js';
 
 export interface Strategy {
@@ -28,7 +28,9 @@ export interface Strategy {
    * the next state.
    */
   readonly keeps: 'none' | 'induction' | 'assumptions' | 'earlier' | 'all';
+  /** Where to look for candidate terms with which to instantiate quantifiers. */
   readonly witnesses?: WitnessSource;
+  /** Whether the query is converted to clausal form. */
   readonly usesClauses?: boolean;
   readonly lemma?: Lemma;
 }
@@ -56,7 +58,7 @@ export function strategiesFor({ lemmas = [], earlier = [] }: Obligation): readon
 }
 
 const withoutAlternation = (terms: readonly Term[]): readonly Term[] =>
-  terms.flatMap(conjuncts).filter((term) => !alternates(term));
+  terms.flatMap(conjuncts).filter((term) => !hasQuantifierAlternation(term));
 
 const filterHypotheses = (terms: readonly Term[], isKept: boolean): readonly Term[] =>
   isKept ? terms : withoutAlternation(terms);
@@ -105,20 +107,20 @@ function freeVariableGrounder(terms: readonly Term[]): (term: Term) => Term {
 
 const maxSubgoals = 8;
 
-const alternatesWhenNegated = (term: Term): boolean => alternates(not(term));
+const hasAlternationWhenNegated = (term: Term): boolean => hasQuantifierAlternation(not(term));
 
 const distribute = (term: Term): readonly Term[] => {
   const choices = disjuncts(term).map(conjuncts);
   return choices.reduce((count, { length }) => count * length, 1) > maxSubgoals
     ? [term]
-    : tuples(choices).map(anyOf);
+    : cartesianProduct(choices).map(anyOf);
 };
 
 /** Splits a goal into parts that are easier to prove. `(A /\ B) \/ C` becomes `A \/ C` and `B \/ C`. */
 export function splitGoal(goal: Term): readonly Term[] {
   const parts = conjuncts(goal);
   return [
-    allOf(parts.filter((part) => !alternatesWhenNegated(part))),
-    ...parts.filter(alternatesWhenNegated).flatMap(distribute),
+    allOf(parts.filter((part) => !hasAlternationWhenNegated(part))),
+    ...parts.filter(hasAlternationWhenNegated).flatMap(distribute),
   ].filter((part) => part !== true);
 }

@@ -7,6 +7,7 @@ import {
   apply,
   atMost,
   bindings,
+  cartesianProduct,
   equals,
   freeIn,
   implies,
@@ -18,7 +19,6 @@ import {
   type SmtSymbol,
   type Sort,
   type Term,
-  tuples,
   type Variable,
   walk,
 } from './term.js';
@@ -70,7 +70,7 @@ function ground(
       const expanded = term.variables.filter((variable) => !unexpanded.includes(variable));
       const lists = expanded.map(({ sort }) => domains(sort) ?? []);
       if (lists.reduce((count, { length }) => count * length, 1) > budget) throw new TooLargeError();
-      const body = junction(term.op === 'forall', tuples(lists), (values) =>
+      const body = junction(term.op === 'forall', cartesianProduct(lists), (values) =>
         visit(term.body, new Map([...environment, ...bindings(expanded, values)])),
       );
       return quantifier(term.op, unexpanded, body);
@@ -107,7 +107,9 @@ function cellsOf(terms: readonly Term[], domains: Domains): readonly (readonly [
   return [
     ...[...new Set(terms.flatMap(freeIn))].map((variable) => [variable, variable.sort] as const),
     ...symbols.flatMap((symbol) =>
-      tuples(symbol.parameters.map(domains)).map((args) => [apply(symbol, args), symbol.sort] as const),
+      cartesianProduct(symbol.parameters.map(domains)).map(
+        (args) => [apply(symbol, args), symbol.sort] as const,
+      ),
     ),
   ];
 }

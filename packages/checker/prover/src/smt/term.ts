@@ -365,7 +365,7 @@ export function keyOf(root: Term): string {
 }
 
 /** The Cartesian product of lists. */
-export function tuples<T>(lists: readonly (readonly T[])[]): T[][] {
+export function cartesianProduct<T>(lists: readonly (readonly T[])[]): T[][] {
   return lists.reduce<T[][]>(
     (prefixes, list) => prefixes.flatMap((tuple) => list.map((item) => [...tuple, item])),
     [[]],

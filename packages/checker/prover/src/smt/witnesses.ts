@@ -3,6 +3,7 @@ import {
   allOf,
   apply,
   bindings,
+  cartesianProduct,
   childrenOf,
   disjuncts,
   hasSubterm,
@@ -16,20 +17,19 @@ import {
   sameLists,
   substitute,
   type Term,
-  tuples,
   walk,
 } from './term.js';
 
 const alternations = new WeakMap<object, boolean>();
 
 /** Whether a formula has an `\E` within an `\A`, which takes it out of the fragment that Z3 can decide. */
-export function alternates(term: Term): boolean {
+export function hasQuantifierAlternation(term: Term): boolean {
   if (typeof term !== 'object') return false;
   const result =
     alternations.get(term) ??
     (is('forall', term)
       ? hasSubterm(term.body, (inner) => is('exists', inner))
-      : childrenOf(term).some(alternates));
+      : childrenOf(term).some(hasQuantifierAlternation));
   alternations.set(term, result);
   return result;
 }
@@ -75,13 +75,13 @@ export function guessWitnesses(
         term.args.map((arg) => instantiate(arg, isHypothesis)),
       );
     if (is('exists', term)) return instantiate(skolemize(term), isHypothesis);
-    if (!isQuantifier(term) || !alternates(term)) return term;
+    if (!isQuantifier(term) || !hasQuantifierAlternation(term)) return term;
     const lists = term.variables.map(({ sort }) => [...(candidates.get(sort)?.values() ?? [])]);
     const matches = isHypothesis ? matchingAtoms(term, atoms) : undefined;
     const count = matches?.length ?? lists.reduce((product, { length }) => product * length, 1);
     budget -= count;
     if (count === 0 || budget < 0) return isHypothesis || term;
-    const choices = matches ?? tuples(lists);
+    const choices = matches ?? cartesianProduct(lists);
     return allOf(
       choices.map((values) =>
         instantiate(substitute(term.body, bindings(term.variables, values)), isHypothesis),
@@ -96,7 +96,7 @@ export function guessWitnesses(
   const instantiated = source === 'goal' ? hypotheses : hypotheses.map((term) => instantiate(term, true));
   if (source !== 'goal')
     collect(
-      instantiated.filter((_, index) => alternates(hypotheses[index] as Term)),
+      instantiated.filter((_, index) => hasQuantifierAlternation(hypotheses[index] as Term)),
       false,
     );
   return [...instantiated, ...skolemizedGuards, instantiate(goal, false)];

@@ -157,7 +157,7 @@ export function forAll<T>(domain: Iterable<T>, condition: (element: T) => boolea
   return true;
 }
 
-/** Most domains are sets or arrays, and their own `some` and `every` are twice as fast as an iterator. */
+/** Most domains are sets or arrays, whose `some` and `every` methods are twice as fast as an iterator. */
 function isArrayBacked<T>(domain: Iterable<T>): domain is Pick<readonly T[], 'some' | 'every'> & Iterable<T> {
   return domain instanceof TlaSet || Array.isArray(domain);
 }

@@ -21,7 +21,7 @@ export interface DiskSpaceMonitor {
   readonly isPausedForSpace: boolean;
   /**
    * Whether too few members have free space to form a quorum. All members then keep participating, and use their reserved
-   * disk space for writes that free space.
+   * disk space for writes that reclaim space, such as deletions.
    */
   readonly isQuorumLowOnSpace: boolean;
 }

@@ -10,9 +10,9 @@ import { removeFile } from './purge.js';
 import { type LogDirectory, listLogFiles, recoverLog, segmentName, snapshotName } from './recover.js';
 import { type Fields, framedJson, parseJson, segmentVersion } from './segment.js';
 
-/** A member's data directory. It holds one log for each configuration that the member still needs. */
+/** A member's data directory. It holds one log for each cluster configuration (membership) that the member still needs. */
 export interface MemberDisk {
-  /** The latest log, or undefined if the directory is empty. */
+  /** The starting point of the latest log, or undefined if the directory is empty. */
   latest(): Promise<{ readonly logStart: ConfigurationStart | undefined } | undefined>;
   /**
    * Opens the log of a configuration.
@@ -20,7 +20,7 @@ export interface MemberDisk {
    * @param first the initial records, used if the log does not exist yet
    */
   open(number: number, cluster: Cluster, first?: InitialRecords): Promise<LogStore>;
-  /** Opens a sealed log for replay. */
+  /** Opens a sealed log (one that a reconfiguration has ended) for replay. */
   openSealed(number: number): Promise<LogStore>;
   /**
    * Removes the logs of all configurations before `number`.
@@ -92,6 +92,7 @@ export function openMemberDisk(
         const { last } = await listLogFiles(logDir);
         const old = await listFileNames(logDir);
         if (number === 1) await writeDowngradeGuard(logDir, last + 1);
+        // `isRead` is true while one of the log's snapshots is being read.
         const shouldRemoveImmediately = (): boolean => isUrgent() || openedLogs.get(number)?.isRead === true;
         for (const file of old) await removeFile(logDir, file, shouldRemoveImmediately);
       }

@@ -7,7 +7,7 @@ import type { Instance } from './instances.js';
 /** Runs the effects of steps once all earlier write-ahead log (WAL) records are durable. */
 export interface GroupCommit {
   /**
-   * Adds the effects of a step. Effects that wait for no record run before this returns.
+   * Adds the effects of a step. Effects that do not have to wait for a sync run before this call returns.
    *
    * @throws RuntimeError `too-large` if a record does not fit in the WAL. It is not appended, and the step's later
    * effects do not run
@@ -18,7 +18,7 @@ export interface GroupCommit {
 }
 
 /**
- * Syncs the WAL for all instances of a node together (group commit). Steps continue during a sync, and the next sync
+ * Syncs the WAL for all of a node's Paxos instances together (group commit). Steps continue during a sync, and the next sync
  * writes their records.
  *
  * @param fail called when the disk or an effect has failed. No effect runs afterwards

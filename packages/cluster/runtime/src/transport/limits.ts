@@ -2,7 +2,7 @@
 export interface Limits {
   /** The maximum frame size, excluding its four-byte length prefix. */
   readonly frame: number;
-  /** The maximum bytes queued for one connection. For a client, these are responses that it has not read. */
+  /** The maximum number of bytes queued for sending on one connection. For a client, these are its unread responses. */
   readonly queue: number;
   /** The maximum number of client connections. The file descriptor limit of the process may allow fewer. */
   readonly connections: number;

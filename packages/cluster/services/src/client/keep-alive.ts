@@ -10,7 +10,7 @@ export interface KeepAliveRegistration {
   readonly confirmedAt: number;
   /** Called when a keep-alive is acknowledged, with the time at which it was sent. */
   onAlive(sentAt: number): void;
-  /** Called when the log reports that the session has ended, with the sequence number of its last command if known. */
+  /** Called when the cluster reports that the session has ended, with the sequence number of its last command if known. */
   onEnded(lastExecuted: number | undefined): void;
 }
 

@@ -43,7 +43,7 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
   const { sessionRetentionMs } = options;
   const propose = (entry: Entry): Promise<unknown> => send(encodeEntry(entry));
   const check = scheduleConsistencyChecks(context, propose);
-  /** Refreshed once per tick, because reading it costs more than applying a small command. */
+  /** Refreshed once per tick, because `log.status()` costs more than applying a small command. */
   let status = log.status();
   const leases = createLeaseExpiry({
     sessions: state.sessions,
@@ -104,7 +104,8 @@ async function applyAll({ state, log }: ApplyLoopOptions, check: ConsistencyChec
     if (entry.type === 'command') {
       const { isUpgraded } = state;
       state.apply(entry.index, entry.command);
-      // Earlier versions reject this snapshot. Without it, they would replay later commands with different results.
+      // Take a snapshot right after an upgrade entry. Earlier versions reject that snapshot, which stops them from
+      // replaying later commands with different results.
       if (state.isUpgraded !== isUpgraded) log.takeSnapshot();
       check.onApplied(entry.index, state.digest, entry.command);
     } else {
@@ -120,7 +121,7 @@ function skip(state: SessionStateMachine, check: ConsistencyCheck, count: number
   check.restart(state.index ?? 0, state.digest);
 }
 
-/** Runs the consistency check, which the leader schedules. Call `tick` on each tick. */
+/** Creates the consistency check. Call `tick` every `tickMs`: on the leader, it starts a check when one is due. */
 function scheduleConsistencyChecks(
   { state, log, reporter, options, onStateDigest }: ApplyLoopOptions,
   propose: (entry: Entry) => Promise<unknown>,
@@ -128,8 +129,9 @@ function scheduleConsistencyChecks(
   const { id, compareEvery = 10_000 } = options;
   const minStateDigestIntervalMs =
     (options.rotatingTrace === undefined ? checksPerStateDigest : 1) * compareEvery;
-  /** The duration of the last state digest, and the time since the last check of each kind. */
+  /** How long the last state digest took to compute. */
   let stateDigestMs = 0;
+  /** The time since the members last compared their command results, and their full state. */
   let elapsedMs = { results: 0, state: 0 };
   let { digest } = state;
   let lastStatus = log.status();

@@ -15,7 +15,7 @@ import {
   type Violation,
 } from './run.js';
 
-/** The result of a move. */
+/** The result of a move (one simulator step, such as a message delivery or a crash). */
 export interface MoveResult {
   /** The message that the move refers to. */
   readonly message: Message | undefined;
@@ -29,7 +29,7 @@ export interface MoveResult {
 
 export interface WorldOptions {
   /**
-   * How much state each event records: its own node's (`own`, the default) or the whole state (`all`). With `all`, the
+   * Whether each event records its node's local state (`own`, the default) or the global state (`all`). With `all`, the
    * trace can be validated only in total order.
    */
   readonly observe?: 'own' | 'all' | undefined;
@@ -40,7 +40,7 @@ export interface WorldOptions {
 
 const optionNames: Record<keyof WorldOptions, true> = { observe: true, protocol: true, onMove: true };
 
-/** A read-only view of a node. */
+/** A read-only view of a node. `takesPart` is true if the node is a voter. */
 export type NodeView = Readonly<
   Pick<PaxosNode, 'id' | 'up' | 'takesPart' | 'state' | 'disk' | 'waiting' | 'timer' | 'records'>
 >;
@@ -200,6 +200,7 @@ function applyMove(context: MoveContext, host: PaxosNode, move: Move): boolean {
     case 'crash':
       return (move.sync !== 'failed' || host.isDirty) && host.make(move, hosts);
     default:
+      // The node applies disk, restart and handshake moves itself.
       return host.make(move, hosts);
   }
 }

@@ -1,6 +1,8 @@
 import type { AnyNode } from 'acorn';
 import { argumentsOf, callee, type MutationOperator } from './operator.js';
 
+// The `name`, `from` and `to` strings are stable identifiers: they appear in JSON output and in mutant ids.
+
 /**
  * Restricts a loop or a quantifier to the first element of its domain. Quantifiers over a CONSTANT are skipped, because
  * the `quantifier` mutation operator in logic.ts covers them.

@@ -38,7 +38,7 @@ const megabytes = (bytes: number): string => `${thousands(Math.round(bytes / 1e6
 
 /**
  * `synod cluster --soak`: fills three members to the quota and overwrites every key twice, first with large values and then with
- * small ones. The leader is killed and restarted meanwhile. No member may exit, lose a write, or exceed its memory limit.
+ * small ones. The leader is killed and restarted during the writes. No member may exit, lose a write, or exceed its memory limit.
  */
 export async function runSoakTest(options: SoakTestOptions): Promise<FaultTestResult> {
   const { host, folder, quotaBytes, signal } = options;
@@ -76,7 +76,7 @@ export async function runSoakTest(options: SoakTestOptions): Promise<FaultTestRe
 /**
  * Runs one workload on a new cluster.
  *
- * @returns its row of the table, if it completed
+ * @returns the workload's row in the report table, or undefined if it did not complete
  */
 async function runSoakWorkload(
   options: SoakTestOptions,
@@ -132,7 +132,7 @@ interface SoakCluster extends Processes<never> {
     readonly peakRssBytes: Map<string, number>;
     readonly mismatchedKeys: Map<string, number>;
     readonly snapshots: Set<string>;
-    /** The ballots in which a member led. */
+    /** The ballots that elected a leader. */
     readonly ballots: Set<number>;
   };
 }
@@ -153,6 +153,7 @@ async function createSoakCluster({ host, folder }: SoakTestOptions, data: SoakDa
     const configuration = { id, cluster, members, http, etcd: '127.0.0.1:0', data: join(folder, id) };
     const task: SoakTask = { id, configuration, data };
     const child = host.startProcess(new URL('./soak-member.js', import.meta.url), task);
+    // Each line of the member's standard output is a report.
     child.onSaid = (line) => {
       const report = JSON.parse(line) as SoakReport;
       latestReports.set(id, report);

@@ -55,7 +55,7 @@ function change(options: StoreOptions, request: MemberChange): Promise<0 | 1> {
   });
 }
 
-/** A member's status for JSON output. */
+/** A member's status for JSON output. `answers` is whether the member is reachable. */
 function statusFields(status: LogStatus | undefined): object {
   if (status === undefined) return { answers: false };
   const { role, index, applied, joining } = status;

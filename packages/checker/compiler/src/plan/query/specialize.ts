@@ -7,9 +7,9 @@ import type { Lowering } from '../../lower/environment.js';
 import { type QueryOperator, queryOperatorName } from './operators.js';
 
 /**
- * Specializes a specification for goal-directed successor generation. Its engine can then generate the steps of a
- * single action, using known parameter values instead of enumerating their sets: `\E n \in Nat : Add(n)` has one step
- * for a known n. `withSuccessorQuery` sets the query.
+ * Specializes a specification for goal-directed successor generation. The compiled engine can then generate the steps of
+ * a single action, using known parameter values instead of enumerating their domains: `\E n \in Nat : Add(n)` has one
+ * step for a known n. The query, set by `withSuccessorQuery`, gives the action and any known parameter or next-state values.
  *
  * A step can be selected by its own action (`Change`), or by an enclosing one, as in `Fill(n) == n > 0 /\ Change(n)`.
  *
@@ -38,10 +38,10 @@ function emptyPlan({ span }: Plan): Plan {
 /** The actions that label steps and those that enclose them, except the next-state relation itself. */
 function actionsOf(
   next: Plan,
-  labelling: readonly ActionName[],
+  labelActions: readonly ActionName[],
   formals: ReadonlyMap<string, readonly string[]>,
 ): readonly ActionName[] {
-  const actions = new Map(labelling.map((action) => [action.name, action]));
+  const actions = new Map(labelActions.map((action) => [action.name, action]));
   for (const labels of labelsIn(next).map(enclosingLabels)) {
     for (const { action, parameters } of labels) {
       const names = formals.get(action);
@@ -54,7 +54,7 @@ function actionsOf(
 }
 
 /**
- * Slices a plan to the steps of one action, labelled with that action. Undefined if it has none.
+ * Slices a plan down to the steps of one action, and labels them with that action. Undefined if there are no such steps.
  *
  * @param dead the jump targets that lead to no such step
  */
@@ -119,12 +119,13 @@ type Inferences = readonly Formula[] | undefined;
 
 interface InferenceScope {
   readonly lowering: Lowering;
+  /** The loop variable whose value is being inferred. */
   readonly local: Local;
   /** The names that are bound together with the local, or inside its scope. */
   readonly innerNames: ReadonlySet<Name>;
   /** The names in `innerNames` that are aliases of a formula: definitions, and `c` in `\E c \in {x}`. */
   readonly aliases: ReadonlyMap<Name, Formula>;
-  /** The result for each jump target. */
+  /** The inferences at each jump target. */
   readonly jumpTargets: ReadonlyMap<number, Inferences>;
 }
 
@@ -175,7 +176,7 @@ function infer(plan: Plan, scope: InferenceScope): Inferences {
   }
 }
 
-/** Enters the scope of some names. @param value the formula that they are aliases of, if any */
+/** Adds inner bindings to a scope. If `value` is given, the names are aliases of that formula. */
 function enterScope(
   scope: InferenceScope,
   names: readonly Name[],
@@ -248,7 +249,7 @@ function solveBuiltin(value: Formula<'builtin'>, known: Formula, scope: Inferenc
   }
 }
 
-/** `[f EXCEPT ![k] = e]`, if f and k can be evaluated before the loop. */
+/** Solves `[f EXCEPT ![k] = e] = known` for the local, if f and k can be evaluated before the loop. */
 function solveExcept(formula: Formula<'except'>, known: Formula, scope: InferenceScope): readonly Formula[] {
   const { function: f, updates, span } = formula;
   const [update, second] = updates;
@@ -277,11 +278,11 @@ function elementsOf(set: Formula): readonly Formula[] {
   return set.op === 'set' ? set.elements : [];
 }
 
-/** The formulas that infer the local on all paths. */
+/** Intersects the inferences of all paths that reach a step. */
 function onAllPaths(paths: readonly Inferences[]): Inferences {
   const [first, ...rest] = paths.filter((path) => path !== undefined);
-  const texts = rest.map((other) => new Set(other.map(structuralKey)));
-  return first?.filter((formula) => texts.every((keys) => keys.has(structuralKey(formula))));
+  const otherKeySets = rest.map((other) => new Set(other.map(structuralKey)));
+  return first?.filter((formula) => otherKeySets.every((keys) => keys.has(structuralKey(formula))));
 }
 
 /** A call of a query operator. */

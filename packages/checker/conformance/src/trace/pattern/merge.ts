@@ -10,7 +10,7 @@ export function mergePatterns(a: Pattern, b: Pattern): Pattern | undefined {
     const elements = [...a.elements, ...b.elements];
     return { type: 'contains', elements, json: { '#contains': elements.map(({ json }) => json) } };
   }
-  // The only value that can match both an object and `#contains` is the empty set.
+  // The only value that can match both an object pattern (`at`) and a `#contains` pattern is the empty set.
   const emptySet = exactPattern(set([]), { '#set': [] });
   return matchesExact(a, emptySet) && matchesExact(b, emptySet) ? emptySet : undefined;
 }

@@ -114,8 +114,8 @@ function constantsOf(
 }
 
 /**
- * The module's name, if the file gives it directly (as `synod graph` does) or through its `.tla` source. By convention,
- * a name that starts with MC is a model and does not identify the specification.
+ * The module name, from `#meta.module` (which `synod graph` writes) or the `.tla` path in `#meta.source`. By convention,
+ * a module whose name starts with MC is a model-checking wrapper, so its name does not identify the specification.
  */
 function moduleOf({ '#meta': meta }: ItfFile): string | undefined {
   if (typeof meta !== 'object' || meta === null) return undefined;
@@ -180,7 +180,7 @@ function stateLocations(text: string, { file }: Place): readonly Place[] {
 
 /**
  * Reads an error trace from TLC's `-dumpTrace json`. Its JSON is lossy, so its values become patterns that are matched
- * against the specification's values. The result names no module, because its actions may come from any module.
+ * against the specification's values. The result has no module name, because the actions may come from any module.
  *
  * @throws InputError if the text is not such a trace
  */

@@ -30,7 +30,7 @@ function wrapList(items: readonly string[], indent: string, lines: number): read
   return [...result, ...(line === '' ? [] : [line])].map((full) => indent + full);
 }
 
-/** Puts items after a heading if they fit on its line, and otherwise below it with their count. */
+/** Lists items on the heading's line if they fit. Otherwise, that line shows the item count and the items follow below. */
 export function formatList(
   heading: string,
   items: readonly string[],

@@ -14,7 +14,7 @@ import { localPool, type RunPool, simulateSeeds, threadPool, workerCount } from 
 import { checkLogRun, emptyLogTally, type LogPlan, type LogTally, runLogBatch } from './batch.js';
 import { type LogFailure, printLogReplay, printLogResult } from './report.js';
 
-/** The options that apply only to single-decree Paxos, each with the reason. */
+/** The options that apply only to single-decree Paxos, each with the reason why `--log` rejects it. */
 const singleDecreeOptions = {
   learning: 'in a replicated log, the leader counts the votes',
   model: 'log runs are checked without a model',
