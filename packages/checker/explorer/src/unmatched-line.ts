@@ -10,12 +10,12 @@ import type { Job } from './job.js';
 import { toState } from './state.js';
 import type { State, UnmatchedLine } from './trace.js';
 
-/** The point at which a specification that reads a log gets stuck. */
+/** The point at which a trace specification, which reads a log of events, gets stuck. */
 export interface LogMismatch {
   readonly unmatched: UnmatchedLine;
-  /** A behaviour that matches the log up to that line. */
+  /** A behaviour that matches the log up to the unmatched line. */
   readonly path: readonly PathState[];
-  /** The conditions that are false in its last state, for the step that best fits the event. */
+  /** The conjuncts that are false in the last state of `path`, for the step that best fits the unmatched event. */
   readonly conjuncts: readonly Conjunct[];
 }
 
@@ -44,7 +44,7 @@ export function findUnmatchedLine(
   const path = search.furthest?.() ?? [];
   const last = path.at(-1);
   if (last === undefined || !text.includes('Deserialize(')) return undefined;
-  // The search has already printed the specification's output.
+  // Suppress `Print` output: the search has already printed it.
   const run = { ...search, seconds: 0, print: (): void => {} };
   const spec = orUndefined(() => evaluator(modules, root, config.constants, config, run));
   const access = spec && logAccess(spec, text, toState(model, last), path.length);

@@ -24,8 +24,8 @@ export interface Child {
 }
 
 /**
- * A crash point: the node kills itself when it reaches `moment` for the `times`-th time. `ledger` is after a write-ahead
- * log sync, `trace` after writing trace events, and `send` after sending a message.
+ * A crash point: the node kills itself at occurrence number `times` of `moment`. The moment is just after a write-ahead
+ * log sync (`ledger`), after writing trace events (`trace`), or after sending a message (`send`).
  */
 export interface CrashPoint {
   readonly moment: 'ledger' | 'trace' | 'send';

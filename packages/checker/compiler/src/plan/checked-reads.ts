@@ -8,7 +8,7 @@ import type { Lowering } from '../lower/environment.js';
 export interface UnassignedVariable {
   /** `x'`, or `x` in an initial predicate. */
   readonly name: string;
-  /** TRUE at run time if it has a value. Undefined if it never has one. */
+  /** A formula that is TRUE at run time if the variable is assigned. Undefined if the variable is never assigned. */
   readonly flag: Formula | undefined;
 }
 
@@ -17,7 +17,7 @@ export interface UnassignedVariable {
  * over from another successor. Definitions that read such a variable are inlined, because calls pass variables by value.
  *
  * @param primed whether the `unassigned` variables are those of the next state
- * @returns undefined if one of them is read by a recursive operator, ENABLED or `\cdot`, which cannot be rewritten
+ * @returns undefined if an unassigned variable is read by a recursive operator, ENABLED or `\cdot`, which cannot be rewritten
  */
 export function withCheckedReads(
   root: Formula,

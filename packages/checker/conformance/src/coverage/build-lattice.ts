@@ -100,12 +100,12 @@ class LatticeBuilder {
     this.#step.push(step);
   }
 
-  result(entryCount: number, lastLevel: number): UnprunedLattice {
+  result(initialCount: number, lastLevel: number): UnprunedLattice {
     return {
       states: toInt32Array(this.#states),
       cuts: toInt32Array(this.#cuts),
       levels: toInt32Array(this.#levels),
-      entryCount,
+      initialCount,
       edges: { from: toInt32Array(this.#from), to: toInt32Array(this.#to), step: toInt32Array(this.#step) },
       lastLevel,
     };

@@ -1,10 +1,10 @@
 import type { Label, StateGraph } from '@synod/spec';
 
 /**
- * All behaviours that a trace allows, as one graph. A node is a (cut, state) pair, and an edge is a transition of the
- * state graph: a hidden step within a cut, or an event leading to a cut of the next level. Every node and edge lies on
- * a path from an initial state to the last level, where a behaviour may end at any node. A cut is a prefix of the
- * trace's partial order, and a hidden step is one that the trace does not record.
+ * All behaviours that a trace allows, as one graph. A cut is a prefix of the trace's partial order, and its level is
+ * its number of events. A node is a (cut, state) pair, and an edge is a transition of the state graph: a hidden
+ * (unrecorded) step within a cut, or an event leading to a cut of the next level. Every node and edge lies on a path
+ * from an initial state to the last level, where a behaviour may end at any node.
  */
 export interface Lattice {
   /** The state of each node. Nodes are sorted by cut. */
@@ -13,19 +13,19 @@ export interface Lattice {
   readonly cuts: Int32Array;
   /** The nodes of cut `c` are those from `cutStarts[c]` up to `cutStarts[c + 1]`. */
   readonly cutStarts: Int32Array;
-  /** The level of each cut, which is its number of events. */
+  /** The level of each cut. */
   readonly levels: Int32Array;
   /** The number of nodes in each level. */
   readonly levelSizes: Int32Array;
   /** 1 for each node that is an initial state before the first event. */
-  readonly entries: Uint8Array;
+  readonly isInitial: Uint8Array;
   readonly edges: LatticeEdges;
   /** Edges grouped by source node and by target node. */
   readonly outgoing: Grouping;
   readonly incoming: Grouping;
 }
 
-/** The endpoints of each edge, and the index of its transition in the graph; -1 for a stuttering event. */
+/** The endpoints of each edge, and the index of its transition in the state graph (-1 for a stuttering step). */
 export interface LatticeEdges {
   readonly from: Int32Array;
   readonly to: Int32Array;
@@ -43,8 +43,8 @@ export interface UnprunedLattice {
   readonly states: Int32Array;
   readonly cuts: Int32Array;
   readonly levels: Int32Array;
-  /** The first `entryCount` nodes are the initial states, before any event. */
-  readonly entryCount: number;
+  /** The first `initialCount` nodes are the initial states, before any event. */
+  readonly initialCount: number;
   readonly edges: LatticeEdges;
   /** The level at which all events have been consumed. */
   readonly lastLevel: number;
@@ -72,7 +72,7 @@ export function prune(unpruned: UnprunedLattice): Lattice {
     cutStarts: group(cuts, unpruned.levels.length).starts,
     levels: unpruned.levels,
     levelSizes,
-    entries: Uint8Array.from(liveNodes, (node) => (node < unpruned.entryCount ? 1 : 0)),
+    isInitial: Uint8Array.from(liveNodes, (node) => (node < unpruned.initialCount ? 1 : 0)),
     edges,
     outgoing: group(edges.from, liveNodes.length),
     incoming: group(edges.to, liveNodes.length),
@@ -154,9 +154,9 @@ export function actionOf({ labels, stepLabels }: StateGraph, step: number): stri
 
 /** The coverage of one arbitrary behaviour of a lattice. It is a superset of the parts that every behaviour covers. */
 export function coverageOfOneBehaviour(lattice: Lattice, graph: StateGraph): GraphSubset {
-  const { states, cuts, levels, levelSizes, entries, edges } = lattice;
+  const { states, cuts, levels, levelSizes, isInitial, edges } = lattice;
   const steps = new Set<number>();
-  let node = entries.indexOf(1);
+  let node = isInitial.indexOf(1);
   const visited = new Set([states[node] as number]);
   while ((levels[cuts[node] as number] as number) < levelSizes.length - 1) {
     for (const edge of pathToNextLevel(lattice, node)) {

@@ -253,7 +253,7 @@ function createAvoidanceTest(lattice: Lattice): (exclusion: Exclusion) => boolea
  * @returns the number of marked nodes
  */
 function markUnreachable(
-  { states, cuts, cutStarts, entries, edges, outgoing, incoming }: Lattice,
+  { states, cuts, cutStarts, isInitial, edges, outgoing, incoming }: Lattice,
   cut: number,
   exclusion: Exclusion,
   unreachableInRound: Int32Array,
@@ -268,7 +268,7 @@ function markUnreachable(
   };
   for (let node = start; node < end; node++) {
     if (exclusion.state(states[node] as number)) continue;
-    let isReached = entries[node] === 1;
+    let isReached = isInitial[node] === 1;
     for (
       let i = incoming.starts[node] as number;
       !isReached && i < (incoming.starts[node + 1] as number);

@@ -14,7 +14,7 @@ export interface TraceReport {
   readonly verdict: 'conforms' | 'diverges' | 'could not tell';
   /** Why the result is inconclusive (`could not tell`), or why the trace diverges if no single event is the cause. */
   readonly reason?: string;
-  /** With the `model` engine, the largest ballot. */
+  /** The largest ballot number of the model, if `engine` is `model`. */
   readonly ballots?: number;
   readonly order: 'total' | 'clock' | 'interval';
   /** The number of events in the trace. */
@@ -108,7 +108,7 @@ export interface EventReport {
   readonly text: string;
 }
 
-/** The events of one process. */
+/** A lane: the events of one process, in order. */
 export interface LaneReport {
   /** Absent for the single lane of a total order. */
   readonly process?: string;
@@ -123,9 +123,9 @@ export interface LaneReport {
 /** A longest matching prefix, and what the specification allows after it. */
 export interface PrefixReport {
   readonly matched: number;
-  /** The number of events matched in each lane. */
+  /** The number of events matched in each process, in the order of `DivergenceReport.lanes`. */
   readonly cut: readonly number[];
-  /** The steps of a matching behaviour, including hidden ones, if one was stored. */
+  /** The steps of a matching behaviour, including hidden (unrecorded) steps. Absent if no behaviour was stored. */
   readonly behaviour?: readonly BehaviourStep[];
   /** The number of events omitted before `behaviour`; absent if `behaviour` covers the whole prefix. */
   readonly earlier?: number;

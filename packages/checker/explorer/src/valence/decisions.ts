@@ -1,11 +1,12 @@
-// A set of decisions is represented as a bit mask.
+// Valence analysis (as in FLP): a set of decided values, or decisions, is represented as a bit mask.
 import { maxDecisions } from '@synod/liveness';
 import { InputError, parseValue, TlaSet } from '@synod/tla';
 
 /**
- * Assigns a bit to each decision, and returns the mask for each value of the definition `name`.
+ * Assigns a bit to each decision, and returns a mask for each of `values`.
  *
- * @param values the distinct values of the definition, as TLA+ text
+ * @param name the TLA+ definition that gives the set of decisions made in a state
+ * @param values the distinct values of that definition, as TLA+ text
  * @throws InputError `decided` if a value is not a set, or there are too many decisions
  */
 export function encodeDecisions(

@@ -4,7 +4,7 @@ import { canonical } from '../values.js';
 /** A result that no queue can produce, with the operations that prove it. */
 export interface QueueViolation {
   readonly operation: Operation;
-  /** The counterexample, as in `NotLinearizable`. */
+  /** The counterexample: the operations that show the violation, in invocation order. */
   readonly part: readonly Operation[];
 }
 
@@ -34,7 +34,7 @@ interface QueueHistory {
 }
 
 /**
- * Looks for queue violations without a search: a value that is dequeued twice or before it is enqueued, values that are
+ * Looks for queue violations without searching for a linearization: a value that is dequeued twice or before it is enqueued, values that are
  * dequeued out of FIFO order, or an empty result while the queue holds a value. Each value must be enqueued at most
  * once.
  *

@@ -9,10 +9,10 @@ export type Chunks = Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | 
 const timeSliceMs = 4;
 const maxPauseMs = 20;
 
-/** The options of `throttleChunks`. Exported as `PacedOptions`. */
+/** The options of `throttleChunks`. Exported under its released name, `PacedOptions`. */
 export interface ThrottleOptions {
   /**
-   * Whether the consumer has copied a chunk by the time it requests the next. If so, the chunk is passed back to the
+   * Whether the consumer has copied a chunk by the time it requests the next one. If so, the chunk is passed back to the
    * producer, which may reuse its memory (default: false).
    */
   readonly areCopied?: boolean;

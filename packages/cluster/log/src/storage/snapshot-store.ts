@@ -35,7 +35,7 @@ export function openSnapshotStore(options: SnapshotStoreOptions): SnapshotStore 
   const { disk, folder } = logDir;
   let { latest } = options;
   let isClosed = false;
-  /** The current readers. */
+  /** One entry per open reader, with the number of its snapshot. */
   const readers = new Set<Pick<NumberedSnapshot, 'number'>>();
   // Commits are serialized, so that two concurrent ones cannot both become the latest.
   const commits = createSerialQueue();
@@ -71,7 +71,7 @@ export function openSnapshotStore(options: SnapshotStoreOptions): SnapshotStore 
             readers.add(reader);
             return () => {
               readers.delete(reader);
-              // A newer snapshot may have replaced it in the meantime.
+              // A newer snapshot may have made this one obsolete while it was being read.
               if (!isClosed && reader.number !== latest?.number) purge();
             };
           },

@@ -76,8 +76,8 @@ export async function connectService<Command, Result, Query, Reply>(
 ): Promise<ServiceClient<Command, Result, Query, Reply>> {
   checkAddresses(addresses);
   checkOptions(options, clientOptionKinds, 'a client');
-  const { ttl = 10_000, timeout = 30_000, wait = 0, ...channel } = options;
-  const dial = createDialer(channel);
+  const { ttl = 10_000, timeout = 30_000, wait = 0, ...dialOptions } = options;
+  const dial = createDialer(dialOptions);
   const cluster = connectToCluster(addresses, dial);
   await waitUntilReachable(cluster, wait);
   return createServiceClient(cluster, dial, { ttl, timeout });
@@ -115,6 +115,7 @@ export async function waitUntilReachable(cluster: ClusterConnection, timeoutMs: 
 interface ClusterContext {
   readonly cluster: ClusterConnection;
   readonly send: Send;
+  /** `why` explains why there is no leader. `over` is aborted when a new cluster replaces this one. */
   readonly options: Pick<SessionOptions, 'timeout' | 'why' | 'over' | 'maxCommandBytes'>;
   /** The session for the client's commands. */
   readonly session: ReopeningSession;
@@ -155,7 +156,7 @@ export function createServiceClient<Command, Result, Query, Reply>(
     if (successor !== undefined) latestContext = createContext(successor, timing);
     return latestContext;
   };
-  /** The cluster that this client's commands have been sent to, if there were any. */
+  /** The context in which this client sends commands. Undefined until the first command. */
   let commandContext: ClusterContext | undefined;
   const quorumReader = createQuorumReader(dial);
   const currentCluster = (): ClusterConnection => currentContext().cluster;
@@ -187,7 +188,7 @@ export function createServiceClient<Command, Result, Query, Reply>(
       if (shutdown.signal.aborted) throw clientClosedError();
       const { send, options } = currentContext();
       const lease = await openSession(send, { ...options, ttl }).catch((error: unknown) => {
-        // The session had no state to lose yet, so open it in the new cluster.
+        // If the cluster was replaced, open the session in the new one: it had no state to lose yet.
         if (options.over?.aborted === true) return client.openSession(ttl);
         throw error;
       });
@@ -256,7 +257,8 @@ function createQueryRunner(
       for (let attempt = 0; caller.isWaiting; attempt += 1) {
         try {
           const connection = await currentCluster().connection();
-          // Concurrent reads skip the quorum reader, because they share one ReadIndex round on the leader.
+          // A single read saves a round trip by asking a second member to confirm the leader (quorum read).
+          // Concurrent reads go only to the leader, where they share one ReadIndex round.
           const isOnlyQuery = type === 'read' && inFlight === 1;
           const response = await (isOnlyQuery
             ? quorumReader.read(connection, body)

@@ -42,7 +42,7 @@ export function withShadowInstance({
     shadow.stop();
     onDivergence(index, afterRestore);
   };
-  /** @param isUpToDate whether the shadow has the same state now, and so must behave the same after the restore */
+  /** @param isUpToDate whether the shadow has the primary's state, so that the restore must not change its replies */
   const restoreShadow = async (isUpToDate: boolean): Promise<void> => {
     nextRestoreAt = commandCount + Math.min(Math.max(commandCount, 1), maxCommandsBetweenRestores);
     const index = lastIndex;
@@ -108,7 +108,7 @@ function readOnlyMethods(
   };
 }
 
-/** The primary instance has already changed the sessions. */
+/** The shadow's session operations are no-ops, because the primary instance has already performed them. */
 const noopSessions: DetachedSessions = { open() {}, renew() {}, close() {} };
 
 function applyTwice(
@@ -220,7 +220,7 @@ const maxQueued = 1000;
 /** @param onCaughtUp called when the queue is empty, so that the shadow has the primary's state */
 function createShadowInstance(initial: StateMachine, onCaughtUp: () => void): ShadowInstance {
   let application: StateMachine | undefined = initial;
-  /** The previous instance is reused, because a lagging member also restores snapshots over an old state. */
+  /** The previous instance. The next snapshot is restored over its old state, as happens on a lagging member. */
   let spare: StateMachine | undefined;
   let queue: ((instance: StateMachine) => void)[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;

@@ -7,8 +7,8 @@ import { createStateMachine, restoreMachine } from './machine.js';
 const timeoutMs = 1000;
 
 /**
- * Snapshots an application's initial state and restores it into a second instance. A bug in either method would
- * otherwise appear only once the log is long, and would then stop the member.
+ * Snapshots an application's initial state and restores it into a second instance. A bug in `snapshot` or `restore`
+ * would otherwise appear only once the log is long, and would then stop the member.
  *
  * @returns the error message, if the round trip fails
  */

@@ -193,7 +193,7 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
     return nameOf(packet);
   }
 
-  protected override chanceFor(type: string): { readonly chance?: number } {
+  protected override drawRandomInput(type: string): { readonly chance?: number } {
     return type === 'rejected' ? { chance: drawChance(this.random) } : {};
   }
 

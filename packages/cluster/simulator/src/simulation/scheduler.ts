@@ -14,7 +14,7 @@ import {
 } from './fault-rates.js';
 import { oneOf, type Random } from './random.js';
 
-/** The moves common to the simulations of single-decree Paxos and of the replicated log. */
+/** The moves (simulator steps) common to the simulations of single-decree Paxos and of the replicated log. */
 type SharedMove = Exclude<Move, { readonly move: 'propose' | 'query' | 'timeout' }>;
 
 /** The scheduler's view of a simulated cluster. `M` is the type of its protocol-specific moves. */
@@ -22,6 +22,7 @@ interface ScheduledCluster<M> {
   apply(move: SharedMove | M): boolean;
   node(id: NodeId): {
     readonly up: boolean;
+    /** Whether the node is a voter. */
     readonly takesPart: boolean;
     readonly disk: Pick<Disk, 'durable' | 'length'>;
   };
@@ -116,8 +117,8 @@ export abstract class Scheduler<
   /** Called when the faults stop. Restarts crashed nodes, and lets clients retry. */
   protected abstract recover(): void;
 
-  /** The random number for the receiver of a message of this type, if it needs one. */
-  protected chanceFor(_type: string): { readonly chance?: number } {
+  /** Draws the random number (`chance`) that is delivered with a message of this type, if the receiver needs one. */
+  protected drawRandomInput(_type: string): { readonly chance?: number } {
     return {};
   }
 
@@ -127,7 +128,7 @@ export abstract class Scheduler<
     return true;
   }
 
-  /** Draws a time before the faults stop. */
+  /** Draws a random time within the fault-injection period. */
   protected drawTime(random: Random = this.random): number {
     return Math.floor((random.below(65536) * this.rates.faultsEndMs) / 65536);
   }
@@ -244,7 +245,7 @@ export abstract class Scheduler<
       this.onFault('duplication');
       this.applyMove({ move: 'duplicate', ...name });
     }
-    this.applyMove({ move: 'deliver', ...name, ...this.chanceFor(message.type) });
+    this.applyMove({ move: 'deliver', ...name, ...this.drawRandomInput(message.type) });
   }
 
   private sync(node: NodeId, incarnation: number): void {

@@ -2,7 +2,7 @@ import { lstatSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
 import { config, program, run, specification, test, trace } from './example.js';
-import { findInstallSource, hasSynod, needsAllowGit, posix, repositoryRoot } from './repository.js';
+import { findInstallSource, hasSynod, needsAllowGit, repositoryRoot, toPosixPath } from './repository.js';
 
 interface NewFile {
   readonly path: string;
@@ -26,9 +26,9 @@ export function initCommand(folder: string, cwd: string = process.cwd()): number
     throw new InputError('init', message);
   }
   const source = findInstallSource(start, root);
-  const files = exampleFiles(posix(target), source).map((file) => ({
+  const files = exampleFiles(toPosixPath(target), source).map((file) => ({
     ...file,
-    path: posix(relative(start, join(root, file.path))),
+    path: toPosixPath(relative(start, join(root, file.path))),
   }));
   writeAllOrNone(files, start);
   console.log(formatInstructions(files, source, hasSynod(join(root, target))));

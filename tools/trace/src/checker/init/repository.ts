@@ -32,7 +32,7 @@ export function findInstallSource(folder: string, root: string): string {
 function toInstallArgument(specifier: string, directory: string, root: string): string {
   if (specifier.startsWith('file:')) {
     const path = relative(root, resolve(directory, specifier.slice('file:'.length)));
-    return path.startsWith('..') ? '' : `./${posix(path)}`;
+    return path.startsWith('..') ? '' : `./${toPosixPath(path)}`;
   }
   if (/^(?:git\+file|link|portal|workspace|catalog):/.test(specifier)) return '';
   // A URL or a GitHub owner/name is used as is. Anything else is a version range.
@@ -75,6 +75,6 @@ function selfAndAncestors(folder: string): readonly string[] {
 }
 
 /** Converts a path to forward slashes, which workflows and URLs require even on Windows. */
-export function posix(path: string): string {
+export function toPosixPath(path: string): string {
   return path.split(sep).join('/');
 }

@@ -81,6 +81,7 @@ async function withTemporaryExport<T>(
   const tlc = await findTlc({ log: onProgress });
   return withScratch(async (folder, signal) => {
     const out = join(folder, plan.model);
+    // `judge: false` skips the separate TLC run that checks invariants and properties.
     const options = { tlc, raw: true, judge: false, workers: 'auto', onProgress, signal } as const;
     const manifest = await exportModel(plan, out, options);
     onProgress('reading the TLC export');

@@ -15,7 +15,7 @@ import {
   specText,
 } from '@synod/conformance/text';
 import { type JunitCase, junitXml } from '../../terminal/junit-xml.js';
-import { posix } from '../init/repository.js';
+import { toPosixPath } from '../init/repository.js';
 import type { SkippedFile } from './executions.js';
 import { reasonLine, warningLines } from './print-reports.js';
 import { skippedFilesText } from './trace-files.js';
@@ -101,7 +101,7 @@ function workflowCommand(
 }
 
 function relativeToRoot(file: string, root: string): string {
-  const path = posix(relative(root, resolve(file)));
+  const path = toPosixPath(relative(root, resolve(file)));
   return path.startsWith('../') ? file : path;
 }
 

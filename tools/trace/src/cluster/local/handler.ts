@@ -12,7 +12,7 @@ import type { LogLine } from './processes.js';
 /**
  * Runs `synod cluster`, which starts a cluster on this machine.
  *
- * @returns the exit code: 1 if a check of `--rounds` or `--propose` fails
+ * @returns the exit code: 1 if a check fails, for example with `--rounds` or `--propose`
  */
 export async function clusterCommand(options: ClusterCommandOptions): Promise<0 | 1 | 2> {
   validateOptions(options);
@@ -20,7 +20,7 @@ export async function clusterCommand(options: ClusterCommandOptions): Promise<0 
   return withUserErrors(() => untilInterrupted((signal) => runInDataDir(options, signal)));
 }
 
-/** Removes the temporary directory before a signal terminates the process, but keeps it after a failed round. */
+/** Runs in `--data` or a temporary directory. The latter is removed even after a signal, but kept if the run fails. */
 async function runInDataDir(options: ClusterCommandOptions, signal: AbortSignal): Promise<0 | 1 | 2> {
   const { data } = options;
   const folder = data ?? mkdtempSync(join(tmpdir(), 'synod-cluster-'));
@@ -143,7 +143,8 @@ function runUntilInterrupted(cluster: LocalCluster, signal: AbortSignal): Promis
         children.map(async (child) => {
           await child.exited;
           if (signal.aborted) return 0;
-          console.error(`synod: ${child.id} exited: ${child.lastWords().replace(/^synod: /, '')}`);
+          const lastStderrLine = child.lastWords();
+          console.error(`synod: ${child.id} exited: ${lastStderrLine.replace(/^synod: /, '')}`);
           return 2;
         }),
       );

@@ -18,15 +18,18 @@ import { type InternedValue, LazySet, type Value } from '../../values/types.js';
 export interface KnownValue {
   /** The candidate values. */
   readonly values: readonly TlaValue[];
-  /** Whether the value may have more arguments or fields than the candidates. */
+  /** Whether the candidates may be incomplete: the actual function or record may have a larger domain. */
   readonly partial: boolean;
-  /** The candidates for its entry at an argument. If absent, it is derived from `values`. */
+  /** Returns the candidates for `value[argument]`. If absent, they are derived from `values`. */
   readonly at?: (argument: TlaValue) => KnownValue | undefined;
   /** Receives the elements of the set that the value is drawn from, if that set is small. */
   readonly range?: (elements: readonly TlaValue[]) => void;
 }
 
-/** A query for an engine compiled with the `asked` option. The engine may omit steps that contradict it. */
+/**
+ * A filter on successor states, for a goal-directed engine (compile option `asked`). The engine may omit steps that do
+ * not match.
+ */
 export interface SuccessorQuery {
   /** The index of the action in `Engine.actions`, or undefined for all actions. */
   readonly action: number | undefined;
@@ -34,7 +37,10 @@ export interface SuccessorQuery {
   readonly parameters: readonly (KnownValue | undefined)[];
   /** The candidates for each variable in the next state. */
   readonly after: readonly (KnownValue | undefined)[];
-  /** If a sample of the steps is enough: the maximum total number of set elements to enumerate. Infinite sets are skipped. */
+  /**
+   * The enumeration budget, if a sample of the steps is enough: the maximum total number of set elements to enumerate.
+   * Infinite sets are skipped.
+   */
   readonly some?: number | undefined;
   /** Collects diagnostics that explain why there are no further steps. */
   readonly notes?: QueryDiagnostics | undefined;
@@ -60,7 +66,7 @@ interface ActiveQuery extends SuccessorQuery {
 
 let activeQuery: ActiveQuery = { action: undefined, parameters: [], after: [], budget: 0 };
 
-/** While `generate` runs, restricts engines compiled with the `asked` option to the steps that match a query. */
+/** While `generate` runs, restricts goal-directed engines to the steps that match a query. */
 export function withSuccessorQuery<T>(query: SuccessorQuery, generate: () => T): T {
   const outer = activeQuery;
   activeQuery = { ...query, budget: query.some ?? 0 };
@@ -87,7 +93,7 @@ const operators: Readonly<Record<QueryOperator, (...operands: never[]) => unknow
   element: (known: Known) => mapKnown(known, (value) => (value instanceof TlaSet ? value.elements : [])),
   negative: (known: Known) => mapKnown(known, (value) => difference(0, value)),
   at: withFallibleOperand((known, argument) => knownEntry(known, toTla(argument))),
-  /** Like `at`, but nothing is known if the argument is outside the domain. */
+  /** Like `at`, but returns undefined (unknown) if the argument is outside the domain. */
   entry: withFallibleOperand((known, argument) => {
     const entry = knownEntry(known, toTla(argument));
     return entry?.values.length === 0 && !entry.partial ? undefined : entry;
@@ -118,7 +124,7 @@ function withFallibleOperand(derive: (known: KnownValue, operand: Value) => Know
   };
 }
 
-/** Maps the candidate values. Nothing is known if the value is only partially known. */
+/** Maps the candidate values. Returns undefined (unknown) if they are partial. */
 function mapKnown(known: Known, change: (value: TlaValue) => readonly TlaValue[]): Known {
   if (known === undefined || known.partial) return known === noStep ? known : undefined;
   return { values: known.values.flatMap(change), partial: false };
@@ -168,13 +174,13 @@ function restrict(name: Value, set: Value, ...rest: readonly unknown[]): Value {
   const span = rest.at(-1) as Span;
   const known = (rest.slice(0, -1) as readonly Known[]).filter((source) => source !== undefined);
   const exact = known.find(({ partial }) => !partial);
-  if (exact !== undefined) return membersIn(exact.values, name, set, span);
+  if (exact !== undefined) return filterMembers(exact.values, name, set, span);
   const size = set instanceof LazySet ? set.description.size() : elementsOf(set, span).length;
   const [partiallyKnown] = known;
   if (size <= maxScannedElements)
     partiallyKnown?.range?.(elementsOf(set, span).map((element) => toTla(element)));
   if (partiallyKnown !== undefined && partiallyKnown.range === undefined && size > maxScannedElements) {
-    const members = membersIn(partiallyKnown.values, name, set, span);
+    const members = filterMembers(partiallyKnown.values, name, set, span);
     const isExact =
       partiallyKnown.values.length > 0 &&
       !partiallyKnown.values.some((value) => mayBePartial(value, set, span));
@@ -223,8 +229,8 @@ function withinBudget(set: Value, size: number): Value {
   return fits ? set : sortedSet([]);
 }
 
-/** The values that are members of a set. */
-function membersIn(values: readonly TlaValue[], name: Value, set: Value, span: Span): InternedValue {
+/** Returns the subset of `values` that are members of `set`. */
+function filterMembers(values: readonly TlaValue[], name: Value, set: Value, span: Span): InternedValue {
   const members = values.filter((value) => isMember(value, set, span)).map((value) => fromTla(value, span));
   const [value] = values;
   if (value !== undefined && activeQuery.notes !== undefined) {

@@ -142,7 +142,8 @@ async function explainStep(
   { text: specEvaluator, guard }: ExplainContext,
 ): Promise<readonly Conjunct[]> {
   const { label, path, onlyIn, sides, target, actualTargets } = divergence;
-  // If only the compiled specification lacks the transition, the evaluator allows it and has nothing to explain.
+  // The compared sides are TLC's export (`expected`), the compiled module and the TypeScript code (`actual`). If only
+  // the compiled module lacks the transition, the evaluator allows it and has nothing to explain.
   if (sides?.lacks.join() === 'compiled') return [];
   const targets = onlyIn === 'expected' ? actualTargets : [target];
   if (targets.length === 0) {
@@ -167,7 +168,8 @@ function explainOperator(divergence: OperatorDivergence, specEvaluator: Evaluato
   const { expected, actual, compiled = actual } = divergence;
   const other = expected === actual ? compiled : actual;
   const parameters = differingArguments(parseValue(expected), parseValue(other));
-  // For an operator with parameters, only Boolean values have conjuncts.
+  // An operator with parameters can be explained only if it is a predicate. It is then represented by the set of
+  // argument tuples for which it is TRUE.
   if (parameters === undefined || boundArguments.length > 0) return [];
   try {
     const { conjuncts } = specEvaluator.explainValue(name, state, parameters);
@@ -177,7 +179,7 @@ function explainOperator(divergence: OperatorDivergence, specEvaluator: Evaluato
       bindings: { ...argumentBinding, ...conjunct.bindings },
     }));
   } catch {
-    // A parameterless operator may evaluate to a set of tuples, which are then not arguments.
+    // The operator has no parameters: its value just happens to be a set of tuples.
     return [];
   }
 }

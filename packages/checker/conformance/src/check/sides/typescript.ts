@@ -6,9 +6,9 @@ import { invariantViolations, maxStates, type TypeScriptResult } from './result.
 
 /** Options for exploring the TypeScript specification. */
 export interface ExploreTypeScriptOptions {
-  /** The expected number of states. */
+  /** The expected number of states, such as TLC's count. The state limit is derived from it. */
   readonly expected: number;
-  /** Do not require initial states to map to abstract initial states. */
+  /** If true, the refinement check does not require initial states to map to abstract initial states. */
   readonly startsAnywhere: boolean;
   readonly onProgress?: ((phase: string) => void) | undefined;
 }

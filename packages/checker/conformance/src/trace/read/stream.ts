@@ -62,7 +62,7 @@ export class TraceLineReader {
   readonly #file: string;
   readonly #isPart: boolean;
   readonly #scanner = new JsonValueScanner({ flattenArrays: true });
-  readonly #values = createPatternReader();
+  readonly #patternReader = createPatternReader();
   #sequenceChecker: SequenceChecker | undefined;
   #count = 0;
   #headerText = '';
@@ -79,13 +79,13 @@ export class TraceLineReader {
     return this.#scanner.isInsideValue;
   }
 
-  /** Returns the events that end in this line: usually one, and none if it is truncated. */
+  /** Returns the events that end in this line: usually one, and none if the line is truncated. */
   line(line: Line): readonly TraceEvent[] {
     if (line.rotated === true) this.#isRotated = true;
     return this.#events(this.#scanner.line(line));
   }
 
-  /** Records an event of a total order that the fast path parsed. */
+  /** Counts an event that the caller's fast path has parsed, and checks its `seq`. Only for totally ordered traces. */
   addFastPathEvent(process: string | undefined, seq: number | undefined, place: Place): void {
     this.#sequenceChecker?.add({ process, seq, clock: undefined, place });
     this.#count += 1;
@@ -110,7 +110,7 @@ export class TraceLineReader {
     for (const item of items) {
       if (item.json === undefined) this.#skipLine(item);
       else if (this.header === undefined) {
-        this.header = readHeader(item.json, this.#values, item.place);
+        this.header = readHeader(item.json, this.#patternReader, item.place);
         this.#headerText = withoutMeta(item.json);
         if (!this.#isPart) this.#sequenceChecker = createSequenceChecker(this.header.order);
       } else if (!this.#isRotated || withoutMeta(item.json) !== this.#headerText)
@@ -122,7 +122,7 @@ export class TraceLineReader {
 
   #event(json: Json, place: Place, header: TraceHeader): TraceEvent {
     rejectSecondHeader(json, header, place);
-    const event = readEvent(json, this.#values, place);
+    const event = readEvent(json, this.#patternReader, place);
     checkOrder(event, header.order);
     this.#sequenceChecker?.add(event);
     this.#count += 1;

@@ -53,6 +53,6 @@ export type Frame =
 /** The result of decoding a frame. */
 export type DecodedFrame =
   | Frame
-  /** A hello of another version. Only its version number can be read. */
+  /** A hello with an unsupported protocol version. Only its version number can be read. */
   | { readonly type: 'other-version'; readonly version: number }
   | { readonly type: 'malformed'; readonly problem: string };

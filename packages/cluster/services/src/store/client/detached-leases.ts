@@ -19,6 +19,7 @@ export interface DetachedLeaseClient {
    */
   renew(id: string): Promise<void>;
   revoke(id: string): Promise<void>;
+  /** Returns the granted TTL, the remaining time (`left`) and the attached keys. */
   timeToLive(
     id: string,
   ): Promise<{ readonly ttl: number; readonly left: number; readonly keys: readonly Buffer[] }>;
