@@ -37,7 +37,8 @@ export function addComplete(complete: Command, run: CommandRunner): void {
       const completions = captureLines(() =>
         tab(program, { completionCommandName: 'completion' }).parse(words),
       );
-      // The last line (:4) disables file completion. Most arguments are files, so enable it if nothing else matches.
+      // The last line is a directive to the shell: `:4` disables file name completion, and `:0` allows it. Most
+      // arguments are files, so allow it if nothing else matches.
       console.log((completions.length > 1 ? completions : [':0']).join('\n'));
       return 0;
     }),

@@ -69,7 +69,7 @@ interface Subhistory {
   readonly key?: unknown;
   /** The operations, each with the interval in which it took effect. */
   readonly spans: readonly OperationSpan[];
-  /** The partition that this subhistory was split into, or belongs to. */
+  /** The projection of the object's history onto the parts of its state (such as keys). Each part's subhistory shares it. */
   readonly partition: Partition | undefined;
 }
 
@@ -99,7 +99,7 @@ export function checkLinearizability(
     },
   );
   const budget = createBudget(limits);
-  const context: CheckContext = { model: timing.model, budget, placedBySpans: new Map() };
+  const context: CheckContext = { model: timing.model, budget, placedBySubhistory: new Map() };
   // First check each part of the state (such as a key) separately, which finds a violation within one part faster.
   const partHistories = subhistories.flatMap(
     (object) =>
@@ -127,12 +127,13 @@ type TimedBudget = Omit<Budget, 'maxSteps'> & {
 };
 
 /**
- * The context of a check. `placedBySpans` maps each linearizable subhistory to the operations of unknown outcome that take effect in it.
+ * The context of a check. `placedBySubhistory` maps each linearizable subhistory (identified by its `spans`) to the
+ * operations of unknown outcome that take effect in its linearization.
  */
 interface CheckContext {
   readonly model: Model;
   readonly budget: TimedBudget;
-  readonly placedBySpans: Map<readonly OperationSpan[], readonly PlacedOperation[]>;
+  readonly placedBySubhistory: Map<readonly OperationSpan[], readonly PlacedOperation[]>;
 }
 
 /** The revisions in use, and a model in which no two writes share a revision. */
@@ -153,14 +154,14 @@ function checkWholeObjects(
   context: CheckContext,
   revisions: Revisions | undefined,
 ): NotLinearizable | Unknown | undefined {
-  const { model, budget, placedBySpans } = context;
+  const { model, budget, placedBySubhistory } = context;
   const undecided = subhistories.filter(({ spans, partition }) => {
     if (partition === undefined) return false;
     const placed = partition.isExact
-      ? partition.subhistories.flatMap((part) => placedBySpans.get(part.spans) ?? [])
+      ? partition.subhistories.flatMap((part) => placedBySubhistory.get(part.spans) ?? [])
       : revisions && findLinearizationPoints(partition, model, { ...budget, maxSteps: 2 ** 17 });
     if (placed === undefined) return true;
-    placedBySpans.set(
+    placedBySubhistory.set(
       spans,
       placed.toSorted((a, b) => a.before - b.before),
     );
@@ -175,14 +176,14 @@ function checkWholeObjects(
  */
 function checkRevisions(
   all: readonly Subhistory[],
-  { model, budget, placedBySpans }: CheckContext,
+  { model, budget, placedBySubhistory }: CheckContext,
   revisions: Revisions,
 ): NotLinearizable | Unknown | undefined {
   const groupOf = (subhistories: readonly Subhistory[], placed: readonly PlacedOperation[]): Group => {
     const spans = subhistories.flatMap((object) => object.spans);
     return { subhistories, windows: revisionWindows(spans, placed, model) };
   };
-  for (let groups = all.map((object) => groupOf([object], placedBySpans.get(object.spans) ?? [])); ; ) {
+  for (let groups = all.map((object) => groupOf([object], placedBySubhistory.get(object.spans) ?? [])); ; ) {
     const windows = groups.flatMap((group) => group.windows.map((window) => ({ ...window, group })));
     const conflicting = new Set(
       findOversubscribed(windows, revisions.usedRevisions).map(({ group }) => group),
@@ -196,10 +197,10 @@ function checkRevisions(
       partition: { subhistories: [], isExact: false, originals },
       ...(key !== undefined && { key }),
     };
-    const context: CheckContext = { model: revisions.model, budget, placedBySpans: new Map() };
+    const context: CheckContext = { model: revisions.model, budget, placedBySubhistory: new Map() };
     const verdict = checkAll([object], context);
     if (verdict !== undefined) return verdict;
-    const placed = (context.placedBySpans.get(spans) ?? []).map(({ span, before }): PlacedOperation => {
+    const placed = (context.placedBySubhistory.get(spans) ?? []).map(({ span, before }): PlacedOperation => {
       const operation = originals.get(span.operation) as Operation;
       return { span: { ...span, operation }, before };
     });
@@ -207,7 +208,7 @@ function checkRevisions(
   }
 }
 
-/** A multi-key model receives the key in the arguments. */
+/** Prepends the operation's key to its arguments, which is where a multi-key model expects it. */
 function withKeyInArguments(operation: Operation, model: Model): Operation {
   if (model.parts === undefined || operation.key === undefined) return operation;
   return { ...operation, arguments: [operation.key, operation.arguments] };
@@ -218,7 +219,7 @@ function createBudget({ seconds = 60, configurations = 1_000_000 }: Limits): Tim
   return { maxConfigurations: configurations, deadline, isExpired: () => Date.now() > deadline };
 }
 
-/** Splits the remaining time between the two minimization strategies. Each gets at least one second. */
+/** Splits the remaining time between the two strategies of `minimizeCounterexample`. Each gets at least one second. */
 function minimizationDeadlines({ deadline }: TimedBudget): () => Deadline {
   const durationMs = Math.max(1000, (deadline - Date.now()) / 2);
   return () => {
@@ -227,7 +228,7 @@ function minimizationDeadlines({ deadline }: TimedBudget): () => Deadline {
   };
 }
 
-/** Finds queue violations directly, because the search would try all orders of the values before it fails. */
+/** Finds queue violations directly, because the general search would try every order of the values before failing. */
 function checkQueues(
   subhistories: readonly Subhistory[],
   { model, budget }: Pick<CheckContext, 'model' | 'budget'>,
@@ -252,7 +253,7 @@ function checkQueues(
 
 function checkAll(
   subhistories: readonly Subhistory[],
-  { model, budget, placedBySpans }: CheckContext,
+  { model, budget, placedBySubhistory }: CheckContext,
 ): NotLinearizable | Unknown | undefined {
   let unknown: Unknown | undefined;
   // One violation is enough, and it may be in an easy object. So give all objects a small step budget first, and then
@@ -264,7 +265,7 @@ function checkAll(
       const keyField = object.key === undefined ? {} : { key: object.key };
       if (result.type === 'stuck') return { ...toViolation(result, object, model, budget), ...keyField };
       if (result.type === 'linearizable') {
-        placedBySpans.set(object.spans, result.placed);
+        placedBySubhistory.set(object.spans, result.placed);
         continue;
       }
       if (result.reason === 'steps') undecided.push(object);

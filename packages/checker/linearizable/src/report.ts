@@ -72,8 +72,8 @@ export interface Layout {
 }
 
 /**
- * Lays out operations so that one is left of another if it completed before the other was invoked. Widths do not
- * reflect durations, because a long wait would squeeze everything else.
+ * Lays out operations so that A is to the left of B if A completed before B was invoked. Widths do not reflect
+ * durations, because a long wait would squeeze everything else.
  *
  * @param widthOf the width that an operation needs for its label
  * @param step the distance between two events
@@ -106,7 +106,7 @@ function layOut(operations: readonly Operation[], widthOf: (label: string) => nu
 
 /** A short label, such as `write 3` or `read → 3`. */
 function labelOf({ f, arguments: args, answer: result }: Operation): string {
-  // In many histories the result repeats the arguments, with the values filled in.
+  // In many histories the result repeats the arguments, with the values read filled in. Then only the result is shown.
   const isRepeated = Array.isArray(result) ? Array.isArray(args) : canonical(result) === canonical(args);
   if (isRepeated && result !== null) return `${formatValue(f)} ${formatValue(result)}`;
   const call = args === null ? formatValue(f) : `${formatValue(f)} ${formatValue(args)}`;

@@ -38,12 +38,12 @@ export interface ReplicatedLog {
   /** Resolves when the application has applied the command at this index. */
   applied(index: number): Promise<void>;
   /**
-   * Takes a snapshot now, regardless of the threshold, for example before you copy the data directory.
+   * Takes a snapshot now, even if none is due, for example before you copy the data directory.
    * `status().snapshot` shows when it is complete.
    */
   takeSnapshot(): void;
   status(): LogStatus;
-  /** This member's configuration and ballot, or undefined if it does not participate. Cheaper than `status`. */
+  /** This member's current configuration and ballot, or undefined if it is not participating in consensus. Cheaper than `status`. */
   standing(): BallotPosition | undefined;
   /**
    * Changes the membership while the log stays available. Only the leader accepts this call.
@@ -69,7 +69,7 @@ export interface ReplicatedLog {
 
 const entriesOptionNames = namesOf<EntriesOptions>()('after skipped');
 
-const defaultUnreadBytes = 67_108_864;
+const defaultMaxUnreadBytes = 67_108_864;
 
 /**
  * Opens a log and connects to its other members. The options list the initial members; after a membership change, the
@@ -80,7 +80,7 @@ const defaultUnreadBytes = 67_108_864;
  */
 export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
   checkLogOptions(options);
-  const { unread: maxUnreadBytes = defaultUnreadBytes } = options;
+  const { unread: maxUnreadBytes = defaultMaxUnreadBytes } = options;
   // Undefined while the node waits to be added.
   let replicatedLog: ReconfigurableLog | undefined;
   const log = suppressExpectedMismatches(
@@ -109,7 +109,7 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
   });
   let failure: unknown;
   const fail = (error: unknown): void => {
-    // During a shutdown, closing the store reports the error.
+    // During a shutdown, the error is reported when the log's storage is closed.
     if (shutdown.hasStarted) return;
     failure = error;
     shutdown.fail(error);
@@ -147,11 +147,11 @@ function storedMembers(
   { id, members: configured, listen }: LogOptions,
 ): Pick<LogOptions, 'members' | 'listen'> {
   const all = Object.entries(members);
-  const isList = all.some(([, { address }]) => address === '');
+  const hasNoAddresses = all.some(([, { address }]) => address === '');
   const listenAddress =
     listen ?? (Array.isArray(configured) ? undefined : (configured as Readonly<Record<string, string>>)[id]);
   return {
-    members: isList
+    members: hasNoAddresses
       ? all.map(([member]) => member)
       : Object.fromEntries(all.map(([member, { address }]) => [member, address])),
     ...(listenAddress !== undefined && { listen: listenAddress }),

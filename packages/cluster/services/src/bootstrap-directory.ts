@@ -16,8 +16,8 @@ export async function checkEmpty(data: string): Promise<void> {
 }
 
 /**
- * Bootstraps a log in a temporary directory and renames it when complete, so that a crash cannot leave a member without
- * its state.
+ * Bootstraps a log in a temporary directory and renames it into place when complete, so that a crash cannot leave a
+ * member with a partially initialized log.
  */
 export async function bootstrapAtomically(
   data: string,

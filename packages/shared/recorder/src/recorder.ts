@@ -50,7 +50,7 @@ export interface Recorder {
   receive(clock: VectorClock | undefined): void;
   /**
    * Marks a gap: later events may depend on steps that were never recorded. The next event gets `midRun` in its `meta`,
-   * so validation reports a divergence as inconclusive. One mark covers the whole trace, so further calls have no
+   * so validation reports any divergence as inconclusive. One mark covers the whole trace, so further calls have no
    * effect.
    */
   markGap?(): void;

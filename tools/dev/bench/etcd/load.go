@@ -19,7 +19,7 @@ import (
 )
 
 // load puts or reads keys for a fixed time. It has the same options and output as src/programs/log-load.ts and
-// service-load.ts: "begin" and "end" around the measured interval, and then the statistics as JSON.
+// service-load.ts: it prints "begin" and "end" around the measured interval, and then the statistics as JSON.
 func load(args []string) {
 	flags := flag.NewFlagSet("load", flag.ExitOnError)
 	endpoints := flags.String("endpoints", "", "comma-separated endpoint addresses")

@@ -16,8 +16,11 @@ import { type TraceFile, type ValidationOptions, validateTraceFiles } from './va
 export interface WorkerApi {
   open(source: ModelSource): OpenedModel;
   inspect(state: number): StateInfo;
+  /** The false guards of the steps that are disabled in this state. */
   disabledSteps(state: number): readonly FalseFormula[];
+  /** For each state, its valence: the values that can still be decided from it. */
   valences(states: readonly number[]): readonly (readonly string[])[] | undefined;
+  /** A state and its successors up to three steps ahead, grouped by depth, each with its valence. */
   valenceLevels(state: number): readonly (readonly ValenceNode[])[] | undefined;
   findCounterexample(): SearchResult;
   validate(files: readonly TraceFile[], source: ModelSource, options: ValidationOptions): ValidatedTrace;

@@ -2,7 +2,7 @@ import { hashOf } from '../search/seen-set.js';
 
 /** The memory of a shared table, which can be sent to other threads. */
 export interface SharedTableMemory {
-  /** The header, followed by the list of elements. */
+  /** The header, followed by the element list (see {@link SharedTable}). */
   readonly memory: SharedArrayBuffer;
   readonly entries: SharedArrayBuffer;
   readonly offsets: SharedArrayBuffer;
@@ -12,7 +12,7 @@ export interface SharedTableMemory {
 /** An array in shared memory that any thread may grow. */
 class GrowableWords {
   readonly buffer: SharedArrayBuffer;
-  /** It has a fixed length, because a view that tracks the length of its buffer is many times slower. */
+  /** A fixed-length view, because a view that tracks the length of its buffer is many times slower. */
   #view: Int32Array = new Int32Array(0);
 
   constructor(buffer: SharedArrayBuffer = new SharedArrayBuffer(1 << 16, { maxByteLength: 2 ** 32 })) {
@@ -32,26 +32,27 @@ class GrowableWords {
 }
 
 /** The words of the header. `elements` is read very often, so it has its own cache line to avoid false sharing. */
-const header = { lock: 0, numbers: 1, entriesEnd: 2, slots: 3, elements: 32, end: 64 } as const;
+const header = { lock: 0, nextId: 1, entriesEnd: 2, slots: 3, elements: 32, end: 64 } as const;
 const spinsBeforeSleep = 200;
 /** A timeout of over a minute, because a worker that runs out of memory may be terminated while it holds the lock. */
 const maxLockAttempts = 2_000_000;
 
 /**
- * Interns sequences of words, so that equal sequences have the same number (id) in all threads. It also holds one
- * append-only list of elements. Writing takes a lock; reading does not, because nothing that is read ever changes.
+ * Interns sequences of 32-bit words, so that equal sequences have the same id in all threads. The table also holds an
+ * append-only list of the elements seen in bit-packed variables, as (variable, encoded value) pairs. Writing takes a
+ * lock; reading does not, because published data is immutable.
  */
 export class SharedTable {
   readonly #list: GrowableWords;
   readonly #header: Int32Array;
-  /** Each entry has its length, followed by its words. */
+  /** Each entry is a sequence's length, followed by its words. */
   readonly #entries: GrowableWords;
-  /** The offset of each number's entry. */
+  /** The offset of each entry, by id. */
   readonly #offsets: GrowableWords;
-  /** An open-addressing hash table. Each slot has a hash and a number, which is 0 if the slot is free. */
+  /** An open-addressing hash table. Each slot has a hash and an id, which is 0 if the slot is free. */
   readonly #slots: GrowableWords;
 
-  /** @param from the memory of another thread's table or, for a new table, the first number to assign */
+  /** @param from the memory of another thread's table or, for a new table, the first id to assign */
   constructor(from: SharedTableMemory | number) {
     const memory = typeof from === 'number' ? undefined : from;
     this.#list = new GrowableWords(memory?.memory);
@@ -60,7 +61,7 @@ export class SharedTable {
     this.#slots = new GrowableWords(memory?.slots);
     this.#header = this.#list.viewOf(header.end);
     if (typeof from !== 'number') return;
-    this.#header[header.numbers] = from;
+    this.#header[header.nextId] = from;
     this.#header[header.slots] = 1 << 12;
   }
 
@@ -92,9 +93,9 @@ export class SharedTable {
     }
   }
 
-  /** The word sequence that was interned under this number. */
-  read(number: number): number[] {
-    const at = this.#offsets.viewOf(number + 1)[number] as number;
+  /** The word sequence that was interned under this id. */
+  read(id: number): number[] {
+    const at = this.#offsets.viewOf(id + 1)[id] as number;
     const length = this.#entries.viewOf(at + 1)[at] as number;
     const entries = this.#entries.viewOf(at + 1 + length);
     const words: number[] = [];
@@ -108,37 +109,37 @@ export class SharedTable {
     const head = this.#header;
     this.#lock();
     try {
-      while (2 * (head[header.numbers] as number) > (head[header.slots] as number)) this.#growSlots();
+      while (2 * (head[header.nextId] as number) > (head[header.slots] as number)) this.#growSlots();
       const mask = (head[header.slots] as number) - 1;
       const slots = this.#slots.viewOf(2 * (mask + 1));
       let slot = hash & mask;
       for (let existing; (existing = slots[2 * slot + 1] as number) !== 0; slot = (slot + 1) & mask)
         if (slots[2 * slot] === hash && this.#matches(existing, words, length)) return existing;
-      const number = reserved || (head[header.numbers] as number);
-      if (reserved === 0) head[header.numbers] = number + 1;
-      this.#store(number, words, length);
+      const id = reserved || (head[header.nextId] as number);
+      if (reserved === 0) head[header.nextId] = id + 1;
+      this.#store(id, words, length);
       slots[2 * slot] = hash;
-      slots[2 * slot + 1] = number;
-      return number;
+      slots[2 * slot + 1] = id;
+      return id;
     } finally {
       Atomics.store(head, header.lock, 0);
     }
   }
 
-  #matches(number: number, words: Int32Array, length: number): boolean {
-    const at = this.#offsets.viewOf(number + 1)[number] as number;
+  #matches(id: number, words: Int32Array, length: number): boolean {
+    const at = this.#offsets.viewOf(id + 1)[id] as number;
     const entries = this.#entries.viewOf(this.#header[header.entriesEnd] as number);
     if (entries[at] !== length) return false;
     for (let i = 0; i < length; i++) if (entries[at + 1 + i] !== words[i]) return false;
     return true;
   }
 
-  #store(number: number, words: Int32Array, length: number): void {
+  #store(id: number, words: Int32Array, length: number): void {
     const at = this.#header[header.entriesEnd] as number;
     const entries = this.#entries.viewOf(at + 1 + length);
     entries[at] = length;
     for (let i = 0; i < length; i++) entries[at + 1 + i] = words[i] as number;
-    this.#offsets.viewOf(number + 1)[number] = at;
+    this.#offsets.viewOf(id + 1)[id] = at;
     this.#header[header.entriesEnd] = at + 1 + length;
   }
 

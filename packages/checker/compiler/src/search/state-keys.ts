@@ -3,6 +3,7 @@ import { getOrCompute } from '../cache.js';
 import type { Engine } from '../engine.js';
 import type { RowLayout } from './seen-set.js';
 
+/** Writes a state's seen-set key into a target array. */
 export type WriteKey = NonNullable<Engine['representative']>;
 
 /**
@@ -43,7 +44,7 @@ function viewKey({ width, representative }: Engine, viewIdOf: NonNullable<Engine
   };
 }
 
-/** Assigns IDs to VIEW values, for an engine that has no `viewWord`. */
+/** Assigns IDs to VIEW values, for an engine that does not intern them itself (with `viewWord`). */
 function createViewInterner(view: NonNullable<Engine['view']>): NonNullable<Engine['viewWord']> {
   const numbers = new Map<string, number>();
   return (states, at) => getOrCompute(numbers, key(view(states, at)), () => numbers.size);

@@ -17,16 +17,17 @@ const checks = selectChecks(engine, search.check);
 const seen = new SeenSet(keys.layout, memory);
 const width = batchEntry.row + keys.layout.stride;
 
+/** The current task's successor states that are not in the seen set. */
 let unseen: Int32Array = new Int32Array(1 << 12);
-let filled = 0;
+let unseenLength = 0;
 let steps: IntList | undefined;
 
 const sink: StateSink = {
-  // Only the main thread can determine which states are new. It schedules one check for each.
+  // Only the main thread can determine which states are new. It schedules the checks for each new state.
   defersChecks: true,
   limit: 2 ** 31 - 1,
   reserve(count) {
-    unseen = ensureCapacity(unseen, filled + count * width);
+    unseen = ensureCapacity(unseen, unseenLength + count * width);
     return undefined;
   },
   add(entries, at) {
@@ -34,9 +35,9 @@ const sink: StateSink = {
     steps?.push(entries[at + batchEntry.parent] as number);
     steps?.push(row < 0 ? stepTarget.unseen : row);
     if (row >= 0) return ~row;
-    const [target, start] = [unseen, filled];
+    const [target, start] = [unseen, unseenLength];
     for (let i = 0; i < width; i++) target[start + i] = entries[at + i] as number;
-    filled = start + width;
+    unseenLength = start + width;
     return 0;
   },
   exclude(parent) {
@@ -48,14 +49,14 @@ const expander = createExpander(engine, seen, keys.write, checks, sink);
 
 function run(task: Task): TaskResult {
   const isExpansion = task.kind === 'expand';
-  filled = 0;
+  unseenLength = 0;
   steps = isExpansion && search.steps ? new IntList() : undefined;
   const result = runSpeculatively(() => {
     engine.catchUp?.();
     return isExpansion ? expander.expand(task.from, task.end) : checkRows(seen, checks, task);
   });
   if (!result.isUsable || !isExpansion) return result;
-  const entries = unseen.slice(0, filled);
+  const entries = unseen.slice(0, unseenLength);
   return { ...result, generated: expander.generated, entries, ...(steps && { steps: steps.toArray() }) };
 }
 
@@ -80,7 +81,8 @@ port.on('message', (first: WorkerRequest) => {
     request = receiveMessageOnPort(port)?.message as WorkerRequest | undefined;
   }
 });
-// Signal readiness on both ports: the main thread polls `port` during the search, and awaits `parentPort` only before it.
+// Signal readiness on `port`, which the main thread polls during the search, and on `parentPort`, which it awaits only
+// before the search starts.
 port.postMessage({} satisfies WorkerReply);
 Atomics.add(signals, signal.replies, 1);
 parentPort?.postMessage('ready');

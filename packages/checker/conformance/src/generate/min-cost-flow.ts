@@ -7,9 +7,9 @@ export interface Flow {
   /** The flow that enters the network at each node. */
   readonly entryFlow: Int32Array;
   /**
-   * A feasible dual solution: potentials are non-negative, at most 1 at entry nodes, and rise along an arc by at most
-   * its cost. The sum of (demand - supply) * potential is then a lower bound on the cost of any flow, and this flow
-   * attains it.
+   * A feasible dual solution: potentials are non-negative, at most 1 at entry nodes (which have unlimited supply at a
+   * cost of 1 per unit), and rise along an arc by at most its cost. The sum of (demand - supply) * potential is then a
+   * lower bound on the cost of any flow, and this flow attains it.
    */
   readonly potentials: Int32Array;
 }

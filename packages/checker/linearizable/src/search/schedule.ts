@@ -2,7 +2,7 @@ import type { Operation } from '../history.js';
 import type { Model } from '../model.js';
 import type { StateTable } from './state-table.js';
 
-/** An operation with the interval in which it takes effect. One precedes another if it ends before the other starts. */
+/** An operation with the interval in which it takes effect. Span A precedes span B if A ends before B starts. */
 export interface OperationSpan {
   readonly operation: Operation;
   readonly from: number;
@@ -28,7 +28,7 @@ export interface PendingOperation {
   readonly completesAt: number;
   /** Lower ranks are tried first; `Infinity` if the model gives no hint. */
   readonly rank: number;
-  /** The parts of the state that it accesses; undefined for all. */
+  /** The parts of the state (such as keys) that it accesses; undefined if it accesses the whole state. */
   readonly parts: readonly string[] | undefined;
 }
 
@@ -86,7 +86,7 @@ function addUnknown(
 ): UnknownGroup[] {
   const existing = unknown.find((group) => group.kind === kind);
   const spans = (existing?.spans ?? []) as OperationSpan[];
-  // Earlier completions share the array, with a smaller count.
+  // Earlier completions share this array, but use only its first `count` elements.
   spans.push(span);
   return [...unknown.filter((group) => group !== existing), { kind, count: spans.length, spans, parts }];
 }
@@ -95,9 +95,9 @@ function addUnknown(
 export type Candidates = Pick<Completion, 'pending' | 'unknown'>;
 
 /**
- * Groups the operations that can affect the completing one by distance: first those that access the same part of the
- * state (such as a key), then those that share a part with the first group, and so on. The rest commute with the
- * completing operation, so they can take effect after it.
+ * Groups the operations that can affect the completing operation by their distance from it in the conflict graph: first
+ * those that access the same part of the state (such as a key), then those that share a part with the first group, and
+ * so on. The rest commute with the completing operation, so they can take effect after it.
  */
 export function candidatesByDistance({ parts, pending, unknown }: Completion): readonly Candidates[] {
   if (parts === undefined) return [{ pending, unknown }];

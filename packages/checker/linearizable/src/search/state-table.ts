@@ -7,6 +7,7 @@ export interface OperationKind {
   readonly args: unknown;
   /** Undefined if the outcome is unknown. */
   readonly result: unknown;
+  /** Whether the operation is read-only. */
   readonly reads: boolean;
 }
 
@@ -73,8 +74,8 @@ export class StateTable {
   }
 
   /**
-   * The memory used by states, in units of search configurations. One configuration takes about as much memory as 100
-   * characters of serialized state.
+   * The memory used by states, in the unit of `Limits.configurations`. One search configuration takes about as much
+   * memory as 100 characters of serialized state.
    */
   get memoryUsage(): number {
     return this.#characters / 100;

@@ -7,7 +7,7 @@ export interface Sample {
   readonly states: readonly (readonly TlaValue[])[];
 }
 
-/** A quantified variable of the candidates. */
+/** A quantified variable of the candidate invariants. */
 interface Binder {
   readonly name: string;
   /** The name of the set that it ranges over. */
@@ -23,7 +23,10 @@ const maxCandidates = 1500;
 const bounds = (used: readonly Binder[]): string =>
   used.map(({ name, set }) => `${name} \\in ${set}`).join(', ');
 
-/** The universally quantified clauses of up to three literals that hold in all sampled states, shortest first, as TLA+. */
+/**
+ * Finds candidate invariants: the universally quantified clauses of up to three literals that hold in all sampled
+ * states. Returns them as TLA+ text, shortest first.
+ */
 export async function findCandidates(theory: Theory, sample: Sample): Promise<readonly string[]> {
   const stride = Math.ceil(sample.states.length / maxSampledStates);
   const states = sample.states.filter((_, index) => index % stride === 0);
@@ -39,7 +42,7 @@ export async function findCandidates(theory: Theory, sample: Sample): Promise<re
     if (column !== undefined) columns.set(atom, column);
   }
   const [first, second] = binders;
-  const swap = (text: string): string =>
+  const swapBinders = (text: string): string =>
     first && first.set === second?.set
       ? text.replaceAll(new RegExp(`\\b(?:${first.name}|${second.name})\\b`, 'g'), (name) =>
           name === first.name ? second.name : first.name,
@@ -47,7 +50,7 @@ export async function findCandidates(theory: Theory, sample: Sample): Promise<re
       : text;
   const canonical = (clause: readonly string[]): string =>
     clause
-      .map((part) => (part === `${second?.name} = ${first?.name}` ? swap(part) : part))
+      .map((part) => (part === `${second?.name} = ${first?.name}` ? swapBinders(part) : part))
       .sort()
       .join();
   const seen = new Set<string>();
@@ -55,7 +58,7 @@ export async function findCandidates(theory: Theory, sample: Sample): Promise<re
     .filter(
       (clause) =>
         !clause.includes(`${first?.name} # ${second?.name}`) &&
-        !seen.has(canonical(clause.map(swap))) &&
+        !seen.has(canonical(clause.map(swapBinders))) &&
         seen.add(canonical(clause)),
     )
     .slice(0, maxCandidates)
@@ -66,7 +69,11 @@ export async function findCandidates(theory: Theory, sample: Sample): Promise<re
     });
 }
 
-/** The truth values of an atom for all states and bindings, as binary digits. Undefined if it cannot be evaluated. */
+/**
+ * The truth values of an atom for all states and bindings, as binary digits. Undefined if it cannot be evaluated.
+ *
+ * @param table a TLA+ function that maps each binding of the quantified variables to the atom's value
+ */
 async function evaluateAtom(
   theory: Theory,
   { constants, states }: Sample,
@@ -145,9 +152,9 @@ async function bindersFor(theory: Theory, { constants, states }: Sample): Promis
     try {
       const formula = await theory.parse(name);
       const { now, next } = theory.analysis.reads(formula);
-      const isParameterized =
+      const dependsOnlyOnConstants =
         now.size > 0 && next.size === 0 && [...now].every((index) => index >= theory.variables.length);
-      if (isParameterized && !theory.analysis.isTemporal(formula))
+      if (dependsOnlyOnConstants && !theory.analysis.isTemporal(formula))
         sets.set(name, theory.evaluate(formula, state, state));
     } catch (error) {
       if (!(error instanceof SynodError)) throw error;
@@ -186,7 +193,7 @@ async function bindersFor(theory: Theory, { constants, states }: Sample): Promis
   );
 }
 
-/** Atomic formulas about the parts of the state, generalized from the values that those parts take. */
+/** Atomic formulas over the state variables and their components, generalized from the values in the sampled states. */
 function atomsFor(
   theory: Theory,
   { constants, states }: Sample,

@@ -32,6 +32,7 @@ export class PrintedColumn {
    */
   read(bytes: Uint8Array, start: number, limit: number, line: number): number {
     const span = this.#span;
+    // Fast path: try the value that followed the previous value last time.
     const predicted = this.#cache.again(bytes, start, span);
     if (predicted >= 0 && endsValue(bytes, span.end)) {
       this.end = span.end;

@@ -13,8 +13,8 @@ const truncateStepBytes = 4 * 1024 ** 2;
 const truncatePauseMs = 10;
 
 /**
- * Obsolete files that remain after this time are removed immediately, or a busy log would create them faster than they
- * are removed.
+ * The time limit for gradual removal. After it, the remaining obsolete files are unlinked immediately, because a busy
+ * log could otherwise create them faster than they are removed.
  */
 const maxPurgeMs = 5000;
 
@@ -35,7 +35,7 @@ export async function removeFile(
   if (size <= truncateStepBytes || isUrgent()) return disk.remove(path);
   const renamed = name.endsWith('.new') ? path : `${path}.new`;
   if (renamed !== path) await disk.rename(path, renamed);
-  // If truncation fails, unlink it anyway: nothing looks for the temporary name before the next startup.
+  // If truncation fails, unlink it anyway: a leftover temporary file would stay until the next startup.
   await truncateGradually(disk, renamed, isUrgent).catch(() => {});
   await disk.remove(renamed);
 }
@@ -47,10 +47,10 @@ async function statFile(disk: LogDisk, path: string): Promise<Pick<DiskReader, '
 }
 
 async function truncateGradually(disk: LogDisk, path: string, isUrgent: () => boolean): Promise<void> {
-  // Give a process that opened it under its old name the time to start reading.
+  // Give any process that opened the file under its old name time to start reading.
   await sleep(truncatePauseMs);
   const { size, isShared = false } = await statFile(disk, path);
-  // Truncation would also destroy a copy of the directory that is in progress or that uses hard links.
+  // Do not truncate a file that has other hard links or may have another reader: a copy of the directory would be corrupted.
   if (isShared) return;
   const file = await disk.open(path);
   try {
@@ -64,7 +64,7 @@ async function truncateGradually(disk: LogDisk, path: string, isUrgent: () => bo
 }
 
 /**
- * Removes obsolete files in the background. A failed removal is retried the next time; a failing disk is detected by
+ * Removes obsolete files in the background. A failed removal is retried on the next call; a failing disk is detected by
  * the next write.
  */
 export function createPurger(logDir: LogDirectory): {

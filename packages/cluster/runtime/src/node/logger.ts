@@ -1,8 +1,8 @@
 import type { LogLine } from '../transport/logging.js';
 
 /**
- * A line of a node's server log. It extends a transport's log line with the level `debug`, which is used for every
- * step.
+ * A line of a node's server log. It extends a transport's log line with the level `debug`, at which every
+ * protocol step is logged.
  */
 export interface NodeLogLine extends Omit<LogLine, 'level'> {
   readonly level: LogLine['level'] | 'debug';
@@ -36,7 +36,7 @@ export async function pinoLog(node: string, level: LogLevel): Promise<NodeLog> {
   const options = { level, base: { node }, timestamp: pino.stdTimeFunctions.isoTime };
   const logger: Logger = pino.pino(options, { write: (line) => void process.stderr.write(line) });
   return dropWhenCongested(level, ({ level: lineLevel, event, fields, message }) => {
-    // Field names must be unique: `node` is the writer, so another node is logged as `peer`.
+    // Field names must be unique: `node` names the node that writes the log, so any other node is logged as `peer`.
     const { node: peer, ...rest } = fields;
     const context = peer === undefined || peer === node ? rest : { peer, ...rest };
     logger[lineLevel]({ event, ...context }, message ?? event);

@@ -17,10 +17,10 @@ import type { Incoming } from './wire/schema.js';
 type Unary = (request: object, call: Call) => Promise<object>;
 type Stream = (call: Call) => Listener<object>;
 
-/** How long running requests get to finish when the member stops. */
+/** The grace period for in-flight requests when the member stops. */
 const drainTimeoutMs = 500;
 
-/** Dispatches calls to their handlers, and tracks the running ones. */
+/** Dispatches etcd gRPC calls to their handlers, and tracks the calls in flight. */
 export class Dispatcher {
   member: EtcdMember | undefined;
   learner: Learner | undefined;
@@ -47,10 +47,10 @@ export class Dispatcher {
     call.onEnd(() => this.#calls.delete(call));
     const start = (): Listener<object> => this.#start(method, call);
     if (!this.#isStarting()) return start();
-    return delayWhile(call, () => this.#isStarting(), start, this.#requestMs);
+    return delayWhile(call, () => this.#isStarting(), start, this.#requestTimeoutMs);
   }
 
-  get #requestMs(): number {
+  get #requestTimeoutMs(): number {
     return (this.member?.timeouts ?? deriveTimeouts({})).requestMs;
   }
 
@@ -78,7 +78,7 @@ export class Dispatcher {
       (member.status.leader ?? member.refreshStatus().leader) === undefined
     )
       call.fail(etcdError('no-leader'));
-    return call.hasEnded ? { onRequest() {} } : createListener(method, handler, call, this.#requestMs);
+    return call.hasEnded ? { onRequest() {} } : createListener(method, handler, call, this.#requestTimeoutMs);
   }
 
   /** Ends the streams that require a leader, so that their clients move to another member instead of waiting here. */
@@ -144,7 +144,7 @@ async function runUnary(
     // If nghttp2 has a GOAWAY queued, it refuses this stream in the current event loop iteration, and the client
     // retries it. So yield once before running a request that may write.
     if (method.name !== 'Range') await yieldToEventLoop();
-    if (isWriteReturningValues(method, request)) await call.withTimeout(timeoutMs, call.waitToWrite());
+    if (isWriteReturningValues(method, request)) await call.withTimeout(timeoutMs, call.waitForWriteSlot());
     call.checkActive();
     call.send(await handler(request, call));
     call.end();

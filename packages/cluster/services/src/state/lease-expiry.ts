@@ -1,12 +1,12 @@
 // Lease expiry. Every lease is backed by a session, and this file decides when a session expires. Session types:
 //
-// - A client session deduplicates the commands of one client, which keeps it alive (client/keep-alive.ts).
+// - A client session deduplicates one client's commands. The client sends its keep-alives (client/keep-alive.ts).
 // - A native lease (`client.lease()`, and each lock) is an additional session of a client. Its id is the session id.
 // - A detached lease (etcd's LeaseGrant, or `client.grant()`) is a session that the store's commands open and renew.
 //   It belongs to no client, and the store maps its 64-bit id to the session (store/state.ts).
 //
-// The leader proposes an `expire` entry here. Each member applies it in machine.ts and calls `StateMachine.ended`, in
-// which the store deletes the attached keys (`endLease`).
+// The leader proposes an `expire` entry here. Each member applies it in machine.ts and calls `StateMachine.ended`,
+// where the store deletes the attached keys (`endLease`).
 
 import type { Entry, ExpiryCandidate } from '../protocol/entry.js';
 import type { Session } from './sessions.js';
@@ -31,18 +31,18 @@ export interface LeaseExpiry {
   remainingMs(session: number): number | undefined;
 }
 
-/** Batch limits of `expire` and `forget` entries. All other commands wait while one is applied. */
+/** The maximum number of sessions per `expire` or `forget` entry, because applying an entry blocks all other commands. */
 const maxExpiredPerEntry = 100;
 const maxForgottenPerEntry = 10_000;
 
-/** Sessions are scanned on every tick, or proportionally less often if there are more than this. */
+/** Up to this many sessions are scanned on every tick. With more sessions, scans are proportionally less frequent. */
 const sessionsPerTick = 10_000;
 
 /**
- * The leader proposes expiry by its own clock, and the log decides: a keep-alive that comes first in the log keeps the
- * session open. Time is counted in ticks, so a process pause or a clock jump expires nothing.
+ * The leader proposes expiry by its own clock, but log order decides: a keep-alive that precedes the `expire` entry
+ * keeps the session open. Time is counted in ticks, so a process pause or a clock jump expires nothing.
  *
- * All members track the time, so each can report a remaining TTL. Only the leader proposes.
+ * All members track elapsed time, so each can report a remaining TTL. Only the leader proposes entries.
  */
 export function createLeaseExpiry(options: LeaseExpiryOptions): LeaseExpiry {
   const { sessions, isLeading, election = () => '', tickMs } = options;

@@ -14,11 +14,14 @@ import { decodeSessions, encodeSessions, snapshotChunks, splitSnapshot } from '.
 export interface SessionStateMachine extends SessionState {
   /** Applies the next log entry. */
   apply(index: number, entry: Uint8Array): void;
-  /** Skips `count` indexes, because the old cluster may have used them and they must not be reused. */
+  /**
+   * Skips `count` log indexes after a restore from backup or a forced reconfiguration, because the previous cluster may
+   * have used them.
+   */
   skip(count: number, cause?: 'restore' | 'force'): void;
   /** Returns the application's reply. It may throw a `CommandRejectedError`. */
   query(query: unknown): unknown;
-  /** Set by the lease expiry, which tracks the remaining TTLs. */
+  /** Returns a session's remaining TTL. The server replaces this function with one backed by `LeaseExpiry`. */
   timeToLive: QueryContext['timeToLive'];
   /** Whether an entry holds a command that requires the cluster to upgrade first. */
   needsUpgrade(entry: Uint8Array): boolean;
@@ -48,7 +51,7 @@ export interface Observer {
 
 /**
  * Limits on the cached results of one session. Once either is reached, the client must acknowledge some results, and
- * until then the outcome of its next command is `early`.
+ * until then its next command is not executed (the outcome is `early`).
  */
 const maxCachedResults = 1024;
 const maxCachedResultBytes = 16_777_216;
@@ -162,7 +165,7 @@ function createApplier(
       case 'upgrade':
         state.isUpgraded = true;
         return;
-      // These do not change the state. The consistency check handles them.
+      // These entries do not change the state. They belong to the consistency check, which compares members' checksums.
       case 'compare':
       case 'digest':
       case 'digests':
@@ -193,8 +196,8 @@ function lookUpOutcome({ sessions, ended }: SessionState, index: number, entry: 
 }
 
 /**
- * The session that an entry's outcome is about. For a batched keep-alive, that is the first session that has ended, if
- * any.
+ * The session that an entry's outcome refers to. For a batched keep-alive, it is the first session that has ended or,
+ * if all are open, the first session in the batch.
  */
 function subjectSession(entry: Entry | undefined, sessions: SessionState['sessions']): number | undefined {
   if (entry?.type === 'run' || entry?.type === 'close') return entry.session;
@@ -270,7 +273,7 @@ function lowDiskRejection(): CommandRejectedError {
   return new CommandRejectedError('no-room', message);
 }
 
-/** Asynchronous work would run in a different order on each member. */
+/** Rejects a promise returned by `apply`, because asynchronous work would run in a different order on each member. */
 function rejectAsyncResult(promise: Promise<unknown>): Result {
   promise.catch(() => {});
   const message = '"apply" returned a promise: all of a command must be done when it returns.';

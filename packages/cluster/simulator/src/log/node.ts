@@ -218,7 +218,7 @@ export class LogNode extends SimulatedNode {
     for (const action of untracedActions(this.tracedVotes, records, this.id, cluster))
       this.traceAction(action);
     this.replica = this.open(records);
-    if (this.hasLostLedger) return;
+    if (this.hasLostWal) return;
     const violation = checkDurability(
       this.id,
       this.tracedVotes,

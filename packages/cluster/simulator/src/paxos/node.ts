@@ -57,6 +57,7 @@ export class PaxosNode extends SimulatedNode {
   /** The vector clock of the last trace event. After a restart, `clock` resumes from this value. */
   private tracedClock: Clock = {};
   private seq = 0;
+  /** The ballots of the actions traced so far. A restart uses them to find durable actions that the trace lacks. */
   private traced: TracedBallots = noTracedBallots;
   private readonly cluster: Cluster;
   constructor(id: NodeId, cluster: Cluster, protocol: Protocol, env: NodeEnvironment) {
@@ -74,6 +75,7 @@ export class PaxosNode extends SimulatedNode {
     return this.disk.dirty;
   }
 
+  /** Wipes the node's data directory, and starts a new WAL. */
   override empty(): void {
     super.empty();
     this.traced = noTracedBallots;
@@ -128,6 +130,12 @@ export class PaxosNode extends SimulatedNode {
     this.release();
   }
 
+  /**
+   * Crashes the machine. The first `keptBytes` unsynced bytes survive.
+   *
+   * @param between the crash point: after the WAL sync but before tracing (`ledger`), or after tracing but before
+   * sending (`trace`)
+   */
   crash(keptBytes: number, between: 'ledger' | 'trace' | undefined): void {
     if (between !== undefined) {
       this.disk.sync();
@@ -154,7 +162,7 @@ export class PaxosNode extends SimulatedNode {
     for (const action of this.protocol.missingActions(this.id, records, this.traced))
       this.traceAction(action);
     this.handshake?.restart();
-    if (this.hasLostLedger) return;
+    if (this.hasLostWal) return;
     const violation = checkDurability(this.id, this.state, checker.mapping, this.traced);
     if (violation !== undefined) checker.violate('durability', violation);
   }
@@ -197,7 +205,7 @@ export class PaxosNode extends SimulatedNode {
         this.env.onTimer(this.id, effect.timer.of, effect.timer.id, effect.delay);
       }
     }
-    if (this.queue.size > 0 || this.hasLostLedger) return;
+    if (this.queue.size > 0 || this.hasLostWal) return;
     const { checker } = this.env;
     const violation = checkAcceptorState(this.id, this.state, checker.mapping);
     if (violation !== undefined) checker.violate('refinement', violation);

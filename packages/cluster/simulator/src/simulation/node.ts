@@ -37,7 +37,7 @@ export abstract class SimulatedNode {
   up = true;
   disk: Disk = new Disk();
   /** Whether the node has lost its WAL, and with it promises that others rely on. */
-  protected hasLostLedger = false;
+  protected hasLostWal = false;
   /** Created lazily, because in most runs no node's identity changes. */
   protected handshake: Handshake | undefined;
   private readonly newHandshake: () => Handshake;
@@ -85,7 +85,7 @@ export abstract class SimulatedNode {
   /** Wipes the node's data directory. */
   empty(): void {
     this.standing.lose();
-    this.hasLostLedger = true;
+    this.hasLostWal = true;
     this.disk = new Disk();
   }
 

@@ -1,4 +1,5 @@
-// Parses each line of a file, as a lower bound for any NDJSON reader: `node parse-json-lines.js FILE`.
+// Parses each line of a file as JSON, to give a lower bound on the run time of any NDJSON reader.
+// Usage: `node parse-json-lines.js FILE`
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
 

@@ -15,8 +15,11 @@ export interface ProtocolResult extends BugEvaluation {
   /** The seeded bug. */
   readonly mistake: SeededBug | UndetectableBug;
   /**
-   * `caught`: killed. `hidden`: undetected, as its proof claims. `stale`: killed despite a proof that it cannot be.
-   * `refuted`: its equivalence check found a difference that the proof rules out.
+   * For a detectable bug: `caught` (killed) or `survived`.
+   *
+   * An undetectable bug (an equivalent mutant) comes with a proof that no check can kill it. Its outcome is `hidden` if
+   * it survived as expected, `stale` if it was killed, or `refuted` if a direct comparison of the patched and the
+   * production code found a difference that the proof rules out.
    */
   readonly outcome: 'caught' | 'survived' | 'hidden' | 'stale' | 'refuted';
 }
@@ -46,6 +49,7 @@ export interface ProtocolRunOptions {
   readonly seeds?: number | undefined;
   /** The URL of a module that exports a `ProtocolHost`. */
   readonly host: string;
+  /** The project's root directory. */
   readonly project: string;
   /** The number of worker threads. Defaults to the number of cores, up to 4. It does not affect the results. */
   readonly workers?: number | undefined;
@@ -53,7 +57,8 @@ export interface ProtocolRunOptions {
 }
 
 /**
- * After a bug is killed, simulation continues up to this many runs, to show whether the agreement check alone kills it.
+ * If only one of trace validation and the simulator's checks (such as agreement) has killed a bug, simulation continues
+ * up to this many runs, to show whether the other kills it too.
  */
 const crossCheckRuns = 100;
 
@@ -104,14 +109,14 @@ async function evaluateAll(pool: Pool, options: ProtocolRunOptions): Promise<rea
 
 function outcomeOf(
   bug: SeededBug | UndetectableBug,
-  { trial: result, witness }: BugEvaluation,
+  { trial: result, witness: equivalenceCheck }: BugEvaluation,
 ): ProtocolResult['outcome'] {
   if (!('proof' in bug)) return isKilled(result) ? 'caught' : 'survived';
   if (isKilled(result)) return 'stale';
-  return witness?.difference === undefined ? 'hidden' : 'refuted';
+  return equivalenceCheck?.difference === undefined ? 'hidden' : 'refuted';
 }
 
-/** Runs the unmodified code in each scenario, with as many seeds as were needed to kill all of its bugs. */
+/** Runs the unmodified code in each scenario, with as many seeds as were needed to kill that scenario's bugs. */
 async function runControls(
   pool: Pool,
   results: readonly ProtocolResult[],
@@ -135,8 +140,8 @@ async function runControls(
   );
 }
 
-/** Returns 1 if a seeded bug survived, a proof is wrong, or the unmodified code was rejected. Otherwise returns 0. */
+/** Returns 1 if a seeded bug survived, an equivalence proof is wrong, or the unmodified code was rejected. Otherwise returns 0. */
 export function protocolExitCode({ results, deployed: controls }: ProtocolReport): 0 | 1 {
-  const allKilled = results.every(({ outcome }) => outcome === 'caught' || outcome === 'hidden');
-  return allKilled && controls.every(({ isAccepted }) => isAccepted) ? 0 : 1;
+  const allAsExpected = results.every(({ outcome }) => outcome === 'caught' || outcome === 'hidden');
+  return allAsExpected && controls.every(({ isAccepted }) => isAccepted) ? 0 : 1;
 }

@@ -44,7 +44,10 @@ export interface History {
   call<T>(caller: Caller, call: Call<T>): Promise<T | undefined>;
 }
 
-/** Without a response, these calls count as failed: a read has no effect, and a client never uses a lock that it does not know it holds. */
+/**
+ * These calls count as failed if they get no response: a read has no effect, and a client never uses a lock whose
+ * acquisition was not acknowledged.
+ */
 const effectFreeCalls = new Set(['read', 'get', 'acquire']);
 
 export function createHistory(name: string, model: Model<never>): History {

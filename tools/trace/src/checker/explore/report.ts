@@ -22,6 +22,7 @@ export function toReport(run: CheckRun, flags: ExploreFlags, expected: ModelEntr
       'timeout',
       `${result.model}: inconclusive: timed out after ${flags.timeout} seconds`,
     );
+  // `walked`: a simulation (random walks) ended without a violation.
   if (search.outcome.type === 'walked' && flags.until === undefined) {
     if (result.stats.states === 0)
       throw new InputError('options', '--simulate checked nothing: the model has no initial state');
@@ -41,11 +42,12 @@ const acceptedReasons: ReadonlySet<InconclusiveReason> = new Set([
 ]);
 
 /**
- * Whether an exhaustive search found no state that satisfies `--until`. Unlike the verdict of @synod/explorer, this is also
- * true for a model with no states, for which the command adds a warning.
+ * Whether an exhaustive search found no state that satisfies `--until`. This includes a model with no states:
+ * @synod/explorer does not report that case as unreachable, and the command adds a warning for it.
  */
 export function isUnreachable({ search, flags }: Report): boolean {
-  return flags.until !== undefined && search.outcome.type === 'complete' && (search.left ?? 0) === 0;
+  const unexpandedStates = search.left ?? 0;
+  return flags.until !== undefined && search.outcome.type === 'complete' && unexpandedStates === 0;
 }
 
 /** 0: no violation, or the `--until` state was found. 1: violation. 2: inconclusive. 130: interrupted. */

@@ -35,8 +35,8 @@ export function prestartSigintWatcher(): void {
  *
  * TLA+ evaluations run with `breakOnSigint`, so V8 handles SIGINT during each one, and Node suspends its own listeners. If
  * the command runs in a worker thread, the main thread would have to remove and reinstall its listener around each
- * evaluation, and a signal in between would kill the process. A dedicated worker therefore listens all the time, also
- * through `breakOnSigint`. The most recently installed listener receives the signal.
+ * evaluation, and a signal in between would kill the process. A dedicated worker therefore listens all the time (it too
+ * uses `breakOnSigint`). The most recently installed listener receives the signal.
  *
  * @returns a function that removes the handler
  */

@@ -23,7 +23,10 @@ import type { ValidateOptions } from './command.js';
 /** The model that a trace is validated against. */
 export type Target = Model | TraceValidator;
 
-/** The engine and the target for validating a trace. */
+/**
+ * The engine and the target for validating a trace. `graph` uses a state graph exported from TLC, `model` a bundled
+ * specification written in TypeScript, `spec` a compiled TLA+ specification, and `tlc` runs TLC.
+ */
 export type EngineChoice =
   | { readonly engine: 'graph' | 'model' | 'spec'; readonly target: Target }
   | {
@@ -43,7 +46,7 @@ export function createTargetChooser(
     getOrCreate(targets, name, open);
   const { graph, spec, engine } = options;
   return async (trace) => {
-    // Traces that the window engine supports are validated elsewhere and never reach this function.
+    // Complete ReplicatedLog traces, the only ones that `--engine window` supports, never reach this function.
     if (engine === 'window')
       throw new InputError('options', '--engine window supports only complete runs of ReplicatedLog');
     if ((graph ?? spec) !== undefined) {
@@ -75,14 +78,15 @@ export function createTargetChooser(
     const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
     const cache = createModelCache(name, options.fresh === true);
     const openGraph = (): Promise<Target> => once(`graph ${name}`, () => openBundled(project, name, cache));
-    const hasExport = existsSync(join(project.traces, name, 'manifest.json'));
+    const hasExportedGraph = existsSync(join(project.traces, name, 'manifest.json'));
     if (engine === 'tlc') {
       const model = await bundledTlcModel(project, entry, trace);
-      return { engine, model, target: hasExport ? await openGraph() : undefined };
+      return { engine, model, target: hasExportedGraph ? await openGraph() : undefined };
     }
-    // A model without an export is too large to check exhaustively. It only supplies default constants.
+    // A model without an exported state graph is too large to check exhaustively. It only supplies default constants.
     const isBounded =
-      options.ballots === undefined && (hasExport || !(await importTranscriptions()).isTranscribed(entry));
+      options.ballots === undefined &&
+      (hasExportedGraph || !(await importTranscriptions()).isTranscribed(entry));
     const selectedEngine = engine ?? (isBounded ? 'spec' : 'model');
     if (selectedEngine === 'graph') return { engine: selectedEngine, target: await openGraph() };
     if (selectedEngine === 'model')
@@ -118,7 +122,7 @@ function withDisplayName(target: Target, engine: EngineChoice['engine']): Target
   return engine === 'spec' ? { ...target, name: `${target.name}, compiled` } : target;
 }
 
-/** Imports the TypeScript specifications lazily, because most traces do not need them. */
+/** Imports the TypeScript transcriptions of the bundled TLA+ modules lazily, because most traces do not need them. */
 async function importTranscriptions() {
   const { isTranscribed, transcribedModules, transcriptionOf } = await import('@synod/models/internal');
   return { isTranscribed, transcribedModules, transcriptionOf };

@@ -14,7 +14,7 @@ const headers = [
   'verdict',
 ];
 
-/** Formats one row per model: what was compared, the duration and the verdict. */
+/** Formats one row per model: how much of the TypeScript specification was compared with TLC, the duration and the verdict. */
 export function resultTable(results: readonly Result[], colours: Colours): string {
   const rows = results.map((result) => [
     ...countCells(result),

@@ -1,8 +1,10 @@
-// The types of a mapping file. They are separate from its schema, so that public declarations do not import zod.
+// The types of a mapping file, which maps an application's log lines to trace events. They are separate from the file's
+// schema, so that public declarations do not import zod.
 import type { TraceOrder } from '../trace.js';
 
 /** A mapping file as JSON. Templates, conditions and values are untyped until they are compiled. */
 export interface MappingFile {
+  /** The format version. */
   readonly map: 1;
   readonly $schema?: unknown;
   readonly comment?: unknown;

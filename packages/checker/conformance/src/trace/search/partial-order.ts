@@ -20,9 +20,10 @@ import {
 import { commutativity, stubbornSets } from './stubborn-sets.js';
 
 /**
- * Matches a partially ordered trace by searching over (cut, state) pairs. It starts depth first, which is fast if the
- * trace conforms. If that takes too long, it switches to breadth-first search with stubborn sets, so that commuting
- * events are tried in only one order: first as a beam search around the estimated event order, and then exhaustively.
+ * Matches a partially ordered trace by searching over (cut, state) pairs, where a cut is the number of matched events
+ * per process. The search starts depth first, which is fast if the trace conforms. If that takes too long, it switches
+ * to breadth-first search with stubborn sets, so that commuting events are tried in only one order. The breadth-first
+ * search runs first as a beam search around the estimated event order, and then exhaustively.
  *
  * @param from the events already matched; none by default
  * @throws InputError `limit` if a limit is reached
@@ -92,8 +93,8 @@ export function maximalAmong(
   return maximal;
 }
 
-/** A pair on the search stack, and the processes not yet tried from it. */
-interface Branch {
+/** A (cut, state) pair on the search stack, and the processes whose next event has not yet been tried from it. */
+interface StackFrame {
   readonly id: number;
   readonly untried: number[];
   hasSuccessor: boolean;
@@ -101,7 +102,7 @@ interface Branch {
 
 /**
  * Searches depth first, visiting each pair once, and stops at the first behaviour that matches every event. This is
- * fast if such a behaviour exists and nearly follows the line order.
+ * fast if such a behaviour exists and its events are roughly in the order of the trace's lines.
  *
  * @returns undefined if more than `maxPairs` pairs are needed
  */
@@ -114,7 +115,7 @@ function searchDepthFirst(
   const pairs = new TupleTable(width + 1);
   const parents = new IntList();
   const deadEnds: number[] = [];
-  const stack: Branch[] = [];
+  const stack: StackFrame[] = [];
   const priorities = prioritiesOf(moves.order);
   let end: number | undefined;
   /** Adds a pair if it is new. A cut that contains every event ends the search. */
@@ -154,22 +155,22 @@ function searchDepthFirst(
   for (const start of starts) add(start, -1);
   const pair = new Int32Array(width + 1);
   // Successors are generated one event at a time, because the first one usually succeeds.
-  for (let branch = stack.at(-1); branch !== undefined; branch = stack.at(-1)) {
+  for (let frame = stack.at(-1); frame !== undefined; frame = stack.at(-1)) {
     if (pairs.size > maxPairs) return undefined;
-    const { id } = branch;
-    const process = branch.untried.pop();
+    const { id } = frame;
+    const process = frame.untried.pop();
     if (process === undefined) {
       stack.pop();
-      if (!branch.hasSuccessor) deadEnds.push(id);
+      if (!frame.hasSuccessor) deadEnds.push(id);
       continue;
     }
     for (let i = 0; i < pair.length; i++) pair[i] = pairs.at(id, i);
     const next: Int32Array[] = [];
     moves.forEachSuccessor(pair, process, (target) => next.push(target.slice()));
-    // The last one added is tried first, which favours stuttering.
+    // Add them in reverse, so that the first successor ends up on top of the stack. This favours stuttering steps.
     for (const target of next.toReversed()) add(target, id);
     if (end !== undefined) break;
-    branch.hasSuccessor ||= next.length > 0;
+    frame.hasSuccessor ||= next.length > 0;
   }
   return end === undefined
     ? { end, deadEnds: deadEnds.map(nodeAt), visited: pairs.size }

@@ -140,7 +140,7 @@ export class Call<Response extends object = object> {
   }
 
   /** Like `waitToRespond`, for a write that returns values. Call it before the write is proposed. */
-  async waitToWrite(): Promise<void> {
+  async waitForWriteSlot(): Promise<void> {
     await new Promise<void>((resolve) => {
       this.onEnd(resolve);
       if (this.responses === undefined) resolve();

@@ -5,8 +5,8 @@ import { claim, moves, type Part, prose, type Story } from '../story.js';
 const acceptors = ['a1', 'a2', 'a3', 'a4', 'a5'];
 
 /**
- * A branch in which the leader crashes after its 2a has reached the acceptors in `reached`. The new leader then runs
- * both phases with `quorum`.
+ * An alternative continuation of the scenario, in which the leader crashes after its 2a has reached the acceptors in
+ * `reached`. The new leader then runs phases 1 and 2 with `quorum`, and `val` is chosen.
  */
 function crashBranch(
   name: string,

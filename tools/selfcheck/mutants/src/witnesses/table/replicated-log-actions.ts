@@ -4,7 +4,10 @@ import { assumptionReason, twoBallotsReason } from './reasons.js';
 
 const smallModelReason = 'The models of this module have only one quorum, or only two slots.';
 
-/** Witnesses for mutants of the actions and assumptions of ReplicatedLog. */
+/**
+ * Witnesses for mutants of the actions and assumptions of ReplicatedLog. Each witness is a fixed state or set of
+ * constants that kills mutants which survive the bundled models.
+ */
 export const replicatedLogActions: readonly StateWitness[] = [
   ...logWitnesses(twoBallotsReason, [
     {
