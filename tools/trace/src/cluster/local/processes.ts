@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface, type Interface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
 import { InputError } from '@synod/tla';
 
 /** A line of a node's log. */
@@ -39,7 +40,9 @@ export function startProcess(
   onLine: (line: Readonly<Record<string, unknown>>) => void = () => {},
 ): Child {
   const argument = JSON.stringify({ ...options, withParent: true });
-  const child = spawn(process.execPath, [entry.pathname, argument], { stdio: ['pipe', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, [fileURLToPath(entry), argument], {
+    stdio: ['pipe', 'pipe', 'pipe'],
+  });
   let lastError = '';
   createInterface(child.stderr).on('line', (line) => {
     const logged = parseLogLine(line);
