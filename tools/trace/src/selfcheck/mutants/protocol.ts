@@ -198,7 +198,7 @@ function protocolSummary({ results, deployed: baselines, seconds }: ProtocolRepo
       `  ${paint.red(scenario.label ?? scenario.name)}:`,
       ...checksText(simulation),
     ]),
-    `${counted(results.length, 'seeded bug')}, ${thousands(failures.length)} missed, the rest detected within ${runsText(maxRuns)}, in ${seconds.toFixed(0)} s`,
+    `${counted(results.length, 'seeded bug')}, ${thousands(failures.length)} missed, ${thousands(detected.length)} detected within ${runsText(maxRuns)}, in ${seconds.toFixed(0)} s`,
   ].join('\n');
 }
 

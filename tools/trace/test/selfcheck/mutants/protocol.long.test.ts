@@ -72,7 +72,7 @@ describe('synod mutants --protocol', { timeout: 120_000 }, () => {
     );
     expect(stdout).toMatch(/^ {4}false: m\.bal > maxBal\[a\] \(.*Paxos\.tla:\d+\)$/m);
     expect(stdout).toMatch(/^unmodified protocol: \d+ runs? in 1 cluster, all passed$/m);
-    expect(stdout).toMatch(/^1 seeded bug, 0 missed, the rest detected within \d+ runs?, in \d+ s$/m);
+    expect(stdout).toMatch(/^1 seeded bug, 0 missed, 1 detected within \d+ runs?, in \d+ s$/m);
     expect(status).toBe(0);
   });
 
