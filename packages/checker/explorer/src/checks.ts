@@ -93,7 +93,7 @@ function isViolated({ kind, name }: Check, violation: Violation | undefined, res
   return violation?.name === name && kind === (violation.kind === 'liveness' ? 'property' : violation.kind);
 }
 
-/** The reason why a check without a violation is only partial. Undefined if the check passed. */
+/** The reason why a check that found no violation is nevertheless incomplete. Undefined if the check passed. */
 function partialReason({ kind, name }: Check, job: Job, results: PhaseResults): string | undefined {
   const { search, liveness } = results;
   if (search.ending.type === 'assumption') return 'an assumption is false';

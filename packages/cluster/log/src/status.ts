@@ -13,20 +13,20 @@ export interface MemberStatus {
   /** The leader, as far as this member knows. */
   readonly leader: string | undefined;
   readonly ballot: number;
-  /** The number of commands that this member has executed, and that the application has applied. */
+  /** The number of commands that this member has executed. `applied` counts those that the application has applied. */
   readonly index: number;
   readonly applied: number;
   /** The last executed slot, and the last slot covered by the snapshot. */
   readonly slot: number;
   readonly snapshot: number;
-  /** Its heartbeat interval and its minimum election timeout. Earlier versions do not report them. */
+  /** The member's heartbeat interval and minimum election timeout. Earlier versions do not report them. */
   readonly heartbeatIntervalMs?: number;
   readonly electionTimeoutMs?: number;
   /** The members with which the identity handshake must complete before this one participates, if any. */
   readonly waitsFor?: string;
   /** Set while the member is paused, because the application is too far behind or the disk is nearly full. */
   readonly paused?: true;
-  /** Set while its disk is nearly full. It does not participate as long as the others form a quorum without it. */
+  /** Set while the member's disk is nearly full. The member does not participate as long as the others form a quorum without it. */
   readonly full?: true;
   /** Set while too few members have free disk space. Only writes that free space should be accepted. */
   readonly short?: true;
@@ -56,11 +56,11 @@ export interface BallotPosition {
 
 /** The status of a member of a log. Older versions omit the fields declared here. */
 export interface LogStatus extends MemberStatus {
-  /** The identity of this member's disk. */
+  /** The unique ID of this member's data directory. */
   readonly disk?: string;
   /** The identity of the cluster, once all members have completed the handshake. */
   readonly identity?: string;
-  /** All members of the configuration. `disk` is empty while it is unknown. */
+  /** All members of the configuration. A member's `disk` is empty until the ID of its data directory is known. */
   readonly members?: Readonly<Record<string, MemberInfo>>;
 }
 
@@ -99,6 +99,6 @@ export function withMetrics(store: LogStore, metrics: LogMetrics | undefined): L
       };
     },
   };
-  // Delegate through the prototype instead of copying, because `recovered` changes.
+  // Delegate through the prototype instead of copying, because the store's `recovered` property changes later.
   return Object.assign(Object.create(store) as LogStore, overrides);
 }

@@ -4,7 +4,7 @@ import { runCommand, withScratch } from './clone.js';
 import { type Names, readSample, sortedSet } from './releases.js';
 import { nodeSample, unpack } from './stored-data.js';
 
-/** Fast commands that need no cluster. `traces/` is in the clone, `inputs/` is beside this file, and `stored/` holds samples of stored data. */
+/** Fast commands that need no cluster. `traces/` is in the repository, `inputs/` is beside this file, and `stored/` holds samples of stored data. */
 export const standaloneCases: readonly string[] = [
   'check MCPaxosOne',
   'specrefs',
@@ -40,9 +40,10 @@ export function readStandaloneFields(root: string): Promise<Names> {
     unpack(nodeSample(), join(folder, 'stored/node'));
     unpack(JSON.parse(readSample('4f5dd073/member.json')).files, join(folder, 'stored'));
     const bases: Record<string, string> = { traces: root, inputs: import.meta.dirname, stored: folder };
-    const locate = (word: string): string => join(bases[/^(\w+)\//.exec(word)?.[1] ?? ''] ?? '', word);
+    const resolvePath = (arg: string): string => join(bases[/^(\w+)\//.exec(arg)?.[1] ?? ''] ?? '', arg);
     const fields: Record<string, readonly string[]> = {};
-    for (const line of standaloneCases) fields[line] = await printedFields(root, line.split(' ').map(locate));
+    for (const line of standaloneCases)
+      fields[line] = await printedFields(root, line.split(' ').map(resolvePath));
     return fields;
   });
 }

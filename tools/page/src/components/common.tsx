@@ -72,7 +72,7 @@ export function Stepper(props: StepperProps): JSX.Element {
   );
 }
 
-/** A longer value does not fit below its expression. */
+/** The maximum length of a value that fits below its expression. */
 const maxValueLength = 40;
 
 const isShown = ({ text, value }: Side): boolean =>

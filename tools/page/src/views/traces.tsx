@@ -78,7 +78,7 @@ function useValidation(
   return [selection.results ?? validated, problem];
 }
 
-/** Shows recorded traces and the first step of each that its specification does not allow. */
+/** Shows recorded traces and where each diverges: its first step that the specification does not allow. */
 export function TracesView({ bundled, selection, openSpecification }: TracesProps): JSX.Element {
   const [results, problem] = useValidation(bundled, selection);
   const [selected, select] = useState<number>();
@@ -96,8 +96,8 @@ export function TracesView({ bundled, selection, openSpecification }: TracesProp
       </>
     );
   }
-  const first = results.findIndex(({ report }) => report.verdict === 'diverges');
-  const position = selected ?? Math.max(first, 0);
+  const firstDiverging = results.findIndex(({ report }) => report.verdict === 'diverges');
+  const position = selected ?? Math.max(firstDiverging, 0);
   const result = results[position];
   // A report does not include its specification, so "Explore from here" works only if the model is bundled.
   const source: ModelSource =
@@ -154,7 +154,9 @@ interface TracePosition {
   readonly position: number;
   readonly explanation: DivergenceExplanation | undefined;
   readonly rows: readonly RunRow[];
+  /** The Paxos values that appear in the ballot diagram. */
   readonly values: readonly string[];
+  /** The number of columns in the ballot diagram. */
   readonly ballots: number;
 }
 

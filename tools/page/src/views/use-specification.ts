@@ -14,7 +14,7 @@ import { problemOf, WorkerClient } from '../worker/client.js';
 /** What the worker has computed about the current state. The fields arrive one at a time. */
 export interface StateDetails extends Partial<StateInfo> {
   readonly disabled?: readonly FalseFormula[];
-  /** The valence (decidable values) of the current state, followed by the valence after each enabled step. */
+  /** The valence of the current state (the values that can still be decided), followed by the valence after each enabled step. */
   readonly valences?: readonly (readonly string[])[] | undefined;
   readonly valenceLevels?: readonly (readonly ValenceNode[])[] | undefined;
 }
@@ -33,7 +33,7 @@ export interface SpecificationExplorer {
   readonly activity: string | undefined;
   readonly goTo: (position: number) => void;
   readonly takeStep: (step: EnabledStep) => void;
-  /** Replays a path of labels from an initial state. */
+  /** Replays a sequence of action labels from an initial state. */
   readonly replay: (path: readonly string[]) => void;
   readonly search: () => void;
 }

@@ -16,7 +16,7 @@ export interface SourceFile {
   readonly program: Program;
   /** A node's source text on one line, without comments. */
   textOf(node: AnyNode): string;
-  /** Maps an offset in the compiled file to its TypeScript line and that line's trailing comment. */
+  /** Maps an offset in the compiled file to its TypeScript line and to the TLA+ conjunct quoted in that line's trailing comment. */
   origin(offset: number): { readonly line: number; readonly conjunct: string };
 }
 
@@ -120,7 +120,7 @@ export function moduleOf(location: CompiledFile): string {
 }
 
 /**
- * Like `moduleOf`, but returns undefined for a file outside the module directories of a package with several modules.
+ * Like `moduleOf`, but returns undefined if the package has several modules and the file belongs to none of them.
  */
 function findModule({ transcription, file }: CompiledFile): string | undefined {
   const modules = transcriptions.filter(({ package: name }) => name === transcription);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { InputError } from '@synod/tla';
 import { type Declaration, readSource, type Source } from './typescript-source.js';
 
-/** A package that transcribes a module. */
+/** A package that transcribes a TLA+ module, that is, translates it line by line to TypeScript. */
 export interface Transcription {
   readonly module: string;
   readonly folder: string;

@@ -56,7 +56,7 @@ function applySlowPath(f: Value, argument: Value, span: Span): Value {
 }
 
 /**
- * Fails if TLC could not compare the argument with the elements of the domain. TLC makes no such comparison for tuples and records.
+ * Fails if the argument's type is not comparable with the domain's elements, as in TLC. TLC makes no such comparison for tuples and records.
  */
 function checkArgument({ shape }: InternedValue, argument: Value, span: Span): void {
   if (shape.kind === 'general') for (const other of shape.domain) equal(other, argument, span);

@@ -29,7 +29,10 @@ export interface Side {
   readonly value: string;
 }
 
-/** Whether a step satisfies an action and, if not, the false conjuncts for the closest witnesses. */
+/**
+ * Whether a step satisfies an action and, if not, the false conjuncts for the closest witnesses: the values of the
+ * `\E` variables that make the most conjuncts true.
+ */
 export type StepExplanation =
   | { readonly holds: true }
   | { readonly holds: false; readonly conjuncts: readonly Conjunct[] };
@@ -96,7 +99,7 @@ export function explain(explainer: Explainer, context: ExplainContext): Verdict 
   }
 }
 
-/** Runs an explainer with additional bindings to show. @public */
+/** Runs an explainer, and adds `names` to the bindings shown in its explanation. @public */
 export function explainWithBindings(
   context: ExplainContext,
   names: readonly (readonly [name: string, value: () => Value])[],
@@ -114,7 +117,8 @@ export function explainWithBindings(
   return explain(explainer, { ...context, bindings });
 }
 
-type Detail = readonly [of: Formula, value: () => Value];
+/** An operand of a comparison with its value, or a component of an UNCHANGED with whether it is unchanged. */
+type Detail = readonly [formula: Formula, value: () => Value];
 
 /** Explains a formula that is not split into parts. @public */
 export function explainAtomic(
@@ -238,7 +242,7 @@ export function explainQuantifier(
   formula: Formula<'forall' | 'exists'>,
   sets: readonly (readonly ConcreteValue[])[],
   holds: (...elements: readonly ConcreteValue[]) => boolean,
-  enter: (...elements: readonly ConcreteValue[]) => Explainer,
+  explainerFor: (...elements: readonly ConcreteValue[]) => Explainer,
 ): Verdict {
   const isForAll = formula.op === 'forall';
   let best: Verdict | undefined;
@@ -246,7 +250,7 @@ export function explainQuantifier(
   for (const elements of product(sets.map(inPrintOrder))) {
     elementCount += 1;
     if ((isForAll || elementCount > maxWitnesses) && holds(...elements) === isForAll) continue;
-    const result = enter(...elements)(context);
+    const result = explainerFor(...elements)(context);
     // A `\A` that partly holds ranks no closer to TRUE than one that does not hold at all.
     if (isForAll) return { ...result, satisfied: 0, reached: 0 };
     if (result.holds) return result;
@@ -308,7 +312,7 @@ export function explainCall(
   // The body of a LET definition can refer to the names bound by enclosing expressions.
   const inner = definition(formula.definition.inner ? context : { ...context, bindings: {} });
   const [first, second] = inner.conjuncts;
-  // Do not report the same call twice if an operator calls itself, or an instance's operator of the same name.
+  // Do not report the same call twice if an operator calls itself or calls an instance's operator of the same name.
   const isSame = second === undefined && first?.text === oneLine(formula.span.text);
   const because = isSame ? first.because : inner.conjuncts;
   return { ...inner, conjuncts: [conjunctOf(formula, context, undefined, because)] };

@@ -31,7 +31,7 @@ export type Entity =
       readonly scope: Scope;
       /** The number of instance arguments: 1 in `I(3)!Op`. They precede the operator's own arguments. */
       readonly arity: number;
-      /** The number of parameters that it inherits from enclosing instances. */
+      /** The number of parameters that this instance inherits from enclosing parameterized instances. */
       readonly ofInstances: number;
       /** For an instance in a LET, the enclosing names that it takes as implicit parameters. */
       readonly locals: readonly string[];
@@ -137,7 +137,7 @@ export function pathArgumentCount({ pathArguments = [] }: Application): number {
   return pathArguments.reduce((sum, count) => sum + count, 0);
 }
 
-/** Builds the syntax of an application. */
+/** Builds the AST node for an operator application. */
 export function callOf(name: string, operands: readonly Expression[], span: Span): Application {
   return { type: 'apply', form: 'name', path: [], name, arguments: operands, span };
 }
@@ -218,7 +218,7 @@ export function importNames(scope: Scope, names: Names, span: Span, instance?: I
   }
 }
 
-/** Whether SANY tolerates two operators with one name. If they are imported through EXTENDS, it does even if their parameters differ. */
+/** Whether SANY accepts two operators with the same name. With EXTENDS, their parameters may even differ. */
 function isToleratedDuplicate(existing: Entity, entity: Entity, isExtended: boolean): boolean {
   const areOperators = [existing, entity].every(({ type }) =>
     /^(?:definition|standard|instance)$/.test(type),
@@ -249,10 +249,10 @@ export function checkDefinedBeforeUse(
   { names, since, module }: Scope,
 ): void {
   const first = path[0] ?? name;
-  const existing = since.get(first);
-  if (existing === undefined || isBefore(existing, span)) return;
+  const declaredAt = since.get(first);
+  if (declaredAt === undefined || isBefore(declaredAt, span)) return;
   if (module.recursive.some((item) => item.name === first && isBefore(item.span, span))) return;
-  const hint = existing.line <= span.line ? ' inside its own definition' : ` until line ${existing.line}`;
+  const hint = declaredAt.line <= span.line ? ' inside its own definition' : ` until line ${declaredAt.line}`;
   const isDeclared = /^(?:constant|variable)$/.test(names.get(first)?.type ?? '');
   throw unknownName(
     sourceName(first),
@@ -261,7 +261,7 @@ export function checkDefinedBeforeUse(
   );
 }
 
-/** The scope in which names are being bound, with the enclosing bound names. */
+/** The environment of a new binding: the module's scope, and the names bound by enclosing expressions. */
 export interface BindingScope {
   readonly scope: Scope;
   readonly names: ReadonlyMap<string, unknown>;
@@ -273,7 +273,7 @@ export interface BindingScope {
  * Rejects shadowing, as SANY does. Otherwise `\A level \in 0..2 : level < 3` could be misread as a statement about a
  * variable `level`.
  *
- * @param owner the definition whose parameters these are, or the bounds that introduce them
+ * @param owner the name of the definition that has `names` as its parameters, or the bounds that introduce `names`
  * @throws InputError `tla-duplicate`
  */
 export function checkNoShadowing(

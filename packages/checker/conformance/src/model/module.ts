@@ -30,12 +30,12 @@ export interface OpenedModule {
    * this module.
    */
   readonly constants: Constants | undefined;
-  /** An evaluator for the module, if its constants are known. */
+  /** The evaluator for the module's TLA+ source text. Undefined if the constants are unknown. */
   readonly text: Evaluator | undefined;
 }
 
 /**
- * Analyses modules that are already loaded.
+ * Resolves the names in modules that are already loaded, and evaluates their constants.
  *
  * @throws InputError if their names cannot be resolved
  */
@@ -116,7 +116,7 @@ export interface OpenedEngine {
   readonly config: Config;
   /** The path of the module. */
   readonly file: string;
-  /** Whether the engine is goal-directed: it can compute only the successors that match a step query. */
+  /** Whether the engine is goal-directed: it can restrict successor generation to a given action and its arguments. */
   readonly asked: boolean;
 }
 

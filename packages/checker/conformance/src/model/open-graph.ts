@@ -25,9 +25,9 @@ export interface OpenGraphOptions {
   readonly log?: string | undefined;
   /** The cfg file of that run. */
   readonly cfg?: string | undefined;
-  /** Whether the caller also uses the cfg file itself. If so, it is accepted even if the graph's format ignores it. */
+  /** Whether the caller needs the cfg file for another purpose. If so, `cfg` is accepted even where the graph does not use it. */
   readonly sharedCfg?: boolean | undefined;
-  /** The variables, in order. */
+  /** The names of the state variables, in order. */
   readonly variables?: readonly string[] | undefined;
   /** A cache for the graph of a `synod export` directory. */
   readonly keep?: ResultCache | undefined;
@@ -76,8 +76,8 @@ export async function openGraph(path: string, options: OpenGraphOptions = {}): P
 export function exportDirectory(path: string): string | undefined {
   if (path === '-') return undefined;
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) return path;
-  const isSteps = basename(path) === 'steps.dot' || basename(path) === 'steps.dot.gz';
-  return isSteps && existsSync(join(dirname(path), 'manifest.json')) ? dirname(path) : undefined;
+  const isGraphFile = basename(path) === 'steps.dot' || basename(path) === 'steps.dot.gz';
+  return isGraphFile && existsSync(join(dirname(path), 'manifest.json')) ? dirname(path) : undefined;
 }
 
 async function openExport(

@@ -12,6 +12,7 @@ export interface ChangeContext {
   /** The status of the joining node. */
   readonly node?: {
     readonly member: NodeId;
+    /** The unique ID of the node's data directory. */
     readonly disk?: string | undefined;
     readonly isWaitingToJoin: boolean;
   };

@@ -12,11 +12,12 @@ import type { Instance } from './instances.js';
 import type { NodeLog } from './logger.js';
 
 /**
- * Runs effects whose records are durable. It first writes their trace events and flushes the traces to the operating
+ * Runs effects whose WAL records are durable. It first writes their trace events and flushes the traces to the operating
  * system. Then it sends messages, sets timers and responds to clients.
  */
 export function runEffects(context: NodeContext, readyEffects: readonly ReadyEffect<Instance>[]): void {
-  if (recordInTraces(context, readyEffects)) context.reached('trace');
+  const { reached: onCrashPoint } = context;
+  if (recordInTraces(context, readyEffects)) onCrashPoint('trace');
   for (const { of: instance, effect } of readyEffects) runEffect(context, instance, effect);
 }
 
@@ -89,7 +90,7 @@ function send(
   const clock = traces?.clock(instance);
   transport.send(to, { instance, message, ...(clock === undefined ? {} : { clock }) });
   metrics.message('sent', message.type);
-  // The acceptor's ballot is lower, so it rejected `message.bal` as implausibly high.
+  // If `maxBal` is below the rejected ballot, the acceptor rejected that ballot as implausibly high, not as stale.
   if (message.type === 'rejected' && message.maxBal < message.bal) metrics.ignored();
   else if (message.type === 'rejected') metrics.rejection();
   onCrashPoint('send');

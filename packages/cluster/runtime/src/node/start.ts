@@ -30,15 +30,15 @@ export interface RunningNode {
   /** Shuts down gracefully: finishes the work in progress, makes it durable, and closes everything. */
   readonly stop: () => Promise<void>;
   /**
-   * Resolves when the node has stopped. Rejects with the error if it failed; it has sent nothing since that failure.
+   * Resolves when the node has stopped. Rejects if the node failed. A node sends no messages after a failure.
    */
   readonly stopped: Promise<void>;
 }
 
 /**
  * Starts a node, which runs any number of independent Paxos instances on one write-ahead log (WAL). For each input, a
- * role takes a step, its records are appended, the WAL is synced (one group commit for all instances), the action is
- * written to the trace, and then messages and responses are sent.
+ * role (proposer, acceptor or learner) takes a step, its records are appended, the WAL is synced (one group commit
+ * for all instances), the action is written to the trace, and then messages and responses are sent.
  *
  * @throws RuntimeError if the node cannot listen on its address, `lost-data` if a trace has actions that the WAL lacks,
  * or `unknown-option`
@@ -117,7 +117,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
  */
 const sentAfterEvent: ReadonlySet<string> = new Set(['1a', '1b', '2a', '2b', 'chosen']);
 
-/** Handles the messages of other nodes. */
+/** Creates the handler for messages from other nodes. */
 function createReceiver(context: NodeContext, clients: RequestHandler): Transport['onReceive'] {
   const { cluster, instances, handshake, limits, metrics, traces, random, step } = context;
   const members = new Set([...cluster.acceptors, ...cluster.proposers, ...cluster.learners]);
@@ -135,7 +135,7 @@ function createReceiver(context: NodeContext, clients: RequestHandler): Transpor
     if (!members.has(from) || !handshake.acceptsFrom(from)) return metrics.ignored();
     if (clients.handleProbeMessage(from, name, message)) return;
     if (!isInstanceName(name, limits)) return metrics.ignored();
-    // No recorded event depends on an `ask` message, so receiving one does not create a trace.
+    // No trace event depends on a learner's query (`ask`), so receiving one does not create a trace.
     if (isVectorClock(clock) && message.type !== 'ask' && Object.keys(clock).length > 0) {
       if (!isPlausible(name, clock)) return metrics.ignored();
       // Merge the clock before the step, because the step's events happen after the sender's.

@@ -81,8 +81,8 @@ async function recover(
     ? [withoutTornTail(bytes, existing)]
     : encodeWithIdentity(existing ?? { head: options });
   const ledger = isCurrentFormat ? existing : readLedger(Buffer.concat(chunks));
-  // The previous process may have stopped because of a failed sync. These bytes would then be readable but not on disk,
-  // and no later sync would write them.
+  // The previous process may have stopped because of a failed sync. The WAL's tail would then be readable from the page
+  // cache but not on disk, and no later sync would write it. So rewrite the whole file.
   const handle = await replaceFile(paths, chunks);
   const entries = ledger.entries.map(({ instance = '', record }) => ({ instance, record }));
   return { handle, size: ledger.end, entries, origin: originOf(ledger) };

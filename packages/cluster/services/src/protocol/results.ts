@@ -11,7 +11,7 @@ export type Outcome =
   /** An earlier command of the session has not executed yet, so this one was skipped. Send both again. */
   | { readonly type: 'early' }
   /**
-   * The session has ended. `last` is the sequence number of its last executed command, if it is still retained.
+   * The session has ended. `last` is the sequence number of its last executed command, if the server still retains that number.
    */
   | { readonly type: 'ended'; readonly last?: number | undefined }
   /** The entry is not in the log and never will be. Send it again. */
@@ -27,7 +27,7 @@ export type Result =
 /** Large results that were already encoded incrementally, keyed by their value. */
 export const encodedResults: WeakMap<object, Uint8Array> = new WeakMap();
 
-/** Converts an error that the application has thrown. */
+/** Converts an error thrown by the application to a rejection. */
 export function toRejection(error: unknown): Result {
   const code = error instanceof CommandRejectedError ? error.code : 'refused';
   return { refused: { code, message: error instanceof Error ? error.message : String(error) } };

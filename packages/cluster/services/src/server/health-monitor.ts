@@ -16,10 +16,10 @@ export interface HealthMonitorOptions {
 /** Monitors a member, and logs persistent problems: a slow disk and replication lag. */
 export interface HealthMonitor {
   readonly health: () => MemberHealth;
-  /** Wraps the log's metrics, so that the monitor sees sync durations too. */
+  /** Wraps the replicated log's metrics, so that the monitor sees sync durations too. */
   readonly wrapMetrics: (metrics: LogMetrics | undefined) => LogMetrics;
   readonly onLeaderChange: () => void;
-  /** Starts the periodic checks, which run until the log stops. */
+  /** Starts the periodic checks, which run until the replicated log stops. */
   start(log: MonitoredLog): void;
 }
 
@@ -102,7 +102,7 @@ function createLagCheck(
   };
 }
 
-/** Logs a warning when it starts and when it ends. */
+/** Logs a message when a warning is raised or cleared. */
 function reportChange(
   { id, log }: HealthMonitorOptions,
   { warnings }: HealthState,
@@ -150,7 +150,7 @@ async function directorySize(dir: string): Promise<number> {
   );
   const sizes = await Promise.all(
     files.map(async ({ parentPath, name }) => {
-      // The log may have removed the file meanwhile.
+      // The replicated log may have removed the file meanwhile.
       const { size } = await stat(join(parentPath, name)).catch(() => ({ size: 0 }));
       return size;
     }),
@@ -158,10 +158,10 @@ async function directorySize(dir: string): Promise<number> {
   return sizes.reduce((sum, size) => sum + size, 0);
 }
 
-/** Whether a warning has started or ended. Undefined if nothing has changed. */
+/** Whether a warning was raised or cleared. Undefined if nothing has changed. */
 export type WarningChange = 'raised' | 'cleared' | undefined;
 
-/** A longer sync counts as slow, because commands wait for it. */
+/** A sync that takes longer than this counts as slow, because it delays commands. */
 const slowSyncSeconds = 0.1;
 /**
  * A disk is slow if at least this many syncs in the window are slow, and they make up at least half of its syncs. A
@@ -201,7 +201,7 @@ export function createSlowDiskDetector(): SlowDiskDetector {
   };
 }
 
-/** A member is lagging if it has not applied what was acknowledged this long ago. */
+/** A member is lagging if it has not applied a command this long after the command was acknowledged. */
 const maxLagMs = 10_000;
 
 /** A member's position at one check. */

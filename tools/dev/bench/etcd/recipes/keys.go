@@ -16,7 +16,7 @@ import (
 	"go.etcd.io/etcd/client/v3/ordering"
 )
 
-// The mirrors stop when they see this key.
+// A mirror (see the mirror recipe below) stops when it sees this key.
 const lastKey = "keys/last"
 
 func randomKey(prefix string) string { return fmt.Sprint(prefix, rand.IntN(3)) }
@@ -66,7 +66,7 @@ func (w *worker) ordering() {
 	}
 }
 
-// mirror copies the keys. The function that it returns watches them for changes and keeps requesting progress notifications.
+// mirror copies the keys under "keys/" with etcd's mirror package. The function that it returns watches them for changes and keeps requesting progress notifications.
 func (w *worker) mirror() func() {
 	var syncer mirror.Syncer
 	retry(func(ctx context.Context) error {
@@ -143,9 +143,9 @@ func (w *worker) didTransfer(receipt string) (transferred bool) {
 //   - The release of a key, which the package retries after two seconds, may also take effect after the key has been cached again.
 func (w *worker) leasing() {
 	w.withSession(func(session *concurrency.Session) {
-		kv, end, err := leasing.NewKV(w.Client, "owners/", concurrency.WithLease(session.Lease()))
+		kv, closeKV, err := leasing.NewKV(w.Client, "owners/", concurrency.WithLease(session.Lease()))
 		must(err)
-		defer end()
+		defer closeKV()
 		for startedAt, ok := time.Now(), true; ok && time.Since(startedAt) < time.Second; pause() {
 			key, value := randomKey("leasing/"), w.unique()
 			if rand.IntN(3) == 0 {

@@ -15,7 +15,7 @@ import { tlsOptions } from '../programs/tls-options.js';
 /** The maximum latencies, in milliseconds, before and during snapshots. */
 export interface SnapshotStats {
   readonly keys: number;
-  /** The total time for all members to write both of their snapshots, one after the other. */
+  /** The total time for every member to write two snapshots, one snapshot at a time. */
   readonly seconds: number;
   readonly before: MaxLatencies;
   readonly during: MaxLatencies;
@@ -28,7 +28,7 @@ interface MaxLatencies {
   readonly stall: number;
   /** The maximum CPU time used in one stall. The rest of a stall is spent waiting, mostly for a CPU core. */
   readonly stallCpu: number;
-  /** The longest stall of the client, during which it cannot measure latency accurately. */
+  /** The longest event loop stall of the client, during which it cannot measure latency accurately. */
   readonly clientStall: number;
 }
 
@@ -44,7 +44,7 @@ interface Sample {
 export interface SnapshotPlan {
   readonly keys: number;
   /**
-   * In seconds. The warm-up and the baseline measurement before the snapshots each last twice this long.
+   * Half the duration of the warm-up, in seconds. The baseline measurement that follows lasts as long as the warm-up.
    */
   readonly warmUp: number;
   readonly folder: string;

@@ -1,7 +1,10 @@
 import type { EffectQueue, Input, ReportedVote } from '@synod/roles';
 import type { Roles } from './patch.js';
 
-/** Compares the patched code with the production code in all cases for which the proof claims that they are equal. */
+/**
+ * Tests the claim that a seeded bug is an equivalent mutant, by comparing the patched code with the production code
+ * on every input within small bounds.
+ */
 export type EquivalenceCheck = (
   mutated: Roles,
   production: Roles,
@@ -9,9 +12,9 @@ export type EquivalenceCheck = (
 
 /** Keyed by the id of the seeded bug. */
 export const equivalenceChecks: ReadonlyMap<string, EquivalenceCheck> = new Map<string, EquivalenceCheck>([
-  ['acceptor/votes-twice', compare(votes)],
-  ['proposer/last-of-the-highest', compare(choices)],
-  ['host/picks-what-is-ready', compare(releases)],
+  ['acceptor/votes-twice', compare(acceptorVoteCases)],
+  ['proposer/last-of-the-highest', compare(safeValueCases)],
+  ['host/picks-what-is-ready', compare(effectQueueCases)],
 ]);
 
 /** Runs a fixed sequence of test cases against an implementation, and yields the name and result of each. */
@@ -33,21 +36,21 @@ function compare(cases: Cases): EquivalenceCheck {
 const ballots = [0, 1, 2, 3];
 
 /** All assignments of one value to each ballot. */
-function* values(): Iterable<readonly string[]> {
+function* valueAssignments(): Iterable<readonly string[]> {
   for (let bits = 0; bits < 2 ** ballots.length; bits += 1) {
     yield ballots.map((ballot) => ((bits >> ballot) % 2 === 0 ? 'A' : 'B'));
   }
 }
 
 /** An acceptor's responses to a 2a message, in every state that is consistent with one value per ballot. */
-function* votes(roles: Roles): Iterable<readonly [string, unknown]> {
+function* acceptorVoteCases(roles: Roles): Iterable<readonly [string, unknown]> {
   const acceptor = roles.acceptor('n1', roles.clusterOf(['n1', 'n2', 'n3']));
-  for (const value of values()) {
+  for (const valueAt of valueAssignments()) {
     for (const maxBal of [-1, ...ballots]) {
       for (let maxVBal = -1; maxVBal <= maxBal; maxVBal += 1) {
-        const state = { maxBal, maxVBal, maxVal: value[maxVBal] };
+        const state = { maxBal, maxVBal, maxVal: valueAt[maxVBal] };
         for (const bal of ballots) {
-          const message = { type: '2a', bal, val: value[bal] ?? '' } as const;
+          const message = { type: '2a', bal, val: valueAt[bal] ?? '' } as const;
           const input: Input = { type: 'message', from: 'n2', message, chance: 0 };
           yield [`${JSON.stringify(message)} in ${JSON.stringify(state)}`, acceptor.step(state, input)];
         }
@@ -57,9 +60,9 @@ function* votes(roles: Roles): Iterable<readonly [string, unknown]> {
 }
 
 /** The value that a proposer picks for any three reported votes that are consistent with one value per ballot. */
-function* choices({ safeValue }: Roles): Iterable<readonly [string, unknown]> {
-  for (const value of values()) {
-    const reports = [-1, ...ballots].map((mbal): ReportedVote => ({ mbal, mval: value[mbal] }));
+function* safeValueCases({ safeValue }: Roles): Iterable<readonly [string, unknown]> {
+  for (const valueAt of valueAssignments()) {
+    const reports = [-1, ...ballots].map((mbal): ReportedVote => ({ mbal, mval: valueAt[mbal] }));
     for (const first of reports) {
       for (const second of reports) {
         for (const third of reports) {
@@ -72,10 +75,10 @@ function* choices({ safeValue }: Roles): Iterable<readonly [string, unknown]> {
 }
 
 /**
- * The effects that a queue releases, for every short sequence of four operations: persist a record (0), send a
+ * The effects that a queue releases, for every short sequence drawn from four operations: persist a record (0), send a
  * message (1), sync one record (2) and sync all records (3).
  */
-function* releases(roles: Roles): Iterable<readonly [string, unknown]> {
+function* effectQueueCases(roles: Roles): Iterable<readonly [string, unknown]> {
   const length = 7;
   for (let code = 0; code < 4 ** length; code += 1) {
     const operations = Array.from({ length }, (_, i) => Math.floor(code / 4 ** i) % 4);

@@ -27,7 +27,7 @@ interface RunVerdict {
 export type RunChecker = (run: Run) => RunVerdict;
 
 /**
- * Opens the checker for a plan's runs. It uses TLC's exported graph if the plan has a model, and otherwise the
+ * Creates the checker for simulation runs. It uses TLC's exported graph if the plan has a model, and otherwise the
  * TypeScript specification, instantiated with each run's ballots.
  */
 export async function openRunChecker(plan: SimulationPlan): Promise<RunChecker> {

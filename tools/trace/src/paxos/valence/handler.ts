@@ -16,7 +16,8 @@ import type { Report, Variant } from './report.js';
 import { reportText } from './text.js';
 
 /**
- * Runs `synod valence MODEL|FILE.tla`. It is an analysis, not a pass/fail check, so its exit code is always 0.
+ * Runs `synod valence MODEL|FILE.tla`, which finds the values that can still be decided in each state, as in the FLP
+ * proof. It is an analysis, not a pass/fail check, so its exit code is always 0.
  *
  * @throws InputError if there is no such model, or its decisions cannot be identified
  */
@@ -45,7 +46,10 @@ export async function valenceCommand(
   return 0;
 }
 
-/** For an algorithm of `synod study` with a variant that fixes its flaw, finds a run in which the variant decides twice. */
+/**
+ * Some `synod study` algorithms have a variant that does not wait for a crashed or slow process. Finds a run in which
+ * that variant decides two different values.
+ */
 async function findVariant(
   { project, entry }: NonNullable<ResolvedModel['bundled']>,
   original: ValenceGraph,

@@ -117,7 +117,7 @@ async function certifyCompiledSpec(
   });
 }
 
-/** A state limit that is high enough to show that the graphs differ. */
+/** The limit for exploration: well above the certificate's state count, so that reaching it shows a mismatch. */
 function stateLimit({ states }: GraphCertificate): number {
   return states.count * 3 + 1000;
 }

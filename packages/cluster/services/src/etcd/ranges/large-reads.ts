@@ -24,7 +24,7 @@ export function lazyList<Element>(
   };
 }
 
-/** Runs a computation in time slices, and abandons it when its call ends. */
+/** Runs a computation in time slices, and abandons it when the gRPC call ends. */
 export function runForCall<Result>(call: Call, steps: YieldingTask<Result>): Promise<Result> {
   return runInSlices(steps, () => call.checkActive());
 }
@@ -71,7 +71,7 @@ export class RangeReader {
 
   /**
    * Advances the reader past the call's own write. The overwritten values were already in memory, so they do not count
-   * against the range budget.
+   * against the memory budget for range reads.
    *
    * @throws EtcdError if this member received the write as part of a snapshot, which has no previous values
    */

@@ -14,7 +14,7 @@ export interface Segment {
   readonly revision: number;
 }
 
-/** The result of a range query. `refs` points to its items (key-value pairs) in the store's slabs, in response order. */
+/** The result of a range query. `refs` points to its items (key-value pairs) in the store's slab allocator, in response order. */
 export interface Selection {
   readonly refs: Uint32Array;
   readonly count: number;
@@ -61,7 +61,7 @@ export function* selectKeys(
   const order = orderOf(state, range);
   let [length, matches] = [0, 0];
   let cutoff: number | undefined;
-  for (const items of pagesIn(state, range, segments)) {
+  for (const items of itemBatches(state, range, segments)) {
     matches += items.length;
     for (const item of items) {
       if (order !== undefined && cutoff !== undefined && order(item, cutoff) >= 0) continue;
@@ -90,8 +90,12 @@ function orderOf(
   return (a, b) => sign * (numericField(buffers, a, sort) - numericField(buffers, b, sort));
 }
 
-/** The items that pass the range's filters, in key order. */
-function* pagesIn(state: State, range: Range, segments: readonly Segment[]): Generator<readonly number[]> {
+/** Yields the items that pass the range's filters, in key order, one batch at a time. */
+function* itemBatches(
+  state: State,
+  range: Range,
+  segments: readonly Segment[],
+): Generator<readonly number[]> {
   const descending = range.descending && range.sort === 'key';
   for (const { interval, revision } of descending ? segments.toReversed() : segments)
     for (const window of windowsOf(state, interval, descending))
@@ -105,7 +109,7 @@ function* pagesIn(state: State, range: Range, segments: readonly Segment[]): Gen
 function* windowsOf(state: State, interval: KeyInterval, descending = false): Generator<KeyInterval> {
   for (let rest = interval; ; ) {
     const boundaries = [state.live, state.tombstones]
-      .flatMap((items) => stepBoundary(items, rest, descending))
+      .flatMap((items) => windowBoundary(items, rest, descending))
       .sort();
     const boundary = boundaries.at(descending ? -1 : 0);
     if (boundary === undefined) return yield rest;
@@ -119,7 +123,7 @@ function* windowsOf(state: State, interval: KeyInterval, descending = false): Ge
 }
 
 /** The key at which the next window ends, or an empty array if the range has fewer than `keysPerStep` keys. */
-function stepBoundary(items: KeyIndex, interval: KeyInterval, descending: boolean): readonly string[] {
+function windowBoundary(items: KeyIndex, interval: KeyInterval, descending: boolean): readonly string[] {
   let [seen, last] = [0, 0];
   const visit = (ref: number): boolean => {
     last = ref;

@@ -23,7 +23,7 @@ class BoundedReader extends protobuf.BufferReader {
  * Decodes a message. Its bytes fields share memory with the input.
  *
  * @param maxFields includes the fields of nested messages
- * @throws EtcdError for a transaction with too many entries or levels, and another Error if the input is malformed
+ * @throws EtcdError for a transaction that is too large or too deeply nested, and another Error if the input is malformed
  */
 export function decodeMessage<Name extends MessageName>(
   name: Name,
@@ -45,7 +45,7 @@ export function decodeMessage<Name extends MessageName>(
 let idleWriter: protobuf.Writer | undefined;
 const maxIdleWriterBytes = 4_194_304;
 
-/** The result is valid until the next call. */
+/** Encodes a message with the shared writer. The returned writer is valid until the next call. */
 function write(type: MessageType, message: object): protobuf.Writer {
   const writer = idleWriter?.reset() ?? protobuf.Writer.create();
   // If the encoder throws, the writer is left within a nested message and must not be reused.
@@ -55,7 +55,7 @@ function write(type: MessageType, message: object): protobuf.Writer {
   return writer;
 }
 
-/** Encodes a message without lazy lists into one buffer. @param headroom uninitialized bytes to leave before it */
+/** Encodes a message into one buffer. It must not contain a `LazyList`. @param headroom the number of uninitialized bytes to leave before the message */
 export function encodeMessage(name: MessageName, message: object, headroom = 0): Buffer {
   const writer = write(types[name], message);
   return writer.finishInto(Buffer.allocUnsafe(headroom + writer.pos), headroom) as Buffer;
@@ -67,7 +67,7 @@ const maxMessageBytes = 2 ** 31 - 1;
 /** The lengths of large messages, so that nested ones are measured once and not at each level. */
 const lengths = new WeakMap<object, number>();
 
-/** Up to this size, the pages of a message are kept while it is measured, instead of being encoded twice. */
+/** Up to this message size, the pages (parts) encoded to compute the length are cached instead of being encoded twice. */
 const maxCachedBytes = 1_048_576;
 
 /**

@@ -1,4 +1,4 @@
-import { newWindow, type Problem } from '@synod/multipaxos';
+import { newWindow as createLogValidator, type Problem } from '@synod/multipaxos';
 import { type Cluster, quorumSystem } from '@synod/roles';
 import { type FaultName, type LogEvent, type LogProtocol, type LogRun, simulateLog } from '@synod/simulator';
 import { addTallies, type BatchResult, type Tally, writeTrace } from '../batch.js';
@@ -100,7 +100,7 @@ interface LogRunVerdict {
 export function checkLogRun({ schedule: { cluster }, events, violations }: LogRun): LogRunVerdict {
   const { acceptors } = cluster;
   const quorums = quorumSystem(cluster.quorums, acceptors).smallest();
-  const validator = newWindow({ acceptors, quorums });
+  const validator = createLogValidator({ acceptors, quorums });
   let rejectedStep: LogRunVerdict['refused'];
   for (const [index, event] of events.entries()) {
     const problem = validator.take(event);
