@@ -18,7 +18,7 @@ export class SearchTree {
     this.#queue = new Int32Array(size);
   }
 
-  /** Enqueues a node. Returns false if it has been visited. */
+  /** Enqueues a node. Returns false if it has already been visited. */
   add(node: number, parent: number, step: number): boolean {
     if (this.#isVisited[node] === 1) return false;
     this.#isVisited[node] = 1;

@@ -79,7 +79,7 @@ export class GraphBuilder {
     return (this.#valueTables[variable] as ValueTable).find(value);
   }
 
-  /** Like `component`, but looks the value up by its key. Returns -1 for a set, because sets are not indexed by key. */
+  /** Like `component`, but looks the value up by its key (canonical text). Returns -1 for a set, because sets are not indexed by key. */
   componentOfKey(variable: number, text: string): number {
     return (this.#valueTables[variable] as ValueTable).findKey(text);
   }

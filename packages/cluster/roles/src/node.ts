@@ -43,7 +43,7 @@ function step(roles: Roles, state: NodeState, input: Input): Step<NodeState> {
   return { state: notified.state, effects: [...effects, ...notified.effects] };
 }
 
-/** Connects the roles of a node: the proposer is informed of a chosen value, and the learner of a proposal. */
+/** Notifies the node's proposer when its learner learns the chosen value, and its learner when its proposer proposes. */
 function notifyLocalRoles(roles: Roles, state: NodeState, effects: readonly Effect[]): Step<NodeState> {
   for (const effect of effects) {
     if (effect.type === 'learned' && state.proposer !== undefined && roles.proposer !== undefined) {

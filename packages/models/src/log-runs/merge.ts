@@ -4,7 +4,7 @@ import { InputError } from '@synod/tla';
 import type { RecordedEvent } from './read.js';
 
 /** The events of one process that have been read so far. */
-interface Lane {
+interface ProcessQueue {
   readonly process: string;
   /** Events in order. Those from `cursor` on are pending; some earlier ones are kept for the report. */
   events: RecordedEvent[];
@@ -24,14 +24,14 @@ export interface DisabledEvent {
 }
 
 /** The events of a process around the point of divergence. */
-export interface LaneExcerpt {
+export interface ProcessExcerpt {
   readonly process: string;
   /** The number of applied events. */
   readonly appliedCount: number;
-  /** The number of events before `context`. */
+  /** The number of events that precede those in `context`. */
   readonly earlier: number;
   readonly context: readonly RecordedEvent[];
-  /** The number of events read after `context`. */
+  /** The number of events read that follow those in `context`. */
   readonly later: number;
 }
 
@@ -44,9 +44,10 @@ const contextEvents = 20;
  * Checking one order suffices, because the guards of ReplicatedLog.tla are of two kinds. The first kind reads only the state of
  * the acceptor `a` that takes the step: `b > maxBal[a]`, `s > base[a]`, `s = Len(done[a]) + 1`. The process of `a` records every
  * step that changes this state, and these events are totally ordered; runs that break this rule are rejected. The second kind
- * tests membership in `msgs`, which only grows, so such a guard stays true once it holds. `Allows(b, Q, s, v)` is of this kind,
- * because an acceptor promises each ballot only once. The one negative guard is `~ Named(b, s)`. A ballot has a single leader, and
- * if two processes propose for the same slot and ballot, every order rejects one of them.
+ * tests membership in `msgs`, which only grows, so such a guard stays true once it holds. `Allows(b, Q, s, v)` (the promises of
+ * quorum `Q` permit proposing `v`) is of this kind, because an acceptor promises each ballot only once. The one negative guard is
+ * `~ Named(b, s)` (ballot `b` has no proposal for slot `s` yet). A ballot has a single leader, and if two processes propose for the
+ * same slot and ballot, every order rejects one of them.
  *
  * An enabled event therefore stays enabled, and applying it disables no other. A disabled event waits while others are applied. If
  * events remain at the end, no order can apply them all.
@@ -54,8 +55,8 @@ const contextEvents = 20;
 export class EventMerger {
   readonly #apply: (event: LogEvent) => Problem | undefined;
   readonly #isOpen: (process: string) => boolean;
-  readonly #positions = createSequenceChecker('clock');
-  readonly #lanes = new Map<string, Lane>();
+  readonly #sequenceChecker = createSequenceChecker('clock');
+  readonly #queues = new Map<string, ProcessQueue>();
   /** For each acceptor, the process that recorded its last step, and that process's clock entry at the time. */
   readonly #recorders = new Map<string, { process: string; ownClock: number }>();
   /** The numbers of applied and pending events. */
@@ -78,8 +79,13 @@ export class EventMerger {
    */
   add(event: RecordedEvent): void {
     const { process, seq, clock } = event;
-    this.#positions.add({ process, seq, clock: new Map([[process, clock[process] ?? 0]]), place: event });
-    const newLane = (): Lane => ({
+    this.#sequenceChecker.add({
+      process,
+      seq,
+      clock: new Map([[process, clock[process] ?? 0]]),
+      place: event,
+    });
+    const newQueue = (): ProcessQueue => ({
       process,
       events: [],
       cursor: 0,
@@ -87,25 +93,26 @@ export class EventMerger {
       nextSeq: 0,
       ownClock: 0,
     });
-    const lane = getOrCreate(this.#lanes, process, newLane);
+    const queue = getOrCreate(this.#queues, process, newQueue);
     this.pendingCount += 1;
-    if (seq > lane.nextSeq) {
-      lane.outOfOrder.set(seq, event);
+    if (seq > queue.nextSeq) {
+      queue.outOfOrder.set(seq, event);
       return;
     }
     for (
       let next: RecordedEvent | undefined = event;
       next !== undefined;
-      next = lane.outOfOrder.get(lane.nextSeq)
+      next = queue.outOfOrder.get(queue.nextSeq)
     ) {
-      lane.outOfOrder.delete(lane.nextSeq);
-      lane.events.push(next);
-      lane.nextSeq += 1;
+      queue.outOfOrder.delete(queue.nextSeq);
+      queue.events.push(next);
+      queue.nextSeq += 1;
     }
   }
 
   /**
-   * Applies all enabled events in order of their clock sums, which keeps the slot window small.
+   * Applies all enabled events in order of the sum of their vector clock entries, which keeps the validator's sliding
+   * window of slots small.
    *
    * @param maxClockSum events with a higher clock sum wait, because their predecessors may not have been read yet
    * @throws InputError if an event's clock refers to events that are missing from all files
@@ -116,41 +123,41 @@ export class EventMerger {
 
   /** Fast path: the event with the lowest clock sum is usually enabled. */
   #applyEarliest(maxClockSum: number): boolean {
-    let [earliest, minClockSum]: [Lane | undefined, number] = [undefined, maxClockSum];
-    for (const lane of this.#lanes.values()) {
-      const head = lane.events[lane.cursor];
+    let [earliest, minClockSum]: [ProcessQueue | undefined, number] = [undefined, maxClockSum];
+    for (const queue of this.#queues.values()) {
+      const head = queue.events[queue.cursor];
       if (head === undefined || head.clockSum > minClockSum) continue;
-      earliest = lane;
+      earliest = queue;
       minClockSum = head.clockSum;
     }
     return earliest !== undefined && this.#applyHead(earliest);
   }
 
   #applyAny(maxClockSum: number): boolean {
-    const lanes = [...this.#lanes.values()].flatMap((lane) => {
-      const head = lane.events[lane.cursor];
-      return head === undefined || head.clockSum > maxClockSum ? [] : [{ lane, head }];
+    const queues = [...this.#queues.values()].flatMap((queue) => {
+      const head = queue.events[queue.cursor];
+      return head === undefined || head.clockSum > maxClockSum ? [] : [{ queue, head }];
     });
-    return lanes
+    return queues
       .toSorted((one, other) => one.head.clockSum - other.head.clockSum)
-      .some(({ lane }) => this.#applyHead(lane));
+      .some(({ queue }) => this.#applyHead(queue));
   }
 
-  #applyHead(lane: Lane): boolean {
-    const event = lane.events[lane.cursor] as RecordedEvent;
+  #applyHead(queue: ProcessQueue): boolean {
+    const event = queue.events[queue.cursor] as RecordedEvent;
     if (this.#awaitedProcess(event) !== undefined) return false;
     const recorder = this.#recorderOf(event);
     if (this.#apply(event.event) !== undefined) return false;
-    lane.cursor += 1;
-    lane.ownClock = event.clock[lane.process] ?? 0;
+    queue.cursor += 1;
+    queue.ownClock = event.clock[queue.process] ?? 0;
     if (recorder !== undefined) {
-      recorder.process = lane.process;
-      recorder.ownClock = lane.ownClock;
+      recorder.process = queue.process;
+      recorder.ownClock = queue.ownClock;
     }
     this.pendingCount -= 1;
-    if (lane.cursor > 4096) {
-      lane.events = lane.events.slice(lane.cursor - contextEvents);
-      lane.cursor = contextEvents;
+    if (queue.cursor > 4096) {
+      queue.events = queue.events.slice(queue.cursor - contextEvents);
+      queue.cursor = contextEvents;
     }
     return true;
   }
@@ -174,14 +181,14 @@ export class EventMerger {
   #awaitedProcess({ process, clock, file, line }: RecordedEvent): string | undefined {
     for (const other in clock) {
       const required = clock[other] as number;
-      const lane = this.#lanes.get(other);
-      if (other === process || required <= (lane?.ownClock ?? 0)) continue;
-      const head = lane?.events[lane.cursor];
+      const queue = this.#queues.get(other);
+      if (other === process || required <= (queue?.ownClock ?? 0)) continue;
+      const head = queue?.events[queue.cursor];
       if (head !== undefined && (head.clock[other] ?? 0) > required) continue;
       if (head !== undefined || this.#isOpen(other)) return other;
-      if ((lane?.outOfOrder.size ?? 0) > 0) this.finish();
+      if ((queue?.outOfOrder.size ?? 0) > 0) this.finish();
       const detail =
-        lane === undefined ? 'that process has no events' : `its last recorded event is ${lane.ownClock}`;
+        queue === undefined ? 'that process has no events' : `its last recorded event is ${queue.ownClock}`;
       const message = `clock: this event depends on event ${required} of ${other}, but ${detail}: a file is truncated or missing (pass all files of the run to --together).`;
       throw new InputError('missing-events', message, { file, line });
     }
@@ -194,7 +201,7 @@ export class EventMerger {
    * @throws InputError if a `seq` is missing or events depend on each other
    */
   disabledEvents(): readonly DisabledEvent[] {
-    const heads = this.#sortedLanes().flatMap((lane) => lane.events[lane.cursor] ?? []);
+    const heads = this.#sortedQueues().flatMap((queue) => queue.events[queue.cursor] ?? []);
     const next = heads.flatMap((event): readonly DisabledEvent[] => {
       const problem = this.#awaitedProcess(event) === undefined ? this.#apply(event.event) : undefined;
       return problem === undefined ? [] : [{ event, problem }];
@@ -211,19 +218,19 @@ export class EventMerger {
    * @throws InputError if a `seq` is missing
    */
   finish(): void {
-    this.#positions.finish();
+    this.#sequenceChecker.finish();
   }
 
   /** The processes whose unread events could still change the result. */
   awaitedProcesses(): readonly string[] {
-    return this.#sortedLanes().flatMap(({ process, events, cursor }) =>
+    return this.#sortedQueues().flatMap(({ process, events, cursor }) =>
       events[cursor] === undefined && this.#isOpen(process) ? [process] : [],
     );
   }
 
   /** The events of each process around the current position, sorted by process name. */
-  lanes(): readonly LaneExcerpt[] {
-    return this.#sortedLanes().map(({ process, events, cursor, nextSeq, outOfOrder }) => {
+  lanes(): readonly ProcessExcerpt[] {
+    return this.#sortedQueues().map(({ process, events, cursor, nextSeq, outOfOrder }) => {
       const [from, to] = [
         Math.max(0, cursor - contextEvents),
         Math.min(events.length, cursor + contextEvents),
@@ -239,7 +246,7 @@ export class EventMerger {
     });
   }
 
-  #sortedLanes(): readonly Lane[] {
-    return [...this.#lanes.values()].toSorted((one, other) => (one.process < other.process ? -1 : 1));
+  #sortedQueues(): readonly ProcessQueue[] {
+    return [...this.#queues.values()].toSorted((one, other) => (one.process < other.process ? -1 : 1));
   }
 }

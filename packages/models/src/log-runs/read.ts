@@ -56,6 +56,7 @@ export interface TraceFile {
  */
 export async function openTrace(name: string, isPart: boolean): Promise<TraceFile> {
   const file = name === '-' ? standardInput : name;
+  // Despite its name, `graphBytes` streams any file, or standard input.
   const { kind, chunks } = await detectTraceFormat(graphBytes(name), file);
   if (kind !== 'trace') {
     const message = `--engine window reads only Synod's trace format: ${otherEngineHint}.`;
@@ -78,17 +79,17 @@ export async function openTrace(name: string, isPart: boolean): Promise<TraceFil
   const read = function* (input: Iterable<Line>): Generator<RecordedEvent> {
     for (const line of input) {
       const { header: before } = reader;
-      const isPlain = reader.header?.order === 'clock' && !reader.isInsideValue;
-      const plain = isPlain ? parsePlainEvent(line, count, onMeta) : undefined;
-      if (plain === undefined) {
+      const canUseFastPath = reader.header?.order === 'clock' && !reader.isInsideValue;
+      const fastPathEvent = canUseFastPath ? parseFastPathEvent(line, count, onMeta) : undefined;
+      if (fastPathEvent === undefined) {
         const events = reader.line(line);
         const { header: after } = reader;
         if (before === undefined && after !== undefined) assertSupported(after);
         yield* convertAll(events);
       } else {
         count += 1;
-        reader.addFastPathEvent(plain.process, plain.seq, line.place);
-        yield plain;
+        reader.addFastPathEvent(fastPathEvent.process, fastPathEvent.seq, line.place);
+        yield fastPathEvent;
       }
     }
   };
@@ -118,7 +119,7 @@ export async function openTrace(name: string, isPart: boolean): Promise<TraceFil
   };
 }
 
-/** Rejects headers that the window engine does not support. */
+/** Rejects headers that the sliding-window validator (`--engine window`) does not support. */
 function assertSupported({ spec, hidden, repeatable = [], init, order, place }: TraceHeader): void {
   if (spec !== 'ReplicatedLog') {
     const message = `spec: --engine window supports only ReplicatedLog, got ${spec}: omit --engine.`;
@@ -139,7 +140,7 @@ function assertSupported({ spec, hidden, repeatable = [], init, order, place }: 
 const fields = new Set(['process', 'seq', 'clock', 'action', 'params', 'meta']);
 
 /** The fast path: parses an event that has exactly the expected fields. Undefined if the line needs the general reader. */
-function parsePlainEvent(
+function parseFastPathEvent(
   source: Line,
   index: number,
   onMeta: (meta: unknown, line: Line) => void,
@@ -207,7 +208,7 @@ function isCount(value: unknown): value is number {
  *
  * @throws InputError if it lacks a field that the window engine needs, or has one that the engine does not check
  */
-function convertEvent(event: TraceEvent, index: number, isTotal: boolean): RecordedEvent {
+function convertEvent(event: TraceEvent, index: number, isTotallyOrdered: boolean): RecordedEvent {
   const { action, parameters, state, derived, place } = event;
   if (action === undefined || state.size > 0 || derived.size > 0) {
     const problem =
@@ -232,9 +233,9 @@ function convertEvent(event: TraceEvent, index: number, isTotal: boolean): Recor
     throw new InputError('parameters', message, place);
   }
   // A totally ordered trace is treated as the events of a single process.
-  const { process = '', seq = index } = isTotal ? {} : event;
+  const { process = '', seq = index } = isTotallyOrdered ? {} : event;
   const { file = '', line = 0 } = place;
-  const clock: Clock = isTotal ? { '': index + 1 } : Object.fromEntries(event.clock ?? []);
+  const clock: Clock = isTotallyOrdered ? { '': index + 1 } : Object.fromEntries(event.clock ?? []);
   return {
     event: { action, params } as unknown as LogEvent,
     process,

@@ -28,6 +28,7 @@ export interface Window {
   readonly size: number;
 }
 
+/** Retain 10,000 slots after all acceptors have compacted them, and at most 1,000,000 slots in total. */
 export const defaultLimits: WindowLimits = { spare: 10_000, most: 1_000_000 };
 
 /**
@@ -77,7 +78,7 @@ export function apply(state: WindowState, event: LogEvent): void {
     case 'Execute': {
       const { a, s, v } = event.params;
       acceptorOf(state, a).done = s;
-      // The slot is already marked as chosen, unless some of its votes are unrecorded.
+      // The slot is already marked as chosen, unless some of its votes are missing from the trace.
       if (s >= state.firstSlot) getOrCreateSlot(state, s).chosen = v;
       markChosen(state, s);
       limitSize(state);
@@ -185,7 +186,10 @@ export function checkAgreement(state: WindowState, { a, b, s, v }: SlotVote): Pr
   };
 }
 
-/** `V(s)!SafeAt(b, v)`. Once true, it stays true, so it only needs to be checked when the command is proposed. */
+/**
+ * Checks the invariant `NamedSafe`: no lower ballot has chosen or can still choose another command for the slot
+ * (`V(s)!SafeAt(b, v)`). Once true, it stays true, so it only needs to be checked when the command is proposed.
+ */
 function checkNamedSafe(
   { acceptors, quorums, slots }: WindowState,
   { b, s, v }: Proposal,

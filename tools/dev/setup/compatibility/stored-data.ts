@@ -1,4 +1,4 @@
-// A sample of a member's data directory and of its backup, with the content that the release itself read from them.
+// Compatibility fixtures: a data directory and a backup written by a release, and the content that it read back.
 import { deepStrictEqual } from 'node:assert';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -37,7 +37,7 @@ export function unpack(files: Files, folder: string): void {
 
 function pack(folder: string): Files {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).toSorted();
-  // This omits the lock, which is a socket.
+  // This omits the directory lock, which is a Unix socket.
   const files = names.filter((name) => statSync(join(folder, name)).isFile());
   return Object.fromEntries(files.map((name) => [name, readFileSync(join(folder, name), 'base64')]));
 }
@@ -135,12 +135,12 @@ export async function openMember(root: string, data: string, { defer }: Scratch)
 }
 
 async function readContent(member: StoreMember): Promise<StoreContent> {
-  // The queries for leases and notes are part of the wire format, but not of the public types.
+  // The queries for leases (`grants`) and etcd metadata (`notes`) are part of the wire format, but not of the public types.
   const read = <Reply>(query: object): Promise<Reply> => member.read(query as never) as Promise<Reply>;
   const size = await read<StoreSize>({ type: 'status' });
   const revisions: Record<number, readonly string[]> = {};
   const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
-  // A restore skips a billion revisions, so only the recent ones are read.
+  // Restoring a backup increases the revision by a billion, so only the recent ones are read.
   const first = Math.max(1, size.compacted, size.revision - 100);
   let previous: readonly string[] = [];
   for (let revision = first; revision <= size.revision; revision++) {

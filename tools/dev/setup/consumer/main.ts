@@ -50,7 +50,10 @@ async function dump(): Promise<string> {
   return `${states.length} states`;
 }
 
-/** Uses enough states to start a worker thread, and a liveness violation to load the code that is imported on demand. */
+/**
+ * Checks a model that is large enough to start a worker thread. It violates a liveness property, so the lazily imported
+ * code is loaded too.
+ */
 async function explorer(): Promise<string> {
   const module = [
     '---- MODULE Ring ----',

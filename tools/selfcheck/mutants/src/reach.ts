@@ -57,7 +57,7 @@ function isOperators(node: AnyNode): boolean {
   return name?.type === 'Identifier' && name.name === 'operators';
 }
 
-/** Maps the names imported from other transcriptions, in any package, to their definitions. */
+/** Maps the names imported from other transcriptions (TypeScript ports of TLA+ modules) to their qualified names. */
 function importedNames({ program }: SourceFile): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   for (const statement of program.body) {

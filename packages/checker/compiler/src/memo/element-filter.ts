@@ -3,10 +3,10 @@ import type { Formula, Local } from '../ir/formula.js';
 import { applyToConstant, builtin, constant } from '../ir/formula.js';
 import type { Plan } from '../ir/plan.js';
 
-// A filter identifies the elements of a set that an expression ignores. It does not depend on the state. It may be TRUE
-// for an element only if evaluation would reject that element in every state without an error or a failed assertion, so
-// it never looks past a state-dependent operand: `m.stamp <= clock /\ m.kind = "reset"` ignores no message, because its
-// first conjunct can fail for any of them.
+// A filter is a state-independent predicate that identifies the elements of a set that an expression ignores. It may be
+// TRUE for an element only if evaluation would reject that element in every state without an error or a failed
+// assertion. It therefore never looks past a state-dependent operand: `m.stamp <= clock /\ m.kind = "reset"` ignores no
+// message `m`, because evaluating the first conjunct could raise an error for any message.
 
 /** The names whose values a filter may use. */
 export interface StaticScope {
@@ -25,7 +25,7 @@ export function evaluatesTo(formula: Formula, value: boolean, scope: StaticScope
   if (formula.op === 'and' || formula.op === 'or') {
     const { op, items } = formula;
     if (value === (op === 'and')) return { op: 'and', items: items.map(inner), span };
-    // One operand determines the result by short-circuiting. Stop at the first state-dependent operand, which may fail.
+    // One operand determines the result by short-circuiting. Stop at the first state-dependent operand, which may throw.
     const last = items.findIndex((item) => !isStatic(item));
     return { op: 'or', items: items.slice(0, last + 1).map(inner), span };
   }
@@ -66,7 +66,7 @@ export function differsFrom(
   return evaluatesTo({ op: 'and', items, span }, false, scope);
 }
 
-/** The guards at the start of a plan. If they are FALSE, the plan evaluates nothing else. */
+/** The leading guards of an action's evaluation plan. If they are FALSE, the plan evaluates nothing else. */
 export function guardOf(plan: Plan): Formula {
   const { span } = plan;
   switch (plan.step) {

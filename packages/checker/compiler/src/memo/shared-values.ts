@@ -20,24 +20,28 @@ export interface SharedEncoding extends SharedTableMemory {
   readonly rooms: BitLayout;
 }
 
-/** FALSE, TRUE and the masked value have the same word in every table. */
-const firstNumber = (maskedWord >> 1) + 1;
+/**
+ * The first shared id. Lower ids are the same in every table: FALSE, TRUE and the placeholder for a masked-out
+ * variable.
+ */
+const firstSharedId = (maskedWord >> 1) + 1;
 
 /**
- * Maps values to state words consistently across threads. Each thread has its own intern table, so the values in states
- * are numbered by a table in shared memory. A thread decodes another thread's value lazily, on first read.
+ * Encodes values as 32-bit words consistently across threads. An odd word holds a small integer, and an even word the
+ * id of an interned value. Each thread has its own intern table, so the values in states get shared ids from a table in
+ * shared memory. A thread decodes another thread's value lazily, on first read.
  */
 export class SharedValues {
-  /** Maps a shared number to the value's word in this thread's intern table, or 0 if it has not been built here. */
+  /** Maps a shared id to the value's word in this thread's intern table, or 0 if it has not been built here. */
   #localWords: Int32Array = new Int32Array(1 << 12);
-  /** Maps a value's id in this thread's intern table to its shared number, or 0 if this thread has not looked it up. */
-  #numbers: Int32Array = new Int32Array(1 << 12);
-  /** The elements of packed variables that this thread has imported, in the order of the shared list. */
+  /** Maps a value's id in this thread's intern table to its shared id, or 0 if this thread has not looked it up. */
+  #sharedIds: Int32Array = new Int32Array(1 << 12);
+  /** The set or domain elements of bit-packed variables that this thread has imported, in publication order. */
   readonly #elements: (readonly [variable: number, element: ConcreteValue])[] = [];
   readonly #onElement: (variable: number, element: ConcreteValue) => void;
-  /** Undefined while there is only one thread, which numbers values with `#count`. */
+  /** Undefined while there is only one thread, which allocates ids from `#count`. */
   #table: SharedTable | undefined;
-  #count = firstNumber;
+  #count = firstSharedId;
   #scratch: Int32Array = new Int32Array(64);
 
   /**
@@ -54,7 +58,7 @@ export class SharedValues {
     if (this.#table === undefined) {
       const table = new SharedTable(this.#count);
       this.#table = table;
-      for (let number = firstNumber; number < this.#count; number++)
+      for (let number = firstSharedId; number < this.#count; number++)
         this.#publish(table, this.valueOf(number << 1), number);
       for (const [index, [variable, element]] of this.#elements.entries())
         table.appendElement(index, variable, this.wordOf(element));
@@ -65,8 +69,8 @@ export class SharedValues {
   wordOf(value: ConcreteValue): number {
     const local = wordOf(value);
     if ((local & 1) === 1 || local <= maskedWord) return local;
-    const numbers = this.#numbers;
-    const cached = local >> 1 < numbers.length ? (numbers[local >> 1] as number) : 0;
+    const sharedIds = this.#sharedIds;
+    const cached = local >> 1 < sharedIds.length ? (sharedIds[local >> 1] as number) : 0;
     if (cached !== 0) return cached << 1;
     const number = this.#table === undefined ? this.#count++ : this.#publish(this.#table, value);
     this.#register(number, local);
@@ -105,9 +109,9 @@ export class SharedValues {
   }
 
   #register(number: number, local: number): void {
-    this.#numbers = ensureCapacity(this.#numbers, (local >> 1) + 1);
+    this.#sharedIds = ensureCapacity(this.#sharedIds, (local >> 1) + 1);
     this.#localWords = ensureCapacity(this.#localWords, number + 1);
-    this.#numbers[local >> 1] = number;
+    this.#sharedIds[local >> 1] = number;
     this.#localWords[number] = local;
   }
 

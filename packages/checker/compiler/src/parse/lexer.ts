@@ -15,7 +15,7 @@ export interface Token {
   readonly column: number;
   /** The column as TLC counts it, with tab stops every 8 columns. It determines the alignment of bulleted lists. */
   readonly indent: number;
-  /** The comments directly above it, except the rows of asterisks that frame a box. */
+  /** The comments directly above the token, except the rows of asterisks that frame a box. */
   readonly comments: readonly string[];
 }
 
@@ -32,7 +32,7 @@ export interface Source {
 /** Line terminators. Like TLC, this accepts CRLF and CR. */
 export const lineEnd: RegExp = /\r\n|\r|\n/g;
 
-/** Keywords and punctuation, in the same format as the operator table. */
+/** Keywords and punctuation, separated by `, `. Spaces separate alternative spellings, and the first is canonical. */
 const keywordsAndPunctuation =
   'ACTION, ACTIONS, ASSUME, ASSUMPTION, AXIOM, BY, CASE, CHOOSE, CONSTANT, CONSTANTS, COROLLARY, DEF, DEFINE, DEFS, ELSE, ' +
   'EXCEPT, EXTENDS, HAVE, HIDE, IF, IN, INSTANCE, LAMBDA, LEMMA, LET, LOCAL, MODULE, NEW, OBVIOUS, OMITTED, ONLY, OTHER, PICK, ' +

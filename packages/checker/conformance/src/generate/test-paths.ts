@@ -24,7 +24,7 @@ export interface CoverageProblem {
   readonly maxLength: number;
 }
 
-/** Marks the transitions that are usable within `maxLength`: those whose source state is at a smaller depth. */
+/** Marks the transitions that are usable within `maxLength`: those whose source state has a depth below it. */
 export function createProblem(graph: StateGraph, paths: Paths, maxLength: number): CoverageProblem {
   const { offsets, targets, size } = graph;
   const sources = new Int32Array(targets.length);
@@ -38,7 +38,7 @@ export function createProblem(graph: StateGraph, paths: Paths, maxLength: number
   return { graph, paths, sources, usable, maxLength };
 }
 
-/** The maximum number of states expanded in a search for a nearby uncovered goal. */
+/** The maximum number of states expanded in a search for a nearby target transition. */
 const maxExpanded = 2000;
 
 /**
@@ -92,6 +92,6 @@ export function createNearestSearch(
 /** Test paths, and a lower bound on their size. */
 export interface CoveragePlan {
   readonly testPaths: readonly TestPath[];
-  /** The minimum number of events and, if known, the minimum number of paths with that many events. */
+  /** The minimum number of events (steps in all paths) and, if known, the minimum number of paths with that many events. */
   readonly lowerBound: { readonly events: number; readonly behaviours?: number };
 }

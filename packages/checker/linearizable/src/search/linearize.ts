@@ -31,8 +31,9 @@ type Outcome =
   | StuckResult
   | { readonly type: 'unknown'; readonly reason: 'time' | 'memory' | 'steps' };
 
-/** An operation of unknown outcome that takes effect in a linearization. */
+/** An operation of unknown outcome, and its position in a linearization. */
 export interface PlacedOperation {
+  /** The operation and its time interval. */
   readonly span: OperationSpan;
   /** The operation is linearized before the one that completes at this time. */
   readonly before: number;
@@ -51,15 +52,15 @@ export interface StuckResult {
 /** A state of the object, with the operations that have taken effect but not completed. */
 interface Configuration {
   readonly state: number;
-  /** The slots (see `PendingOperation`) of the linearized pending operations, as a multiset id. */
+  /** The linearized pending operations, as the id of a multiset of slots (small, reusable operation indices). */
   readonly linearized: number;
   /** The linearized operations of unknown outcome, as the id of a multiset of `OperationKind` ids. */
   readonly used: number;
   /** The operations in `used` as a linked list, latest first. */
   readonly placed: PlacedList | undefined;
   /**
-   * The next alternative to try. -1: an operation that is ranked earlier. 0: the completing operation. n > 0: the nth
-   * group of candidates.
+   * The next alternative to try. -1: a pending operation with a lower rank (the model's ordering hint). 0: the
+   * completing operation. n > 0: the nth group of candidates.
    */
   readonly nextAlternative: number;
 }
@@ -73,12 +74,13 @@ interface PlacedList extends PlacedOperation {
 /** One level of the search: the configurations just before an operation completes. */
 interface Level {
   readonly completion: Completion;
-  /** For each state and `linearized`, the minimal multisets of used operations: none contains another. */
+  /** For each pair of `state` and `linearized`, the minimal `used` multisets: none contains another. */
   readonly seen: Map<number, readonly number[]>;
   /** The operations that can take effect before the completing one, computed on demand. */
   candidates: readonly Candidates[] | undefined;
   /**
-   * Configurations to expand, bucketed so that those with few used operations and few tried alternatives come first.
+   * Configurations to expand, bucketed so that those with a small `used` multiset and few tried alternatives come
+   * first.
    */
   readonly waiting: (Configuration[] | undefined)[];
   size: number;

@@ -31,15 +31,15 @@ interface Goal {
   readonly name: string;
   readonly obligation: Obligation;
   readonly term: Term;
-  /** The queries that were satisfiable, and need not be repeated with a higher limit. */
+  /** The queries that were satisfiable, and need not be repeated with a higher resource limit. */
   readonly satisfiableQueries: Set<string>;
 }
 
 /** The solver's resource limit in a round. */
-const effortOf = (round: number): number => 1.5 * 4 ** round;
+const resourceLimitOf = (round: number): number => 1.5 * 4 ** round;
 
 /**
- * Proves all obligations, or stops at the first that is refuted or stays open. Cheap attempts on every obligation come
+ * Proves all obligations, or stops at the first that is refuted or cannot be proved. Cheap attempts on every obligation come
  * first, so that a counterexample is found before time is spent on hard proofs.
  */
 export async function discharge(problem: Problem, options: DischargeOptions): Promise<Outcome> {
@@ -151,7 +151,7 @@ class GoalProver {
     strategy: Strategy = { name: 'easy', keeps: 'none' },
   ): Promise<boolean> {
     const text = queryText(this.#problem.background.evaluator.encoding, obligation, goal, strategy);
-    return (await this.#options.solver.check({ text, effort: effortOf(0) })).status === 'unsat';
+    return (await this.#options.solver.check({ text, effort: resourceLimitOf(0) })).status === 'unsat';
   }
 
   async attemptHinted(goal: Goal): Promise<boolean> {
@@ -170,7 +170,11 @@ class GoalProver {
     if (strategy.lemma !== undefined && !(await this.#isUsable(strategy.lemma))) return false;
     const text = queryText(this.#problem.background.evaluator.encoding, goal.obligation, goal.term, strategy);
     if (goal.satisfiableQueries.has(text)) return false;
-    const { status } = await this.#options.solver.check({ text, effort: effortOf(round), seed: round });
+    const { status } = await this.#options.solver.check({
+      text,
+      effort: resourceLimitOf(round),
+      seed: round,
+    });
     if (status === 'sat') goal.satisfiableQueries.add(text);
     if (status === 'unsat' && (strategy !== quickStrategy || round > 0))
       this.hints.set(goal.name, `${strategy.name}, round ${round + 1}`);
@@ -188,7 +192,7 @@ class GoalProver {
   }
 }
 
-/** A goal that implies the obligation's, and is smaller. */
+/** A smaller formula that implies the obligation's goal. */
 function strongerGoal({ goal, conditions }: Obligation): Term {
   return conditions
     ? allOf([...new Map(conditions.map(({ stronger }) => [keyOf(stronger), stronger])).values()])

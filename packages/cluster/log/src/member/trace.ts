@@ -69,8 +69,8 @@ export function openTrace(folder: string, options: TraceOptions): OpenedTrace {
 
 /**
  * Whether the member ran with tracing off: it voted or executed slots in a higher ballot than any in its trace. A crash
- * rarely causes this, because a promise is traced before it is sent. That ballot's proposals cannot be reconstructed from
- * the WAL.
+ * alone rarely has that effect, because a promise is traced before it is sent. The trace then has a gap, because the
+ * proposals of the higher ballot cannot be reconstructed from the WAL.
  */
 function ranWithoutTracing(
   { maxBal, executed }: ReturnType<typeof createTraceSummary>,
@@ -83,7 +83,7 @@ function ranWithoutTracing(
   );
 }
 
-/** Refuses to start a member that has lost state that others rely on. */
+/** Refuses to start a member that has lost state that other members rely on. */
 function checkNoDataLoss(id: string, tracedBallot: number, records: readonly LogRecord[]): void {
   const storedBallot = records.reduce(
     (max, record) => (record.type === 'learned' ? max : Math.max(max, record.bal)),
@@ -114,7 +114,7 @@ export function toMemberTrace(recorder: Recorder): MemberTrace {
   };
 }
 
-/** Trace metadata for the execution of a stop command: its position in the log, and the next configuration. */
+/** Trace metadata for the execution of a stop command, which ends a configuration: its position in the log, and the next configuration. */
 function stopMetadata(effect: LogEffect | undefined): unknown {
   if (effect?.type !== 'end') return undefined;
   const { index, next } = effect;

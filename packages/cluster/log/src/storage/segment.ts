@@ -36,7 +36,7 @@ export interface SegmentHeader extends LogOwner {
    * the segment continues the previous one.
    */
   readonly snapshot?: number;
-  /** Where this log continues an earlier configuration. */
+  /** The point at which this log takes over from the previous configuration's log, if there is one. */
   readonly start?: ConfigurationStart;
 }
 
@@ -49,7 +49,7 @@ export interface ParsedSegment {
   readonly synced: number;
   /**
    * What follows the last intact record. `clean`: nothing. `torn`: an unacknowledged write that a crash interrupted.
-   * `newer`: data from a newer release. `damaged`: corruption, so records that others rely on may be lost.
+   * `newer`: data from a newer release. `damaged`: corruption, so records that other members rely on may be lost.
    */
   readonly tail: 'clean' | 'torn' | 'newer' | 'damaged';
   /** The byte offset at which the tail starts. */
@@ -99,7 +99,7 @@ export function framedJson(value: object): Uint8Array {
   return frame(new TextEncoder().encode(JSON.stringify(value)));
 }
 
-/** Reads the intact records of a segment. Commands are views of `bytes`. Never throws. */
+/** Reads the intact records of a segment. The commands in the records share memory with `bytes`. Never throws. */
 export function readSegment(bytes: Uint8Array): ParsedSegment {
   const contentLength = lengthWithoutTrailingZeros(bytes);
   const records: LogRecord[] = [];

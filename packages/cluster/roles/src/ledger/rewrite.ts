@@ -24,8 +24,8 @@ export type ReplaceStep = 'write' | 'sync' | 'rename' | 'sync-folder';
 export const replaceSteps: readonly ReplaceStep[] = ['write', 'sync', 'rename', 'sync-folder'];
 
 /**
- * Returns the minimal subsequence of entries that restores the same state. For each instance it keeps the vote in the
- * highest ballot, the highest promise if it is above that vote, and the highest ballot started.
+ * Returns the minimal subsequence of entries that restores the same state. For each Paxos instance it keeps the vote
+ * in the highest ballot, the highest promise if it is above that vote, and the highest ballot started.
  */
 export function compactEntries(entries: readonly StoredEntry[]): readonly StoredEntry[] {
   const last = {
@@ -69,7 +69,7 @@ export function compactLedger(
   ];
 }
 
-/** Keeps only the highest recorded WAL position per node. */
+/** Keeps only the highest position in the `heard` records of each peer. These records track the peers' WAL lengths. */
 function compactHandshakeRecords(records: readonly HandshakeRecord[]): readonly HandshakeRecord[] {
   const highest = new Map<string, number>();
   for (const record of records) {

@@ -12,7 +12,7 @@ export interface ReportedVote {
 export type Phase =
   /** No ballot is in progress. */
   | { readonly type: 'idle' }
-  /** Phase 1: waiting for promises. `asked` counts the transmissions. */
+  /** Phase 1: waiting for promises. `asked` counts how many times the request has been sent. */
   | {
       readonly type: 'preparing';
       readonly promises: ReadonlyMap<NodeId, ReportedVote>;

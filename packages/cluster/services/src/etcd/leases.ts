@@ -59,8 +59,8 @@ export function leaseHandlers(member: EtcdMember): LeaseHandlers {
 }
 
 /**
- * The limit on concurrent keep-alives of one stream. A client may renew all its leases at once; the excess waits in the
- * call's buffer.
+ * The limit on concurrent keep-alives of one stream. A client may renew all its leases at once; further requests wait
+ * in the call's buffer.
  */
 const maxRenewals = 256;
 

@@ -16,8 +16,9 @@ export interface ConsistencyCheckOptions {
 
 /**
  * Detects divergence between replicas through the log. A `compare` entry marks a checkpoint, and each member proposes
- * its digests at that index. If the result digests differ, each member proposes its digest history (one digest per
- * recent entry), which locates the first entry that diverged.
+ * its digests at that index: one of all command results so far and, on request, one of its state. If the result digests
+ * differ, each member proposes its digest history (one digest per recent entry), which locates the first entry that
+ * diverged.
  */
 export interface ConsistencyCheck {
   /** Call it after each applied entry, with the running digest of all results. */
@@ -54,9 +55,9 @@ export function createConsistencyCheck(options: ConsistencyCheckOptions): Consis
   let lastAgreedIndex = 0;
   /** The last applied index when this member proposed its digest history. */
   let historySentAt: number | undefined;
-  let isLocated = false;
+  let isDivergenceLocated = false;
   /** The first checkpoint after `historySentAt` whose results differ, if no divergence had been located by then. */
-  let unlocatedAt: number | undefined;
+  let unlocatedMismatchAt: number | undefined;
 
   const proposeHistory = (): void => {
     if (historySentAt !== undefined) return;
@@ -76,9 +77,11 @@ export function createConsistencyCheck(options: ConsistencyCheckOptions): Consis
     const report = (kind: 'answers' | 'state', values: ReadonlyMap<number, number>): void =>
       onDivergence({ in: kind, index, isFirst: false, members: minorityMembers(values, members()) });
     if (hasMismatch(results)) {
-      // The other members sent their histories before this member restarted, and do not repeat them.
-      if (!isLocated && historySentAt !== undefined && index > historySentAt) unlocatedAt ??= index;
-      if (!isLocated && index === unlocatedAt) report('answers', results);
+      // If this member restarted after the others sent their histories, it cannot locate the divergence, because they
+      // do not resend them. Report the checkpoint instead.
+      if (!isDivergenceLocated && historySentAt !== undefined && index > historySentAt)
+        unlocatedMismatchAt ??= index;
+      if (!isDivergenceLocated && index === unlocatedMismatchAt) report('answers', results);
       proposeHistory();
     } else if (hasMismatch(states)) report('state', states);
     else if (byMember.size === members().length) lastAgreedIndex = Math.max(lastAgreedIndex, index);
@@ -96,7 +99,7 @@ export function createConsistencyCheck(options: ConsistencyCheckOptions): Consis
         histories.set(entry.member, entry);
         const divergence = firstDivergence([...histories.values()], members());
         if (divergence === undefined) return;
-        isLocated = true;
+        isDivergenceLocated = true;
         onDivergence(divergence);
       }
     },
@@ -105,8 +108,8 @@ export function createConsistencyCheck(options: ConsistencyCheckOptions): Consis
       checkpoints.clear();
       histories.clear();
       historySentAt = undefined;
-      isLocated = false;
-      unlocatedAt = undefined;
+      isDivergenceLocated = false;
+      unlocatedMismatchAt = undefined;
     },
   };
 }
@@ -145,7 +148,7 @@ function createDigestHistory(capacity: number): {
   };
 }
 
-/** Proposes this member's digests at a checkpoint. The state digest is omitted while another is being computed. */
+/** Proposes this member's digests at a checkpoint. Omits the state digest if an earlier one is still being computed. */
 function createDigestProposer(
   { propose, stateDigest }: ConsistencyCheckOptions,
   member: number,
@@ -163,7 +166,8 @@ function createDigestProposer(
 
 /**
  * The number that identifies a member in entries. It depends only on the id, because the membership may change after an
- * entry is proposed. Earlier versions use the index in the sorted ids, which is always lower.
+ * entry is proposed. Earlier releases use the member's index in the sorted ids, which is always below
+ * `minMemberNumber`.
  */
 function memberNumber(id: string): number {
   return minMemberNumber + (createHash('sha256').update(id).digest().readUIntBE(0, 6) % minMemberNumber);

@@ -44,7 +44,7 @@ class Timeline {
 export interface ValueScenario {
   readonly cluster: Cluster;
   readonly protocol?: Protocol | undefined;
-  /** The scripted moves and their times. Moves before time 0 are setup, and are not measured. */
+  /** The scripted simulation events (moves) and their times. Moves before time 0 are setup, and are not measured. */
   readonly moves: readonly { readonly time: number; readonly move: Move }[];
 }
 
@@ -64,15 +64,16 @@ export function costOfValue(
         const isLoopback = packet.from === packet.to;
         if (!isLoopback && timeline.now >= 0) messages += 1;
         timeline.at(timeline.now + (isLoopback ? 0 : messageDelayMs), () => {
-          const name = nameOf(packet);
+          const selector = nameOf(packet);
           const chance = drawChance(random);
-          if (!world.apply({ move: 'deliver', ...name, chance })) world.apply({ move: 'lose', ...name });
+          if (!world.apply({ move: 'deliver', ...selector, chance }))
+            world.apply({ move: 'lose', ...selector });
         });
       },
-      onTimer(node, of, id, delay) {
+      onTimer(node, timer, id, delay) {
         timeline.at(timeline.now + delay, () => {
-          if (world.node(node).timer(of) !== id) return;
-          world.apply({ move: 'timeout', node, of, chance: drawChance(random) });
+          if (world.node(node).timer(timer) !== id) return;
+          world.apply({ move: 'timeout', node, of: timer, chance: drawChance(random) });
         });
       },
       onWrite: (node) => timeline.at(timeline.now, () => world.apply({ move: 'sync', node })),

@@ -15,8 +15,11 @@ export interface ExploreFlags {
   readonly limit?: number;
   /** In seconds. */
   readonly timeout?: number;
+  /** A state predicate that must be reachable from every state. */
   readonly alwaysPossible?: string;
+  /** The actions that must not be needed to reach an `alwaysPossible` state. */
   readonly without?: readonly string[];
+  /** Whether to show the cycles that only the fairness conditions exclude. */
   readonly unfair?: boolean;
   readonly until?: string;
   readonly simulate?: boolean;

@@ -9,24 +9,26 @@ import { plainTable } from '../../terminal/table.js';
 import { isAsExpected, type LiveResult, type LiveRow, liveExitCode } from './result.js';
 import type { TlcVerdict } from './tlc.js';
 
-/** Formats each model's table, followed by its lassos. */
-export function liveText(results: readonly LiveResult[], paint: Colours): string {
+/** Formats the liveness results of each model: a table of verdicts, followed by the counterexamples (lassos). */
+export function liveText(results: readonly LiveResult[], colours: Colours): string {
   return results
-    .map((result) => [heading(result, paint), table(result, paint), ...lassos(result, paint)].join('\n\n'))
+    .map((result) =>
+      [heading(result, colours), table(result, colours), ...lassos(result, colours)].join('\n\n'),
+    )
     .join('\n\n\n');
 }
 
-function heading({ model, graph, seconds }: LiveResult, paint: Colours): string {
+function heading({ model, graph, seconds }: LiveResult, colours: Colours): string {
   const { LiveBallot, LiveQuorum } = model.parameters;
   const claim =
     LiveBallot === undefined || LiveQuorum === undefined
       ? 'LiveSpec => Success'
       : `LiveSpec(b, Q) => Success, for b = ${key(LiveBallot)} and Q = ${key(LiveQuorum)}`;
   const size = `${thousands(graph.size)} states and ${thousands(graph.targets.length)} transitions of Spec`;
-  return `${paint.bold(model.entry.name)}: ${claim}\n${size}, checked in ${seconds.toFixed(1)} s`;
+  return `${colours.bold(model.entry.name)}: ${claim}\n${size}, checked in ${seconds.toFixed(1)} s`;
 }
 
-function table({ rows }: LiveResult, paint: Colours): string {
+function table({ rows }: LiveResult, colours: Colours): string {
   const withTlc = rows.some(({ tlc }) => tlc !== undefined);
   const headers = ['dropped', 'formula', 'states', 'Synod', ...(withTlc ? ['TLC', 'TLC time'] : []), ''];
   const cells = rows.map((row) => [
@@ -35,9 +37,9 @@ function table({ rows }: LiveResult, paint: Colours): string {
     thousands(row.verdict.states),
     row.verdict.holds ? 'holds' : `violated, lasso of ${counted(lassoLength(row.verdict.lasso), 'state')}`,
     ...(row.tlc === undefined ? [] : [tlcText(row.tlc), `${row.tlc.seconds.toFixed(1)} s`]),
-    isAsExpected(row) ? paint.green('as expected') : paint.red(mismatchText(row)),
+    isAsExpected(row) ? colours.green('as expected') : colours.red(mismatchText(row)),
   ]);
-  return plainTable(headers, cells, paint);
+  return plainTable(headers, cells, colours);
 }
 
 function mismatchText({ dropped, expected, verdict, tlc }: LiveRow): string {
@@ -54,14 +56,14 @@ function tlcText(verdict: TlcVerdict): string {
 
 const lassoLength = (lasso: Lasso): number => 1 + lasso.prefix.length + Math.max(0, lasso.cycle.length - 1);
 
-function lassos({ graph, rows }: LiveResult, paint: Colours): readonly string[] {
+function lassos({ graph, rows }: LiveResult, colours: Colours): readonly string[] {
   return rows.flatMap(({ dropped, verdict }) => {
     if (verdict.holds) return [];
     const title =
       dropped === undefined
         ? 'Counterexample with all conjuncts (Success is never reached):'
         : `Counterexample without ${dropped.name} (Success is never reached):`;
-    return [[paint.bold(title), ...lassoText(graph, verdict.lasso)].join('\n')];
+    return [[colours.bold(title), ...lassoText(graph, verdict.lasso)].join('\n')];
   });
 }
 

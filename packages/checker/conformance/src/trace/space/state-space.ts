@@ -3,7 +3,7 @@ import type { TlaValue } from '@synod/tla';
 import type { Conjunct } from '../../conjunct.js';
 import type { Pattern } from '../pattern/pattern.js';
 
-/** Explains why a query did not find more transitions. */
+/** Explains why a query found no matching transition, or may have missed some. */
 export interface NoStepReason {
   /**
    * The membership conditions, such as `b \in Ballot`, that the event's values violate.
@@ -13,11 +13,11 @@ export interface NoStepReason {
   readonly leftOut: boolean;
 }
 
-/** An action's signature, as far as it is available in a state space. */
+/** An action's signature, as far as the state space provides it. */
 export interface ActionSignature {
   /** The names of its parameters; undefined if they are unknown. */
   readonly formals: readonly string[] | undefined;
-  /** The number of arguments in its labels; undefined if the labels have none that could be compared. */
+  /** The number of arguments in its labels; undefined if the labels have no arguments to compare with an event's. */
   readonly arity: number | undefined;
 }
 
@@ -33,7 +33,7 @@ export interface StepQuery {
   readonly action: string | undefined;
   /** The pattern for each parameter, by position; undefined matches any value. */
   readonly parameters: readonly (Pattern | undefined)[];
-  /** Labels that also match, whatever their parameters. See `StateSpace.coarse`. */
+  /** Additional labels that match regardless of their parameters, because they identify no action (see `CoarseLabels`). */
   readonly or?: ReadonlySet<string> | undefined;
   /** Patterns for the variables after the step, in order. A space may omit transitions that do not match them. */
   readonly after?: readonly (Pattern | undefined)[] | undefined;
@@ -52,7 +52,7 @@ export interface CoarseLabels {
 }
 
 /**
- * The states and transitions of a specification, from any source, in which validation searches for behaviours. State
+ * The states and transitions of a specification, from any source. Trace validation searches them for behaviours. State
  * IDs are meaningful only within their space.
  */
 export interface StateSpace {
@@ -69,8 +69,8 @@ export interface StateSpace {
   /** Returns the distinct transitions from a state that match a query. */
   steps(state: number, query: StepQuery): Iterable<SpaceStep>;
   /**
-   * Explains a query's missing transitions. Absent if the space enumerates all transitions and does not test parameters
-   * for membership.
+   * Explains why a query found no matching transition. Absent if the space enumerates all transitions, instead of
+   * testing whether an event's parameters are in the sets that they range over.
    */
   readonly unfound?: ((state: number, query: StepQuery) => NoStepReason) | undefined;
   /** Returns the action's possible argument tuples, in any state, that match the query. */

@@ -12,7 +12,7 @@ import { type KeepAlive, startKeepAlive } from './keep-alive.js';
 /** A frame that a connection passes to its owner. The connection handles pings, pongs and malformed frames itself. */
 export type ReceivedFrame = Exclude<DecodedFrame, { readonly type: 'malformed' | 'ping' | 'pong' }>;
 
-/** Why a connection closed. `reason` is set if this side rejected it. */
+/** Why a connection closed. `reason` is set if this side rejected the connection. */
 export interface CloseInfo {
   readonly reason?: RefusalReason;
   readonly detail: string;
@@ -22,7 +22,7 @@ export interface CloseInfo {
 export interface Connection {
   readonly socket: Socket;
   readonly remote: string;
-  /** Called with each frame. Set it before any can arrive. */
+  /** Called with each frame. Set it before the first frame can arrive. */
   onFrame: (frame: ReceivedFrame) => void;
   /** Called once, when the connection closes. */
   onClose: (closed: CloseInfo) => void;
@@ -39,7 +39,8 @@ export interface Connection {
    */
   write(frame: Frame): void;
   /**
-   * Call it once the other side has sent a valid hello. Frames may then have the full size, and keep-alive pings start.
+   * Call it once the other side has sent a valid hello. It raises the frame size limit to `limits.frame`, and
+   * starts keep-alive pings.
    */
   markEstablished(): void;
   /** Whether the other side responds to a ping within half of the handshake timeout. */
@@ -64,7 +65,8 @@ const noTlsRefusal: Frame = {
 
 /** Wraps a socket in a connection. Bad input never causes an exception; only `onFrame` can throw. */
 export function createConnection(socket: Socket, limits: Limits, counters: Counters): Connection {
-  const deadline = createDeadline(limits.patience, () =>
+  const { patience: timeoutMs } = limits;
+  const deadline = createDeadline(timeoutMs, () =>
     connection.close('slow', 'timed out waiting for the handshake or the rest of a frame'),
   );
   let keepAlive: KeepAlive | undefined;
@@ -101,7 +103,7 @@ export function createConnection(socket: Socket, limits: Limits, counters: Count
     },
     probe: () =>
       closed === undefined && keepAlive !== undefined
-        ? keepAlive.probe(limits.patience / 2)
+        ? keepAlive.probe(timeoutMs / 2)
         : Promise.resolve(false),
     close(reason, detail = 'closed', finalFrames) {
       if (closed !== undefined) return;
@@ -113,7 +115,7 @@ export function createConnection(socket: Socket, limits: Limits, counters: Count
       if (finalFrames === undefined) socket.destroy();
       else {
         output.flush();
-        endWith(socket, Buffer.concat(finalFrames.map(encodeFrame)), limits.patience);
+        endWith(socket, Buffer.concat(finalFrames.map(encodeFrame)), timeoutMs);
       }
       output.clear();
       connection.onBuffered(0, 0);

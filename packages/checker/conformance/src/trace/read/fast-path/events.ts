@@ -8,7 +8,7 @@ import { nameEnd, parseCount, scanValue, skipBlanks } from './scan.js';
 /** The size limit of each cache: parameters, observations and values. */
 const maxCacheBytes = 48 * 1024 * 1024;
 
-/** Lines up to this many bytes are cached whole, because a trace that logs little has few distinct lines. */
+/** Lines up to this many bytes are cached whole, because a trace with short lines has few distinct lines. */
 const maxCachedLineBytes = 64;
 
 const noObservation: Observation = new Map();
@@ -18,14 +18,14 @@ const noObservation: Observation = new Map();
  * parser produced. It never accepts a line that the parser would reject or read differently.
  */
 export class FastEventParser {
-  /** The distinct event payloads, by ID. */
+  /** The distinct event payloads (action, parameters and observed values), by ID. */
   readonly payloads: EventPayload[] = [];
   /** The process of the last line read. */
   process: string | undefined;
   /** The `seq` of the last line read, or -1. */
   seq = -1;
   readonly #fields = new EventFields();
-  readonly #texts = new ByteMemo<string>(maxCacheBytes);
+  readonly #strings = new ByteMemo<string>(maxCacheBytes);
   readonly #parameters = new ByteMemo<EventParameters>(maxCacheBytes);
   readonly #observations = new ByteMemo<Observation>(maxCacheBytes);
   readonly #values = new ByteMemo<Pattern>(maxCacheBytes);
@@ -75,7 +75,7 @@ export class FastEventParser {
     const derived = this.#observation(fieldIndex.derived, bytes);
     if (state < -1 || derived < -1) return -1;
     if (action < 0 && this.#sizeOf(state) === 0 && this.#sizeOf(derived) === 0) return -1;
-    this.process = process < 0 ? undefined : this.#texts.at(process);
+    this.process = process < 0 ? undefined : this.#strings.at(process);
     return this.#payloadId(action, params, state, derived);
   }
 
@@ -84,12 +84,12 @@ export class FastEventParser {
     const { action, parameters, state, derived, process } = event;
     if (!this.#fields.find(bytes, start, end, this.#lookUpCached)) return this.#addUncached(event);
     const ids = [
-      this.#add(fieldIndex.action, bytes, this.#texts, action),
+      this.#add(fieldIndex.action, bytes, this.#strings, action),
       this.#add(fieldIndex.params, bytes, this.#parameters, parameters),
       this.#add(fieldIndex.state, bytes, this.#observations, state),
       this.#add(fieldIndex.derived, bytes, this.#observations, derived),
     ] as const;
-    this.#add(fieldIndex.process, bytes, this.#texts, process);
+    this.#add(fieldIndex.process, bytes, this.#strings, process);
     return ids.some((id) => id < -1) ? this.#addUncached(event) : this.#payloadId(...ids);
   }
 
@@ -116,10 +116,11 @@ export class FastEventParser {
   }
 
   #table(field: number): Pick<ByteMemo<unknown>, 'find' | 'again'> {
-    if (field === fieldIndex.action || field === fieldIndex.process) return this.#texts;
+    if (field === fieldIndex.action || field === fieldIndex.process) return this.#strings;
     return field === fieldIndex.params ? this.#parameters : this.#observations;
   }
 
+  /** `again` checks whether the value that the cache predicts from its previous match is at `start`. */
   readonly #lookUpCached: CachedValueLookup = (field, bytes, start, span) =>
     field > fieldIndex.derived ? -1 : this.#table(field).again(bytes, start, span);
 
@@ -133,7 +134,7 @@ export class FastEventParser {
     const id = this.#tuples.add(tuple);
     if (id < this.payloads.length) return id;
     this.payloads.push({
-      action: action < 0 ? undefined : this.#texts.at(action),
+      action: action < 0 ? undefined : this.#strings.at(action),
       parameters: params < 0 ? undefined : this.#parameters.at(params),
       state: state < 0 ? noObservation : this.#observations.at(state),
       derived: derived < 0 ? noObservation : this.#observations.at(derived),
@@ -158,13 +159,13 @@ export class FastEventParser {
     if (cachedId !== -2) return cachedId;
     const start = this.#fields.starts[field] as number;
     const span = this.#fields.spans[field] as ByteSpan;
-    const observation = this.#members(bytes, start, span.end);
+    const observation = this.#parseObservation(bytes, start, span.end);
     if (observation === undefined) return -2;
     const id = this.#observations.add(bytes, start, span, observation);
     return id < 0 ? -2 : id;
   }
 
-  #members(bytes: Uint8Array, start: number, end: number): Observation | undefined {
+  #parseObservation(bytes: Uint8Array, start: number, end: number): Observation | undefined {
     const observation = new Map<string, Pattern>();
     let i = bytes[start] === 123 ? skipBlanks(bytes, start + 1) : end;
     while (i < end && bytes[i] === 34) {

@@ -17,6 +17,7 @@ for (const c of ', \t\r\n:') byteClasses[c.charCodeAt(0)] = 4;
  * Finds the end of the value that starts at `offset`: a string, an object or array, or a literal that ends before a
  * comma, whitespace or a bracket.
  *
+ * @param span receives the value's end offset and hash
  * @returns whether the value ends within the limit
  */
 export function scanValue(bytes: Uint8Array, offset: number, limit: number, span: ByteSpan): boolean {
