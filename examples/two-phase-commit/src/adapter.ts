@@ -40,7 +40,7 @@ export function adapter(rules: Rules): Adapter<TwoPhase> {
             if (message.type === 'decision' && message.is === params.d)
               participantActors[params.p].receive(message);
           }
-          if (params.d === 'abort') participantActors[params.p].wait();
+          if (params.d === 'abort') participantActors[params.p].onTimeout();
       }
       return recordedSteps.some(
         (step) => step.action === action && includesParams(step.params ?? {}, params),

@@ -31,7 +31,7 @@ export function runInOneProcess({ participants, unable: unableToCommit, rules, s
 
 function deliverToParticipant(actor: Participant, message: Broadcast): void {
   actor.receive(message);
-  actor.wait();
+  actor.onTimeout();
 }
 
 /** A seeded linear congruential generator of numbers in [0, 1). */

@@ -65,6 +65,6 @@ function participantProcess(name: string, port: number, { unable, rules, out }: 
   const actor = participant(name, canCommit, rules, tracer, (vote) => send(socket, vote, tracer));
   listen(socket, tracer, (message) => {
     actor.receive(message as Broadcast);
-    actor.wait();
+    actor.onTimeout();
   });
 }

@@ -5,7 +5,7 @@ import type { Tracer } from './trace.ts';
 export interface Participant {
   readonly receive: (message: Broadcast) => void;
   /** Simulates a timeout while the participant holds its locks and waits for the coordinator's decision. */
-  readonly wait: () => void;
+  readonly onTimeout: () => void;
 }
 
 /**
@@ -44,7 +44,7 @@ export function participant(
       if (message.type === 'decision') finish(message.is);
       else if (state === 'working') vote();
     },
-    wait() {
+    onTimeout() {
       if (state === 'prepared' && !rules.waitsForDecision) finish('abort');
     },
   };

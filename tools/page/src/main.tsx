@@ -7,7 +7,7 @@ import { OpenFiles, readFiles } from './components/files.js';
 import { handleKey } from './keyboard.js';
 import { groupFiles } from './opened-files.js';
 import type { OpenedFile, PageContent, SpecificationViewState } from './types.js';
-import { ClusterView, newCluster, type Scenario } from './views/cluster.js';
+import { ClusterView, initialPaxosScenario, type Scenario } from './views/cluster.js';
 import { CodeView } from './views/code.js';
 import { CounterexampleView } from './views/counterexample.js';
 import { CoverageView } from './views/coverage.js';
@@ -99,7 +99,10 @@ interface ScenarioControls extends Scenarios {
 }
 
 function useScenarios(): ScenarioControls {
-  const [scenarios, setScenarios] = useState<Scenarios>({ cluster: newCluster, previous: undefined });
+  const [scenarios, setScenarios] = useState<Scenarios>({
+    cluster: initialPaxosScenario,
+    previous: undefined,
+  });
   return {
     ...scenarios,
     setScenario: (next) =>

@@ -21,8 +21,8 @@ export function program(finish: (exitCode: number) => void, listAll: boolean = f
 
 export function defineAllCommands({ synod, define }: CommandLine): Command {
   for (const command of synod.commands) {
-    const add = definitions.get(command.name());
-    if (add !== undefined) define(command, add);
+    const definition = definitions.get(command.name());
+    if (definition !== undefined) define(command, definition);
   }
   return synod;
 }

@@ -1,4 +1,5 @@
 import { unknownName } from '@synod/options';
+
 /**
  * An event of a history: the invocation of an operation by a process, or its completion. Each process has at most one
  * pending operation, and events are listed in real-time order.
@@ -82,33 +83,33 @@ export function checkOptionNames(options: object, known: object, owner: string):
  */
 export function operationsOf(history: Iterable<HistoryEvent>): Operation[] {
   const events = [...history];
-  const names = new Set(events.filter(({ type }) => type === 'invoke').map(({ f }) => f));
+  const operationNames = new Set(events.filter(({ type }) => type === 'invoke').map(({ f }) => f));
   const operations: Operation[] = [];
-  const open = new Map<number | string, { readonly index: number; readonly event: HistoryEvent }>();
+  const pendingCalls = new Map<number | string, { readonly index: number; readonly event: HistoryEvent }>();
   const crashed = new Set<number | string>();
   for (const [index, event] of events.entries()) {
     const { process, type, f } = event;
     if (process === 'nemesis') continue;
-    const call = open.get(process);
+    const call = pendingCalls.get(process);
     if (type === 'invoke') {
       if (call !== undefined) throw overlappingCallError(event, call.event, index);
-      open.set(process, { index, event });
+      pendingCalls.set(process, { index, event });
       continue;
     }
     if (call === undefined) {
       // An annotation, such as a crash, which belongs to no operation.
-      if (type === 'info' && (!names.has(f) || crashed.has(process))) continue;
+      if (type === 'info' && (!operationNames.has(f) || crashed.has(process))) continue;
       throw unbalancedError(`process ${process} completes "${f}" without invoking it`, event, index);
     }
     if (type !== 'info' && call.event.f !== f) {
       const message = `process ${process} completes "${f}", but invoked "${call.event.f}"`;
       throw unbalancedError(message, event, index);
     }
-    open.delete(process);
+    pendingCalls.delete(process);
     if (type === 'info') crashed.add(process);
     if (type !== 'fail') operations.push(toOperation(call, type === 'ok' ? { index, event } : undefined));
   }
-  for (const call of open.values()) operations.push(toOperation(call, undefined));
+  for (const call of pendingCalls.values()) operations.push(toOperation(call, undefined));
   return operations.sort((a, b) => a.called - b.called);
 }
 

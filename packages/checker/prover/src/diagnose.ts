@@ -29,7 +29,7 @@ export const toSentence = (text: string): string =>
 export const openReasonPrefix = 'Could not prove';
 
 /** Describes an obligation that was neither proved nor refuted. */
-export function describeOpen(obligation: Obligation): Diagnosis {
+export function describeUnprovedObligation(obligation: Obligation): Diagnosis {
   const { kind, scenario, subject, conditions = [] } = obligation;
   const { label, unassigned } = scenario.path;
   const context = { constants: '', state: '', initial: ' in the initial states', step: ` across ${label}` }[

@@ -2,7 +2,7 @@ import type { Formula } from '@synod/compiler';
 import { InputError } from '@synod/tla';
 import {
   type Diagnosis,
-  describeOpen,
+  describeOpenObligation,
   describeRefutation,
   placeOf,
   type Source,
@@ -41,6 +41,7 @@ const vacuityReasons = {
 export class Session {
   readonly source: Source;
   readonly options: Omit<DischargeOptions, 'name'>;
+  /** How the module uses its constants, which determines their SMT encoding. */
   readonly uses: ConstantUses = { sets: new Set(), integers: new Set(), finite: new Set() };
   readonly warnings: Set<string> = new Set();
   readonly #lemmas: ProvedFormula[] = [];
@@ -53,7 +54,7 @@ export class Session {
     this.options = options;
   }
 
-  /** The invariants that have been proved for a system. */
+  /** The invariants that have been proved for a transition system. */
   invariantsOf({ conjuncts }: System): readonly Invariant[] {
     return this.#invariants.filter(({ system }) =>
       [...system.conjuncts].every((conjunct) => conjuncts.has(conjunct)),
@@ -139,7 +140,7 @@ export class Session {
   #diagnose(claim: Claim, attempt: Attempt): Diagnosis {
     if (attempt.kind === 'proved') return proved;
     if (attempt.kind === 'refuted') return describeRefutation(this.source, claim, attempt.refutation);
-    return attempt.kind === 'open' ? describeOpen(attempt.obligation) : attempt.diagnosis;
+    return attempt.kind === 'open' ? describeOpenObligation(attempt.obligation) : attempt.diagnosis;
   }
 
   #runSafety(

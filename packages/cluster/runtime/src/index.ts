@@ -39,6 +39,7 @@ export {
 export { type RunningNode, startNode } from './node/start.js';
 export { fileTraces, type TraceStore } from './node/traces.js';
 export type { Disk, DiskFile, DiskReader, LogDisk } from './storage/disk.js';
+// In these names, `Ledger` means the write-ahead log (WAL).
 export type { DiskLedger } from './storage/disk-ledger.js';
 export type { Ledger, LedgerEntry, LedgerOrigin } from './storage/ledger.js';
 export * from './storage/memory-disk.js';
@@ -62,4 +63,5 @@ export type {
   NextMembers,
   Transport,
 } from './transport/transport.js';
+// Validates the name of a cluster, an instance or a node.
 export { nameProblem } from './transport/wire/validators.js';

@@ -1,4 +1,5 @@
-// The error codes in the sources of the published packages. Most error classes type `code` as a string, so the API record misses them.
+// Extracts the error codes from the sources of the published packages. Most error classes type `code` as a string, so
+// the API snapshot of a release does not list the codes.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript6';
@@ -19,7 +20,7 @@ const errorClasses = [
   'SynodError',
 ];
 
-/** Maps each renamed class to its old name, which the release records use. */
+/** Maps each renamed class to its old name, which the snapshots of earlier releases use. */
 const recordedNames: Readonly<Record<string, string>> = { CommandRejectedError: 'Refusal' };
 
 /** The group of codes that are returned in a `code` property rather than thrown. */
@@ -41,7 +42,7 @@ export function readErrorCodes(root: string): Names {
     files.flatMap(({ text, nodes }) => (pattern.test(text) ? nodes() : []));
   const origins: Origin[] = nodesWith(/[{,]\s+code\s*[:,}]/).flatMap(codeProperty);
   const followCalls = (group: string, callee: string, index: number, scope?: ts.Node): void => {
-    for (const node of scope ? descendants(scope) : nodesWith(usePattern(callee))) {
+    for (const node of scope ? callsAndObjectLiterals(scope) : nodesWith(callerFilePattern(callee))) {
       const isCall = (ts.isCallExpression(node) || ts.isNewExpression(node)) && calleeOf(node) === callee;
       const argument = isCall ? node.arguments?.[index] : undefined;
       if (argument !== undefined) origins.push([group, argument]);
@@ -51,10 +52,10 @@ export function readErrorCodes(root: string): Names {
 
   const codes: Record<string, string[]> = {};
   const seen = new Map<ts.Node, Set<string>>();
-  const isNew = (group: string, node: ts.Node): boolean =>
+  const markIfUnseen = (group: string, node: ts.Node): boolean =>
     !seen.get(node)?.has(group) && Boolean(seen.set(node, new Set(seen.get(node)).add(group)));
   for (const [group, node, element] of origins) {
-    if (!isNew(group, node)) continue;
+    if (!markIfUnseen(group, node)) continue;
     if (ts.isStringLiteralLike(node) && /^[a-z][a-z\d]*(?:-[a-z\d]+)*$/.test(node.text))
       (codes[group] ??= []).push(node.text);
     if (ts.isElementAccessExpression(node)) origins.push([group, node.expression, element ?? 'any']);
@@ -64,9 +65,9 @@ export function readErrorCodes(root: string): Names {
     const position = bindings(declaration).indexOf(node.getText());
     const isTuple = ts.isArrayBindingPattern(declaration.name);
     if (declaration.initializer) origins.push([group, declaration.initializer, isTuple ? position : element]);
-    if (!ts.isParameter(declaration) || isTuple || element !== undefined || !isNew(group, declaration))
+    if (!ts.isParameter(declaration) || isTuple || element !== undefined || !markIfUnseen(group, declaration))
       continue;
-    const { name, scope } = helperOf(declaration.parent);
+    const { name, scope } = calleeNameAndScope(declaration.parent);
     if (name !== '' && !errorClasses.includes(name))
       followCalls(group, name, declaration.parent.parameters.indexOf(declaration), scope);
   }
@@ -89,16 +90,19 @@ function sourceFiles(root: string): readonly SourceFile[] {
       .map((name) => {
         const text = readFileSync(join(root, folder, 'src', name), 'utf8');
         let nodes: readonly ts.Node[] | undefined;
-        return { text, nodes: () => (nodes ??= descendants(ts.createSourceFile(name, text, options, true))) };
+        return {
+          text,
+          nodes: () => (nodes ??= callsAndObjectLiterals(ts.createSourceFile(name, text, options, true))),
+        };
       }),
   );
 }
 
 /** The calls and object literals within a node. */
-function descendants(node: ts.Node, nodes: ts.Node[] = []): readonly ts.Node[] {
+function callsAndObjectLiterals(node: ts.Node, nodes: ts.Node[] = []): readonly ts.Node[] {
   if (ts.isCallExpression(node) || ts.isNewExpression(node) || ts.isObjectLiteralExpression(node))
     nodes.push(node);
-  node.forEachChild((child) => void descendants(child, nodes));
+  node.forEachChild((child) => void callsAndObjectLiterals(child, nodes));
   return nodes;
 }
 
@@ -118,7 +122,7 @@ const nameOf = (node: ts.Node | undefined): string =>
   (node as ts.NamedDeclaration | undefined)?.name?.getText() ?? '';
 
 /** Matches the files that can call a method (`.name`), or an exported function or class. */
-function usePattern(callee: string): RegExp {
+function callerFilePattern(callee: string): RegExp {
   if (callee.startsWith('.')) return new RegExp(`\\${callee}\\(`);
   return new RegExp(`(?:import [^;]*|export (?:\\w+ )+|new (?:\\w+\\.)?)\\b${callee}\\b`);
 }
@@ -134,7 +138,10 @@ function calleeOf(call: ts.CallExpression | ts.NewExpression): string {
 }
 
 /** The name by which a function is called (empty for a callback) and, unless other files can call it, the scope of that name. */
-function helperOf(helper: ts.SignatureDeclaration): { readonly name: string; readonly scope?: ts.Node } {
+function calleeNameAndScope(helper: ts.SignatureDeclaration): {
+  readonly name: string;
+  readonly scope?: ts.Node;
+} {
   const named = helper.name === undefined ? helper.parent : helper;
   const isMethod = ts.isMethodDeclaration(named) || ts.isPropertyAssignment(named);
   if (isMethod) return { name: `.${nameOf(named)}` };

@@ -11,7 +11,7 @@ export const releasesFolder: string = join(import.meta.dirname, 'releases');
 
 export const readSample = (path: string): string => readFileSync(join(releasesFolder, path), 'utf8');
 
-/** Returns each release that has this JSON file, with its content. Throws if there is none, so that no check passes vacuously. */
+/** Returns each release that has this JSON file, with its content. Throws if no release has it, so that no check passes vacuously. */
 export function recorded<Content>(file: string): readonly Recorded<Content>[] {
   const releases = readdirSync(releasesFolder).filter((name) => existsSync(join(releasesFolder, name, file)));
   if (releases.length === 0) throw new Error(`no release in ${releasesFolder} has ${file}`);

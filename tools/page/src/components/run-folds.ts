@@ -9,7 +9,7 @@ export interface RunLayout {
   /** Row indexes and folds, from top to bottom. An open fold precedes its rows. */
   readonly items: readonly (number | Fold)[];
   /** Maps each row index to the item that shows or hides the row. */
-  readonly itemOf: Int32Array;
+  readonly itemIndexByRow: Int32Array;
 }
 
 /** A shorter range is not worth folding. */
@@ -33,7 +33,7 @@ export function layOutRun(
   current: number,
 ): RunLayout {
   const items: (number | Fold)[] = [];
-  const itemOf = new Int32Array(count);
+  const itemIndexByRow = new Int32Array(count);
   let [next, hiddenUpTo] = [0, -1];
   for (let row = 0; row < count; row++) {
     const fold = folds[next];
@@ -43,9 +43,9 @@ export function layOutRun(
       if (!isOpen(openFolds, fold)) hiddenUpTo = fold.last;
     }
     if (row > hiddenUpTo || row === current) items.push(row);
-    itemOf[row] = items.length - 1;
+    itemIndexByRow[row] = items.length - 1;
   }
-  return { items, itemOf };
+  return { items, itemIndexByRow };
 }
 
 /** Folds are compared by position, because they are rebuilt when a report is updated. */

@@ -10,6 +10,7 @@ export interface RunRow {
   readonly number: number;
   readonly description: string;
   readonly label: string;
+  /** The process that took the step. */
   readonly lane: string;
   readonly marker: Marker | 'stuttering' | 'crash' | 'rejected' | 'unchecked';
   readonly value?: string | undefined;
@@ -23,9 +24,11 @@ interface RunProps {
   readonly rows: readonly RunRow[];
   /** The number of steps taken at the current position. */
   readonly position: number;
+  /** The proposed values, which determine the colours of the markers. */
   readonly values: readonly string[];
   /** The processes, in lane order. By default they are sorted by name. */
   readonly laneOrder?: readonly string[] | undefined;
+  /** Collapsible ranges of rows. */
   readonly folds?: readonly Fold[];
   /** For a lasso-shaped behaviour, the index of the row at which the loop starts. */
   readonly loopStart?: number | undefined;
@@ -46,7 +49,7 @@ export function RunList(props: RunProps): JSX.Element {
   const lanes = useMemo(() => laneOrder ?? defaultLanes(rows), [laneOrder, rows]);
   const [top, setTop] = useState(0);
   const [openFolds, setOpenFolds] = useState(noFolds);
-  const { items, itemOf } = useMemo(
+  const { items, itemIndexByRow } = useMemo(
     () => layOutRun(rows.length, folds, openFolds, position - 1),
     [rows, folds, openFolds, position],
   );
@@ -57,7 +60,7 @@ export function RunList(props: RunProps): JSX.Element {
   useLayoutEffect(() => {
     const element = container.current;
     if (element === null || !isLong) return;
-    const y = (itemOf[position - 1] ?? 0) * rowHeight;
+    const y = (itemIndexByRow[position - 1] ?? 0) * rowHeight;
     const visibleHeight = element.clientHeight - (element.firstElementChild?.clientHeight ?? 0) - rowHeight;
     if (y < element.scrollTop || y > element.scrollTop + visibleHeight)
       element.scrollTop = y - element.clientHeight / 2;
@@ -84,7 +87,7 @@ export function RunList(props: RunProps): JSX.Element {
         ))}
       </div>
       <ol style={`height: ${items.length * rowHeight}px`}>
-        <RunLanes {...{ rows, itemOf, lanes, values, renderedItems, first, position }} />
+        <RunLanes {...{ rows, itemIndexByRow, lanes, values, renderedItems, first, position }} />
         {loopStart !== undefined && <LoopArrow from={rows.length - 1} to={loopStart} />}
         {renderedItems.map((item, index) =>
           typeof item === 'number' ? (
@@ -93,7 +96,7 @@ export function RunList(props: RunProps): JSX.Element {
               {...{ position, goTo }}
               row={rows[item] as RunRow}
               rowIndex={item}
-              item={first + index}
+              itemIndex={first + index}
             />
           ) : (
             <FoldItem
@@ -101,7 +104,7 @@ export function RunList(props: RunProps): JSX.Element {
               {...{ rows, toggle }}
               fold={item}
               isExpanded={isOpen(openFolds, item)}
-              item={first + index}
+              itemIndex={first + index}
             />
           ),
         )}
@@ -124,17 +127,17 @@ function LoopArrow({ from, to }: { from: number; to: number }): JSX.Element {
 interface ItemProps extends Pick<RunProps, 'position' | 'goTo'> {
   readonly row: RunRow;
   readonly rowIndex: number;
-  readonly item: number;
+  readonly itemIndex: number;
 }
 
-function RunItem({ row, rowIndex, item, position, goTo }: ItemProps): JSX.Element {
+function RunItem({ row, rowIndex, itemIndex, position, goTo }: ItemProps): JSX.Element {
   const { marker, number, description, label } = row;
   const kind =
     marker === 'rejected' ? 'failing' : rowIndex >= position || marker === 'unchecked' ? 'future' : '';
   return (
     <li
       class={kind}
-      style={`top: ${item * rowHeight}px`}
+      style={`top: ${itemIndex * rowHeight}px`}
       aria-current={rowIndex === position - 1 ? 'step' : undefined}
     >
       <button type="button" onClick={() => goTo(rowIndex + 1)}>
@@ -150,15 +153,15 @@ function RunItem({ row, rowIndex, item, position, goTo }: ItemProps): JSX.Elemen
 
 interface FoldProps extends Pick<RunProps, 'rows'> {
   readonly fold: Fold;
-  readonly item: number;
+  readonly itemIndex: number;
   readonly isExpanded: boolean;
   readonly toggle: (fold: Fold) => void;
 }
 
-function FoldItem({ rows, fold, item, isExpanded, toggle }: FoldProps): JSX.Element {
+function FoldItem({ rows, fold, itemIndex, isExpanded, toggle }: FoldProps): JSX.Element {
   const { first, last } = fold;
   return (
-    <li class="fold future" style={`top: ${item * rowHeight}px`}>
+    <li class="fold future" style={`top: ${itemIndex * rowHeight}px`}>
       <button type="button" aria-expanded={isExpanded} onClick={() => toggle(fold)}>
         <span class="number" aria-hidden="true">
           {isExpanded ? '–' : '+'}
@@ -181,7 +184,7 @@ function defaultLanes(rows: readonly RunRow[]): readonly string[] {
 const laneX = (lane: number): number => (lane + 0.5) * laneWidth;
 
 interface LanesProps extends Pick<RunProps, 'rows' | 'position' | 'values'> {
-  readonly itemOf: Int32Array;
+  readonly itemIndexByRow: Int32Array;
   readonly lanes: readonly string[];
   /** The rendered items. `first` is the index of the first one. */
   readonly renderedItems: readonly (number | Fold)[];
@@ -212,7 +215,7 @@ function RunLanes(props: LanesProps): JSX.Element {
 /** Draws a step's marker, and lines from the steps whose messages it read. */
 function RowMarker({
   rows,
-  itemOf,
+  itemIndexByRow,
   rowIndex,
   lanes,
   values,
@@ -221,7 +224,7 @@ function RowMarker({
   const row = rows[rowIndex] as RunRow;
   const lane = lanes.indexOf(row.lane);
   if (lane < 0) return null;
-  const rowY = (index: number): number => ((itemOf[index] as number) + 0.5) * rowHeight;
+  const rowY = (index: number): number => ((itemIndexByRow[index] as number) + 0.5) * rowHeight;
   const [x, y] = [laneX(lane), rowY(rowIndex)];
   const from = (other: number): string => {
     const start = lanes.indexOf((rows[other] as RunRow).lane);

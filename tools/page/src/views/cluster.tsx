@@ -25,13 +25,13 @@ export type Scenario =
 const proposers = ['p0', 'p1'];
 
 /** Three acceptors, and two proposers that are also learners. */
-export const newCluster: Scenario = {
+export const initialPaxosScenario: Scenario = {
   kind: 'paxos',
   cluster: clusterOf(['a1', 'a2', 'a3'], { name: 'play', proposers, learners: proposers }),
   moves: [],
 };
 
-const newLogCluster: Scenario = {
+const initialLogScenario: Scenario = {
   kind: 'log',
   cluster: clusterOf(['m1', 'm2', 'm3'], { name: 'play' }),
   timing: {},
@@ -45,7 +45,7 @@ interface ClusterProps {
   /** Starts another simulation. The current one is kept as `previous`. */
   readonly startScenario: (scenario: Scenario) => void;
   readonly previous: Scenario | undefined;
-  /** Shows the counterexample of a simpler, incorrect algorithm. */
+  /** Shows the counterexample for a simpler, incorrect algorithm, given the name of its root module. */
   readonly showCounterexample: (root: string) => void;
 }
 
@@ -72,14 +72,14 @@ export function ClusterView(props: ClusterProps): JSX.Element {
           <button
             type="button"
             aria-pressed={scenario.kind === 'paxos'}
-            onClick={() => startScenario(newCluster)}
+            onClick={() => startScenario(initialPaxosScenario)}
           >
             Single-decree Paxos
           </button>
           <button
             type="button"
             aria-pressed={scenario.kind === 'log'}
-            onClick={() => startScenario(newLogCluster)}
+            onClick={() => startScenario(initialLogScenario)}
           >
             Replicated log
           </button>

@@ -23,7 +23,7 @@ export function CounterexampleView({
   violation,
   openSpecification,
 }: CounterexampleProps): JSX.Element {
-  const { source, path, states = [], says: caption } = viewState;
+  const { source, path, states = [], says: checkerOutput } = viewState;
   const { headline, loop } = violation;
   const rows = useMemo(() => counterexampleRows(viewState, violation), [viewState]);
   const [position, goTo] = useState(rows.length);
@@ -75,7 +75,7 @@ export function CounterexampleView({
           )}
           <details class="panel">
             <summary>Model checker output</summary>
-            <pre>{caption}</pre>
+            <pre>{checkerOutput}</pre>
           </details>
         </div>
       </div>

@@ -19,9 +19,12 @@ import { arrayCode, type Body, type CodeWriter, objectCode } from './writer.js';
 const noConstants: Constants = new Set();
 
 /**
- * The code of a read set: the part of the state that a formula or plan reads. Running this code evaluates no part of
- * the specification, because element filters and argument sets are wrapped in functions, which the engine calls
- * speculatively. Filters with the same key are equivalent.
+ * Generates the code for the read set of a formula or plan (a compiled action). The read set lists variables that are
+ * read in full (`whole`), set variables with a filter for irrelevant elements (`parts`), and function variables with the
+ * arguments they are applied to (`applied`). Filters with the same key are equivalent.
+ *
+ * Running this code evaluates no part of the specification, because filters and argument sets are wrapped in functions,
+ * which the engine calls speculatively.
  *
  * @param constants the names that are bound to constants
  */
@@ -108,7 +111,7 @@ export function writeChecks(w: CodeWriter, formula: Formula, constants: Constant
     const [bound, ...otherBounds] = formula.bounds;
     const [local, second] = bound?.locals ?? [];
     if (bound && !bound.tuple && isGrowing(w, bound.set) && local !== undefined && second === undefined) {
-      // The other sets are evaluated even if the first one is empty.
+      // The sets of the other bound variables are evaluated even if the first set is empty.
       for (const other of otherBounds)
         inner({ ...formula, bounds: [other], body: constant(true, formula.span) });
       const rest = otherBounds.length === 0 ? formula.body : { ...formula, bounds: otherBounds };
@@ -145,7 +148,7 @@ function perArgumentCode(w: CodeWriter, formula: Formula): string | undefined {
     writeLoops(out, [first], () => writeCheck(out, body, constants));
     return undefined;
   });
-  // If S is empty, no part would evaluate the other sets.
+  // Do not split if S is empty, because the sets of the other bound variables would never be evaluated.
   const size = w.temporary(w.call('sizeOf', w.value(first.set)), 'size');
   return `${size} > 1 && ${size} <= ${maxParts} ? ${split} : undefined`;
 }
@@ -174,7 +177,7 @@ function isGrowing({ sets }: CodeWriter, formula: Formula): formula is Formula &
 }
 
 /**
- * The code of the terms (variables and refinement-mapping expressions) that a property's action depends on. Undefined
+ * The code of the terms (variables and refinement-mapping expressions) that an action property depends on. Undefined
  * if they cannot be determined.
  */
 export function termsCode(w: CodeWriter, action: Formula): string | undefined {

@@ -74,13 +74,15 @@ export function checkLevels({ scope: root }: Linked, config?: Config): (entity: 
   });
   for (const instance of context.instances) {
     const { parameters, span } = instance.instance;
-    checkNoShadowing(namesOf(parameters), span, moduleEnvironment(instance.around));
-    for (const entity of instance.given.values()) checkSubstitution(entity, operator(entity), instance);
+    const { around: enclosingScope, given: substitutions } = instance;
+    checkNoShadowing(namesOf(parameters), span, moduleEnvironment(enclosingScope));
+    for (const entity of substitutions.values()) checkSubstitution(entity, operator(entity), instance);
   }
   for (const scope of [context, ...context.instances].flatMap(({ scopes }) => [...scopes.values()])) {
     for (const entity of scope.names.values()) {
       if (!('definition' in entity) || entity.scope.module.isBuiltIn === true) continue;
       const { name, parameters, span } = entity.definition;
+      // Skip the leading parameters, which were lambda-lifted from enclosing instances.
       const formals = namesOf(parameters.slice(entity.ofInstances));
       checkNoShadowing(formals, span, moduleEnvironment(entity.scope), name);
       operator(entity).body();
@@ -107,7 +109,7 @@ function checkSubstitution(
   operator: DefinedOperator,
   context: InstanceContext,
 ): void {
-  const { definition, standsFor, ofInstances } = entity;
+  const { definition, standsFor: declarationKind, ofInstances: liftedParameterCount } = entity;
   const { body } = definition;
   const named =
     body.type === 'apply' && body.path.length === 0 ? context.around.names.get(body.name) : undefined;
@@ -115,9 +117,9 @@ function checkSubstitution(
   if (named?.type === 'definition' && named.definition.name !== (body as Application).name) return;
   const { module, span } = context.instance;
   const info = operator.body();
-  const maxLevel = isConstantModule(context) ? 2 : standsFor === 'variable' ? 1 : 0;
-  const description = `the substitution for the ${standsFor} \`${definition.name}\` of ${module}`;
-  const isValue = operator.arities.length === ofInstances;
+  const maxLevel = isConstantModule(context) ? 2 : declarationKind === 'variable' ? 1 : 0;
+  const description = `the substitution for the ${declarationKind} \`${definition.name}\` of ${module}`;
+  const isValue = operator.arities.length === liftedParameterCount;
   requireLevel(isValue ? info : { ...info, dependsOn: constantLevel.dependsOn }, span, maxLevel, description);
   const primed = firstPrimedArgument(entity, operator);
   if (primed === 0) return;
@@ -129,8 +131,11 @@ function checkSubstitution(
  * The 1-based position of the first argument that an operator primes, or 0. SANY forbids priming the arguments of a
  * RECURSIVE operator, or of an operator that is substituted for a constant operator.
  */
-function firstPrimedArgument({ ofInstances }: DefinitionEntity, { parameters }: DefinedOperator): number {
-  return parameters.slice(ofInstances).findIndex(({ maxLevel }) => maxLevel < 2) + 1;
+function firstPrimedArgument(
+  { ofInstances: liftedParameterCount }: DefinitionEntity,
+  { parameters }: DefinedOperator,
+): number {
+  return parameters.slice(liftedParameterCount).findIndex(({ maxLevel }) => maxLevel < 2) + 1;
 }
 
 /** Checks the levels of the formulas in a cfg file, as TLC does. */
@@ -164,6 +169,7 @@ function checkConfig(
   check('VIEW', [config.view], 1);
   check('SYMMETRY', [config.symmetry], 0);
   for (const { constant: name, operator: replacement, place } of config.substitutions) {
+    // Only overrides of declared, parameterless constants must be constant-level.
     if (!context.given.has(`constant ${name} 0`)) continue;
     check(`the override ${name} <-`, [replacement], 0, place);
   }
@@ -277,7 +283,7 @@ function levelOfApplication(expression: Application, env: LevelEnvironment): Lev
   const { arguments: actuals } = resolution?.call ?? expression;
   const arities = isOperator(denotation) ? denotation.arities : [];
   if (actuals.length !== arities.length) throw arityError(span, arities.length, actuals.length);
-  // The name denotes a value, so return the level information of its binding.
+  // The name denotes a value, not an operator, so its level is already known.
   if (!isOperator(denotation)) return denotation;
   const operands = actuals.map((operand, index) => {
     const arity = arities[index] as number;

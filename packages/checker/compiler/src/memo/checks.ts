@@ -21,10 +21,10 @@ export function memoizeChecks(
   engine: Engine,
   { invariants, constraints, properties }: MemoizableProgram,
   memoizer: Memoizer,
-  withTable: WithTable,
+  withInternTable: WithTable,
 ): Pick<Engine, 'invariants' | 'constraints' | 'properties'> {
   const memoized = (tests: SplitChecks, holds: StateFunction<boolean>): StateFunction<boolean> => {
-    const passesMemoized = memoizePredicate(tests, memoizer, withTable);
+    const passesMemoized = memoizePredicate(tests, memoizer, withInternTable);
     // Unless all memoized checks pass, evaluate the original formula.
     return (states, at) => passesMemoized(states, at) || holds(states, at);
   };
@@ -41,14 +41,17 @@ export function memoizeChecks(
       return {
         ...item,
         always: item.always && memoized(tests, item.always),
-        step: item.step && terms ? memoizeActionProperty(terms(), item.step, memoizer, withTable) : item.step,
+        step:
+          item.step && terms
+            ? memoizeActionProperty(terms(), item.step, memoizer, withInternTable)
+            : item.step,
       };
     }),
   };
 }
 
 /**
- * Registers a state predicate, with its read set and an identifier of its site in the source.
+ * Registers a state predicate, with its read set and an identifier of its source location (site).
  *
  * @param parts registers predicates with smaller read sets that together imply this one
  */
@@ -67,7 +70,7 @@ interface Check {
 }
 
 interface CheckGroup extends Group<Check> {
-  /** Checks the parts separately. It replaces the table once the table has outgrown the CPU cache. */
+  /** Evaluates the parts of each check separately. Used instead of the group's memo table once that outgrows the CPU cache. */
   byParts: StateFunction<boolean> | undefined;
 }
 
@@ -80,7 +83,7 @@ export type SplitChecks = (add: AddCheck, each: AddElementChecks) => void;
 
 /** One site in the source, with a predicate for each element of a set. */
 interface Site {
-  /** Maps a masked state to a row of `verified`. */
+  /** Maps a masked state (a state with only the bits in the read set) to a row of `verified`. */
   readonly table: MemoTable;
   readonly predicates: (StateFunction<boolean> | undefined)[];
   /** The bit set of the elements that have a predicate at this site. */
@@ -90,19 +93,21 @@ interface Site {
 }
 
 /**
- * Whether all checks pass in a state. A result is reused for all states that agree on the read set, and for a set only
- * the elements that have not been verified yet are checked.
+ * Whether all checks pass in a state. A result is reused for all states that agree on the read set. For a set variable,
+ * only the elements that have not been verified yet are checked.
  */
 function memoizePredicate(
   registerChecks: SplitChecks,
   memoizer: Memoizer,
-  withTable: WithTable,
+  withInternTable: WithTable,
 ): StateFunction<boolean> {
   const checks: Check[] = [];
   const elementChecks: StateFunction<boolean>[] = [];
   const each: AddElementChecks = (variable, tests) => {
     const set = memoizer.layout.sets.find((item) => item.variable === variable);
-    elementChecks.push(set === undefined ? () => false : memoizePerElement(set, tests, memoizer, withTable));
+    elementChecks.push(
+      set === undefined ? () => false : memoizePerElement(set, tests, memoizer, withInternTable),
+    );
   };
   if (
     !succeeds(() =>
@@ -121,11 +126,13 @@ function memoizePredicate(
           if (parts === undefined) add(test, reads, siteId);
           else parts(add);
       };
-      group.byParts = withTable(() => memoizePredicate(split, memoizer, withTable));
+      group.byParts = withInternTable(() => memoizePredicate(split, memoizer, withInternTable));
     }
     const input = table.isDisabled ? states : memoizer.masked(table, states, at);
     const inputAt = table.isDisabled ? at : 0;
-    const verdict = withTable(() => items.every(({ test }) => isTrue(test, input, inputAt))) ? passes : fails;
+    const verdict = withInternTable(() => items.every(({ test }) => isTrue(test, input, inputAt)))
+      ? passes
+      : fails;
     if (!table.isDisabled) table.set(states, at, verdict);
     return verdict;
   };
@@ -162,33 +169,33 @@ function memoizePerElement(
   set: PackedVariable,
   registerChecks: Parameters<AddElementChecks>[1],
   memoizer: Memoizer,
-  withTable: WithTable,
+  withInternTable: WithTable,
 ): StateFunction<boolean> {
-  const { firstWord, count, elements } = set;
+  const { firstWord, count: wordCount, elements } = set;
   const sites = new Map<string, Site>();
   let list: readonly Site[] = [];
-  let prepared = 0;
+  let registeredCount = 0;
   let isComplete = true;
-  const prepare = (index: number): void =>
+  const registerElement = (index: number): void =>
     registerChecks(elements[index] as ConcreteValue, (test, reads, siteId) => {
       const existing = sites.get(siteId);
       if (existing !== undefined) memoizer.addReads(existing.table, reads);
-      const site = existing ?? newSite(memoizer.createTable(reads), count);
+      const site = existing ?? newSite(memoizer.createTable(reads), wordCount);
       site.predicates[index] = test;
       site.relevant[index >> 5] = (site.relevant[index >> 5] as number) | (1 << (index & 31));
       sites.set(siteId, site);
       list = [...sites.values()];
     });
-  const prepareNext = (): boolean => succeeds(() => prepare(prepared++));
+  const registerNextElement = (): boolean => succeeds(() => registerElement(registeredCount++));
   const passesMasked = (
     test: StateFunction<boolean>,
     table: MemoTable,
     states: Int32Array,
     at: number,
-  ): boolean => withTable(() => isTrue(test, memoizer.masked(table, states, at), 0));
+  ): boolean => withInternTable(() => isTrue(test, memoizer.masked(table, states, at), 0));
   const holdsAt = (site: Site, states: Int32Array, at: number): boolean => {
-    const row = rowOf(site, states, at) * count;
-    for (let word = 0; word < count; word++) {
+    const row = rowOf(site, states, at) * wordCount;
+    for (let word = 0; word < wordCount; word++) {
       const present = (states[at + firstWord + word] as number) & (site.relevant[word] as number);
       for (
         let pending = present & ~(site.verified[row + word] as number);
@@ -204,15 +211,20 @@ function memoizePerElement(
     return true;
   };
   return (states, at) => {
-    while (isComplete && prepared < elements.length) isComplete = withTable(prepareNext);
+    while (isComplete && registeredCount < elements.length) isComplete = withInternTable(registerNextElement);
     if (!isComplete) return false;
     for (let i = 0; i < list.length; i++) if (!holdsAt(list[i] as Site, states, at)) return false;
     return true;
   };
 }
 
-function newSite(table: MemoTable, count: number): Site {
-  return { table, predicates: [], relevant: new Int32Array(count), verified: new Int32Array(count << 4) };
+function newSite(table: MemoTable, wordCount: number): Site {
+  return {
+    table,
+    predicates: [],
+    relevant: new Int32Array(wordCount),
+    verified: new Int32Array(wordCount << 4),
+  };
 }
 
 /** The row of `verified` for a state. Row 0 is a scratch row, used once the table is disabled. */
@@ -234,7 +246,10 @@ function isTrue(test: StateFunction<boolean>, states: Int32Array, at: number): b
   return speculate(() => test(states, at)) === true;
 }
 
-/** Splitting a formula into checks evaluates its constant guards. If a guard fails to evaluate, the checks are incomplete. */
+/**
+ * Whether splitting a formula into checks succeeds. Splitting evaluates the formula's constant guards, and the checks
+ * are incomplete if one of them fails to evaluate.
+ */
 function succeeds(split: () => void): boolean {
   const done = speculate(() => {
     split();

@@ -59,7 +59,7 @@ const macroPattern = new RegExp(
   'g',
 );
 
-/** The parts that the translator may copy more than once: for each process, into Init, and into calls. */
+/** Matches procedure and process headers, which the translator may copy several times: per process, into Init, and into calls. */
 const repeatablePattern =
   /\bprocedure\b[^]*?(?=\bbegin\b|[);]\s*\{)|\bprocess\b[^]*?(?=\bvariables?\b|\bbegin\b|\)\s*\{)/g;
 

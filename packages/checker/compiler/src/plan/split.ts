@@ -5,13 +5,13 @@ import type { Plan } from '../ir/plan.js';
 const maxParts = 32;
 
 /**
- * Splits a plan at the disjunctions that follow its conditions: `P /\ (A \/ B)` becomes `P /\ A` and `P /\ B`. Running the parts in
- * turn generates the same states in the same order, and each part has a smaller read set.
- * The plan must have no side effects.
+ * Splits a plan (a compiled action) at the disjunctions that follow its guards: `P /\ (A \/ B)` becomes `P /\ A` and
+ * `P /\ B`. Running the parts in turn generates the same states in the same order, and each part has a smaller read
+ * set. The plan must have no side effects.
  */
 export function splitDisjuncts(plan: Plan): readonly Plan[] {
   const parts = partsOf(plan);
-  // With no parts, the conditions would never be evaluated, which would hide their errors.
+  // With no parts, the guards would never be evaluated, which would hide their errors.
   return parts.length < 2 || parts.length > maxParts ? [plan] : parts;
 }
 

@@ -42,8 +42,8 @@ export interface CoverageSuite {
    */
   add(files: readonly string[], outcome: TraceOutcome): CoveredTrace;
   /**
-   * Merges another suite's report for the same graph, as if its traces had been added here. Their `fresh` counts are
-   * not recomputed.
+   * Merges another suite's report for the same graph, as if its traces had been added here. Each trace's count of newly
+   * covered transitions (`fresh`) is not recomputed.
    *
    * @param report the result of `report()`, possibly parsed from a file
    * @throws InputError if the report is corrupt, has another format version, or belongs to another graph
@@ -139,8 +139,9 @@ interface UncoveredStep {
 }
 
 /**
- * For each action, finds a shortest behaviour that ends in one of its transitions that is not certainly covered. Ties
- * go to a transition that is not even possibly covered. The result is sorted by length.
+ * For each action, finds a shortest behaviour that ends in an uncovered or only possibly covered transition of that
+ * action. Ties go to uncovered transitions. The result is sorted by length. A transition is possibly covered if only
+ * some of the behaviours that match a trace take it.
  */
 function missingSteps(tally: Tally, graph: StateGraph, paths: Paths): readonly MissingStep[] {
   const nearestByAction = new Map<string, UncoveredStep>();
@@ -150,7 +151,7 @@ function missingSteps(tally: Tally, graph: StateGraph, paths: Paths): readonly M
       const action = actionOf(graph, step);
       const best = nearestByAction.get(action);
       const isPossiblyCovered = hasBit(tally.possiblyCoveredSteps, step);
-      // States are visited in order of distance, so only one at the same distance can improve on the current choice.
+      // States are visited in order of distance, so only a transition at the same distance can replace the current choice.
       const isBetter =
         best === undefined ||
         (best.isPossiblyCovered &&

@@ -3,11 +3,11 @@ import { key, type TlaValue } from '@synod/tla';
 import type { ExportedGraph } from './exported-graph.js';
 import { type Numbering, numberStates } from './numbering.js';
 
-/** Statistics of a state graph. A field is null if the file lacks the information that it needs. */
+/** Statistics of a state graph. A field is null if the exported graph lacks the information to compute it. */
 export interface GraphStatistics {
   readonly states: number;
   readonly initial: number | null;
-  /** The number of distinct labelled transitions. The other transition statistics are based on the same definition. */
+  /** The number of distinct labelled transitions. The other statistics count transitions in the same way. */
   readonly steps: number | null;
   readonly selfLoops: number | null;
   /** The number of states without outgoing transitions. */

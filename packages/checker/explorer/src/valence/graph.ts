@@ -28,10 +28,10 @@ export interface ValenceOptions {
 export interface ValenceGraph {
   readonly model: OpenedEngine;
   readonly graph: StateGraph;
-  /** Whether a constraint removed a step from a state. */
+  /** Whether a constraint excluded any of a state's outgoing transitions. */
   readonly isConstrained: StepGraph['isCut'];
   readonly valence: Valence;
-  /** The decisions, indexed by their bit in a mask. */
+  /** The possible decisions. Decision i is bit i of a bit mask. */
   readonly decisions: readonly string[];
   /** The name of the variable or definition that holds the decisions. */
   readonly decided: string;
@@ -40,7 +40,7 @@ export interface ValenceGraph {
   readonly isCrash: (label: Label) => boolean;
   /** Whether any action is a crash. */
   readonly hasCrashes: boolean;
-  /** The process that takes a step. Undefined if there is none, as for a client's query. */
+  /** The process that takes a step. Undefined if the step belongs to no process, such as a client's query. */
   readonly processOf: (label: Label) => string | undefined;
 }
 
@@ -68,9 +68,9 @@ export async function findValence(file: string, options: ValenceOptions = {}): P
     throw new InputError('limit', message);
   }
   if (graph.initial.length === 0) throw new InputError('no-states', `${engine.name} has no initial state`);
-  const { texts, numbers } = operatorColumn(model, states, decided);
-  const { decisions, masks } = encodeDecisions(decided, texts);
-  const decidedIn = (state: number): number => masks[numbers[state] as number] as number;
+  const { texts: distinctValues, numbers: valueIndexByState } = operatorColumn(model, states, decided);
+  const { decisions, masks } = encodeDecisions(decided, distinctValues);
+  const decidedIn = (state: number): number => masks[valueIndexByState[state] as number] as number;
   requireIrrevocable(graph, decidedIn, decided);
   const processOf = processFinder(model, options.processes, decisions);
   const valence = valenceOf({ graph, decided: decidedIn, decisions: decisions.length, isCrash });
@@ -127,7 +127,8 @@ function requireIrrevocable(graph: StateGraph, decidedIn: ValenceGraph['decidedI
 }
 
 /**
- * The process of a step is the parameter with one of the given names, or else the first argument that belongs to one of the named sets.
+ * Returns a function that finds the process of a step: the value of the action parameter that is listed in `names`, or
+ * else the first argument that belongs to a constant set listed in `names`.
  *
  * @throws InputError `process` for a name that is neither a parameter nor a set
  */

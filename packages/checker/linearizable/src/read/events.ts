@@ -11,7 +11,7 @@ const types: ReadonlySet<unknown> = new Set(['invoke', 'ok', 'fail', 'info']);
  * @throws HistoryError `syntax` if the value is not an event
  */
 export function parseEvent(input: unknown, line: number | undefined): HistoryEvent {
-  const fields = Array.isArray(input) ? tuple(input) : input;
+  const fields = Array.isArray(input) ? tupleToFields(input) : input;
   if (typeof fields !== 'object' || fields === null) throw invalidEvent('expected an object', input, line);
   const { process, type, f, value, key, time } = fields as Readonly<Record<string, unknown>>;
   const name = stripColon(type);
@@ -34,11 +34,11 @@ export function parseEvent(input: unknown, line: number | undefined): HistoryEve
   };
 }
 
-function tuple([process, type, f, value]: readonly unknown[]): object {
+function tupleToFields([process, type, f, value]: readonly unknown[]): object {
   return { process, type, f, value };
 }
 
-/** Strips the colon of a keyword that was written as a string. */
+/** Strips the leading colon from a Clojure keyword that was written as a string. */
 function stripColon(value: unknown): unknown {
   return typeof value === 'string' ? value.replace(/^:/, '') : value;
 }

@@ -61,7 +61,7 @@ export interface Box {
   readonly index: Term;
 }
 
-/** One of several values of different shapes. The guards are exclusive. */
+/** One of several values of different shapes. The guards are mutually exclusive. */
 export interface UnionValue {
   readonly kind: 'union';
   readonly cases: readonly (readonly [guard: Term, value: Value])[];
@@ -74,6 +74,7 @@ export interface Undefined {
 
 /** The structure of a value, which determines the symbols that represent it. A list of shapes denotes a union type. */
 export type Shape =
+  /** `text` is set if the value is a known literal. */
   | { readonly kind: 'scalar'; readonly sort: Sort; readonly text?: string | undefined }
   | { readonly kind: 'record'; readonly isTuple: boolean; readonly fields: ReadonlyMap<string, Shape> }
   | { readonly kind: 'set'; readonly elements: readonly Shape[]; readonly superset?: SetValue | undefined }

@@ -10,6 +10,7 @@ import type { Path } from './paths.js';
 export interface Scenario {
   /** `state` is an arbitrary state that satisfies the hypotheses, and `step` is a step from such a state. */
   readonly kind: 'constants' | 'initial' | 'state' | 'step';
+  /** The symbolic execution path: its path condition (`guards`), and the current and next states. */
   readonly path: Path;
   readonly assumptions: readonly Term[];
   readonly hypotheses: readonly Term[];
@@ -20,7 +21,7 @@ export interface Scenario {
 /** A first-order formula to prove. */
 export interface Obligation {
   /**
-   * `holds`: the subject is true. `defined`: the subject is well defined. `shape`: a variable without a type invariant
+   * `holds`: `subject` is true. `defined`: `subject` is well defined. `shape`: a variable without a type invariant
    * keeps its inferred type.
    */
   readonly kind: 'holds' | 'defined' | 'shape';
@@ -28,14 +29,15 @@ export interface Obligation {
   /** The conjunct to prove. In a counterexample, it is FALSE or cannot be evaluated. */
   readonly subject: Conjunct;
   readonly goal: Term;
+  /** For `defined`, the well-definedness conditions that make up the goal. */
   readonly conditions?: readonly Condition[];
   /** Further hypotheses. */
   readonly extraHypotheses?: readonly Term[];
   /** For a step, the hypothesis that is to be preserved. */
   readonly inductionHypothesis?: Term | undefined;
-  /** Facts that only some strategies use: conjuncts that were already proved for the next state. */
+  /** Conjuncts that were already proved for the next state. Only some proof strategies assume them. */
   readonly earlier?: readonly Term[];
-  /** Instances of earlier theorems. Only some strategies use them. */
+  /** Instances of earlier theorems. Only some proof strategies assume them. */
   readonly lemmas?: readonly Lemma[];
 }
 
@@ -54,6 +56,7 @@ export interface Problem {
   readonly hasInitialState?: Term;
 }
 
+/** Translates conjuncts to facts: SMT terms with their well-definedness conditions. */
 export function translate(
   { evaluator }: Background,
   parts: readonly Conjunct[],
@@ -70,7 +73,7 @@ export const keysOf = (terms: readonly Term[]): ReadonlySet<string> =>
 
 const knownKeys = new WeakMap<Scenario, ReadonlySet<string>>();
 
-/** The conjuncts of a term that are not literally among the facts of a scenario. */
+/** The conjuncts of a term that are not syntactically among a scenario's assumptions, hypotheses or guards. */
 export function newConjuncts(scenario: Scenario, term: Term): readonly Term[] {
   const known =
     knownKeys.get(scenario) ??

@@ -2,10 +2,10 @@ import { isInitialMemberBeforeHandshake, probeLatestConfiguration } from './prob
 import { currentConfiguration, logWaitingToJoin, type ReconfigurationState, removedError } from './state.js';
 import { switchConfiguration } from './switch.js';
 
-/** The interval of `reconfigurationTick`. */
+/** The interval between periodic checks (calls to `reconfigurationTick`). */
 export const checkIntervalMs = 250;
 
-/** For this many checks, the instances of earlier configurations keep serving peers that missed the membership change. */
+/** For this many checks, the member instances of earlier configurations keep serving peers that missed the membership change. */
 const retireGraceChecks = 20;
 
 /** After this many checks without a leader, a member probes its peers for a newer configuration. */
@@ -39,13 +39,13 @@ export async function reconfigurationTick(
 }
 
 /**
- * Stops the member instances of earlier configurations and deletes their logs. Deletion is gradual, except during a
- * shutdown, which has to wait for it.
+ * Stops the member instances of earlier configurations and deletes their logs. Deletion is throttled, except during
+ * shutdown, because shutdown waits for it to finish.
  */
 async function removeOldLogs(state: ReconfigurationState): Promise<void> {
-  const { current, retiring, replayed, disk } = state;
+  const { current, retiring, replayed: replayedLogs, disk } = state;
   for (const old of retiring.splice(0)) await old.stop();
-  for (const log of replayed.splice(0)) await log.close();
+  for (const log of replayedLogs.splice(0)) await log.close();
   if (current.configuration > 1) await disk.removeLogsBefore(current.configuration, () => state.isStopped);
 }
 

@@ -5,7 +5,7 @@ import type { LogStore, SnapshotMeta, SnapshotWriter, StoredSnapshot } from '../
 export interface TransferOptions {
   readonly store: Pick<LogStore, 'readSnapshot' | 'writeSnapshot'>;
   readonly send: (to: NodeId, message: PeerMessage) => void;
-  /** The last slot of the latest snapshot that may be offered to peers, because the trace has already recorded it. */
+  /** The last slot of the latest snapshot that may be offered to peers. A snapshot must be recorded in the trace first. */
   readonly offeredSlot: () => number;
   /** Returns the last executed slot. */
   readonly executed: () => number;
@@ -18,11 +18,12 @@ export interface TransferOptions {
 
 /**
  * Sends snapshots to members that are far behind, and receives them. The receiver pulls one chunk at a time, so a
- * snapshot of any size needs the memory of one chunk, and a change of leader does not interrupt it.
+ * transfer holds only one chunk in memory, and a leader change does not interrupt it.
  */
 export interface Transfers {
   /** Offers the latest snapshot to another member. */
   offer(to: NodeId): void;
+  /** Handles a snapshot offer, a chunk request (`pull`) or a chunk (`piece`). */
   receive(from: NodeId, message: PeerMessage & { readonly type: 'offer' | 'pull' | 'piece' }): void;
   /** The size of the incoming snapshot, and the bytes received so far (`here`). */
   readonly incoming: { readonly size: number; readonly here: number } | undefined;
@@ -131,7 +132,7 @@ function createSender({ store, send, offeredSlot }: TransferOptions): {
   };
   return {
     offer,
-    async handlePull(to, { slot, from }) {
+    async handlePull(to, { slot, from: offset }) {
       const outgoing = transfersByPeer.get(to);
       if (outgoing?.stored.slot !== slot) {
         // This member has restarted, or has abandoned the transfer.
@@ -140,13 +141,13 @@ function createSender({ store, send, offeredSlot }: TransferOptions): {
       }
       // A slow disk must not accumulate a read for each retransmitted request.
       if (outgoing.isReading) return;
-      const scaled = outgoing.chunkBytes * (from > 0 && outgoing.idleTicks <= targetTicks ? 2 : 1 / 2);
+      const scaled = outgoing.chunkBytes * (offset > 0 && outgoing.idleTicks <= targetTicks ? 2 : 1 / 2);
       outgoing.chunkBytes = Math.min(Math.max(scaled, chunkBytes.min), chunkBytes.max);
       outgoing.idleTicks = 0;
       outgoing.isReading = true;
-      const bytes = await outgoing.stored.read(from, outgoing.chunkBytes);
+      const bytes = await outgoing.stored.read(offset, outgoing.chunkBytes);
       outgoing.isReading = false;
-      send(to, { type: 'piece', slot, from, bytes });
+      send(to, { type: 'piece', slot, from: offset, bytes });
     },
     async tick() {
       for (const [to, outgoing] of transfersByPeer) {

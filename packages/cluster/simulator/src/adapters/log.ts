@@ -31,7 +31,7 @@ export interface LogModel {
 /** Options of {@link logAdapter}. */
 export interface DriveLogOptions {
   /**
-   * Crashes all acceptors and restores them from their WALs before each step. Default: false. Leaders are not
+   * Whether to crash all acceptors and restore them from their WALs before each step. Default: false. Leaders are not
    * restarted, because they would abandon their ballot and Phase2a could never happen.
    */
   readonly restart?: boolean;
@@ -53,13 +53,13 @@ export interface LogAdapter {
 export interface Leader {
   member: Member;
   /**
-   * Proposals (2a) that the leader has made but the adapter has not released yet. The leader sends them all together,
-   * whereas the model takes one step per slot, in any order.
+   * Proposals (2a) that the leader has made but the adapter has not put on the network yet. The leader sends them all
+   * together, whereas the model takes one step per slot, in any order.
    */
   outbox: readonly SentMessage[];
 }
 
-/** The members and a lossless network. */
+/** The simulated cluster: its members and a lossless network. */
 export interface World {
   readonly model: LogModel;
   readonly acceptors: Map<NodeId, Member>;
@@ -148,7 +148,8 @@ function phase1a({ model, leaders, network }: World, bal: number): boolean {
 
 /**
  * Phase1b or Phase2b: delivers a message to an acceptor. The acceptor's new state is kept even if it takes no step, so
- * that the test can check that it has not changed. A repeated vote is a stuttering step, for which the acceptor reports no action.
+ * that the test can check that the state is unchanged. A repeated vote is a stuttering step, for which the acceptor
+ * reports no action.
  */
 function deliverToAcceptor(
   { acceptors, network }: World,
@@ -167,8 +168,8 @@ function deliverToAcceptor(
 }
 
 /**
- * Phase2a: tries every subset of the promises (1b). The leader first re-proposes the values that those promises force.
- * If there are none, a client submits the command.
+ * Phase2a: tries every subset of the promises (1b). The leader first re-proposes the values that those promises report
+ * as accepted. If there are none, a client submits the command.
  */
 function phase2a({ model, leaders, network }: World, bal: number, slot: number, val: string): boolean {
   const leader = leaders[bal];

@@ -3,7 +3,7 @@ import type { LogWorld } from './world.js';
 
 /** The timing of a run after its faults have stopped. */
 export interface ElectionConditions {
-  /** The election timeout, in ticks. */
+  /** The minimum (`least`) and maximum (`most`) election timeout, in ticks. */
   readonly timeout: ReplicaTiming['patience'];
   readonly syncMs: number;
   readonly tickMs: number;
@@ -16,8 +16,8 @@ export type ElectionCheck = (ticks: number) => string | undefined;
 const networkMs = 32;
 
 /**
- * Bounds the election after the leader of a healthy cluster crashes. Every member may time out at the same moment
- * and start a ballot, and again each time the election timeout has to double.
+ * Limits the ballots and the time that an election takes after the leader of a healthy cluster crashes. All members may
+ * time out at once and start a ballot, and this can repeat for each doubling of the election timeout.
  */
 export function failoverCheck(world: LogWorld, conditions: ElectionConditions): ElectionCheck {
   const doublings = timeoutDoublings(conditions);
@@ -28,7 +28,8 @@ export function failoverCheck(world: LogWorld, conditions: ElectionConditions): 
 }
 
 /**
- * Bounds the election after arbitrary faults. Delayed messages can still preempt ballots, so more ballots are allowed.
+ * Limits the ballots that an election takes after arbitrary faults. The limit is higher than in `failoverCheck`,
+ * because delayed messages can still preempt ballots.
  * Timeouts may have backed off already, so only the deadline of the whole run limits the time.
  */
 export function recoveryCheck(world: LogWorld, conditions: ElectionConditions): ElectionCheck {

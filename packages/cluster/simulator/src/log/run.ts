@@ -4,8 +4,8 @@ import type { MessageName } from '../paxos/run.js';
 import type { MachineMove } from '../simulation/node.js';
 
 /**
- * Identifies an in-flight message by its content. If several match, it selects the oldest, after skipping `nth` of
- * them. The type `state` denotes a snapshot.
+ * Identifies an in-flight message by its content. If several match, `nth` is the zero-based index among them, oldest
+ * first. The message type `state` denotes a snapshot.
  */
 export interface LogMessageName extends MessageName {
   readonly slot?: number;
@@ -35,6 +35,7 @@ export type LogMove =
    * the log. The next sync makes the snapshot durable.
    */
   | { readonly move: 'snapshot'; readonly node: NodeId; readonly behind?: number }
+  /** Node-level events, such as a disk sync or a crash. */
   | MachineMove;
 
 /** A replayable run of the replicated log: the cluster, its settings and the moves. */
@@ -47,7 +48,7 @@ export interface LogSchedule {
   readonly seed?: number;
 }
 
-/** A ReplicatedLog.tla action, and the node that traced it. */
+/** A ReplicatedLog.tla action, and the node that recorded it in its trace. */
 export type LogEvent = LogAction & { readonly process: NodeId; readonly seq: number };
 
 /** A property that a run violated. */
@@ -95,7 +96,7 @@ export interface MachineState {
   readonly index: number;
 }
 
-/** A snapshot: a state, and the log position recorded in the snapshot's metadata. */
+/** A snapshot: the saved `state`, and the log position (`slot`, `index`) recorded in its metadata. */
 export interface LogSnapshot extends MachineState {
   readonly state: MachineState;
 }

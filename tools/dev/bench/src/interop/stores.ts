@@ -59,7 +59,7 @@ export async function allKeys(url: string, revision = 0): Promise<readonly KeyVa
 /**
  * Starts a single-member etcd cluster.
  *
- * @param certificates the directory from `makeCertificates`, used for `tlsUrl`, which requires mutual TLS
+ * @param certificates the directory that `makeCertificates` wrote. The returned `tlsUrl` uses them for mutual TLS
  */
 export async function startEtcd(
   harness: Harness,
@@ -144,7 +144,8 @@ export class SynodCluster {
   /** Starts all members. @param isImported whether a1 holds imported data, in which case the others join with `member add` */
   async startAll(isImported = false): Promise<void> {
     this.start('a1');
-    // Wait for a1: a node that reaches no member at startup initially acts, and records its trace, as a member of a new cluster.
+    // Wait for a1, because a node that reaches no member at startup assumes at first that it belongs to a new cluster,
+    // and records its trace accordingly.
     if (isImported) await this.#harness.eventually(async () => assert(await this.#isReady('a1')));
     for (const id of ids.slice(1)) this.start(id);
     for (const id of isImported ? ids.slice(1) : [])

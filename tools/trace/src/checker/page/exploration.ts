@@ -8,14 +8,14 @@ import { decodeText, key } from '@synod/tla';
 /**
  * Writes an HTML report with a specification and its counterexample.
  *
- * @param outcome the result of model checking, as text
+ * @param checkerOutput the model checker's text output
  */
 export function writeExplorationReport(
   file: string,
   { modules, root, cfg }: CheckRun['source'],
   result: CheckResult,
   trace: Trace | undefined,
-  outcome: string,
+  checkerOutput: string,
 ): void {
   const violation = violationOf(result);
   const { steps = [] } = result.counterexample ?? trace ?? {};
@@ -27,7 +27,7 @@ export function writeExplorationReport(
     source: modelSource(modules, root, cfg),
     path,
     states,
-    says: outcome,
+    says: checkerOutput,
     ...(violation && { violation }),
   };
   writeFileSync(file, pageText({ specification }));

@@ -18,8 +18,8 @@ import { validateHello } from './hello.js';
 import { createOutbox } from './outbox.js';
 
 /**
- * A newly started node concludes that another process has its ID only after this many consecutive rejections. At first,
- * the other process may be its own killed predecessor, whose last bytes are still being read.
+ * A newly started node concludes that another process has its ID only after this many consecutive rejections. The first
+ * rejections may be caused by its own previous process, if the peer is still reading that process's connection.
  */
 const maxDuplicateIdRejections = 5;
 
@@ -38,7 +38,7 @@ export interface Peer extends PeerChannel {
 }
 
 /**
- * Creates the connection to another node. It only sends; the other node replies over its own connection.
+ * Creates the connection to another node. The connection is send-only: the other node replies over its own connection.
  *
  * @param address returns the address, and is called before each attempt
  */
@@ -50,7 +50,7 @@ export function createPeer(context: TcpContext, node: NodeId, address: () => Add
   };
   const outbox = createOutbox(limits.queue, onWritten, () => greetings.pendingGreeting());
   let wasConnected = false;
-  let duplicates = 0;
+  let duplicateIdRejections = 0;
   let stop: (() => void) | undefined;
   const redialer = createRedialer(context, () => connect());
 
@@ -65,10 +65,11 @@ export function createPeer(context: TcpContext, node: NodeId, address: () => Add
       }
       if (greetings.isOlderRelease(result)) return connect();
       if (result.type !== 'connected') logConnectionFailure(context, node, target, result);
-      duplicates = result.type === 'refused' && result.reason === 'duplicate-id' ? duplicates + 1 : 0;
+      duplicateIdRejections =
+        result.type === 'refused' && result.reason === 'duplicate-id' ? duplicateIdRejections + 1 : 0;
       connectLater();
-      // A node that was admitted before keeps running: the process that came later must stop.
-      if (!wasConnected && duplicates === maxDuplicateIdRejections)
+      // If this node has connected before, it keeps running: the duplicate that started later must stop.
+      if (!wasConnected && duplicateIdRejections === maxDuplicateIdRejections)
         context.fail(duplicateIdError(context.id, node, target));
     });
     context.track(attempt.socket);
