@@ -29,7 +29,7 @@ export function install(scope) {
 }
 
 /**
- * Installs Z3 for `synod prove`, unless the whole workspace is installed. Z3 is too large for the `cli` scope, and pnpm cannot
+ * Installs Z3 for `synod prove`, unless the whole workspace is installed. Z3 is too large for a CLI-only installation, and pnpm cannot
  * add a single dependency to a filtered installation, so it gets a folder of its own.
  *
  * @returns the environment variables that let the prover find Z3

@@ -9,7 +9,7 @@ import { readsTlcGet, rejectChangingConstants } from './lower/tlc-get.js';
 import { specializeForQueries } from './plan/query/specialize.js';
 import type { Modules } from './resolve/load-modules.js';
 import type { ThreadOptions } from './search/types.js';
-import { nowhere } from './values/errors.js';
+import { unknownSpan } from './values/errors.js';
 import { symmetryOfConstants } from './values/symmetry.js';
 
 /** The model to compile, and options for compiling it. */
@@ -131,5 +131,8 @@ function inferSymmetry(lowered: Lowered): Lowered {
     const message = `${lowered.name} has no constant that is a small set of interchangeable model values; remove the symmetry option`;
     throw new InputError('symmetry', message);
   }
-  return { ...lowered, symmetry: { name: 'SYMMETRY', body: constant(value, nowhere), span: nowhere } };
+  return {
+    ...lowered,
+    symmetry: { name: 'SYMMETRY', body: constant(value, unknownSpan), span: unknownSpan },
+  };
 }

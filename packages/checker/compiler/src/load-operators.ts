@@ -4,7 +4,7 @@ import type { BoundOperator, Engine, EngineOperator } from './engine.js';
 import type { LoweredOperator } from './ir/model.js';
 import { type Memoizer, memoizeWords, type ReadSet } from './memo/memoizer.js';
 import { fromTla, toTla } from './values/convert.js';
-import { nowhere } from './values/errors.js';
+import { unknownSpan } from './values/errors.js';
 import { valueOf, type WithTable, wordOf } from './values/intern-table.js';
 import { concrete } from './values/primitives.js';
 import type { ConcreteValue, Value } from './values/types.js';
@@ -46,7 +46,7 @@ export function createOperators(
     }
     const requests = tuples.map((tuple) => ({
       reads: reads(tuple),
-      word: (states: Int32Array, at: number) => wordOf(concrete(value(states, at, tuple), nowhere)),
+      word: (states: Int32Array, at: number) => wordOf(concrete(value(states, at, tuple), unknownSpan)),
     }));
     return memoizeWords(getMemoizer(), requests);
   };

@@ -2,7 +2,7 @@ import type { AcceptanceCondition, FairComponents } from './fair-scc.js';
 import type { GraphStructure } from './predicates.js';
 import { SearchTree, shortestPath } from './search-tree.js';
 
-/** Builds cycles that satisfy all acceptance conditions, from the states of fair SCCs. */
+/** Builds a cycle that starts at a state of a fair SCC and satisfies all acceptance conditions. */
 interface CycleSearch {
   /**
    * Repeatedly takes a shortest path to a state or step that satisfies a pending condition, and then returns to the
@@ -11,7 +11,7 @@ interface CycleSearch {
    * @returns the cycle's step indices; empty if stuttering in the start state satisfies all conditions
    */
   readonly from: (start: number) => readonly number[];
-  /** The total number of states that these searches have visited. */
+  /** The total number of states that all calls of `from` have visited. */
   readonly visitedCount: () => number;
 }
 

@@ -10,8 +10,8 @@ export interface MemoryLogDisk {
   /** Opens the disk as if after a crash: only synced data is recovered. */
   open(): LogStore;
   /**
-   * Returns the disk of the next configuration, and creates it if `initial` is given. Without this method, the membership
-   * cannot change.
+   * Returns the disk for the next cluster configuration (after a membership change), and creates it if `initial` is
+   * given. Without this method, the membership cannot change.
    */
   later?(initial?: InitialRecords): MemoryLogDisk | undefined;
   /** The starting point of this disk's log after a membership change. Undefined in the first configuration. */
@@ -30,9 +30,9 @@ export function memoryLogDisk(): MemoryLogDisk {
 function createDisk({
   identity,
   beginning: logStart,
-  ...initial
+  acquaintances: initialHandshakeRecords,
 }: Omit<InitialRecords, 'beginning'> & Partial<InitialRecords>): MemoryLogDisk {
-  const handshakeRecords: HandshakeRecord[] = [...initial.acquaintances];
+  const handshakeRecords: HandshakeRecord[] = [...initialHandshakeRecords];
   let next: MemoryLogDisk | undefined;
   let records: LogRecord[] = [];
   let position = 0;

@@ -17,14 +17,14 @@ export interface ReplicaLimits {
   /** The maximum bytes of queued commands. Further commands are rejected as `not-executed`. */
   readonly waitingBytes: number;
   /**
-   * The maximum number and total size of batches retained before the last snapshot, so that slightly lagging members
-   * need no snapshot.
+   * The maximum number and total size of batches that are retained although the last snapshot covers them, so that
+   * slightly lagging members can catch up without a snapshot.
    */
   readonly kept: number;
   readonly keptBytes: number;
   /**
-   * The maximum backlog in bytes: of records that are not yet durable, and of votes that cannot be executed yet. Beyond
-   * it, the member neither proposes nor accepts batches, and steps down if its disk has stalled.
+   * The size limit, in bytes, of two backlogs: records that are not yet durable, and accepted batches that cannot be
+   * executed yet. Beyond the limit, the member neither proposes nor accepts batches, and steps down if its disk has stalled.
    */
   readonly behindBytes: number;
 }
@@ -50,7 +50,10 @@ export interface ReplicaOptions {
   readonly life: number;
   readonly timing?: TimingOptions;
   readonly limits?: Partial<ReplicaLimits>;
-  /** Whether this log continues an earlier configuration. If so, its first leader proposes an empty batch. */
+  /**
+   * Whether this log was started by a membership change, and so continues the log of an earlier configuration. If so,
+   * its first leader proposes an empty batch.
+   */
   readonly isLater?: boolean;
 }
 
@@ -59,13 +62,14 @@ export interface RecoveredState {
   /** The latest snapshot: the last slot and the last command index that it covers. */
   readonly snapshot?: { readonly slot: number; readonly index: number } | undefined;
   /**
-   * The number of commands in earlier configurations, if the log continues one. In such a log, undefined means that the
-   * earlier state is missing, and the member must install a snapshot before it receives any other input.
+   * The number of commands in earlier configurations, if the log was started by a membership change. In such a log,
+   * undefined means that the earlier state is missing, and the member must install a snapshot before it receives any
+   * other input.
    */
   readonly before?: number | undefined;
   readonly records: readonly LogRecord[];
   /** The last slot whose execution is already in the trace. */
   readonly traced?: number | undefined;
-  /** The slot of the last `Snapshot` or `Install` in the trace. */
+  /** The slot of the last snapshot that the trace records as taken or installed (a `Snapshot` or `Install` step). */
   readonly tracedBase?: number | undefined;
 }

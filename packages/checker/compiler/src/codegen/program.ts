@@ -7,7 +7,7 @@ import type { Lowered, LoweredOperator, Named, Property } from '../ir/model.js';
 import type { Plan, PlanLabel } from '../ir/plan.js';
 import { subformulas, subplans } from '../ir/traverse.js';
 import { computeReadSet, growingSets } from '../memo/read-set.js';
-import { nowhere } from '../values/errors.js';
+import { unknownSpan } from '../values/errors.js';
 import { stringOrder } from '../values/intern-table.js';
 import { callWithArrayArguments } from './definitions.js';
 import { createWriter } from './formula.js';
@@ -74,7 +74,7 @@ export function emitProgram(lowered: Lowered, { labels, memo = true, operatorNam
   const isMemoized =
     memo &&
     !hasEffects &&
-    !isNondeterministic({ op: 'and', items: [...formulas, ...lowered.fairness], span: nowhere });
+    !isNondeterministic({ op: 'and', items: [...formulas, ...lowered.fairness], span: unknownSpan });
   const sets = isMemoized && next !== undefined ? growingSets([init, next]) : new Set<number>();
   const readSetContext = { lowering, variables, sets, order: stringOrder(texts) };
   const applied = (isMemoized ? lowered.invariants : []).flatMap(

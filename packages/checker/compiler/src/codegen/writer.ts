@@ -14,12 +14,13 @@ export type Lines = string[];
  * its variables are held in `x0`, `x1` and so on.
  */
 export interface StatePrefixes {
+  /** The prefix of the current state. */
   readonly now: string;
-  /** Undefined if there is no next state. */
+  /** The prefix of the next state, or undefined if there is none. */
   readonly next: string | undefined;
 }
 
-/** The states inside a top-level function, which takes the variables that it reads as parameters. */
+/** The state prefixes inside a top-level function, whose parameters are the state variables that it reads. */
 export const topLevelStates: StatePrefixes = { now: 'x', next: 'p' };
 
 /** How generated code refers to a local. */
@@ -34,7 +35,7 @@ export interface LocalVariable {
   readonly primed?: { readonly name: string; readonly now: string } | undefined;
 }
 
-/** A LET definition in scope. Its code is generated on first use, separately for each pair of states. */
+/** A LET definition in scope. Its code is generated on first use, once for each pair of state prefixes. */
 export interface LetDefinition {
   readonly variants: Map<string, string>;
   /** The lines that precede the body of the LET. */
@@ -44,8 +45,8 @@ export interface LetDefinition {
 }
 
 /**
- * Returns an expression for a formula, in a particular form. Statements that must run before it are appended to the
- * writer.
+ * Returns a JavaScript expression for a formula: as any value, a Boolean or a concrete (non-lazy) value. Statements
+ * that must run before the expression are appended to the writer.
  */
 export type Render = (w: CodeWriter, formula: Formula) => string;
 
@@ -67,8 +68,8 @@ export interface CodegenInput extends Pick<Lowered, 'lowering' | 'variables' | '
 }
 
 /**
- * Generates JavaScript for formulas. Each writer has its own states and output; the writers of a program share
- * everything else.
+ * Generates JavaScript for formulas. Each writer has its own state prefixes and output; the writers of a program
+ * share everything else.
  */
 export class CodeWriter {
   readonly lowering: Lowering;
@@ -85,7 +86,7 @@ export class CodeWriter {
   readonly letDefinitions: Map<Definition, LetDefinition> = new Map();
   /** The program's top-level functions and variables. */
   readonly topLevel: Lines = [];
-  /** The functions of recursive operators, with the locations of their definitions. */
+  /** The names of the functions generated for recursive operators, with the locations of their definitions. */
   readonly recursions: Map<string, Span> = new Map();
   /**
    * The names of things that are generated only once: hoisted constants, definitions, record shapes and jump targets.
@@ -165,7 +166,7 @@ export class CodeWriter {
     return this.function([], (inner) => render(inner, formula));
   }
 
-  /** A function of a state or a step. It first decodes the variables that its body mentions. */
+  /** Generates a function of a state or a step, which first decodes the variables that its body uses. */
   stateFunction(write: Body, parameters: readonly string[] = ['from', 'at', 'to', 'toAt']): string {
     const text = this.function(parameters, write);
     const names = [...new Set(text.match(/\b[xp]\d+\b/g))].filter((name) => this.variables[+name.slice(1)]);
@@ -176,11 +177,12 @@ export class CodeWriter {
     return text.replace('\n', `\n${reads.join('')}`);
   }
 
+  /** The JavaScript variables that hold the state with this prefix. */
   state(prefix: string): readonly string[] {
     return this.variables.map((_, index) => `${prefix}${index}`);
   }
 
-  /** A predicate that the engine can call. */
+  /** Generates a predicate that the engine can call. It runs with the program's intern table. */
   predicate(formula: Formula): string {
     const holds = this.stateFunction((inner) => inner.boolean(formula));
     return this.call('withTable', holds);
@@ -238,10 +240,10 @@ export function objectCode(fields: Readonly<Record<string, string | number | boo
 }
 
 /** Returns the index of an item. Indices are assigned in order of first use. */
-function getOrAssignIndex<Item>(numbers: Map<Item, number>, item: Item): number {
-  const number = numbers.get(item) ?? numbers.size;
-  numbers.set(item, number);
-  return number;
+function getOrAssignIndex<Item>(indices: Map<Item, number>, item: Item): number {
+  const index = indices.get(item) ?? indices.size;
+  indices.set(item, index);
+  return index;
 }
 
 /** The data that generated code refers to. Like the code, it can be sent to a worker thread. */
@@ -249,7 +251,7 @@ export interface CodeData {
   readonly spans: readonly Span[];
   /** The constant values, in canonical text form. */
   readonly constants: readonly string[];
-  /** The functions of recursive operators, with the locations of their definitions. */
+  /** The names of the functions generated for recursive operators, with the locations of their definitions. */
   readonly recursions: readonly (readonly [name: string, place: Place])[];
 }
 

@@ -6,8 +6,8 @@ import { boundBy, mapChildren, type Name } from './traverse.js';
 type Copier = Pick<Lowering, 'nextId' | 'count'>;
 
 /**
- * Copies a formula, substituting formulas for some of its locals and parameterless definitions. Every name that it
- * binds is renamed, so that copies can be nested.
+ * Copies a formula, substituting formulas for some of its locals and parameterless definitions. Every name that the
+ * formula binds is renamed, so that copies can be nested.
  */
 export function substitute(root: Formula, values: ReadonlyMap<Name, Formula>, copier: Copier): Formula {
   /** The fresh name for each name that the formula binds. */

@@ -223,7 +223,7 @@ function reportErrorsAtCall(name: string, span: Span, analyse: () => LevelInfo):
   }
 }
 
-/** The kinds of expressions that may contain temporal formulas, except in the sets of their bound variables. */
+/** The kinds of expressions that may contain temporal formulas, except in the domains of their bound variables. */
 const temporalContainers = /^(?:conjunction|disjunction|if|case|record|opaque|all|exists|function)$/;
 
 /** The highest level allowed for a subexpression, and its description for an error message. */

@@ -196,8 +196,8 @@ function lowerEntity(entity: Entity, expression: Application, env: Environment):
     case 'variable':
       return { op: 'variable', index: entity.index, span };
     case 'constant': {
-      const named = lowering.known.get(entity);
-      if (named !== undefined) return lowerCall(named, expression, env);
+      const cached = lowering.known.get(entity);
+      if (cached !== undefined) return lowerCall(cached, expression, env);
       const value = lowering.constants.get(entity.name);
       if (value === undefined) {
         // Only a constant operator can lack a value at this point.
@@ -214,6 +214,7 @@ function lowerEntity(entity: Entity, expression: Application, env: Environment):
       const isInlined = entity.type === 'substituted' && (body.op === 'constant' || body.op === 'variable');
       const use = isInlined ? { ...body, span } : lowerCall(definition, expression, env);
       if (entity.standsFor === 'variable') return markAsSubstituted(use, entity, env);
+      // The instances that enclose the definition but not the call site.
       const enclosing = enclosingInstances(env.scope.context);
       const enters = enclosingInstances(entity.scope.context).filter(
         (instance) => !enclosing.includes(instance),
@@ -237,7 +238,9 @@ function markAsSubstituted(use: Formula, entity: DefinitionEntity, { scope }: En
   const isSame =
     use.op === 'variable' && use.replaces === undefined && body.type === 'apply' && body.name === name;
   if (isSame) return use;
-  const instance = scope.context.instances.findIndex(({ given }) => [...given.values()].includes(entity));
+  const instance = scope.context.instances.findIndex(({ given: substitutions }) =>
+    [...substitutions.values()].includes(entity),
+  );
   return { ...use, replaces: [{ instance, name }, ...(use.replaces ?? [])] };
 }
 
@@ -246,8 +249,8 @@ export function lowerDefinition(entity: DefinitionEntity, lowering: Lowering): D
   const { type, definition, scope } = entity;
   const { known: cache, names } = lowering;
   const name = names.get(entity) ?? definition.name;
-  // Library definitions are treated like built-in operators: they do not label steps, and explanations do not descend
-  // into them.
+  // Library definitions are treated like built-in operators: they are not used as action names, and explanations
+  // of false conditions do not expand them.
   const action = scope.module.isBuiltIn === true ? {} : { action: scope.context.path + definition.name };
   const extra = type === 'definition' ? action : {};
   try {
@@ -273,16 +276,16 @@ function enterLet(
 ): { readonly inner: Environment; readonly used: readonly Definition[] } {
   const cache = new Map<DefinitionSyntax, Definition>();
   const used: Definition[] = [];
-  const uses = definitions.map((definition) => {
-    const use = (): Definition => {
+  const bindings = definitions.map((definition) => {
+    const lowerOnUse = (): Definition => {
       const isFirst = !cache.has(definition);
       const result = lowerOnce(cache, definition, definition, inner);
       if (isFirst) used.push(result);
       return result;
     };
-    return [definition.name, use] as const;
+    return [definition.name, lowerOnUse] as const;
   });
-  const inner: Environment = withNames(env, uses);
+  const inner: Environment = withNames(env, bindings);
   return { inner, used };
 }
 

@@ -1,6 +1,6 @@
 import { getOrCompute } from '../cache.js';
 import { MemoTable } from '../memo/table.js';
-import { nowhere } from '../values/errors.js';
+import { unknownSpan } from '../values/errors.js';
 import { maskedWord } from '../values/intern-table.js';
 import { elementsOf, sizeOf } from '../values/primitives.js';
 import type { ConcreteValue, Value } from '../values/types.js';
@@ -147,7 +147,7 @@ const maxArguments = 1024;
 /** The fields of a function for a set of arguments; undefined unless all of them are in its domain. */
 function fieldsOf(f: PackedFunction, set: Value): readonly WordMask[] | undefined {
   if (!(sizeOf(set) <= maxArguments)) return undefined;
-  const fields = elementsOf(set, nowhere).map((argument) => f.field(argument));
+  const fields = elementsOf(set, unknownSpan).map((argument) => f.field(argument));
   return fields.every((field) => field !== undefined) ? fields : undefined;
 }
 

@@ -1,5 +1,5 @@
 import { compare } from '../values/compare.js';
-import { nowhere } from '../values/errors.js';
+import { unknownSpan } from '../values/errors.js';
 import {
   internFunction,
   maskedWord,
@@ -244,7 +244,7 @@ function packedSetCodec(
     onNewPart: (element) => {
       // Two incomparable elements are an error only if one state has both. Unpack the set, so that this can be detected.
       const position = speculate(
-        () => elements.filter((other) => compare(other, element, nowhere) < 0).length,
+        () => elements.filter((other) => compare(other, element, unknownSpan) < 0).length,
       );
       if (position === undefined)
         throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));

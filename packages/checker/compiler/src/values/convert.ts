@@ -12,7 +12,7 @@ import {
   type TlaValue,
 } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
-import { fail, nowhere, overflow } from './errors.js';
+import { fail, overflow, unknownSpan } from './errors.js';
 import { internModelValue, internString, internTable, textOf, tupleOf } from './intern-table.js';
 import { concrete, functionOf, setOf } from './primitives.js';
 import {
@@ -28,7 +28,7 @@ import {
  * Interns a value of `@synod/tla`. @throws EvaluationError for an integer beyond 32 bits, or a set with incomparable
  * elements
  */
-export function fromTla(value: TlaValue, span: Span = nowhere): ConcreteValue {
+export function fromTla(value: TlaValue, span: Span = unknownSpan): ConcreteValue {
   if (typeof value === 'boolean') return value;
   if (typeof value === 'string') return internString(value);
   if (typeof value === 'symbol') return internModelValue(nameOf(value));
@@ -53,7 +53,7 @@ export function fromTla(value: TlaValue, span: Span = nowhere): ConcreteValue {
 }
 
 /** Converts a value to its `@synod/tla` representation. */
-export function toTla(value: Value, span: Span = nowhere): TlaValue {
+export function toTla(value: Value, span: Span = unknownSpan): TlaValue {
   const stored = concrete(value, span);
   if (typeof stored !== 'object') return stored;
   return (internTable.decoded[stored.id] ??= decode(stored)) as TlaValue;

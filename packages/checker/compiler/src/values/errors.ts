@@ -6,11 +6,11 @@ import { isString, type Value } from './types.js';
 
 /** Throws an evaluation error at a source location. */
 export function fail(span: Span, message: string): never {
-  throw new EvaluationError(message, span.file === nowhere.file ? {} : placeOf(span));
+  throw new EvaluationError(message, span.file === unknownSpan.file ? {} : placeOf(span));
 }
 
 /** The span of something that has no source text. */
-export const nowhere: Span = { file: '', line: 1, column: 1, endLine: 1, endColumn: 1, text: '' };
+export const unknownSpan: Span = { file: '', line: 1, column: 1, endLine: 1, endColumn: 1, text: '' };
 
 /** Throws an overflow error: TLC's integers have 32 bits. */
 export function overflow(text: string, span: Span): never {

@@ -4,7 +4,7 @@ import { requireSet } from '../builtins/sets.js';
 import { getOrCompute, lazily } from '../cache.js';
 import { totalOrder } from './compare.js';
 import { fromTla, toTla } from './convert.js';
-import { fail, nowhere } from './errors.js';
+import { fail, unknownSpan } from './errors.js';
 import { show } from './format.js';
 import { internFunction, positionIn, shapeOn, wordOf } from './intern-table.js';
 import { compose, invert, type Permutation, PermutationGroup } from './permutation-group.js';
@@ -52,12 +52,12 @@ export class ValuePermutation {
     if (isEnumerated(value))
       return setOf(
         items.map((item) => this.apply(item)),
-        nowhere,
+        unknownSpan,
       );
     if (!isFunction(value)) return value;
     const { shape, sources } = getOrCompute(this.#shapes, value.shape, () => {
       const images = value.shape.domain.map((argument) => this.apply(argument));
-      const domain = setOf(images, nowhere);
+      const domain = setOf(images, unknownSpan);
       return { shape: shapeOn(domain), sources: domain.items.map((image) => images.indexOf(image)) };
     });
     const images: ConcreteValue[] = [];
@@ -111,8 +111,8 @@ export class GroupAction {
   /** @param choice the representative of an orbit: its least member, which is the same in all threads, or the one that is seen first */
   constructor(symmetry: Value, choice: 'least' | 'first') {
     this.#choice = choice;
-    const elements = elementsOf(requireSet('SYMMETRY', symmetry, nowhere), nowhere);
-    const maps = elements.map((map) => requireFunction('SYMMETRY', map, nowhere));
+    const elements = elementsOf(requireSet('SYMMETRY', symmetry, unknownSpan), unknownSpan);
+    const maps = elements.map((map) => requireFunction('SYMMETRY', map, unknownSpan));
     const points = [...new Set(maps.flatMap((map) => map.shape.domain))];
     const group = new PermutationGroup(points.length);
     for (const map of maps) {
@@ -120,7 +120,7 @@ export class GroupAction {
         points.indexOf(map.items[positionIn(map.shape, point)] ?? point),
       );
       if (permutation.includes(-1) || new Set(permutation).size < points.length)
-        fail(nowhere, `SYMMETRY expects a set of permutations, but ${show(map)} is not a permutation`);
+        fail(unknownSpan, `SYMMETRY expects a set of permutations, but ${show(map)} is not a permutation`);
       group.add(permutation);
     }
     this.#points = points;
@@ -229,8 +229,8 @@ export function symmetryOfConstants(constants: ReadonlyMap<string, TlaValue>): T
   if (!symmetries.some((permutation) => [...permutation].some(([from, to]) => from !== to))) return undefined;
   return toTla(
     setOf(
-      symmetries.map((permutation) => functionOf(permutation, nowhere)),
-      nowhere,
+      symmetries.map((permutation) => functionOf(permutation, unknownSpan)),
+      unknownSpan,
     ),
   );
 }

@@ -22,7 +22,10 @@ export interface EngineFiles {
   readonly tier?: 'best' | 'packed' | 'values' | undefined;
   /** @deprecated Has no effect: every operator is available. */
   readonly operators?: readonly AskedOperator[] | undefined;
-  /** Whether to compile goal-directed successor functions, which trace validation uses to find single steps. */
+  /**
+   * Whether to compile goal-directed successor functions, which trace validation uses to find the steps that match an
+   * event.
+   */
   readonly asked?: boolean | undefined;
   /** A cache for the parsed and compiled module. */
   readonly keep?: ResultCache | undefined;

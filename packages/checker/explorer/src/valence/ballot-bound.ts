@@ -6,10 +6,14 @@ import { decidingSteps } from './critical-state.js';
 import { encodeDecisions } from './decisions.js';
 import type { ValenceGraph } from './graph.js';
 
-/** The highest ballot of a bounded model, if the deciding steps of every critical state belong to that ballot. */
+/**
+ * The highest ballot of a bounded model, reported if the deciding steps of every critical state belong to that ballot.
+ * As in the FLP proof, a state is critical if it is bivalent and none of its successors is bivalent.
+ */
 export interface BallotBound {
   /** The constant that holds the ballots. */
   readonly constant: string;
+  /** The highest ballot. */
   readonly last: number;
   /** How many critical states remain critical with one more ballot. Undefined if that model could not be explored. */
   readonly stillCritical: number | undefined;
@@ -59,9 +63,9 @@ function countStillCritical(
   const model = compileModel({ modules: spec.modules, root: spec.root, config: extended, labels: true });
   const { graph, states, expanded } = stepGraphOf(model.engine, { limit: maxExtendedStates });
   if (expanded < graph.size) return undefined;
-  const { texts, numbers } = operatorColumn(model, states, decided);
-  const { decisions, masks } = encodeDecisions(decided, texts);
-  const decidedIn = (state: number): number => masks[numbers[state] as number] as number;
+  const { texts: distinctValues, numbers: valueIndexByState } = operatorColumn(model, states, decided);
+  const { decisions, masks } = encodeDecisions(decided, distinctValues);
+  const decidedIn = (state: number): number => masks[valueIndexByState[state] as number] as number;
   const critical = new Set(
     valenceOf({ graph, decided: decidedIn, decisions: decisions.length, isCrash }).critical,
   );

@@ -15,8 +15,9 @@ export interface SlowProcessRun {
 }
 
 /**
- * Replays the path to a critical state of `original` in `variant`, an algorithm that does not wait for the deciding process. It pauses
- * that process until the others have decided, and then resumes it.
+ * Replays in `variant` the path to a critical state of `original`. In a critical state, one process's next step
+ * determines the decision, and `variant` is an algorithm that does not wait for that process. The replay pauses the
+ * process until the others have decided, and then resumes it.
  *
  * @returns undefined if the variant cannot follow the path, or decides only one value
  */

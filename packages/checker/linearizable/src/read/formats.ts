@@ -4,8 +4,8 @@ import { parseEvent, withKeys } from './events.js';
 
 export interface ReadOptions {
   /**
-   * Whether each value is `[key, value]`, as in Jepsen's independent-key tests (default: detected from the invocations
-   * of reads).
+   * Whether each value is `[key, value]`, as in Jepsen's independent-key tests (default: detected from the values
+   * of read invocations).
    */
   readonly independent?: boolean | undefined;
 }
@@ -23,7 +23,7 @@ export interface HistoryText {
 /**
  * Parses a history: JSON events, one per line or in an array; a Jepsen history in EDN; or Jepsen's log output.
  *
- * @throws HistoryError `syntax`, with the line
+ * @throws HistoryError `syntax`, with the line number
  */
 export function readHistory(text: string, options: ReadOptions = {}): HistoryText {
   checkOptionNames(options, { independent: true } satisfies Record<keyof ReadOptions, true>, 'readHistory');
@@ -111,7 +111,7 @@ function parseValue(text: string, type: string, line: number): unknown {
 
 const comment = /^\s*(?:$|#|\/\/|;)/;
 
-/** Whether a text is JSON rather than EDN, in which no colon follows a quoted name. */
+/** Whether a text is JSON rather than EDN. Only in JSON is a quoted key followed by a colon. */
 function isJson(text: string): boolean {
   const first = text.split('\n').find((line) => !comment.test(line)) ?? '';
   const start = text.slice(text.indexOf(first)).trimStart();
@@ -168,7 +168,7 @@ function readFragments(text: string): HistoryEvent[] {
 
 interface Fragment {
   readonly source: string;
-  /** The line on which it starts. */
+  /** The line on which the fragment starts. */
   readonly line: number;
 }
 

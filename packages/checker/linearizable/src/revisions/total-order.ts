@@ -9,7 +9,7 @@ interface RevisionedState {
   readonly revision: number;
 }
 
-/** The operations of several objects that are checked together, with a map to the original operations. */
+/** The operations on several objects (such as keys) that are checked together, with a map to the original operations. */
 export interface MergedObjects {
   readonly spans: readonly OperationSpan[];
   readonly originals: ReadonlyMap<Operation, Operation>;
@@ -21,6 +21,7 @@ export function mergeObjects(objects: readonly (readonly OperationSpan[])[]): Me
   const spans = objects.flat().map((span): OperationSpan => {
     const { operation, from } = span;
     // Record a lower bound on this operation's revision, because its predecessors may be on other objects.
+    // Spans use logical time, with two units per revision.
     const after = operation.answer === undefined ? Math.max(0, Math.floor(from / 2)) : 0;
     const wrapped = { ...operation, arguments: [after, operation.arguments] };
     originals.set(wrapped, operation);

@@ -39,7 +39,7 @@ type Environment = ReadonlyMap<Variable, Term>;
 const maxGroundNodes = 400_000;
 const maxCells = 5000;
 
-/** The instance is too large to expand. */
+/** The formula is too large to expand over the finite domains. */
 export class TooLargeError extends Error {}
 
 const junction = <T>(isAnd: boolean, items: readonly T[], expand: (item: T) => Term): Term => {
@@ -179,7 +179,7 @@ export async function holdsForAllIntegers(
   const { domains, cells } = model;
   const finiteDomain = (sort: Sort): readonly Term[] | undefined =>
     sort === 'Int' ? undefined : domains(sort);
-  const emptyOutside = symbolsIn(terms)
+  const falseOutsideDomain = symbolsIn(terms)
     .filter(({ sort, parameters }) => sort === 'Bool' && parameters.includes('Int'))
     .map((symbol) => {
       const variables = symbol.parameters.map((sort) => newVariable('x', sort));
@@ -191,7 +191,8 @@ export async function holdsForAllIntegers(
   try {
     const values = [...cells.values()].map(({ term, value }) => equals(term, value));
     const script = new Script();
-    for (const term of [...values, ...emptyOutside, ...terms]) script.assert(ground(term, finiteDomain));
+    for (const term of [...values, ...falseOutsideDomain, ...terms])
+      script.assert(ground(term, finiteDomain));
     const text = finiteText(script, [...terms, ...values], domains);
     return (await solver.check({ text, effort: 8 })).status === 'sat';
   } catch (error) {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 /** The trace segments of one member in one configuration: `DIR/ID.cCONFIGURATION.NUMBER.ndjson`. */
 export interface SegmentFiles {
-  /** An upper bound on the member's clock entry in the existing segments, or 0 if there are none. */
+  /** An upper bound on the member's own vector clock entry in the existing segments, or 0 if there are none. */
   clockUpperBound(): number;
   /** Closes the current segment, deletes the oldest ones to make room, and starts the next. */
   open(header: string): void;
@@ -49,14 +49,14 @@ export function segmentFiles(
     try {
       if (file !== undefined) closeSync(file);
     } catch {
-      // The descriptor is released even so, and the validator detects lines that were lost.
+      // The descriptor is released despite the error, and trace validation detects lost lines.
     }
     file = undefined;
   };
   return {
     clockUpperBound() {
       const last = newest(listSegments(directory, id));
-      // Each event increments the entry by one and takes more than one byte, so the file size bounds the increase.
+      // Each event increments the clock entry by one and takes more than one byte, so the file size bounds the increase.
       return last === undefined ? 0 : maxHeaderClockValue(last.path) + last.size;
     },
     open(header) {

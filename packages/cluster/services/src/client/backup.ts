@@ -116,14 +116,15 @@ async function download(
       onResponse(response);
     };
     const stream = connection.stream(new Uint8Array(), onMessage, 'backup');
-    // Responses arrive in order. If the status comes first, the member runs an older version and ignored the request.
-    const detectEarlierVersion = async (): Promise<void> => {
+    // Responses arrive in order. If the status response comes first, the member runs an older version that
+    // ignored the backup request.
+    const detectOlderVersion = async (): Promise<void> => {
       const status = await requestStatus(connection);
       if (status === undefined || lastResponse !== 'none') return;
       lastResponse = 'unsupported';
       timeoutController.abort();
     };
-    void detectEarlierVersion();
+    void detectOlderVersion();
     return stream;
   };
   const output = createBackupWriter(file);

@@ -12,9 +12,12 @@ export interface QueueOptions {
   readonly timeoutMs: number;
   /** Called when a response shows that the session is open, with the time at which the request was sent. */
   readonly onAlive: (sentAt: number) => void;
-  /** Called when the log reports that the session has ended. */
+  /** Called when the cluster reports that the session has ended. */
   readonly onEnded: () => void;
-  /** Aborted when a new cluster has replaced the session's cluster. The new one never executes the session's commands. */
+  /**
+   * Aborted when a new cluster has replaced the one that opened the session. The new cluster never executes the
+   * session's commands.
+   */
   readonly clusterReplaced?: AbortSignal | undefined;
   readonly maxCommandBytes?: (() => number | undefined) | undefined;
 }
@@ -56,7 +59,7 @@ function settle({ resolve, reject }: Command, result: Uint8Array): void {
   }
 }
 
-/** Sends the commands of one session and retransmits them. The log executes each exactly once, in order. */
+/** Sends the commands of one session and retransmits them. The cluster executes each exactly once, in order. */
 export class CommandQueue {
   readonly #options: QueueOptions;
   /** Sent commands without a result yet, by sequence number. */
@@ -189,12 +192,13 @@ export class CommandQueue {
       this.#fail(sequence, command, outcome.type === 'ended' ? outcome.last : undefined);
       return;
     }
+    // `early` means that the command arrived out of order and was skipped, so the session is still open.
     if (outcome.type === 'early') this.#options.onAlive(sentAt);
     this.#failingSince = outcome.type === 'early' ? undefined : (this.#failingSince ?? sentAt);
     this.#retryTimer ??= setTimeout(() => this.#retransmit(), backoffMs(this.#retries)).unref();
   }
 
-  /** Retransmits all unanswered commands in sequence order, because the log executes them only in that order. */
+  /** Retransmits all unanswered commands in sequence order, because the cluster executes them only in that order. */
   #retransmit(): void {
     this.#retryTimer = undefined;
     if (this.#isFinishing && performance.now() - (this.#failingSince ?? Infinity) > finishTimeoutMs) {
@@ -223,14 +227,14 @@ export class CommandQueue {
   /**
    * Fails all commands because the session has ended.
    *
-   * @param lastExecuted the sequence number of its last executed command, if known
+   * @param lastExecuted the sequence number of the session's last executed command, if known
    */
   end(lastExecuted: number | undefined): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
     clearTimeout(this.#retryTimer);
     for (const [sequence, command] of this.#sent) {
-      // Leave a command that is in flight: its own response is more informative.
+      // Without `lastExecuted`, let an in-flight command wait for its own response, which is more informative.
       if (lastExecuted !== undefined || !command.isInFlight) this.#fail(sequence, command, lastExecuted);
     }
     for (const { reject } of this.#queued.values()) reject(this.#endedError(false));

@@ -60,6 +60,7 @@ export async function openClients({ addresses }: Pick<TestCluster, 'addresses'>)
 
 export interface WorkloadOptions {
   readonly clients: Clients;
+  /** `ask` reads a key linearizably inside one member's process. */
   readonly members: Pick<TestCluster, 'ask'>;
   readonly seed: number;
   /** Where the histories are saved if a check fails. */

@@ -14,14 +14,14 @@ interface LineGroup {
   readonly reason: string;
   count: number;
   readonly lines: number[];
-  /** The number of the first line that looks corrupt. */
+  /** The line number of the first line that looks corrupt. */
   damaged?: number;
 }
 
 /** The maximum number of line numbers listed per group. */
 const maxListedLines = 5;
 
-/** Tracks how a mapping handled the lines of one file. */
+/** Tracks which lines of one log file a mapping (the rules that turn log lines into trace events) matched or skipped. */
 export class LogTally {
   readonly file: string;
   readonly usedRules: Set<Rule> = new Set();

@@ -8,8 +8,9 @@ import { createSequenceChecker, type FindEvent } from './sequence-numbers.js';
 
 /**
  * Joins the traces of several files into one execution. Their headers must agree on `spec`, `constants` and `order`,
- * which must not be `"total"`. The result has the union of their hidden and repeatable actions, and the conjunction of
- * their constraints on the initial state. A process may span several files; its events are joined by `seq`.
+ * and `order` must not be `"total"`. The result has the union of their hidden (unlogged) and repeatable actions, and the
+ * conjunction of their constraints on the initial state. A process may span several files; its events are ordered by
+ * their sequence numbers (`seq`).
  *
  * @param traces traces that were read with `part: true`
  * @throws InputError, naming both files, for incompatible headers, a missing or duplicate `seq`, or a clock that does

@@ -1,8 +1,8 @@
 import * as z from 'zod';
 
 // The JSON encoding of TLA+ values in a trace, for the published JSON Schema. Traces are parsed by readPattern, which
-// accepts the same values but is faster and has better error messages; a test compares it with these schemas. They are
-// kept out of the public types, because zod's types need DOM or Node typings.
+// accepts the same values but is faster and has better error messages; a test compares it with these schemas. The
+// schemas are kept out of the public types, because zod's types need DOM or Node typings.
 
 const untagged = z.string().regex(/^(?!#)/);
 const scalars = [

@@ -14,13 +14,17 @@ export const prefixBytes = 5;
 
 const grpcContentType = /^application\/grpc(?:$|[+;])/;
 
-/** Whether an HTTP/2 request is meant for gRPC rather than the gateway, even if it is malformed. */
+/** Whether an HTTP/2 request is meant for gRPC rather than the JSON gateway, even if it is malformed. */
 export function isGrpc({ 'content-type': type, ':path': path = '' }: Headers): boolean {
   return type?.startsWith('application/grpc') === true || grpcMethods.has(path);
 }
 
 /** Handles a gRPC call, which is an HTTP/2 stream. */
-export function handleGrpc(exchange: Exchange, headers: Headers, begin: StartHandler): Receiver | undefined {
+export function handleGrpc(
+  exchange: Exchange,
+  headers: Headers,
+  startHandler: StartHandler,
+): Receiver | undefined {
   const { ':path': path = '', ':method': verb, 'content-type': type = '' } = headers;
   const method = grpcMethods.get(path);
   const timeoutMs = parseTimeout(headers['grpc-timeout'], 'internal');
@@ -44,7 +48,7 @@ export function handleGrpc(exchange: Exchange, headers: Headers, begin: StartHan
   const { connection } = exchange;
   const framing = new GrpcFraming(method.request, connection.port.limits);
   const needsLeader = headers['hasleader'] === 'true';
-  return startCall(connection, begin, { method, needsLeader, timeoutMs, responder, framing });
+  return startCall(connection, startHandler, { method, needsLeader, timeoutMs, responder, framing });
 }
 
 function decode(name: MessageName, bytes: Buffer, maxFields: number): object {

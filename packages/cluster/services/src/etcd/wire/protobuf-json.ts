@@ -15,7 +15,10 @@ const types = buildTypes({
   encode: (bytes: Uint8Array) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('base64'),
 });
 
-/** Node skips invalid characters, so a key that a client forgot to encode would silently become another key. */
+/**
+ * Node's decoder skips invalid characters, so without this check a key that a client forgot to encode would silently
+ * become another key.
+ */
 function isBase64(text: string): boolean {
   const digits = text.length % 4 === 0 ? text.replace(/==?$/, '') : text;
   return digits.length % 4 !== 1 && !/[^\w+/-]/.test(digits);
@@ -110,10 +113,10 @@ export function* messageToJson(
   return Buffer.from(pending + after);
 }
 
-/** Punctuation and short fields are written together with the next page. */
+/** Shorter output, such as punctuation or a small field, is buffered and written with the next fragment. */
 const minChunkLength = 4096;
 
-/** Joins the JSON of a large message's pages into one object. */
+/** Serializes a large message in parts (pages), and yields text fragments that together form one JSON object. */
 function* jsonFragments(type: MessageType, message: object): Generator<string, void, undefined> {
   let current: Field | undefined;
   const close = (): string => (current?.isRepeated === true ? ']' : '');

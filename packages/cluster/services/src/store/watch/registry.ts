@@ -34,7 +34,7 @@ export interface WatchRegistry {
    * @throws CommandRejectedError if the query is invalid, or its revision is compacted
    */
   subscribe(state: State, query: unknown, send: Watcher['send'], end?: () => void): () => void;
-  /** Delivers the new revision, if there is one. It runs after each command. */
+  /** Called after each command. Delivers the current revision if the command created it (`isNew`). */
   notify(state: State, isNew: boolean): void;
   clear(): void;
 }
@@ -70,7 +70,7 @@ export function createWatchRegistry(): WatchRegistry {
       if (exceedsSyncLimit(history, start, synced.get(undefined)?.size))
         notifyAsynchronously(synced, state, unsynced);
       else if (start < history.end) notifyAll(synced, state, start);
-      // Send progress well ahead of compaction, so that a watcher can still resume after a lost connection.
+      // Send progress notifications well ahead of compaction, so that a watcher can still resume after a lost connection.
       if (notifiedRevision >= (oldestWatchable(state) + state.revision) / 2) return;
       notifiedRevision = state.revision;
       for (const group of synced.values()) for (const watcher of group) notifyOne(synced, state, watcher, []);
@@ -83,8 +83,8 @@ export function createWatchRegistry(): WatchRegistry {
 }
 
 /**
- * The synced watchers by key, with range watchers under undefined. Most watch a single key, and a change must not visit
- * them all.
+ * The synced watchers by key, with range watchers under undefined. Most watchers watch a single key, so this
+ * index avoids scanning all of them for each change.
  */
 type SyncedWatchers = Map<string | undefined, Set<Watcher>>;
 

@@ -1,11 +1,14 @@
 import type { StateWitness } from '../witness.js';
 
 /**
- * A witness for Log, MultiPaxos, MultiPaxosLeader or ReplicatedLog. It lists only the differences from the initial
- * state and the default constants.
+ * A witness (a state that distinguishes mutants from the original code) for Log, MultiPaxos, MultiPaxosLeader or
+ * ReplicatedLog. It lists only the differences from the initial state and the default constants.
  */
 interface LogWitness extends Omit<StateWitness, 'why' | 'test' | 'constants'> {
-  /** The title of the unit test that fails under the mutants; absent if there is a base mutant (`beneath`). */
+  /**
+   * The title of the unit test that fails under the mutants; absent if they differ from the original only when combined
+   * with another mutant (`beneath`).
+   */
   readonly title?: string;
   /** The test file, without `.test.ts` (default: `conjuncts`). */
   readonly file?: string;
@@ -45,7 +48,7 @@ const declared: { readonly [module: string]: readonly string[] } = {
   ],
 };
 
-/** Fills in the defaults of each witness. `why` is the reason that no model kills their mutants. */
+/** Fills in the defaults of each witness. `why` is the reason that no bounded model kills the witnesses' mutants. */
 export function logWitnesses(why: string, list: readonly LogWitness[]): readonly StateWitness[] {
   return list.map(({ title, file: testFile, constants, state, ...witness }): StateWitness => {
     const { module } = witness;
