@@ -4,7 +4,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 
 /**
  * Returns a transform that replaces `import.meta.url` with the URL of the compiled file, wherever its package is
- * installed. The URL of a file that is itself a bundle entry is replaced with its location in the bundle.
+ * installed. If the file is itself an entry point, its location in the bundle is used instead.
  *
  * @param entries maps the name of each bundle entry to its file, relative to the workspace
  * @param dependencies the packages that the bundle can resolve

@@ -8,9 +8,10 @@ import { hasTemporalProperties, type Search, searchStates } from './search.js';
 /** The raw results of all phases of a check. */
 export interface PhaseResults {
   readonly search: Search;
-  /** How the search ended, unless a liveness violation was found. */
+  /** The liveness violation, if one was found; otherwise how the search ended. */
   readonly outcome: Ending | LivenessViolation;
   readonly liveness: LivenessResult | undefined;
+  /** The result of checking that a goal is reachable from every reachable state (AG EF), if requested. */
   readonly alwaysPossible: AlwaysPossibleResult | undefined;
   readonly postconditions: readonly PostconditionResult[];
   readonly durationMs: number;
@@ -19,7 +20,7 @@ export interface PhaseResults {
 /** Runs the phases of a check in order. Each optional phase is imported on demand, to keep start-up short. */
 export async function runPhases(job: Job): Promise<PhaseResults> {
   const goal = job.options.alwaysPossible;
-  // Prepared first, so that an invalid name is rejected before a long search.
+  // Prepare this check first, so that an invalid goal name is rejected before a long search.
   const checkGoal = goal && (await import('./always-possible.js')).prepareAlwaysPossible(job, goal);
   const search = await searchStates(job);
   const alwaysPossible = checkGoal?.(search.ending);
@@ -47,6 +48,7 @@ export function noStatesReason(
   { search }: PhaseResults,
 ): string | undefined {
   const { ending: outcome, distinct, generated } = search;
+  // `walked` means that a random simulation finished.
   if (distinct > 0 || (outcome.type !== 'complete' && outcome.type !== 'walked')) return undefined;
   if (generated > 0) return 'CONSTRAINT excludes every initial state';
   if (model.lowered.variables.length > 0) return 'there is no initial state';

@@ -24,7 +24,9 @@ export type NormalForm =
 
 export interface NormalAtom {
   readonly type: 'atom';
+  /** The kind of atom: a state predicate, an action, or ENABLED of an action. */
   readonly of: 'state' | 'step' | 'enabled';
+  /** The index of the predicate or action. */
   readonly atom: number;
   readonly isPositive: boolean;
   readonly key: string;
@@ -103,8 +105,8 @@ function junction(type: 'and' | 'or', absorbing: NormalForm, items: readonly Nor
 
 /** Applies a temporal operator, pushing it inward and hoisting prefix-independent subformulas out of it. */
 function temporal(type: Unary, body: NormalForm): NormalForm {
-  const isLimit = type === 'alwaysEventually' || type === 'eventuallyAlways';
-  const inner = isLimit ? limitForm(body) : body;
+  const isPrefixIndependent = type === 'alwaysEventually' || type === 'eventuallyAlways';
+  const inner = isPrefixIndependent ? suffixForm(body) : body;
   const independent = findPrefixIndependent(inner);
   if (independent !== undefined) {
     // Case split on the prefix-independent subformula: its value is constant along a behaviour, and the enclosing
@@ -126,9 +128,9 @@ function temporal(type: Unary, body: NormalForm): NormalForm {
  * Rewrites a formula for a sufficiently late suffix of a behaviour, where `<>P` equals `[]<>P` and `[]P` equals
  * `<>[]P`.
  */
-function limitForm(formula: NormalForm): NormalForm {
-  if (formula.type === 'and') return and(formula.items.map(limitForm));
-  if (formula.type === 'or') return or(formula.items.map(limitForm));
+function suffixForm(formula: NormalForm): NormalForm {
+  if (formula.type === 'and') return and(formula.items.map(suffixForm));
+  if (formula.type === 'or') return or(formula.items.map(suffixForm));
   if (formula.type === 'always') return temporal('eventuallyAlways', formula.body);
   if (formula.type === 'eventually') return temporal('alwaysEventually', formula.body);
   return formula;

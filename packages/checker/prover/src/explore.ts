@@ -27,7 +27,7 @@ export function exploreModel(
   onExpand?: (state: VisitedState) => void,
 ): 'stopped' | 'complete' | 'incomplete' {
   const { engine } = compileModel({ modules, root, config, labels: true });
-  const seen = new Map<string, { readonly words: Int32Array; readonly visit: VisitedState }>();
+  const seen = new Map<string, { readonly words: Int32Array; readonly state: VisitedState }>();
   let transitions = 0;
   const add = (parent: VisitedState | undefined, label: number): void => {
     if (++transitions > maxTransitions || seen.size > maxStates) throw new StopSearch('incomplete');
@@ -35,18 +35,18 @@ export function exploreModel(
     const known = seen.get(words.join());
     const action = label < 0 ? undefined : engine.label(label).action;
     const reached = {
-      values: known?.visit.values ?? engine.decode(words, 0),
+      values: known?.state.values ?? engine.decode(words, 0),
       action,
       parent,
       isNew: known === undefined,
     };
     if (visit(reached)) throw new StopSearch('stopped');
     if (known === undefined && engine.constraints.every(({ holds }) => holds(words, 0)))
-      seen.set(words.join(), { words, visit: reached });
+      seen.set(words.join(), { words, state: reached });
   };
   try {
     engine.init((label) => add(undefined, label));
-    for (const { words, visit: parent } of seen.values()) {
+    for (const { words, state: parent } of seen.values()) {
       onExpand?.(parent);
       engine.next(words, 0, (label) => add(parent, label));
     }

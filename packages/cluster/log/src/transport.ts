@@ -14,10 +14,10 @@ import type { LogOptions, Members } from './options.js';
 /** The maximum message size between members, and the maximum send queue per peer, in bytes. */
 const peerLimits = { frame: 67_108_864, queue: 134_217_728 };
 
-/** The transport sets no connection limit of its own, so only the process's limit applies. */
+/** The transport sets no connection limit of its own, so only the process's file descriptor limit applies. */
 export const tcpLimits: Partial<Limits> = { ...peerLimits, connections: Number.POSITIVE_INFINITY };
 
-/** The TCP transport of the first configuration. Its `next` method creates the transports of later configurations. */
+/** The TCP transport for the initial membership configuration. Its `next` method creates the transports of later configurations. */
 export function createTcpTransport(
   { id, log, tls }: LogOptions,
   { cluster, addresses, listen }: Members,
@@ -39,16 +39,16 @@ const mismatchGraceMs = 10_000;
 
 /**
  * Suppresses log lines about connections rejected for a configuration mismatch. These are normal during a membership
- * change, and while a node waits to be added. Such a line is logged only if the node is still in the first
+ * change, and while a node waits to be added. Such a line is logged only if the node is still in the initial
  * configuration after `mismatchGraceMs`.
  *
- * @param isFirst whether this node is in the first configuration, which operators write and which must match on all
- * members
+ * @param isInitial whether this node is in the initial configuration, which comes from the operator and must be the
+ * same on all members
  */
-export function suppressExpectedMismatches(log: NodeLog, isFirst: () => boolean): NodeLog {
+export function suppressExpectedMismatches(log: NodeLog, isInitial: () => boolean): NodeLog {
   return (line) => {
     if (line.fields['reason'] !== 'other-configuration') log(line);
-    else setTimeout(() => isFirst() && log(line), mismatchGraceMs).unref();
+    else setTimeout(() => isInitial() && log(line), mismatchGraceMs).unref();
   };
 }
 

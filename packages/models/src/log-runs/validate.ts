@@ -19,7 +19,7 @@ import { divergenceReport } from './report.js';
 
 /** The options of `synod validate` that apply to the replicated log. */
 export interface LogOptions {
-  /** Whether all runs are configurations of one log. */
+  /** Whether the runs belong to one replicated log, each covering one membership configuration. */
   readonly together?: boolean;
   readonly strict?: boolean;
   readonly invariants?: boolean;
@@ -31,7 +31,7 @@ export interface LogOptions {
 export interface LogContext extends Pick<MatchOptions, 'limits' | 'maxPending'> {
   readonly expired: () => boolean;
   readonly progress: (message: string) => void;
-  /** Receives the configuration boundaries of a conforming run. */
+  /** Called for a conforming run, with the points at which its membership configuration starts and ends. */
   readonly onConfiguration?: (boundaries: ConfigurationBoundaries) => void;
 }
 
@@ -99,8 +99,8 @@ export async function validateLog(
 }
 
 /**
- * Validates several runs. If they are configurations of one log and all conform, the result also has a report for each
- * reconfiguration.
+ * Validates several runs. If they cover membership configurations of one log (`together`) and all conform, the result
+ * also has a report for each reconfiguration.
  */
 export async function validateLogs(
   openProject: () => Promise<Project>,
@@ -169,6 +169,7 @@ async function verdictOf(
   if (result.disabled.length === 0) return { verdict: 'conforms' };
   for (const { event, problem } of result.disabled) {
     const { file, line } = event;
+    // `refused` means that a guard is false, and `unjudged` that the event cannot be checked.
     const isUnknownMember =
       problem.type === 'refused' && problem.guards.some(({ guard }) => guard === 'a \\in Acceptor');
     if (problem.type !== 'unjudged' && !isUnknownMember) continue;

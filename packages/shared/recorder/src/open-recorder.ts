@@ -17,6 +17,7 @@ export interface OpenRecorderOptions extends FileSinkOptions {
    * steps that are in its write-ahead log but not in the trace, and record those first.
    */
   readonly onEvent?: (event: WrittenEvent) => void;
+  /** Reports flushes that block the process for too long. */
   readonly slow?: SlowFlush;
 }
 
@@ -44,6 +45,7 @@ export function openRecorder(path: string, options: OpenRecorderOptions): Opened
     checkHeader(path, existing.header, JSON.parse(traceJson(header)) as RecordedHeader);
   try {
     accessSync(existing === undefined ? dirname(path) : path, constants.W_OK);
+    // Keep the complete lines (`kept` bytes), and drop a torn last line (`cut` bytes).
     if (existing !== undefined && sync) rewriteAtomically(path, existing.kept);
     else if (existing !== undefined && existing.cut > 0) truncateSync(path, existing.kept);
   } catch (cause) {

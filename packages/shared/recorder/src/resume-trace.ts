@@ -7,7 +7,7 @@ import { isVectorClock, type VectorClock } from './vector-clock.js';
 export interface ResumedTrace extends ResumePoint {
   /** The process that wrote the trace, or undefined if it has no events. */
   readonly process: string | undefined;
-  /** The number of bytes in complete lines. */
+  /** The number of bytes in complete lines, which are kept when the trace is resumed. */
   readonly kept: number;
   /** The number of bytes in a last line that was torn by a crash. No other process has observed that line's event. */
   readonly cut: number;

@@ -3,6 +3,7 @@ import type { ValenceNode } from '../types.js';
 import { colourClass } from './ballot-diagram.js';
 
 interface ValenceGraphProps {
+  /** The states by distance from the current one. A node's `to` is its state id. */
   readonly levels: readonly (readonly ValenceNode[])[];
   readonly values: readonly string[];
   readonly onSelect: (node: ValenceNode) => void;
@@ -34,10 +35,12 @@ export function ValenceGraph({ levels, values, onSelect }: ValenceGraphProps): J
         role="group"
         aria-label="Reachable states"
       >
-        {levels.flat().flatMap(({ to, from }) =>
-          from.map((predecessor) => {
-            const [start, end] = [positions.get(predecessor), positions.get(to)];
-            return start && end && <path key={`${predecessor} ${to}`} d={`M${start.join()}L${end.join()}`} />;
+        {levels.flat().flatMap(({ to: stateId, from: predecessors }) =>
+          predecessors.map((predecessor) => {
+            const [start, end] = [positions.get(predecessor), positions.get(stateId)];
+            return (
+              start && end && <path key={`${predecessor} ${stateId}`} d={`M${start.join()}L${end.join()}`} />
+            );
           }),
         )}
         {levels.flat().map((node) => {

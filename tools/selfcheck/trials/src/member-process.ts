@@ -80,9 +80,12 @@ async function runLog(task: MemberTask): Promise<void> {
   writeFileSync(task.commands, lines.map((line) => `${line}\n`).join(''));
 }
 
-/** Runs a store. A faulty store reads fault settings and queries from standard input, one JSON object per line. */
+/**
+ * Runs a key-value store. With fault injection (`faulty store`), it receives fault settings (`trouble`) and read
+ * requests on standard input, one JSON object per line.
+ */
 async function runStore(task: MemberTask): Promise<void> {
-  const { id, program, commands, options } = task;
+  const { id, program, commands: dumpFile, options } = task;
   let faults = noFaults;
   let member: Store | undefined;
   const currentFaults = (): typeof faults => faults;
@@ -119,7 +122,7 @@ async function runStore(task: MemberTask): Promise<void> {
     throw Object.assign(new Error(`the members' states have diverged: ${JSON.stringify(divergence)}`), {
       code: 'different',
     });
-  writeFileSync(commands, dumpKeys(started));
+  writeFileSync(dumpFile, dumpKeys(started));
 }
 
 /** Creates the storage and the transport of a store, with fault injection. */
@@ -155,6 +158,7 @@ async function faultyIo(
     log,
   });
   return {
+    // Membership never changes, so there is no earlier configuration (`beginning`) and no later one.
     data: { open: () => disk, beginning: undefined, later: () => undefined },
     transport: faultyTransport(transport, currentFaults),
   };

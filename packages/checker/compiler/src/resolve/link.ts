@@ -46,7 +46,7 @@ export interface Linked {
    * value are included.
    */
   readonly constants: readonly Constant[];
-  /** The assumptions of the root and of the modules that it extends, but not of its instances. */
+  /** The assumptions of the root module and of the modules that it extends, but not of its instances. */
   readonly assumptions: readonly { readonly scope: Scope; readonly statement: Statement }[];
 }
 
@@ -131,7 +131,7 @@ function standardNames(module: string): readonly (readonly [string, Entity])[] {
 }
 
 function addUnit(scope: Scope, unit: Unit): void {
-  const { given, declared } = scope.context;
+  const { given: declarations, declared: createEntity } = scope.context;
   switch (unit.type) {
     case 'constants':
     case 'variables':
@@ -139,7 +139,7 @@ function addUnit(scope: Scope, unit: Unit): void {
         const name = { arity: 0, ...declaration };
         const kind = unit.type === 'constants' ? 'constant' : 'variable';
         const key = `${kind} ${name.name} ${name.arity}`;
-        const entity = getOrCompute(given, key, () => declared(kind, name));
+        const entity = getOrCompute(declarations, key, () => createEntity(kind, name));
         declare(scope, name.name, entity, name.span);
       }
       return;
@@ -175,7 +175,7 @@ function entityFor(scope: Scope, definition: Definition): Entity {
 /**
  * Links the module of an INSTANCE. A named instance is declared, and an unnamed one imports the module's exports.
  *
- * @param locals for an instance in a LET, the enclosing names that it uses, which become implicit parameters
+ * @param locals for an instance in a LET, the names that it captures from the enclosing scope, which become implicit parameters
  */
 function addInstance(scope: Scope, instance: Instance, locals: readonly Parameter[] = []): void {
   const { name, module, span, local, parameters, substitutions } = instance;
@@ -202,6 +202,7 @@ function addInstance(scope: Scope, instance: Instance, locals: readonly Paramete
   }
   if (local) scope.local.add(name);
   const instanceScope = newScope(scope.module, inner, exported);
+  // `ofInstances` is the number of parameters inherited from enclosing instances.
   const ofInstances = scope.context.formals.length;
   const signature = { arity: parameters.length, ofInstances, locals: locals.map((item) => item.name) };
   declare(scope, name, { type: 'instance', name, scope: instanceScope, ...signature }, span);

@@ -8,7 +8,7 @@ import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 export interface Model<V extends Vocabulary = AnyVocabulary> {
   /** The name of the module. */
   readonly spec: string;
-  /** The model's name in reports: the path of the graph, or the module followed by `in TypeScript`. */
+  /** The model's name in reports: the path of the graph, or the module name followed by `in TypeScript`. */
   readonly name: string;
   readonly space: StateSpace;
   /**
@@ -30,8 +30,8 @@ export interface Model<V extends Vocabulary = AnyVocabulary> {
   /** Warnings about the model, such as that its graph may be incomplete. */
   readonly warnings: readonly string[];
   /**
-   * Checks that a trace's header names this specification and, if its constants are known, the same constants. Call it
-   * before validating a trace against `space`.
+   * Checks that a trace's header names this specification and, if the model's constants are known, has the same
+   * constants. Call it before validating a trace against `space`.
    *
    * @returns a message for each part of the trace's header that could not be compared
    * @throws InputError `other-spec`, `other-constants`, `unknown-constant`

@@ -2,7 +2,7 @@ import type { Json } from '@synod/tla';
 import { isArray } from '../trace/read/scan-json.js';
 import { literal, maxLiterals, primitiveType, propertyName } from './type-text.js';
 
-/** A summary of the values that occur at one position in a variable. Its size is independent of the value count. */
+/** A summary of the values that occur in a variable, or at one path inside it. Its size does not depend on how many there are. */
 export interface Shape {
   /** At most `maxLiterals + 1` values of each primitive type. */
   readonly primitives: Map<string, Set<Json>>;
@@ -104,7 +104,7 @@ function sequenceTypes(shapes: readonly Shape[], hasFunctions: boolean): readonl
   if (otherLengths.length === 0 && length === 0 && hasFunctions) return ['readonly []'];
   if (otherLengths.length === 0 && length <= maxTupleLength) {
     const columns = Array.from({ length }, (_, i) => sequences.map(([, positions]) => positions[i] as Shape));
-    // Infer a tuple only for mixed kinds: programs store uniform values in arrays, which are not assignable to tuple types.
+    // Infer a tuple only if the elements differ in kind. Otherwise programs use arrays, which are not assignable to tuples.
     if (new Set(columns.map(kinds)).size > 1) return [`readonly [${columns.map(shapeType).join(', ')}]`];
   }
   return [`ReadonlyArray<${shapeType(sequences.flatMap(([, positions]) => positions))}>`];

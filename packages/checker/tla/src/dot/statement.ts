@@ -31,9 +31,9 @@ const attributes = /^(?:,(?:color|fontcolor|style|fillcolor) ?= ?(?:"[\w#]*"|\w+
 const nodeId = /-?\d{1,19}(?!\d)/y;
 
 /**
- * Parses a node or edge statement. Returns undefined if its label is not closed yet.
+ * Parses a DOT node or edge statement. Returns undefined if the text ends before the label's closing quote.
  *
- * @throws InputError `dot-syntax` if the text is neither
+ * @throws InputError `dot-syntax` if the text is neither a node nor an edge
  */
 export function readStatement(
   text: string,

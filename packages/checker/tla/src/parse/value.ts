@@ -30,14 +30,15 @@ const maxCachedDepth = 100;
 /** A cursor with the state of the value parser. */
 export interface ValueCursor extends Cursor {
   depth: number;
+  /** The remaining allowance for expanding sets such as `SUBSET S`. */
   readonly budget: Budget;
   /** Scratch space for {@link scanBrackets}. */
-  readonly span: BracketScan;
+  readonly scan: BracketScan;
 }
 
 export function valueCursor(text: string, place: Place = {}): ValueCursor {
   const budget = { elements: 2 ** 18, characters: 16_000_000 };
-  return { text, offset: 0, place, depth: 0, budget, span: { end: 0, hash: 0 } };
+  return { text, offset: 0, place, depth: 0, budget, scan: { end: 0, hash: 0 } };
 }
 
 /**
@@ -267,11 +268,11 @@ function hasNextElement(cursor: ValueCursor, close: '}' | '>>'): boolean {
 /** Reads a value with its key (its canonical text), using the cache if the same text was parsed before. */
 function readEntry(cursor: ValueCursor): ValueEntry {
   skipWhitespace(cursor);
-  const { text, offset, span } = cursor;
-  // At this depth a cached value could exceed the nesting limit unnoticed.
-  if (cursor.depth > maxCachedDepth || !scanBrackets(text, offset, span)) return entryOf(readValue(cursor));
-  const { end, hash } = span;
-  const cached = findCached(text, offset, span);
+  const { text, offset, scan } = cursor;
+  // Beyond `maxCachedDepth`, a cached value could exceed the nesting limit unnoticed.
+  if (cursor.depth > maxCachedDepth || !scanBrackets(text, offset, scan)) return entryOf(readValue(cursor));
+  const { end, hash } = scan;
+  const cached = findCached(text, offset, scan);
   if (cached !== undefined) {
     cursor.offset = end;
     return cached;

@@ -28,7 +28,7 @@ export interface TransitionHandler {
   ): void;
 }
 
-/** The number of lines of each kind. */
+/** The number of state lines and transition lines. */
 export interface TransitionCounts {
   readonly states: number;
   readonly steps: number;
@@ -38,7 +38,8 @@ export interface TransitionCounts {
  * Reads the `PrintT` output of a wrapper module (`-userFile FILE`): one line per state with its operator values, and
  * one line per transition with its actions. A state may occur more than once.
  *
- * @throws InputError if a line is of neither kind, or its number of variables or operators differs from earlier lines
+ * @throws InputError if a line is neither a state nor a transition, or its number of variables or operators differs from
+ * that of earlier lines
  */
 export async function readTransitions(
   chunks: Chunks,
@@ -55,7 +56,7 @@ export async function readTransitions(
     return last.state;
   };
   let [states, steps] = [0, 0];
-  const text = (line: string, place: Place): void => {
+  const onLine = (line: string, place: Place): void => {
     const [tag, first, ...rest] = splitTuple(line, place);
     const [second, third] = rest;
     if (tag === '"S"' && first !== undefined) {
@@ -69,7 +70,7 @@ export async function readTransitions(
       handler.step?.(readSource(first, place), readActions(second, place), readState(third, place), place);
     } else throw invalidLine('Expected a state, <<"S", …>>, or a transition, <<"T", …>>', place);
   };
-  await readPrinted(chunks, { text }, options);
+  await readPrinted(chunks, { text: onLine }, options);
   return { states, steps };
 }
 

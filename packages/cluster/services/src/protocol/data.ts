@@ -5,7 +5,7 @@ import { rejectionText } from './rejection-text.js';
 /**
  * Commands, queries and results must be plain data: null, booleans, numbers, strings, `Uint8Array`, `Date`, and arrays
  * and objects of these. Undefined properties are omitted. Anything else is rejected, because MessagePack would silently
- * lose it.
+ * lose information.
  */
 const extensionCodec = new ExtensionCodec();
 // This extension encodes nothing. It is a hook that the encoder calls for every object.
@@ -13,7 +13,7 @@ extensionCodec.register({ type: 0, encode: assertPlainData, decode: () => undefi
 const encoder = new Encoder({ extensionCodec, ignoreUndefined: true });
 const decoder = new Decoder({ extensionCodec });
 
-/** A value is not plain data. */
+/** Thrown for a value that is not plain data. */
 export class EncodingError extends ServiceError {
   /** The message as stored in replicated results. It must not change, because members compare checksums of their results. */
   readonly #storedMessage: string;

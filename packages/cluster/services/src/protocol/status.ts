@@ -62,14 +62,14 @@ export interface Divergence {
    */
   readonly in: 'answers' | 'state' | 'repetition' | 'snapshot';
   readonly index: number;
-  /** Set if the divergence may have started before `index`. */
+  /** False if the divergence may have started before `index`; otherwise absent. */
   readonly isFirst?: false;
   /** The members that differ from the majority, or all members if there is no majority. */
   readonly members: readonly string[];
 }
 
 /**
- * Why a member cannot serve requests, according to its own status. If this returns undefined, the member may still be
+ * The reason why a member cannot serve requests, according to its own status. If this returns undefined, the member may still be
  * partitioned, which only a linearizable read reveals.
  */
 export function unavailableReason(
@@ -96,8 +96,8 @@ export function unavailableReason(
 }
 
 /**
- * The cause and the remedy, if a member is waiting for the bootstrap handshake that all members of a new cluster must
- * complete.
+ * Tells the operator what to do if a member is still waiting for the bootstrap handshake, which all members of a new
+ * cluster must complete.
  */
 export function bootstrapAdvice({
   member,

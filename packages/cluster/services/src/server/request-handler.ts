@@ -17,7 +17,7 @@ import { createQueryScheduler, type QueryQueue } from './query-scheduler.js';
 import { sendBackup } from './send-backup.js';
 import type { Service } from './service.js';
 
-/** The limit on a client's requests in flight, and on its watches. Requests beyond it are rejected. */
+/** The maximum number of in-flight requests per client, and separately of watches. Further requests are rejected. */
 const maxRequestsPerClient = 16_384;
 
 /** The flow-control window of a subscription. */
@@ -39,7 +39,10 @@ interface Client {
   readonly streams: Map<number, OpenStream>;
 }
 
-/** A request with a single response. */
+/**
+ * A request with a single response. `send` submits a command. `unconfirmed-read` is a read for which the client itself
+ * confirms the leader with a quorum, using `confirm` requests.
+ */
 interface UnaryRequest extends ServiceRequest {
   readonly type: 'send' | 'read' | 'stale-read' | 'unconfirmed-read';
 }
@@ -93,7 +96,7 @@ function addClient(
   disconnected.addEventListener('abort', () => {
     client.isDisconnected = true;
     for (const { stop } of client.streams.values()) stop();
-    // Each query sees that the client has disconnected, and only releases its memory.
+    // Run the queued queries. Because the client has disconnected, they only release their memory.
     for (const query of client.queries.clear()) query();
   });
   return client;
@@ -184,7 +187,7 @@ async function serve(
     return void finish({ type: 'unavailable', id });
   }
   client.queries.add(() => {
-    // A snapshot may have begun to replace the state while the query waited.
+    // A snapshot may have begun to replace the state while the query waited. `index` is then undefined.
     if (client.isDisconnected || (type !== 'stale-read' && machine.index === undefined))
       return finish({ type: 'unavailable', id });
     const result = encodeQueryResult(() => machine.query(decodeData(body)));

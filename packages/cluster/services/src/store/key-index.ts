@@ -17,8 +17,8 @@ import type { KeyInterval } from './keys.js';
 import type { Slabs } from './slabs.js';
 
 /**
- * The refs of items in key order, in blocks of a few hundred. A lookup takes two binary searches, and an interval is counted
- * or removed in whole blocks.
+ * A sorted index of items (key versions). It holds their refs (addresses in `slabs`) in blocks of a few hundred. A
+ * lookup takes two binary searches, and a key range is counted or removed a block at a time.
  */
 export interface KeyIndex {
   readonly slabs: Slabs;
@@ -54,7 +54,7 @@ export function getItem(keyIndex: KeyIndex, key: string): number {
   return compareKey(keyIndex.slabs.buffers, ref, key) === 0 ? ref : 0;
 }
 
-/** The revision that deleted a key. The key must be in the index. */
+/** The revision that deleted a key, or 0 if it is not a tombstone. The key must be in the index. */
 export function deletionRevision(keyIndex: KeyIndex, key: string): number {
   const { block, offset } = positionOf(keyIndex, key);
   return (keyIndex.blocks[block] as Block).deletedAt[offset] as number;
@@ -189,7 +189,7 @@ export function addBlocks(keyIndex: KeyIndex, blocks: readonly Block[], deleteRe
 /**
  * Inserts blocks between two adjacent keys.
  *
- * @param deleteRevision the revision that deleted their keys, if it is the same for all
+ * @param deleteRevision the revision that deleted the blocks' keys, if it is the same for all of them
  */
 function insertBlocks(keyIndex: KeyIndex, blocks: readonly Block[], deleteRevision?: number): void {
   const { buffers } = keyIndex.slabs;

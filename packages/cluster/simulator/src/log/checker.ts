@@ -26,11 +26,11 @@ export class LogChecker {
   /** The log index of each command. */
   private readonly indices = new Map<string, number>();
   private readonly pending = new Map<NodeId, Set<number>>();
-  private readonly moves: () => number;
+  private readonly moveCount: () => number;
 
-  /** @param moves returns the number of moves made before the current one */
-  constructor(moves: () => number) {
-    this.moves = moves;
+  /** @param moveCount returns the number of moves (simulation steps) made before the current one */
+  constructor(moveCount: () => number) {
+    this.moveCount = moveCount;
   }
 
   /** The number of client requests with each outcome. */
@@ -40,7 +40,7 @@ export class LogChecker {
     return counts;
   }
 
-  /** Records a traced action. */
+  /** Records an action of ReplicatedLog.tla that a node has taken. */
   act(process: NodeId, seq: number, action: LogAction): void {
     const { action: name, params } = action;
     this.events.push({ process, seq, action: name, params } as LogEvent);
@@ -141,7 +141,7 @@ export class LogChecker {
     this.slots[slot - 1] = { batch, index: this.log.length };
   }
 
-  /** Checks that a node's state machine is restored from a snapshot of the expected log position. */
+  /** Checks that a node's state machine is restored from a snapshot taken at the expected log position. */
   restore(node: NodeId, { state }: LogSnapshot, { slot, index }: MachineState): MachineState {
     if (state.slot !== slot || state.index !== index) {
       const actual = `its snapshot is at slot ${state.slot}, index ${state.index}`;
@@ -153,7 +153,7 @@ export class LogChecker {
   /** Records a violation, unless one of this type has already been recorded. */
   violate(type: LogViolation['type'], message: string): void {
     if (this.violations.some((existing) => existing.type === type)) return;
-    this.violations.push({ type, message, moves: this.moves() + 1 });
+    this.violations.push({ type, message, moves: this.moveCount() + 1 });
   }
 }
 

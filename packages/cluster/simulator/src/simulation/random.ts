@@ -62,7 +62,10 @@ function rotate(word: number, by: number): number {
   return (word << by) | (word >>> (32 - by));
 }
 
-/** Draws the random input of a role. It is a multiple of 1/1024, which keeps schedule files short. */
+/**
+ * Draws the random number in [0, 1) that is passed to a node as the `chance` field of an input. It is a multiple of
+ * 1/1024, which keeps schedule files short.
+ */
 export function drawChance(random: Random): number {
   return (random.next() >>> 22) / 1024;
 }

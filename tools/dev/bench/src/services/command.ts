@@ -17,6 +17,7 @@ interface ServicesOptions extends ServerOptions {
   readonly tls: boolean;
 }
 
+/** The performance goals. Each pair in `loads` is a client count and the minimum throughput relative to etcd. */
 export const serviceGoals: Goals = {
   loads: {
     put: [
@@ -35,13 +36,13 @@ export const serviceGoals: Goals = {
  * @param root the repository root
  */
 export function servicesCommand(root: string): Command {
-  const keys = 'number of keys in the snapshot test; 0 skips the test';
+  const keysHelp = 'number of keys in the snapshot test; 0 skips the test';
   return serverCommand('services', 'Benchmark a three-member key-value store', 5)
     .option('--only <list>', 'comma-separated operations: put, get', (text) => text.split(','), [
       'put',
       'get',
     ])
-    .option('--keys <n>', keys, Number, 1_000_000)
+    .option('--keys <n>', keysHelp, Number, 1_000_000)
     .option('--stops <n>', 'number of leader shutdowns and pauses; 0 skips the test', Number, 10)
     .option('--no-tls', 'disable TLS')
     .action(async (options: ServicesOptions) => {
@@ -73,9 +74,10 @@ function benchServices(
           stops === 0
             ? undefined
             : await measureFailover(synod, { rounds: stops, folder, signal }, logProgress);
-        const targetWithStalls = synodTarget('service', certificates, true);
+        const stallReportingTarget = synodTarget('service', certificates, true);
         const plan = { keys, warmUp: options.warmUp, folder, certificates, signal };
-        const snapshot = keys === 0 ? undefined : await measureSnapshot(targetWithStalls, plan, logProgress);
+        const snapshot =
+          keys === 0 ? undefined : await measureSnapshot(stallReportingTarget, plan, logProgress);
         const goalResults: GoalResult[] = [];
         if (failover !== undefined) goalResults.push(failoverText(failover));
         if (snapshot !== undefined) goalResults.push(snapshotText(snapshot));

@@ -27,6 +27,7 @@ export async function injectFault(
   await faults[fault]({ variant: 0, ...target });
 }
 
+/** How to inject and heal each fault. `members.trouble` updates a member's fault settings, and `members.end` kills it. */
 const faults: Readonly<Record<Fault, (target: Required<FaultTarget>) => Promise<void>>> = {
   async kill({ members, id, durationMs }) {
     await members.end(id);
@@ -38,7 +39,7 @@ const faults: Readonly<Record<Fault, (target: Required<FaultTarget>) => Promise<
     await delay(durationMs);
     members.signal(id, 'SIGCONT');
   },
-  /** Drops messages in both directions or in one. */
+  /** Drops a member's incoming messages (`losesFrom`), its outgoing messages (`losesTo`), or both. */
   async partition({ members, id, durationMs, variant }) {
     const peers = members.ids.filter((other) => other !== id);
     members.trouble(id, { losesFrom: variant < 0.75 ? peers : [], losesTo: variant > 0.25 ? peers : [] });
@@ -76,7 +77,7 @@ export async function injectRandomFaults(
   const leader = await members.leader();
   const peers = members.ids.filter((id) => id !== leader);
   if (random() < 0.5) peers.reverse();
-  // Usually target the leader first, because its faults matter most.
+  // Usually target the leader first, because leader failures matter most.
   const order = random() < 0.3 ? [...peers, leader] : [leader, ...peers];
   const targets = order.slice(0, pickRandom(random, [1, 1, 2, 2, 3]));
   await Promise.all(

@@ -15,7 +15,7 @@ interface LogWriteProgress extends WriteProgress {
 
 const logFolder = 'data';
 
-/** Opens a member's storage as on startup. Segments are small, so that the test covers many of them. */
+/** Opens a member's storage as the member does at startup. Segments are small, so that the test covers many of them. */
 function openLogOn(disk: MemoryDisk): Promise<LogStorage> {
   return openLogStorage({
     disk,
@@ -76,6 +76,7 @@ export const logStorage: StorageUnderTest<LogWriteProgress> = {
   },
 };
 
+/** Syncs the log, and records that all votes appended so far are durable. */
 async function acknowledge(storage: LogStorage, written: LogWriteProgress): Promise<void> {
   const lastSlot = written.appended;
   await storage.sync();

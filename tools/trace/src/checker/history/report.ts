@@ -87,7 +87,8 @@ function formatViolation(file: string, verdict: NotLinearizable, colours: Colour
   const [summary = '', ...details] = explain(verdict);
   const columns = process.stdout.columns || 120;
   const picture = drawText(verdict, { columns: columns - 2, mark: colours.red });
-  const count = verdict.part.length;
+  const { part: subhistory } = verdict;
+  const count = subhistory.length;
   // `isShortest` is false if minimization timed out.
   const caveat = verdict.isShortest ? '' : ' (may not be minimal)';
   const heading =
@@ -107,9 +108,9 @@ function unknownOutcomesNote({ operations, unknown }: Linearizable): string {
 }
 
 /** Formats notes on how the file was interpreted. */
-function parsingNotes({ otherLines, isIndependent }: HistoryText): string {
+function parsingNotes({ otherLines, isIndependent: hasKeyedValues }: HistoryText): string {
   const notes = [
-    ...(isIndependent ? ['values read as [key value]'] : []),
+    ...(hasKeyedValues ? ['values read as [key value]'] : []),
     ...(otherLines > 0
       ? [otherLines === 1 ? '1 non-event line skipped' : `${thousands(otherLines)} non-event lines skipped`]
       : []),

@@ -1,7 +1,7 @@
 import type { CoveredRange } from '@synod/conformance';
 import { counted, thousands } from '@synod/tla';
 
-/** Formats the slot range covered by the traces of one membership configuration, and the validation's assumptions. */
+/** Formats the slot range covered by the traces of one membership configuration, and what the validation had to assume. */
 export function coveredRangeText(covered: CoveredRange): string {
   const { configuration, members, slots, trusted, checked, assumedEvents, gaps } = covered;
   const range = slots === undefined ? 'no slot' : `slots ${thousands(slots.from)} to ${thousands(slots.to)}`;

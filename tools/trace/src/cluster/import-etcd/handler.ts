@@ -56,7 +56,7 @@ function connectionOptions(options: ImportEtcdOptions): Pick<EtcdImportOptions, 
   };
 }
 
-/** The password is not an option, because other users can see a process's arguments. */
+/** The password is not a command-line option, because other users can see a process's arguments. */
 function readPassword(): string {
   const password = process.env['ETCDCTL_PASSWORD'];
   if (password !== undefined) return password;
@@ -78,7 +78,7 @@ function warningsFor(
     endedLeases > 0 &&
       `${counted(endedLeases, 'lease')} ended during the import. The attached keys expire when the new cluster starts.`,
     maxKeyValueBytes > maxRequestBytes &&
-      `the largest key and value take ${thousands(maxKeyValueBytes)} bytes. Raise "maxRequestBytes", or clients cannot write them again.`,
+      `the largest key and value take ${thousands(maxKeyValueBytes)} bytes. Raise "maxRequestBytes", or clients will be unable to write a value of that size.`,
     user !== undefined &&
       'users and roles are not imported. Restrict access to the new cluster with client certificates.',
   ].filter((warning) => warning !== false);

@@ -53,17 +53,19 @@ async function compare(
 ): Promise<ComparisonResult> {
   const { graph, tlc, except = [], source, onProgress, file, cfg } = options;
   onProgress?.('compiling the specification');
-  // A TLC export has no values for refinement mappings.
+  // The two sides are the TLA+ module and the TypeScript specification. A TLC export has no values for refinement
+  // mappings, so they are exposed only without one.
   const sides = await openSides(specification, options, { exposesMappings: tlc === undefined, source });
   const { variables } = sides.system;
   if (tlc !== undefined && tlc.graph.variables.join() !== variables.join()) {
     const message = `the export has the variables ${tlc.graph.variables.join(', ')}, but the module has ${variables.join(', ')}; export the model again`;
     throw new InputError('other-variables', message, { file });
   }
-  // With an export, every operator that TLC evaluated must be compared.
+  // Compare the operators that both specifications define or, given a TLC export, every operator that TLC evaluated.
   const common = tlc ? undefined : commonOperators(sides.system, sides.parsed.lowered, new Set(except));
   const system = withInvariants(applyConstraints(common?.system ?? sides.system, sides), sides);
   const computeCompiled = (): CompiledResult => exploreModule(sides, common, system, options);
+  // `keep` is an optional result cache.
   const compiled = await (options.keep?.(system, computeCompiled) ?? computeCompiled());
   const expected = tlc ?? compiled;
   const { size } = expected.graph;
@@ -135,7 +137,7 @@ function attributeToTypeScript<T>(work: () => T): T {
  */
 function withInvariants<S>(
   system: TransitionSystem<S>,
-  { startsAnywhere, parsed }: OpenedSides,
+  { startsAnywhere: overridesInit, parsed }: OpenedSides,
 ): TransitionSystem<S> {
   const parameterless = new Set(
     system.operators.flatMap(({ name, formals }) => (formals.length === 0 ? [name] : [])),
@@ -144,7 +146,7 @@ function withInvariants<S>(
   const fromCfg = parsed.config.invariants.map((name) =>
     parameterless.has(name) ? name : name.replace(/Holds$/, ''),
   );
-  const all = new Set([...fromCfg, ...(startsAnywhere ? [] : system.invariants)]);
+  const all = new Set([...fromCfg, ...(overridesInit ? [] : system.invariants)]);
   return { ...system, invariants: [...all].filter((name) => parameterless.has(name)) };
 }
 

@@ -18,7 +18,7 @@ export interface Guards {
 }
 
 /**
- * Evaluates the guards of an action in a state of the space. Returns undefined if they cannot be evaluated.
+ * Evaluates the guards of an action in the state with ID `state`. Returns undefined if they cannot be evaluated.
  *
  * @param logged the logged value of each variable after the step, used to choose the best-fitting `\E` witnesses
  */
@@ -34,7 +34,7 @@ const maxSteps = 20_000;
 const maxGuardEvaluations = 500;
 
 /**
- * Explains why an event does not match after a prefix.
+ * Explains why an event does not match after the matched prefix of a trace.
  *
  * @param states the possible states after the prefix, including those that hidden steps reach
  */
@@ -80,21 +80,22 @@ function stepMismatch(
       ...closestStep(space, states, kind),
     };
   }
+  // With `some`, a sample of the transitions is enough if there are too many to enumerate.
   const exactQuery: StepQuery = { ...eventQuery, after: undefined, some: true };
   const actionQuery: StepQuery = { ...exactQuery, parameters: [] };
   const enabledLabels = labelsOf(space, states, actionQuery);
-  const hasMoreSteps = isTruncated(space, states, actionQuery);
+  const hasUnexploredSteps = isTruncated(space, states, actionQuery);
   const failingConjuncts = (): readonly Conjunct[] => [
     ...membershipViolations(space, states, stepQuery),
     ...(nearestGuards(space, states, stepQuery, guards, ({ holds }) => !holds)?.conjuncts ?? []),
   ];
   const action = eventQuery.action ?? 'a step';
-  if (enabledLabels.length === 0 && !hasMoreSteps) {
+  if (enabledLabels.length === 0 && !hasUnexploredSteps) {
     const message = `${action} is not enabled in ${describeStates(states)}`;
     return { event, kind: 'action', message, conjuncts: failingConjuncts(), possible: enabledLabels };
   }
   if (labelsOf(space, states, exactQuery).length === 0) {
-    if (hasMoreSteps && !hasAllParameters(space, eventQuery)) {
+    if (hasUnexploredSteps && !hasAllParameters(space, eventQuery)) {
       const message = `${action} does not lead from ${describeStates(states)} to the logged state with any parameters`;
       return { event, kind: 'observation', message, conjuncts: failingConjuncts(), possible: enabledLabels };
     }
@@ -117,7 +118,7 @@ function stepMismatch(
   };
 }
 
-/** Whether the event gives every parameter. */
+/** Whether the event specifies every parameter of its action. */
 function hasAllParameters({ actions }: StateSpace, { action = '', parameters }: StepQuery): boolean {
   return parameters.filter((pattern) => pattern !== undefined).length === actions.get(action)?.arity;
 }
@@ -129,6 +130,7 @@ function membershipViolations(
   query: StepQuery,
 ): readonly Conjunct[] {
   const [state] = states;
+  // `unfound` explains why a query found no further transitions.
   return state === undefined ? [] : (space.unfound?.(state, query).outside ?? []);
 }
 
@@ -155,8 +157,8 @@ export function labelsOf(space: StateSpace, states: readonly number[], query: St
 }
 
 /**
- * Evaluates the guards for the state and parameters that best fit the observed state and, among those, are closest to
- * being enabled.
+ * Evaluates the guards for each state and parameter tuple, and returns the result that best fits the logged state. Ties
+ * go to the result in which the action is closest to being enabled.
  */
 function nearestGuards(
   space: StateSpace,
@@ -215,7 +217,7 @@ function closestStep(
 export function guardsOf(specEvaluator: Evaluator, space: StateSpace): ExplainGuards {
   return (action, parameters, state, logged = []) => {
     // A variable that the step leaves unassigned cannot confirm the event's observation.
-    const count = (next: readonly (TlaValue | undefined)[]): number =>
+    const countMismatches = (next: readonly (TlaValue | undefined)[]): number =>
       logged.reduce((sum, pattern, index) => {
         if (pattern === undefined) return sum;
         const value = next[specEvaluator.variables.indexOf(space.variables[index] as string)];
@@ -227,7 +229,7 @@ export function guardsOf(specEvaluator: Evaluator, space: StateSpace): ExplainGu
         action,
         parameters,
         values,
-        count,
+        countMismatches,
       );
       return { holds, satisfied, mismatches, conjuncts: holds ? [] : shownConjuncts(conjuncts) };
     } catch (error) {

@@ -19,7 +19,7 @@ export function filesText({ files }: Pick<TraceReport, 'files'>): string {
   return rest.length > 2 ? `${first} and ${rest.length} more` : files.join(', ');
 }
 
-/** Formats an event's location: `trace.ndjson:7`, or `event 7` (from 1) if it has no line. */
+/** Formats an event's location: `trace.ndjson:7`, or `event 7` (1-based) if it has no line. */
 export function placeText({ file, line, index }: EventReport): string {
   if (line === undefined) return `${file === undefined ? '' : `${file}, `}event ${index + 1}`;
   return file === undefined ? `line ${line}` : `${file}:${line}`;
@@ -30,7 +30,7 @@ export function eventText({ text }: EventReport): string {
   return shorten(text, maxEventLength);
 }
 
-/** The prefix and mismatch of the first unmatched event; undefined if it follows no reported prefix. */
+/** The mismatch of the first unmatched event, and the matched trace prefix before it. Undefined if that prefix is not in the report. */
 export function firstMismatch({
   prefixes,
   first,
@@ -42,14 +42,14 @@ export function firstMismatch({
   return undefined;
 }
 
-/** The longest prefixes, starting with the one that the first unmatched event follows. */
+/** The longest matched prefixes of the trace, starting with the one that precedes the first unmatched event. */
 export function orderedPrefixes(divergence: DivergenceReport): readonly PrefixReport[] {
   const { prefixes } = divergence;
   const primary = firstMismatch(divergence)?.prefix;
   return primary === undefined ? prefixes : [primary, ...prefixes.filter((prefix) => prefix !== primary)];
 }
 
-/** Whether no initial state matches `init`, in which case the events are irrelevant. */
+/** Whether no initial state matches the trace header's `init`, in which case the events are irrelevant. */
 export function contradictsInit(divergence: DivergenceReport): boolean {
   return firstMismatch(divergence)?.mismatch.kind === 'init';
 }

@@ -49,7 +49,7 @@ export class Connection {
   constructor(port: Connections, socket: Socket) {
     this.port = port;
     this.socket = socket;
-    this.requests = { port: port.requests, bytes: 0 };
+    this.requests = { budget: port.requests, bytes: 0 };
     this.responses = new ConnectionBudget(port.responses);
   }
 
@@ -143,7 +143,7 @@ export class Connections {
   }
 
   /** In-flight writes cannot be throttled, so their responses can overshoot the budget. */
-  checkOvershoot(): void {
+  enforceUnreadLimit(): void {
     const limit = 2 * this.limits.maxUnreadBytes;
     if (this.responses.unreadBytes <= limit) return;
     for (const connection of this.#largestFirst()) {

@@ -5,7 +5,7 @@ import type { PortLimits } from './limits.js';
 /** Requests up to this size bypass the budget, so a flood of large requests cannot block them. `maxCalls` bounds their memory. */
 const maxExemptBytes = 1024;
 
-/** The memory held by a port's unfinished requests. */
+/** The memory held by all unfinished requests on the etcd client port. */
 export interface RequestBudget {
   readonly limits: PortLimits;
   bytes: number;
@@ -15,7 +15,7 @@ export interface RequestBudget {
 
 /** The part of the request budget that one connection uses. */
 export interface RequestShare {
-  readonly port: RequestBudget;
+  readonly budget: RequestBudget;
   bytes: number;
 }
 
@@ -31,34 +31,34 @@ export class RequestCharge {
   }
 
   /**
-   * Updates the call's memory usage. If the port's budget is full, the oldest requests are evicted, so stalled
+   * Updates the call's memory usage. If the budget is exhausted, the oldest requests are evicted, so stalled
    * clients cannot lock others out.
    *
    * @throws EtcdError if the charge grows and does not fit
    */
   set(heldBytes: number, isEvictable: boolean): void {
-    const { port } = this.#share;
+    const { budget } = this.#share;
     const bytes = heldBytes > maxExemptBytes ? heldBytes : 0;
     if (bytes === 0 && this.#bytes === 0) return;
     const growth = bytes - this.#bytes;
     if (growth > 0) this.#evictFor(growth);
     this.#bytes = bytes;
     this.#share.bytes += growth;
-    port.bytes += growth;
-    if (bytes > 0 && isEvictable) port.evictable.add(this);
-    else port.evictable.delete(this);
+    budget.bytes += growth;
+    if (bytes > 0 && isEvictable) budget.evictable.add(this);
+    else budget.evictable.delete(this);
   }
 
   #evictFor(growth: number): void {
-    const { port } = this.#share;
-    const { maxUnfinishedBytes, maxUnfinishedBytesPerConnection } = port.limits;
+    const { budget } = this.#share;
+    const { maxUnfinishedBytes, maxUnfinishedBytesPerConnection } = budget.limits;
     if (this.#share.bytes + growth > maxUnfinishedBytesPerConnection)
       throw overLimitError('connection', maxUnfinishedBytesPerConnection);
-    for (const oldest of port.evictable) {
-      if (port.bytes + growth <= maxUnfinishedBytes || oldest === this) break;
+    for (const oldest of budget.evictable) {
+      if (budget.bytes + growth <= maxUnfinishedBytes || oldest === this) break;
       oldest.#call.abort(overLimitError('member', maxUnfinishedBytes));
     }
-    if (port.bytes + growth > maxUnfinishedBytes) throw overLimitError('member', maxUnfinishedBytes);
+    if (budget.bytes + growth > maxUnfinishedBytes) throw overLimitError('member', maxUnfinishedBytes);
   }
 }
 
