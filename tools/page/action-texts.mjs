@@ -1,6 +1,6 @@
 // Builds the data of the code view: each action of Paxos and Voting in English, TLA+ and TypeScript, one conjunct per
 // row, plus the production functions that implement it. Rows are matched by the trailing comments that quote the
-// specification, which specrefs checks.
+// specification, which `@synod/specrefs` checks against the .tla files.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareText } from '@synod/specrefs';

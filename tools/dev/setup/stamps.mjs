@@ -1,5 +1,5 @@
-// Checks whether the installation, the build and the assembled package are up to date. Running pnpm and Turborepo would add
-// seconds to every start of `./synod`.
+// Checks whether the installation, the build and the assembled package are up to date. It uses stamp files, because
+// running pnpm and Turborepo would add seconds to every start of `./synod`.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -12,7 +12,7 @@ import { packageFolders } from './packages.mjs';
  */
 
 export function isInstalled(root, scope) {
-  // `npm install` in the clone removes the links to the tools, but not pnpm's records.
+  // `npm install` in the clone removes the links to the tools, but not pnpm's metadata.
   if (!existsSync(join(root, 'node_modules', scope === 'cli' ? 'typescript' : 'turbo'))) return false;
   const lockfile = read(join(root, 'pnpm-lock.yaml'));
   // pnpm keeps a copy of the lockfile that lists the installed packages, regardless of how pnpm was invoked.

@@ -2,7 +2,7 @@ import { labelKey } from '@synod/spec';
 import { EvaluationError, type TlaValue } from '@synod/tla';
 import { lazily } from './cache.js';
 import type { Program, ProgramData } from './codegen/program.js';
-import { runCode, tableRunner } from './codegen/run.js';
+import { bindInternTable, runCode } from './codegen/run.js';
 import { runtime } from './codegen/runtime.js';
 import type { CodeData } from './codegen/writer.js';
 import type { Behaviour, Engine, EngineProperty, StatePredicate } from './engine.js';
@@ -28,7 +28,7 @@ export interface ModelPrograms {
   readonly joined?: SharedEncoding;
 }
 
-/** Creates the engine of a compiled model, in any thread. */
+/** Creates the evaluation engine for a compiled model. It can be called in any thread. */
 export function load({ values, joined: shared }: ModelPrograms): Engine {
   return loadProgram(values, shared);
 }
@@ -48,14 +48,14 @@ interface GeneratedEngine
 }
 
 /**
- * Creates the engine of a program. The engine owns its interned values, which live as long as it does.
+ * Creates the evaluation engine for a generated program. Each engine has its own intern table, which is freed with it.
  *
  * @param shared makes the engine use the same state encoding as a search in another thread
  * @throws EvaluationError from any of the engine's functions, if an expression cannot be evaluated
  */
 export function loadProgram(program: Program, shared?: SharedEncoding): Engine {
   const data = program.data as ProgramData;
-  const withTable = tableRunner(new InternTable(data.texts, data.cachesMembership));
+  const withTable = bindInternTable(new InternTable(data.texts, data.cachesMembership));
   const engineWith = (
     layout: Memoizer['layout'],
     getMemoizer: () => Memoizer,
@@ -168,8 +168,8 @@ function reductions(
 }
 
 /**
- * Splits Next into its disjuncts, which evaluates constant guards and bounds. An evaluation error is deferred until the
- * preceding disjuncts have emitted their successors.
+ * Splits Next into its disjuncts (`leaves`). Splitting evaluates constant guards and quantifier bounds; an evaluation
+ * error is deferred until the preceding disjuncts have emitted their successors.
  */
 function splitNext(code: GeneratedEngine): readonly Leaf[] {
   const leaves: Leaf[] = [];
@@ -195,8 +195,8 @@ function createBehaviour(
 }
 
 /**
- * Encodes a state. Returns false for a value that TLC cannot represent, such as an integer beyond 32 bits or a set of
- * mixed kinds.
+ * Encodes a state. Returns false for a value that TLC cannot represent, such as an integer beyond 32 bits or a set whose
+ * elements have different types.
  */
 function encode(values: readonly TlaValue[], write: StateLayout['write']): boolean {
   try {

@@ -4,6 +4,7 @@ import { InputError } from '@synod/tla';
 import type { Source } from './diagnose.js';
 import type { ProveOptions } from './options.js';
 
+/** A theorem to prove, with its name and its statement as one line of text. */
 export interface Task extends Omit<Theorem, 'name'> {
   readonly name: string;
   readonly statement: string;

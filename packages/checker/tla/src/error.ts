@@ -80,7 +80,7 @@ const outOfMemoryCodes: ReadonlySet<unknown> = new Set([
   'ERR_MEMORY_ALLOCATION_FAILED',
 ]);
 
-/** Whether an error means that memory ran out or an engine size limit was reached. */
+/** Whether an error means that memory ran out or a size limit of the JavaScript engine was reached. */
 export function isOutOfMemory(error: unknown): boolean {
   if (!(error instanceof Error)) return false;
   return (

@@ -24,7 +24,7 @@ function promise(acceptor: string, slot1 = none, slot2 = none): string {
 it.each<[string, string, readonly string[], boolean]>([
   ['Propose: only one of two quorums has promised', '1, 1, v1', [promise('a1'), promise('a2')], true],
   [
-    'Propose: the only quorum that reports no gap has not fully promised',
+    'Propose: the only quorum that reports no gap includes an acceptor that has not promised',
     '1, 1, v1',
     [promise('a1', none, v1), promise('a2')],
     false,

@@ -38,7 +38,7 @@ export type Problem =
   | { readonly type: 'refused'; readonly guards: readonly FalseGuard[] }
   /** The action is enabled, but it violates an invariant. */
   | { readonly type: 'violated'; readonly invariant: string; readonly because: string }
-  /** Inconclusive: the result depends on a slot that has left the window. */
+  /** Inconclusive: the result depends on a slot that is no longer in the checker's sliding window. */
   | { readonly type: 'unjudged'; readonly because: string };
 
 /** The constants of ReplicatedLog.tla. `Ballot`, `Slot` and `Command` are unbounded. */
@@ -55,8 +55,9 @@ export interface LogConstants {
 /** An acceptor's state at some point in its trace. */
 export interface AcceptorCheckpoint {
   readonly maxBal: number;
+  /** The last slot that it has compacted. */
   readonly base: number;
-  /** `Len(done[a])` */
+  /** The number of slots that it has executed: `Len(done[a])`. */
   readonly done: number;
   /** Its last vote for each slot above `done`. */
   readonly votes: readonly Proposal[];
@@ -64,7 +65,7 @@ export interface AcceptorCheckpoint {
   readonly proposed?: { readonly bal: number; readonly slot: number } | undefined;
 }
 
-/** Limits on the number of slots in the window: `spare` is the retention after compaction, and `most` the maximum. */
+/** Limits on the sliding window: the range of slots that the trace checker keeps in memory. */
 export interface WindowLimits {
   /** How many slots to retain after all acceptors have compacted them. A paused leader may still propose for them. */
   readonly spare: number;

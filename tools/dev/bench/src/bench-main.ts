@@ -15,10 +15,10 @@ import { logProgress } from './output/progress.js';
 import { resultMarkdown, resultTable } from './output/tables.js';
 import { createBenchmarks } from './rows/definitions.js';
 import {
-  alternate,
   type BenchmarkResult,
   type Group,
   groups,
+  runInterleaved,
   summarizeBenchmark,
   type VariantResult,
 } from './rows/row.js';
@@ -49,7 +49,7 @@ function parseGroups(text: string): readonly Group[] {
 
 const program = new Command('bench')
   .enablePositionalOptions()
-  .description('Benchmark Synod against TLC, timing whole processes in alternating runs.')
+  .description('Benchmark Synod against TLC, measuring total process time in interleaved runs.')
   .addOption(
     new Option('--only <groups>', `comma-separated groups: ${groups.join(', ')}`)
       .argParser(parseGroups)
@@ -78,7 +78,7 @@ try {
   }
 }
 
-/** Returns the exit code: 1 if a goal is missed. */
+/** Returns the exit code: 1 if a benchmark misses its performance goal. */
 async function bench({ only, runs, large, json, write }: Options): Promise<number> {
   const tlc = await findTlc({ log: logProgress });
   const results = await withTempDir(tmpdir(), async (scratch, signal) => {
@@ -86,7 +86,7 @@ async function bench({ only, runs, large, json, write }: Options): Promise<numbe
     for (const benchmark of await createBenchmarks(only, { root, scratch, tlc }, large)) {
       const onRun = (variant: string, run: number): void =>
         logProgress(`${benchmark.task}: ${variant}, run ${run}`);
-      const { runs: subjectRuns, baselineRuns } = await alternate(benchmark, runs, onRun, signal);
+      const { runs: subjectRuns, baselineRuns } = await runInterleaved(benchmark, runs, onRun, signal);
       measured.push(summarizeBenchmark(benchmark, subjectRuns, baselineRuns));
     }
     return measured;

@@ -38,7 +38,7 @@ export function runCode(
 }
 
 /** Returns a function that runs code with this intern table as the current one. */
-export function tableRunner(table: InternTable): WithTable {
+export function bindInternTable(table: InternTable): WithTable {
   return (action) => {
     const previous = internTable;
     if (previous === table) return action();

@@ -9,7 +9,7 @@ import {
 } from '@synod/tla';
 import { requireBoolean } from '../builtins/table.js';
 import { getOrCompute } from '../cache.js';
-import { tableRunner } from '../codegen/run.js';
+import { bindInternTable } from '../codegen/run.js';
 import type { Definition, Formula } from '../ir/formula.js';
 import { moduleEnvironment } from '../lower/environment.js';
 import { lowerDefinition, lowerExpression } from '../lower/expression.js';
@@ -182,7 +182,7 @@ export function evaluator(
   const context: QueryContext = { lowering, variables, texts, nextPlaceholders };
   const find = queryFinder(scope, context);
   const read = stateReader(variables);
-  const withTable = tableRunner(new InternTable(texts));
+  const withTable = bindInternTable(new InternTable(texts));
   const withRun = finishedRunContext(finished);
 
   /**

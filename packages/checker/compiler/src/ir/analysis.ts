@@ -276,8 +276,8 @@ export class StaticAnalysis {
         return names.add(formula.local);
       case 'prime':
       case 'unchanged': {
-        // A name under a prime is evaluated in the next state, not the current one, so only the variables are primed
-        // and kept.
+        // Under a prime, variables become next-state variables. Locals and definitions are dropped, because they are
+        // not evaluated in the current state.
         const variables = new Set([...names].filter((name) => typeof name === 'string'));
         return new Set([...(formula.op === 'prime' ? [] : names), ...toNextState(variables)]);
       }
@@ -300,7 +300,7 @@ export class StaticAnalysis {
 
 /**
  * Whether a definition is the library's `TLCCache`. With a constant key, TLC evaluates the cached expression once, even
- * if it reads registers.
+ * if it reads `TLCGet` registers.
  */
 function isCache({ name, action, inner }: Definition): boolean {
   return name === 'TLCCache' && action === undefined && !inner;
@@ -354,7 +354,7 @@ export function reachable(roots: Iterable<Definition>): ReadonlySet<Definition> 
 const strictKinds: ReadonlySet<string> = new Set(
   'set tuple product functionSet record recordSet apply prime unchanged'.split(' '),
 );
-/** The kinds of formulas that are guaranteed to evaluate only their first operand. */
+/** The kinds of formulas that always evaluate their first operand, but may skip the others. */
 const shortCircuitKinds: ReadonlySet<string> = new Set('and or choose filter except if case'.split(' '));
 
 /** The direct subformulas that every evaluation of a formula evaluates. */

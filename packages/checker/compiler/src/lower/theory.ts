@@ -1,6 +1,6 @@
 import { InputError, type TlaValue } from '@synod/tla';
 import { getOrCompute } from '../cache.js';
-import { tableRunner } from '../codegen/run.js';
+import { bindInternTable } from '../codegen/run.js';
 import { type CompiledQuery, compileQuery } from '../explain/query.js';
 import type { StaticAnalysis } from '../ir/analysis.js';
 import {
@@ -295,7 +295,7 @@ function createEvaluator(
   texts: readonly string[],
 ): Theory['evaluate'] {
   const queries = new WeakMap<Formula, CompiledQuery>();
-  const withTable = tableRunner(new InternTable(texts));
+  const withTable = bindInternTable(new InternTable(texts));
   return (formula, now, next, integerRange) => {
     const names = [...variables, ...constants.map(({ name }) => name)];
     const compile = (source: Formula): CompiledQuery =>

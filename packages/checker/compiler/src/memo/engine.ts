@@ -13,9 +13,9 @@ import { MemoizedSuccessors } from './successors.js';
  * Creates the engine for a long search. Actions and checks are memoized by read set, and growing sets and functions are
  * bit-packed.
  *
- * @param plain the unmemoized engine, which stores one word per variable
+ * @param plain the unmemoized engine, which stores each variable as one 32-bit word
  * @param instantiate instantiates the program for a state layout
- * @param shared the result of `share` in another thread, to use the same state encoding
+ * @param shared the state encoding to adopt, as returned by `Engine.share` in another thread
  */
 export function createSearchEngine(
   plain: Engine,

@@ -38,7 +38,7 @@ export interface Application extends Spanned {
   /** The instances before the name: `['V', 'C']` in `V!C!Spec`. */
   readonly path: readonly string[];
   readonly name: string;
-  /** The arguments of the instances come first: 3, then 4, in `I(3)!Op(4)`. */
+  /** Instance arguments precede the operator's own: `[3, 4]` for `I(3)!Op(4)`. */
   readonly arguments: readonly Expression[];
   /** The number of arguments of each instance in the path. Absent if none has any. */
   readonly pathArguments?: readonly number[];
@@ -80,8 +80,8 @@ type Form =
   | { type: 'if'; condition: Expression; consequent: Expression; alternative: Expression }
   | { type: 'case'; arms: readonly Arm[]; other: Expression | undefined }
   /**
-   * `instances` lists each `LET I == INSTANCE M IN …`. Its name includes its location, as in `I 12:5`, here and at
-   * each use.
+   * `instances` lists each `LET I == INSTANCE M IN …`. The instance's name is suffixed with its line and column, as
+   * in `I 12:5`, both in this list and at each use.
    */
   | { type: 'let'; definitions: readonly Definition[]; instances?: readonly Instance[]; body: Expression }
   | { type: 'lambda'; parameters: readonly Parameter[]; body: Expression }

@@ -62,7 +62,7 @@ export async function exploreEngine(
   });
 }
 
-/** Above this many states, the memoizing engine repays its start-up cost. */
+/** Above this many states, memoization saves more time than it takes to set up. */
 const smallModelStates = 300;
 
 async function search(
@@ -86,7 +86,8 @@ async function search(
     parallel?.startWorkersIfDue();
     await parallel?.pool?.started;
     const end = await runTimeSliced(options, inContext, () => run.step(), beforeSlice);
-    // The caller can use the engine through the graph, and a worker that is terminated mid-task could leave it locked.
+    // Let the workers finish: the returned state graph still uses the engine, and a worker that is terminated
+    // mid-task could leave the engine locked.
     if (end === 'complete' && options.steps === true) await parallel?.pool?.drain();
     return run.result(end);
   } finally {

@@ -8,7 +8,10 @@ import { readBytes, readBytesSync, utf8Bytes } from '@synod/tla/node';
 /** The name of standard input in messages. */
 export const standardInput = 'standard input';
 
-/** Streams a file, or standard input for `-`. Gzip is decompressed, and UTF-16 is converted to UTF-8. */
+/**
+ * Streams any file, such as a state graph or a trace, or standard input for `-`.
+ * Gzip is decompressed, and UTF-16 is converted to UTF-8.
+ */
 export function graphBytes(path: string): AsyncIterable<Uint8Array> {
   return path === '-' ? utf8Bytes(gunzipIfNeeded(process.stdin), standardInput) : readBytes(path);
 }

@@ -33,7 +33,10 @@ function hasQuorum({ cluster, quorums }: ProposerContext, { lost: lostAcceptors 
   );
 }
 
-/** Stops starting ballots. This is expected if `lastBallot` is set; otherwise a fault has used up all ballots. */
+/**
+ * Makes the proposer idle, because it has no usable ballot left. This is expected if `lastBallot` limits the ballots;
+ * otherwise a fault has exhausted the ballot numbers.
+ */
 function stop({ cluster }: ProposerContext, state: ProposerState): Step<ProposerState> {
   const effects = cluster.lastBallot === undefined ? [{ type: 'exhausted' } as const] : [];
   return { state: { ...state, phase: { type: 'idle' } }, effects };
@@ -84,8 +87,8 @@ export function handleRejection(
 }
 
 /**
- * Continues without an acceptor whose ballot is implausibly high. If this proposer has no ballot above it, the acceptor
- * is permanently lost, and the proposer stops unless the others include a quorum.
+ * Continues without an acceptor whose ballot is implausibly high. If this proposer owns no higher ballot, it marks the
+ * acceptor as permanently lost, and stops unless the remaining acceptors include a quorum.
  */
 function skipAcceptor(
   context: ProposerContext,

@@ -100,9 +100,9 @@ function nothingChosen(state: ProposerState): Step<ProposerState> {
 }
 
 /**
- * The value that is safe to propose after a quorum has reported its last votes. It is the value of the highest ballot
- * among them, because that value may have been chosen. If there is no vote, any value is safe. The number of votes for
- * a value does not matter.
+ * The value that is safe to propose after a quorum has reported its last votes. It is the value of the vote with the
+ * highest ballot, because that value may have been chosen. If there is no vote, any value is safe. The number of votes
+ * for a value does not matter.
  *
  * @param ownValue the value to propose if any value is safe
  * @spec Paxos!Phase2a (Q1bv)

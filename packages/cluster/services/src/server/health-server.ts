@@ -11,7 +11,7 @@ import {
   createMetrics,
   type MetricsOptions,
   type ServiceMetrics,
-  withAdditional,
+  withAdditionalMetrics,
 } from './metrics.js';
 import type { Service } from './service.js';
 
@@ -37,7 +37,7 @@ export async function startHealthServer({
   log = () => {},
   ...options
 }: HealthServerOptions): Promise<HealthServer> {
-  const metrics = withAdditional(createMetrics(options), options.additional);
+  const metrics = withAdditionalMetrics(createMetrics(options), options.additional);
   let service: Service | undefined;
   const server = createLimitedHttpServer(log, ({ url = '', method = '' }, response) => {
     const path = url.replace(/\?.*$/s, '');

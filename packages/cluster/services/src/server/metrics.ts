@@ -20,7 +20,7 @@ export interface ServiceMetrics {
   readonly contentType: string;
 }
 
-/** The metrics of a server for another protocol, which the member updates and serves along with its own. */
+/** Metrics of an additional API server, such as the etcd API. The member updates and serves them with its own. */
 export interface AdditionalMetrics {
   onSync(seconds: number): void;
   onLeaderChange(leader: string | undefined): void;
@@ -42,7 +42,10 @@ export function createMetrics(options: MetricsOptions): ServiceMetrics {
   const histogram = (name: string, help: string) =>
     new Histogram({ name: `synod_${name}`, help, buckets, registers });
   const commands = histogram('command_seconds', 'Latency of client commands, in seconds.');
-  const reads = histogram('read_seconds', 'Time that linearizable reads waited for the state, in seconds.');
+  const reads = histogram(
+    'read_seconds',
+    'Time that linearizable reads waited at the read barrier, in seconds.',
+  );
   const syncs = histogram('sync_seconds', 'Latency of disk syncs, in seconds.');
   const failures = new Counter({
     name: 'synod_failed_requests_total',
@@ -104,7 +107,7 @@ export function createMetrics(options: MetricsOptions): ServiceMetrics {
   };
 }
 
-export function withAdditional(
+export function withAdditionalMetrics(
   metrics: ServiceMetrics,
   additional: AdditionalMetrics | undefined,
 ): ServiceMetrics {

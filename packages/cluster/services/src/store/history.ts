@@ -25,7 +25,7 @@ export class History {
 const blockLength = 1024;
 
 class Block {
-  /** The item that each change created, or 0 for a deletion. */
+  /** The item (a reference to a stored version of a key) that each change created, or 0 for a deletion. */
   readonly items: Uint32Array = new Uint32Array(blockLength);
   /** The key's previous item, or 0. */
   readonly previousItems: Uint32Array = new Uint32Array(blockLength);
@@ -88,7 +88,7 @@ export function addDeletions(history: History, revision: number, deleted: readon
   }
 }
 
-/** The history size of deletions. Each counts its key and the deleted item, with 200 bytes of overhead apiece. */
+/** The bytes that deletions add to the history. Each is charged for its key and for the deleted item, with 200 bytes of overhead apiece. */
 export function bytesOfDeletions({ keys, values }: BlockTotals, count: number): number {
   return 2 * keys + values + 400 * count;
 }
@@ -116,7 +116,7 @@ export function historyBytes({ totalBytes, compactedBytes }: History): number {
   return totalBytes - compactedBytes;
 }
 
-/** The history size of a revision and all later ones. @param index the first change of that revision */
+/** The bytes of history that a revision and all later ones occupy. @param index the first change of that revision */
 export function bytesFrom(history: History, index: number): number {
   return (
     history.totalBytes -
@@ -142,7 +142,7 @@ export function bytesUpTo(history: History, revision: number): number {
   return history.totalBytes - bytesFrom(history, firstChangeFrom(history, revision + 1));
 }
 
-/** The oldest revision at which compacting leaves at most `bytes` of history. */
+/** The lowest compaction revision that leaves at most `bytes` of history. */
 export function revisionWithin(history: History, bytes: number): number {
   const index = firstWhere(
     history,
@@ -174,7 +174,7 @@ export function compactHistory(history: History, revision: number): void {
 }
 
 /** The first change whose memory is still needed. */
-export function firstNeeded({ start, pins }: History): number {
+export function oldestRetainedChange({ start, pins }: History): number {
   let first = start;
   for (const { change } of pins) first = Math.min(first, change);
   return first;
@@ -183,7 +183,7 @@ export function firstNeeded({ start, pins }: History): number {
 /** Frees the memory of compacted changes incrementally. Progress is not observable, so it may differ between members. */
 export function freeCompacted(history: History, tombstones: KeyIndex, maxChanges: number): void {
   const { slabs } = tombstones;
-  const end = Math.min(firstNeeded(history), history.freed + maxChanges);
+  const end = Math.min(oldestRetainedChange(history), history.freed + maxChanges);
   for (; history.freed < end; history.freed += 1) {
     const previous = itemBefore(history, history.freed);
     if (previous === 0) continue;

@@ -56,6 +56,6 @@ export function settingsFromNotes(notes: ReadonlyMap<string, string>): StoreSett
  */
 export const gatedSettings: readonly SettingName[] = ['autoCompaction', 'maxRequestBytes', 'maxTxnOps'];
 
-export function hasGatedSettings(settings: StoreSettings): boolean {
+export function hasVersionGatedSettings(settings: StoreSettings): boolean {
   return gatedSettings.some((name) => settings[name] !== undefined);
 }

@@ -16,7 +16,7 @@ import {
   writeStored,
 } from './items.js';
 import { snapshotItems } from './key-index.js';
-import { hasGatedSettings, settingsFromNotes } from './settings.js';
+import { hasVersionGatedSettings, settingsFromNotes } from './settings.js';
 import { pinBuffers } from './slabs.js';
 import { addDetachedLease, changeItem, deleteInterval, loadItem, State } from './state.js';
 
@@ -73,7 +73,7 @@ export type SnapshotChunks = AsyncGenerator<Uint8Array, void, unknown>;
 export function takeSnapshot(state: State): SnapshotChunks {
   const { revision, compacted, quota, historyQuota, detachedLeases, notes } = state;
   const header: SnapshotHeader = {
-    format: hasGatedSettings(state.settings) ? formats.gated : formats.first,
+    format: hasVersionGatedSettings(state.settings) ? formats.gated : formats.first,
     revision,
     compacted,
     quota,

@@ -1,11 +1,11 @@
-// The wording of rejected commands is frozen, because members compare checksums of their results. Clients see the
-// wording in `protocol/rejection-text.ts`.
+// The error messages for rejected commands must not change, because members compare checksums of command results.
+// `protocol/rejection-text.ts` rewrites them for clients.
 
 import { CommandRejectedError } from '../protocol/errors.js';
 import type { CommandContext, QueryContext, StateMachine } from '../state/application.js';
 import type { Bytes, StoreCommand, StoreQuery, StoreReply, StoreResult, StoreSize } from './commands.js';
 import type { CommandV2, QueryV2, ReplyV2, ResultV2 } from './commands-v2.js';
-import { firstNeeded, freeCompacted, historyBytes } from './history.js';
+import { freeCompacted, historyBytes, oldestRetainedChange } from './history.js';
 import { effectiveHistoryLimit, queryRetention } from './history-limit.js';
 import { fromBinaryString } from './keys.js';
 import { parseCommand, parseRange, type Request, usesV2Features } from './parse-command.js';
@@ -19,7 +19,7 @@ import {
 } from './parse-fields.js';
 import { checkReadable, checkRevision, createResultBudget, queryRange } from './range.js';
 import { leaseNotFound, runOperation } from './run-operation.js';
-import { hasGatedSettings, settingsFromNotes } from './settings.js';
+import { hasVersionGatedSettings, settingsFromNotes } from './settings.js';
 import { readSnapshot, takeSnapshot } from './snapshot.js';
 import {
   addDetachedLease,
@@ -56,18 +56,18 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
   const registry = createWatchRegistry();
   let freeing: NodeJS.Immediate | undefined;
   // Each command frees only a little memory, which is too slow after a large compaction or in an idle store.
-  const freeLater = (): void => {
-    if (freeing !== undefined || state.history.freed >= firstNeeded(state.history)) return;
+  const scheduleFreeing = (): void => {
+    if (freeing !== undefined || state.history.freed >= oldestRetainedChange(state.history)) return;
     freeing = setImmediate(() => {
       freeing = undefined;
       freeCompacted(state.history, state.tombstones, freedPerTurn);
-      freeLater();
+      scheduleFreeing();
     });
   };
   const afterChange = (before: number): void => {
     registry.notify(state, state.revision > before);
     trimHistory(state);
-    freeLater();
+    scheduleFreeing();
   };
   const subscribe = (query: unknown, send: (event: StoreReply) => boolean, end?: () => void): (() => void) =>
     registry.subscribe(state, query, send, end);
@@ -83,7 +83,11 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
         !isLegacy && 'large' in command && command.large === true,
       );
       afterChange(revision);
-      if (state.settings !== settings && hasGatedSettings(state.settings) && !hasGatedSettings(settings))
+      if (
+        state.settings !== settings &&
+        hasVersionGatedSettings(state.settings) &&
+        !hasVersionGatedSettings(settings)
+      )
         onFormatChange?.();
       return result;
     },
@@ -106,7 +110,7 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
       state.restoredAt = state.revision;
       // A forced recovery is replayed from the log, and must give the same state as in earlier versions, which compacted here.
       if (cause === 'force') compact(state, state.revision);
-      // The notes describe the members of the old cluster.
+      // Notes (replicated metadata outside the key space) describe the members of the old cluster.
       state.notes.clear();
       state.settings = {};
     },
@@ -119,7 +123,7 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
 }
 
 /**
- * Whether a command cannot grow the store. It may be invalid in other ways, which `apply` reports.
+ * Whether a command cannot grow the store. This does not validate the command; `apply` does.
  *
  * @param isLegacy behaves like earlier versions, which assume that an unknown command needs space
  */
@@ -209,11 +213,11 @@ function requireDetachedLease({ detachedLeases }: State, id: string): DetachedLe
   return lease;
 }
 
-/** The total length of all notes. They do not count against the quota. */
+/** The maximum total length of all notes (metadata entries). They do not count against the quota. */
 const maxNotesLength = 1_048_576;
 
 /**
- * Executes a parsed command. It rejects the command before it changes anything.
+ * Executes a parsed command. A rejected command leaves the state unchanged.
  *
  * @throws CommandRejectedError, whose message must never change: a rejection is a command result, and members of
  * different versions compare their results

@@ -21,7 +21,7 @@ export interface NarrateOptions {
 const optionNames: Record<keyof NarrateOptions, true> = { words: true, protocol: true, width: true };
 
 /**
- * Narrates a schedule in prose: the cluster, each move, and any violation.
+ * Narrates a schedule in prose: the cluster, each move (simulation step), and any violation.
  *
  * @throws RangeError for an unknown option
  */
@@ -93,6 +93,7 @@ interface NarratorOptions {
   readonly extraSentences?: () => readonly string[];
 }
 
+/** @param view the simulated cluster that the moves are applied to */
 export function createNarrator(
   view: View,
   cluster: Cluster,

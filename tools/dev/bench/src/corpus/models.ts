@@ -85,7 +85,7 @@ function plainModel(collection: string, file: string): CorpusModel | undefined {
 
 /**
  * Picks the module whose name is the longest prefix of the cfg file's name, or else the one that shares the longest prefix with it.
- * In a folder without modules, both checkers report the missing file.
+ * If the folder has no modules, returns the cfg file's name, and both TLC and Synod report the missing file.
  */
 function guessModule(folder: string, cfgName: string): string {
   const names = readdirSync(folder)
@@ -114,7 +114,7 @@ const comments = /\\\*.*|\(\*[^]*?\*\)/g;
 const imports = /\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)/g;
 const randomOperator = /\bRandom(?:Element|Subset|SetOfSubsets|SubsetSet)\b/;
 
-/** Returns the reason why the checkers may legitimately differ on a model, if there is one. */
+/** Returns the reason why TLC and Synod may legitimately differ on a model, if there is one. */
 export function incomparableReason({ folder, module }: CorpusModel): string | undefined {
   const names = new Set([basename(module, '.tla')]);
   for (const name of names) {

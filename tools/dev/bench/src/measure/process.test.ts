@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Benchmark, Variant } from '../rows/row.js';
-import { alternate } from '../rows/row.js';
+import { runInterleaved } from '../rows/row.js';
 import { type MeasuredCommand, measure } from './process.js';
 import { summarize } from './summary.js';
 
@@ -47,7 +47,9 @@ describe('measuring a process', () => {
       baseline: variant('baseline', 1),
     };
     const order: string[] = [];
-    const { runs, baselineRuns } = await alternate(benchmark, 2, (name, run) => order.push(`${name} ${run}`));
+    const { runs, baselineRuns } = await runInterleaved(benchmark, 2, (name, run) =>
+      order.push(`${name} ${run}`),
+    );
     expect(order).toEqual(['baseline 1', 'subject 1', 'subject 2']);
     expect([runs.length, baselineRuns.length]).toEqual([2, 1]);
   });

@@ -119,7 +119,7 @@ interface AlternatingRuns {
  * @param runCount the number of runs of a variant without `maxRuns`
  * @param onRun called before each run
  */
-export async function alternate(
+export async function runInterleaved(
   benchmark: Benchmark,
   runCount: number,
   onRun: (variant: string, run: number) => void,

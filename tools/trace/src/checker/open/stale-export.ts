@@ -5,8 +5,8 @@ import { InputError } from '@synod/tla';
 import { compareTranscriptions, displayPath } from './compare-transcriptions.js';
 
 /**
- * Adds a description of the module's change to a `stale-export` error, if possible. The module's earlier text is taken
- * from the comments in its TypeScript transcription, which quote it.
+ * Extends a `stale-export` error (a module changed after TLC's results were exported) with what changed, if possible.
+ * The module's earlier text is taken from the comments that quote it in its TypeScript transcription.
  */
 export async function explainStaleExport(
   error: InputError,

@@ -132,7 +132,7 @@ export function withLocation(message: string, files: readonly string[]): string 
 
 const headings = ['trace', 'spec', 'against', 'events', 'matched', 'engine', 'time', 'verdict'];
 
-/** Formats one row per execution, with its target and verdict. */
+/** Formats one row per execution, with the specification that it was checked against and the verdict. */
 function reportTable(reports: readonly TraceReport[], colours: Colours): string {
   const rows = reports.map((report) => [
     shorten(filesText(report), 48),
@@ -147,7 +147,7 @@ function reportTable(reports: readonly TraceReport[], colours: Colours): string 
   return plainTable(headings, rows, colours);
 }
 
-/** Formats the engine and its ballot bound. */
+/** Formats the name of the validation engine, and the range of ballots if it is bounded. */
 function engineText({ engine, ballots }: TraceReport): string {
   return ballots === undefined ? engine : `${engine}, ballots 0..${ballots}`;
 }

@@ -27,8 +27,8 @@ export function bytesToJson(bytes: Buffer): string | { readonly base64: string }
 /** Formats bytes for display on a single line. */
 export function formatBytes(bytes: Buffer, isBase64?: boolean): string {
   const text = isBase64 === true ? undefined : decodeUtf8(bytes);
-  // Quote text with control characters, since a newline or an escape sequence would distort the output.
   if (text === undefined) return bytes.toString('base64');
+  // Quote text with control characters, since a newline or an escape sequence would distort the output.
   return /\p{Cc}/u.test(text) ? JSON.stringify(text) : text;
 }
 

@@ -94,13 +94,13 @@ export function logText(folder: string, log: StoredLog): string {
   const width = `${records.length}`.length;
   for (const [index, record] of records.entries())
     lines.push(`  ${`${index + 1}`.padStart(width)}  ${formatLogRecord(record)}`);
-  const tornTail = tornText(log);
+  const tornTail = tornWriteText(log);
   if (tornTail !== undefined) lines.push('', tornTail);
   return lines.join('\n');
 }
 
 /** Describes the torn tail that a crash left, if there is one. */
-export function tornText({ torn: tornOffset, files }: StoredLog): string | undefined {
+export function tornWriteText({ torn: tornOffset, files }: StoredLog): string | undefined {
   const last = files.at(-1);
   if (tornOffset === undefined || last === undefined) return undefined;
   const length = counted(last.length - tornOffset, 'byte');

@@ -5,7 +5,7 @@ import { inspectLedger } from '@synod/runtime';
 import { counted, thousands } from '@synod/tla';
 import { resultJson } from '../../terminal/json-result.js';
 import { isUserError } from '../user-errors.js';
-import { formatName, tornText } from './text.js';
+import { formatName, tornWriteText } from './text.js';
 
 /** The result of verifying a backup or a node's data directory. */
 interface Verification {
@@ -112,7 +112,7 @@ function summarizeLog(folder: string, log: StoredLog): readonly string[] {
     executed === undefined
       ? 'no state yet (it will be fetched from the other members)'
       : `complete up to index ${thousands(executed.index)}`;
-  const tornTail = tornText(log);
+  const tornTail = tornWriteText(log);
   return [
     `${folder}: member ${formatName(node)} of cluster ${formatName(cluster)}, configuration ${configuration} (${memberList})${hasEnded === true ? ', superseded' : ''}`,
     `  ${state}; ${counted(records.length, 'record')}, ${counted(length, 'byte')} in ${counted(files.length, 'file')}`,

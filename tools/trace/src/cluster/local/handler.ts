@@ -6,7 +6,7 @@ import { InputError } from '@synod/tla';
 import { defaultInstance } from '../propose/commands.js';
 import { sendToAnyNode } from '../propose/request.js';
 import { withUserErrors } from '../user-errors.js';
-import { createLocalCluster, type LocalCluster, withChildren } from './nodes.js';
+import { createLocalCluster, type LocalCluster, withRunningNodes } from './nodes.js';
 import type { LogLine } from './processes.js';
 
 /**
@@ -126,7 +126,7 @@ export interface ClusterCommandOptions {
  * @returns the exit code: 2 if a node exits unexpectedly
  */
 function runUntilInterrupted(cluster: LocalCluster, signal: AbortSignal): Promise<0 | 2> {
-  return withChildren(
+  return withRunningNodes(
     cluster,
     (line) => printStep(line),
     async (children) => {
@@ -169,7 +169,7 @@ async function runOnce(cluster: LocalCluster, values: readonly string[]): Promis
     return address === undefined ? [] : [{ id, address }];
   });
   const rotatedFrom = (first: number) => [...nodes.slice(first), ...nodes.slice(0, first)];
-  return withChildren(
+  return withRunningNodes(
     cluster,
     (line) => printStep(line, defaultInstance),
     async () => {

@@ -105,7 +105,7 @@ function parseClusterName(text: string): unknown {
 }
 
 /** Starts all nodes of a cluster, runs a callback, and stops them. */
-export async function withChildren<T>(
+export async function withRunningNodes<T>(
   cluster: LocalCluster,
   onLine: (line: LogLine) => void,
   action: (children: readonly Child[]) => Promise<T>,

@@ -18,22 +18,25 @@ import {
 import type { Label, StateGraph } from '@synod/spec';
 import { key, parseValue, set, TlaSet, type TlaValue } from '@synod/tla';
 
-/** A checked algorithm, and how its results differ from the expected ones. */
-export interface StudyRow {
+/** A model-checked consensus algorithm, and how its results differ from the expected ones. */
+export interface AlgorithmComparison {
   readonly checked: CheckedAlgorithm;
   /** One message per difference. */
   readonly differences: readonly string[];
 }
 
-/** The result of `synod study`. */
+/** The result of `synod study`, which model-checks a series of consensus algorithms. */
 export interface StudyResult {
-  readonly rows: readonly StudyRow[];
+  readonly rows: readonly AlgorithmComparison[];
   readonly exitCode: 0 | 1;
   readonly seconds: number;
 }
 
 /** Compares the results with the expected state counts and verdicts, and with the behaviour of the algorithm's implementation. */
-export function compareWithExpected(checked: CheckedAlgorithm, entry: ModelEntry | undefined): StudyRow {
+export function compareWithExpected(
+  checked: CheckedAlgorithm,
+  entry: ModelEntry | undefined,
+): AlgorithmComparison {
   const { algorithm, graph, depth, failures } = checked;
   const { model, fails } = algorithm;
   const actualCounts = `${graph.size} states, ${graph.generated} generated and depth ${depth}`;
@@ -67,7 +70,7 @@ function implementationOf({ algorithm, openedEngine }: CheckedAlgorithm): StudyS
   const program = studyPrograms[algorithm.model];
   const { constants = {}, text } = openedEngine.spec;
   if (program === undefined || text === undefined) return undefined;
-  // Sort by the specification's `First`, so that the implementation breaks ties in the same way.
+  // Sort with the specification's tie-breaking operator `First`, so that the implementation makes the same choices.
   const inOrder = (name: string): readonly string[] => {
     const remaining = setKeys(constants[name]).map((element) => parseValue(element));
     const sorted: string[] = [];

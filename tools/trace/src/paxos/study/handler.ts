@@ -3,7 +3,7 @@ import { type Algorithm, checkAlgorithm, type Project, readAlgorithms } from '@s
 import { InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import { compareWithExpected, type StudyRow } from './compare.js';
+import { type AlgorithmComparison, compareWithExpected } from './compare.js';
 import { studyJson, studyText } from './report.js';
 import { crossCheckAlgorithm } from './tlc.js';
 
@@ -28,7 +28,7 @@ export async function studyCommand(
   const tlc =
     options.tlc === true ? await findTlc({ log: (text) => console.error(`synod: ${text}`) }) : undefined;
   const progress = terminalProgress();
-  const rows: StudyRow[] = [];
+  const rows: AlgorithmComparison[] = [];
   try {
     for (const algorithm of selectAlgorithms(await readAlgorithms(project), models)) {
       progress(`exploring ${algorithm.model}`);

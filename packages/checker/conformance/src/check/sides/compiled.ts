@@ -23,7 +23,7 @@ export interface ExploreCompiledOptions {
   readonly operators: readonly Signature[];
   /** Returns the elements of a constant set that a parameter ranges over. */
   readonly domain: (constant: string) => readonly TlaValue[];
-  /** @deprecated Has no effect: an operator's reads are detected automatically. */
+  /** @deprecated Has no effect: the variables that an operator reads are detected automatically. */
   readonly mentions?: (operator: string) => readonly number[];
   /** The maximum number of states to explore. Default: about three times `expected`. */
   readonly limit?: number;
@@ -61,7 +61,7 @@ function exploreWith(engine: Engine, options: ExploreCompiledOptions): CompiledR
       .map(
         (entry): NamedRequest => ({
           name: entry.name,
-          // Prefer the operator, which shares subexpressions with the others.
+          // Prefer the invariant's compiled operator, which shares subexpressions with the other operators.
           operator: engine.operator(entry.name) ?? asOperator(entry),
           tuples: [[]],
         }),
@@ -120,7 +120,7 @@ function requireOperator(
   return operator;
 }
 
-/** Wraps an invariant as an operator, so that it is evaluated together with the others. */
+/** Wraps an invariant as an operator, so that it is evaluated together with the requested operators. */
 function asOperator({ holds }: StatePredicate): EngineOperator {
   return {
     formals: [],

@@ -5,16 +5,19 @@ import { firstUnmatched } from '../validate.js';
 
 /** TLC's result for one trace. */
 export interface TlcOutcome extends Pick<Outcome, 'conforms' | 'matched' | 'first'> {
-  /** For a diverging trace, every maximal cut, largest first. */
+  /**
+   * For a diverging trace, every maximal cut, largest first. A cut is a prefix of the trace, given as the number of
+   * matched events per process.
+   */
   readonly maximal: readonly TlcMaximalCut[];
 }
 
 export interface TlcMaximalCut extends Pick<MaximalCut, 'cut'> {
-  /** The possible states after the cut, before any hidden step, as the values of the variables in order. */
+  /** The possible states after the cut, before any unlogged step. Each state lists the variables' values in order. */
   readonly states: readonly (readonly TlaValue[])[];
 }
 
-/** A line that a generated module printed: a reached cut, and a state directly after it. */
+/** A line printed by the generated trace-validation module: a cut that TLC reached, and a state directly after it. */
 export interface ReachedCut {
   /** The index of the trace, from 0. */
   readonly trace: number;
@@ -25,7 +28,7 @@ export interface ReachedCut {
 }
 
 /**
- * Parses a line that a generated module printed. Returns undefined for a line that the specification itself printed.
+ * Parses a line of TLC's output as a `ReachedCut`. Returns undefined for a line that the specification itself printed.
  */
 export function parseReachedCut(line: string, tag: string): ReachedCut | undefined {
   const start = `<<"${tag}", `;

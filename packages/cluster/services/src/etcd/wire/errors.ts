@@ -2,7 +2,7 @@ import { RuntimeError } from '@synod/runtime';
 import { CommandRejectedError, ServiceError } from '../../protocol/errors.js';
 import { rejectionText } from '../../protocol/rejection-text.js';
 
-/** The gRPC status codes in use, each with the HTTP status that the gateway maps it to. */
+/** The gRPC status codes in use, each with the HTTP status that the gRPC gateway maps it to. */
 const codes = {
   unknown: [2, 500],
   invalid: [3, 400],

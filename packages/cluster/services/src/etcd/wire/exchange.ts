@@ -27,7 +27,7 @@ const chunkBytes = 262_144;
 /** The heap overhead of each queued buffer. */
 const bufferOverheadBytes = 128;
 
-/** A request over either version of HTTP, and its response. Nothing is sent once it is closed. */
+/** An HTTP/1.1 or HTTP/2 request and its response. Nothing is sent after the exchange is closed. */
 export abstract class Exchange {
   readonly connection: Connection;
   /** The response bytes that the client has not read yet. */
@@ -38,7 +38,7 @@ export abstract class Exchange {
   /** The bytes that were passed to `send` and are not written yet. */
   protected sendingBytes = 0;
   readonly #unsent: Uint8Array[] = [];
-  #chargedBytes = 0;
+  #accountedBytes = 0;
   #ending: { readonly trailers: ResponseHeaders | undefined } | undefined;
 
   constructor(connection: Connection) {
@@ -58,8 +58,8 @@ export abstract class Exchange {
     for (let offset = 0; offset < bytes.length; offset += chunkBytes)
       this.#unsent.push(bytes.length <= chunkBytes ? bytes : bytes.subarray(offset, offset + chunkBytes));
     if (this.sendingBytes === 0) this.#flush();
-    this.#charge();
-    this.connection.port.checkOvershoot();
+    this.#updateMemoryAccounting();
+    this.connection.port.enforceUnreadLimit();
   }
 
   /** @param trailers HTTP/2 only. If `respond` was not called, they are the whole response and include `:status` */
@@ -81,7 +81,7 @@ export abstract class Exchange {
     this.connection.port.calls -= 1;
     this.#unsent.length = 0;
     this.unreadBytes = 0;
-    this.#charge();
+    this.#updateMemoryAccounting();
     this.receiver?.onClose();
   }
 
@@ -104,13 +104,13 @@ export abstract class Exchange {
     this.stalledMs = 0;
     this.connection.pingCount = 0;
     if (this.#unsent.length > 0) this.#flush();
-    this.#charge();
+    this.#updateMemoryAccounting();
     if (this.unreadBytes === 0) this.receiver?.onDrain();
   }
 
-  #charge(): void {
+  #updateMemoryAccounting(): void {
     const bytes = this.unreadBytes + bufferOverheadBytes * this.#unsent.length;
-    this.connection.responses.addUnread(bytes - this.#chargedBytes);
-    this.#chargedBytes = bytes;
+    this.connection.responses.addUnread(bytes - this.#accountedBytes);
+    this.#accountedBytes = bytes;
   }
 }

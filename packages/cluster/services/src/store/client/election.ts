@@ -49,7 +49,7 @@ async function* leaders(
   function* reportChange(): Generator<LockEntry | undefined, void, undefined> {
     const [first] = sortByCreation(queue.values());
     const leader = first && toLockEntry(first);
-    // Ignore `since`, because a new leader rewrites its key to update it.
+    // Ignore the `since` timestamp: a new leader rewrites its key to update it, which is not a leader change.
     const identity = JSON.stringify([leader?.token, leader?.holder]);
     if (identity !== lastReported) yield leader;
     lastReported = identity;

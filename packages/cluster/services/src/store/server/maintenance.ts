@@ -5,7 +5,7 @@ import type { Service } from '../../server/service.js';
 import { skipWhileRunning } from '../../util/async.js';
 import type { StoreSettings, StoreSize } from '../commands.js';
 import type { CommandV2, RetentionReply } from '../commands-v2.js';
-import { gatedSettings, hasGatedSettings, settingNames } from '../settings.js';
+import { gatedSettings, hasVersionGatedSettings, settingNames } from '../settings.js';
 import {
   appliedConfigNoteName,
   editedSettings,
@@ -134,7 +134,7 @@ class Maintenance {
     const { ledger: formatVersion = 1 } = status;
     const isGated =
       edited.some((name) => gatedSettings.includes(name)) &&
-      !hasGatedSettings(this.#queryRetention().settings);
+      !hasVersionGatedSettings(this.#queryRetention().settings);
     if (
       isGated ? formatVersion < settingsVersion : !machine.isUpgraded && formatVersion < settingsVersion - 1
     )

@@ -4,7 +4,7 @@ import { invariantReason, typeInvariantReason } from './reasons.js';
 const file = 'packages/consensus/src/definitions.test.ts';
 const constants = { Value: '{v1, v2, v3}' };
 
-/** Witnesses for mutants of Consensus. */
+/** Witnesses for mutants of Consensus: states that distinguish a mutant from the original. */
 export const consensus: readonly StateWitness[] = [
   {
     module: 'Consensus',
@@ -20,7 +20,7 @@ export const consensus: readonly StateWitness[] = [
   },
   {
     module: 'Consensus',
-    why: 'In every reachable state, chosen is a set, and all sets in the transcription are finite.',
+    why: 'In every reachable state, chosen is a set, and all sets in the TypeScript transcription are finite.',
     test: { file, title: 'TypeOK: something that is not a set' },
     constants,
     state: { chosen: '[elements |-> <<>>]' },

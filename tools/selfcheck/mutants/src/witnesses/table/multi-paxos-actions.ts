@@ -7,7 +7,10 @@ const specOneReason =
 
 const smallModelReason = 'The models of this module have only one quorum, or only two slots.';
 
-/** Witnesses for mutants of the actions and assumptions of Log, MultiPaxos and MultiPaxosLeader. */
+/**
+ * Witnesses (inputs that distinguish a mutant from the original) for mutants of the actions and assumptions of Log,
+ * MultiPaxos and MultiPaxosLeader.
+ */
 export const multiPaxosActions: readonly StateWitness[] = [
   ...logWitnesses(specOneReason, [
     {
@@ -193,7 +196,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       mutants: ['MultiPaxosLeader!Propose:Allows(k,state,b,Q,s,v)→dropped'],
     },
     {
-      title: 'Propose: the only quorum that reports no gap has not fully promised',
+      title: 'Propose: the only quorum that reports no gap includes an acceptor that has not promised',
       module: 'MultiPaxosLeader',
       call: 'Phase2a(1, 1, v1)',
       file: 'MultiPaxosLeader/propose',
