@@ -5,13 +5,13 @@
  */
 
 export {
-  type CheckedLiveModel,
-  cfgWithDropped,
-  checkLiveModel,
-  chooseLiveModels,
-  type LiveEntry,
-  type LiveModel,
-  openLiveModel,
+  type CheckedLivenessModel,
+  cfgDroppingConjunct,
+  checkLivenessModel,
+  chooseLivenessModels,
+  type LivenessModel,
+  type LivenessModelEntry,
+  openLivenessModel,
 } from './live.js';
 export { configurationNumber } from './log-runs/configuration.js';
 export { segmentName } from './log-runs/segments/format.js';

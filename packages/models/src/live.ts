@@ -21,7 +21,7 @@ import type { Project } from './project.js';
 import { transcriptionOf } from './transcriptions.js';
 
 /** A model whose `LiveSpec` is checked: `specs/<name>.tla` and its cfg file. */
-export interface LiveEntry {
+export interface LivenessModelEntry {
   readonly name: string;
   /** The module that the model instantiates. */
   readonly module: string;
@@ -29,7 +29,7 @@ export interface LiveEntry {
 
 /** For each module, builds the liveness claim from the explored model. */
 const claims: {
-  readonly [module: string]: (model: LiveModel, exploration: Exploration<unknown>) => LivenessClaim;
+  readonly [module: string]: (model: LivenessModel, exploration: Exploration<unknown>) => LivenessClaim;
 } = {
   Consensus: (_, exploration) => consensusClaim(exploration),
   Paxos({ system, constants, parameters: { LiveBallot, LiveQuorum } }, exploration) {
@@ -41,14 +41,14 @@ const claims: {
 };
 
 /** Each module in `claims` has one liveness model. */
-const liveModels: readonly LiveEntry[] = Object.keys(claims).map((module) => ({
+const livenessModels: readonly LivenessModelEntry[] = Object.keys(claims).map((module) => ({
   name: `MC${module}Live`,
   module,
 }));
 
 /** A model instantiated from its cfg file. */
-export interface LiveModel {
-  readonly entry: LiveEntry;
+export interface LivenessModel {
+  readonly entry: LivenessModelEntry;
   /** The path and the text of the cfg file. */
   readonly file: string;
   readonly text: string;
@@ -64,12 +64,12 @@ export interface LiveModel {
  *
  * @throws InputError for an unknown name, suggesting the closest one
  */
-export function chooseLiveModels(names: readonly string[]): readonly LiveEntry[] {
-  if (names.length === 0) return liveModels;
+export function chooseLivenessModels(names: readonly string[]): readonly LivenessModelEntry[] {
+  if (names.length === 0) return livenessModels;
   return names.map((name) => {
-    const model = liveModels.find((candidate) => candidate.name === name);
+    const model = livenessModels.find((candidate) => candidate.name === name);
     if (model !== undefined) return model;
-    const known = liveModels.map((candidate) => candidate.name);
+    const known = livenessModels.map((candidate) => candidate.name);
     const suggestion = closestMatch(name, known);
     const hint = suggestion === undefined ? `expected ${known.join(' or ')}` : `did you mean ${suggestion}?`;
     throw new InputError('unknown-model', `unknown liveness model ${name}; ${hint}`);
@@ -81,7 +81,7 @@ export function chooseLiveModels(names: readonly string[]): readonly LiveEntry[]
  *
  * @throws InputError if the file is unreadable, or its constants do not match the specification
  */
-export async function openLiveModel(project: Project, entry: LiveEntry): Promise<LiveModel> {
+export async function openLivenessModel(project: Project, entry: LivenessModelEntry): Promise<LivenessModel> {
   const { file, text } = await readCfg(project, entry);
   return withErrorFile(file, () => {
     const config = parseConfig(text, file);
@@ -92,7 +92,7 @@ export async function openLiveModel(project: Project, entry: LiveEntry): Promise
 }
 
 /** The result of checking a model's liveness claim. */
-export interface CheckedLiveModel {
+export interface CheckedLivenessModel {
   readonly graph: StateGraph;
   /** One verdict for the whole `LiveSpec`, and one for each variant that omits a single conjunct. */
   readonly rows: readonly LivenessRow[];
@@ -104,7 +104,10 @@ export interface CheckedLiveModel {
  * @param onProgress called periodically with the number of states found
  * @throws InputError if `LiveBallot` or `LiveQuorum` is invalid
  */
-export function checkLiveModel(model: LiveModel, onProgress: (states: number) => void): CheckedLiveModel {
+export function checkLivenessModel(
+  model: LivenessModel,
+  onProgress: (states: number) => void,
+): CheckedLivenessModel {
   const { entry, file, system } = model;
   const buildClaim = claims[entry.module];
   if (buildClaim === undefined) throw new Error(`no liveness property is defined for ${entry.module}`);
@@ -118,8 +121,8 @@ export function checkLiveModel(model: LiveModel, onProgress: (states: number) =>
  *
  * @param name the conjunct, or undefined to leave the text unchanged
  */
-export function cfgWithDropped(
-  { text, file }: Pick<LiveModel, 'text' | 'file'>,
+export function cfgDroppingConjunct(
+  { text, file }: Pick<LivenessModel, 'text' | 'file'>,
   name: string | undefined,
 ): string {
   if (name === undefined) return text;
@@ -133,7 +136,7 @@ export function cfgWithDropped(
   return changed;
 }
 
-function splitConstants(config: Config): Pick<LiveModel, 'constants' | 'parameters'> {
+function splitConstants(config: Config): Pick<LivenessModel, 'constants' | 'parameters'> {
   const { Dropped, ...rest } = constantsOf(config);
   if (!(Dropped instanceof TlaSet) || Dropped.size > 0) throw invalidDroppedError(config);
   const [parameters, constants] = [true, false].map((isParameter) =>

@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 
+// Selects the failing conjuncts to show in a report.
 export { shownConjuncts } from './conjunct.js';
 export {
   type CheckedTrace,

@@ -26,7 +26,7 @@ export const placeOf = ({ file, line, column }: Span): Place => ({ file, line, c
 export const toSentence = (text: string): string =>
   `${text.replace(/^(?:the|a|this|cannot) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`;
 
-export const openReasonPrefix = 'Could not prove';
+export const unprovedReasonPrefix = 'Could not prove';
 
 /** Describes an obligation that was neither proved nor refuted. */
 export function describeUnprovedObligation(obligation: Obligation): Diagnosis {
@@ -45,7 +45,7 @@ export function describeUnprovedObligation(obligation: Obligation): Diagnosis {
   const span = (conditions.length === 1 ? conditions[0]?.span : undefined) ?? subject.span;
   return {
     outcome: 'unknown',
-    reason: `${openReasonPrefix} ${goalText}, and found no small counterexample.${cause}`,
+    reason: `${unprovedReasonPrefix} ${goalText}, and found no small counterexample.${cause}`,
     at: placeOf(span),
   };
 }

@@ -1,6 +1,6 @@
 import type { Formula } from '@synod/compiler';
 import { type Config, counted } from '@synod/tla';
-import { type Diagnosis, openReasonPrefix, placeOf } from './diagnose.js';
+import { type Diagnosis, placeOf, unprovedReasonPrefix } from './diagnose.js';
 import { loadConfig, loadHints, loadSource, saveHints, toPath } from './files.js';
 import { proveByInference } from './infer/infer.js';
 import { type ProveOptions, validateOptions } from './options.js';
@@ -119,7 +119,7 @@ async function proveClaim(
   if (claim.kind === 'formula') return proveFormula(session, name, claim.formula);
   let claimResult: ClaimResult = await proveSafety(session, name, claim);
   const mayBeTrue =
-    (claimResult.outcome === 'unknown' && claimResult.reason?.startsWith(openReasonPrefix) === true) ||
+    (claimResult.outcome === 'unknown' && claimResult.reason?.startsWith(unprovedReasonPrefix) === true) ||
     claimResult.counterexample?.kind === 'induction';
   if (config !== undefined && mayBeTrue) {
     const inference = await proveByInference(session, name, claim, config);

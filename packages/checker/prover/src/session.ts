@@ -2,8 +2,8 @@ import type { Formula } from '@synod/compiler';
 import { InputError } from '@synod/tla';
 import {
   type Diagnosis,
-  describeOpenObligation,
   describeRefutation,
+  describeUnprovedObligation,
   placeOf,
   type Source,
   toSentence,
@@ -140,7 +140,7 @@ export class Session {
   #diagnose(claim: Claim, attempt: Attempt): Diagnosis {
     if (attempt.kind === 'proved') return proved;
     if (attempt.kind === 'refuted') return describeRefutation(this.source, claim, attempt.refutation);
-    return attempt.kind === 'open' ? describeOpenObligation(attempt.obligation) : attempt.diagnosis;
+    return attempt.kind === 'open' ? describeUnprovedObligation(attempt.obligation) : attempt.diagnosis;
   }
 
   #runSafety(

@@ -10,6 +10,7 @@ export function compact(core: Core, slot: number): void {
   if (slot <= state.base || slot > state.executed) return;
   traceSnapshot(core, slot);
   compactVotes(core, slot);
+  // Retain the latest batches, up to `kept` slots and `keptBytes` bytes, so that slightly lagging members need no snapshot.
   let bytes = 0;
   let lastSlot = slot;
   for (; lastSlot > state.compactedThrough && slot - lastSlot < limits.kept; lastSlot -= 1) {
@@ -40,7 +41,10 @@ export function installSnapshot(core: Core, slot: number, index: number): void {
   return execute(core);
 }
 
-/** Emits the `Snapshot` or `Install` action, unless it was already traced before a crash. */
+/**
+ * Emits the `Snapshot` or `Install` action, unless it was already traced before a crash. `tracedBase` and `traced` are
+ * the last compacted slot and the last executed slot according to the trace.
+ */
 export function traceSnapshot({ id, state, immediate }: Core, slot: number): void {
   if (slot <= state.tracedBase) return;
   // After a crash, the trace may show more executed slots than the member has recovered.

@@ -24,6 +24,7 @@ export interface RestoreResult {
   readonly from: Pick<Backup, 'cluster' | 'index' | 'taken'>;
   /** The identity of the new cluster. */
   readonly identity: string;
+  /** The number of the new cluster's first membership configuration. */
   readonly configuration: number;
   /** The number of sessions that were open in the backup. They were closed, and their leases revoked. */
   readonly sessions: number;

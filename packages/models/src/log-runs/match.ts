@@ -1,6 +1,6 @@
 import { type LogConstants, newWindow, type WindowLimits } from '@synod/multipaxos';
 import { InputError, thousands } from '@synod/tla';
-import { type DisabledEvent, EventMerger, type LaneExcerpt } from './merge.js';
+import { type DisabledEvent, EventMerger, type ProcessExcerpt } from './merge.js';
 import type { RecordedEvent, TraceFile } from './read.js';
 
 /** The result of matching a run against the specification. */
@@ -10,7 +10,7 @@ export interface MatchResult {
   /** If the run diverges: the candidates for the next event, and why each is disabled. */
   readonly disabled: readonly DisabledEvent[];
   /** If the run diverges: each process's events around that point. */
-  readonly lanes: readonly LaneExcerpt[];
+  readonly lanes: readonly ProcessExcerpt[];
   /** The files that were not read completely, because the run diverged long before their end. */
   readonly unread: readonly string[];
 }
@@ -24,7 +24,7 @@ export interface MatchOptions {
 
 interface Source {
   readonly trace: TraceFile;
-  /** The highest clock sum among the events read so far. */
+  /** The highest sum of an event's vector clock entries so far, which measures how far the file has been read. */
   clockSum: number;
   readonly processes: Set<string>;
 }
@@ -40,12 +40,12 @@ export async function matchRun(
   constants: LogConstants,
   { limits, maxPending = 1_000_000, onProgress }: MatchOptions = {},
 ): Promise<MatchResult> {
-  const window = newWindow(constants, limits);
+  const validator = newWindow(constants, limits);
   let open = traces.map((trace): Source => ({ trace, clockSum: 0, processes: new Set() }));
   // The set of processes is unknown until every file has yielded an event.
-  const isOpen = (process: string): boolean =>
+  const mayHaveMoreEvents = (process: string): boolean =>
     open.some(({ clockSum, processes }) => clockSum === 0 || processes.has(process));
-  const merger = new EventMerger((event) => window.take(event), isOpen);
+  const merger = new EventMerger((event) => validator.take(event), mayHaveMoreEvents);
   const isFull = (): boolean =>
     merger.pendingCount > maxPending && open.every(({ clockSum }) => clockSum > 0);
   while (open.length > 0 && !isFull()) {

@@ -1,11 +1,12 @@
 /**
- * Low-level API. The TypeScript transcription of MultiPaxos.tla.
+ * Low-level API. The TypeScript transcription of MultiPaxos.tla. Operators have the same names as in that module.
  *
  * @packageDocumentation
  */
 
 export type { Command } from '../Log/index.js';
 export { Init, Next, Phase1a, Phase1b, Phase2a, Phase2b, Send } from './actions.js';
+// `assumeSlots` checks the assumptions, `ofVoting` maps the constants to Voting's, and `shapes` gives their types.
 export { assumeSlots, NoneAssumption, ofVoting, SlotAssumption, shapes } from './constants.js';
 export {
   AcceptorInv,

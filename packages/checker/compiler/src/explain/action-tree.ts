@@ -14,7 +14,7 @@ import {
 } from '../ir/formula.js';
 import { componentsOf, substitute } from '../ir/substitute.js';
 import type { Span } from '../parse/syntax.js';
-import { variableIn } from '../plan/effects.js';
+import { denotedVariable } from '../plan/effects.js';
 import type { ActionTree, Node } from './nearest-step.js';
 import { type Binding, boundExplainerCode, loadQueryCode, type QueryContext } from './query.js';
 
@@ -249,7 +249,7 @@ class TreeWriter {
 
   /** The code of an assignment node. Undefined unless the target is a primed variable. */
   #assign(w: CodeWriter, test: Formula, target: Formula, set: Formula, scope: NodeScope): string | undefined {
-    const variable = variableIn(target, true);
+    const variable = denotedVariable(target, true);
     if (typeof variable !== 'number') return undefined;
     const { span } = test;
     const bound = { locals: [newLocal(w.lowering, 'value')], tuple: false, set, span };

@@ -32,7 +32,7 @@ const failedTerm = 1;
 
 /**
  * Memoizes an action property by the values of its terms. Terms are evaluated before the guards that protect them, so
- * if a term fails to evaluate, the original formula is evaluated.
+ * if a term fails to evaluate, the original formula (`step`) is evaluated instead.
  */
 export function memoizeActionProperty(
   { terms, holds }: ActionOverTerms,
@@ -76,7 +76,7 @@ export function memoizeActionProperty(
     if (!table.isDisabled) table.set(key, 0, result ? 1 : 2);
     return result;
   };
-  // The steps from one state arrive consecutively, so its half of the key is reused.
+  // The steps from one state arrive consecutively, so the current-state half of the key is reused.
   const last = new Int32Array(memoizer.layout.width);
   let hasLast = false;
   return (from, fromAt, to, toAt) => {

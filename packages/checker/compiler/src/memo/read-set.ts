@@ -21,16 +21,16 @@ import { differsFrom, evaluatesTo, guardOf, type StaticScope } from './element-f
 interface SymbolicReadSet {
   /** The variables that are read as a whole. */
   readonly whole: ReadonlySet<number>;
-  /** Other variables that hold sets. An element is read unless the filter `ignores` is TRUE for it. */
+  /** Set variables that are read only in part. An element is read unless the filter `ignores` is TRUE for it. */
   readonly parts: readonly { readonly variable: number; readonly ignores: Formula<'lambda'> }[];
-  /** Other variables that hold functions, each with a constant set that contains the arguments it is applied to. */
+  /** Function variables that are read only in part, each with a constant set that contains the arguments it is applied to. */
   readonly applied: readonly { readonly variable: number; readonly argumentSet: Formula }[];
 }
 
 interface ReadSetContext {
   readonly lowering: Lowering;
   readonly variables: readonly string[];
-  /** The variables that are growing sets: these can be read element by element. */
+  /** The growing sets (set variables that are extended with `\cup`). Their reads can be tracked per element. */
   readonly sets: ReadonlySet<number>;
   /** TLC's order of strings. */
   readonly order: (left: string, right: string) => number;
@@ -54,7 +54,7 @@ export function computeReadSet(
   return { whole, parts: parts.filter(isPartlyRead), applied: applied.filter(isPartlyRead) };
 }
 
-/** Formulas whose value depends only on the values of their parts in the same state. */
+/** Formulas whose value depends only on the values of their subformulas in the same state. */
 const compositional: ReadonlySet<Formula['op']> = new Set<Formula['op']>([
   'constant',
   'local',
@@ -254,8 +254,8 @@ interface Term {
 }
 
 /**
- * The terms that an action reads when it is checked on a step. It has the same result for two steps that agree on them. Many
- * concrete steps map to one abstract step, which is why a refinement is checked in terms of its mapping.
+ * The terms that an action reads when it is checked on a step. The action has the same value in two steps that agree on
+ * these terms. Many concrete steps map to one abstract step, so a refinement is checked on the values of its mapping.
  *
  * @returns undefined if the action contains anything that the analysis does not understand
  */

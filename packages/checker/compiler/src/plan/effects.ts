@@ -50,16 +50,16 @@ export function createEffectAnalysis(lowering: Lowering, primed: boolean): (form
         return branching;
       case 'call':
         if (analysis.isEvaluatedOnce(formula.definition)) return noEffects;
-        // A recursive call adds nothing.
+        // A recursive call adds no effects.
         return getOrCompute(cache, formula.definition, () => visit(formula.definition.body), noEffects);
       case 'unchanged':
         return visit(expandUnchanged(formula, lowering));
       case 'apply':
-        return combine([functionIn(formula.function, analysis)?.body]);
+        return combine([denotedFunction(formula.function, analysis)?.body]);
       case 'builtin': {
         const [left, right] = formula.arguments as [Formula, Formula];
         if (formula.name === '=>') return visit(right);
-        const variable = assignmentOperators.has(formula.name) ? variableIn(left, primed) : undefined;
+        const variable = assignmentOperators.has(formula.name) ? denotedVariable(left, primed) : undefined;
         return variable === undefined ? noEffects : new Set([variable]);
       }
       default:
@@ -73,19 +73,19 @@ export function createEffectAnalysis(lowering: Lowering, primed: boolean): (form
  * The non-recursive function constructor that a formula denotes, directly or through definitions. Its body can assign
  * variables when applied.
  */
-export function functionIn(formula: Formula, analysis: StaticAnalysis): Formula<'function'> | undefined {
+export function denotedFunction(formula: Formula, analysis: StaticAnalysis): Formula<'function'> | undefined {
   if (formula.op === 'function')
     return formula.self !== undefined && analysis.free(formula.body).has(formula.self) ? undefined : formula;
   if (formula.op !== 'call' || formula.arguments.length > 0 || analysis.isRecursive(formula.definition))
     return;
-  return functionIn(formula.definition.body, analysis);
+  return denotedFunction(formula.definition.body, analysis);
 }
 
 /**
  * The variable that a formula denotes (`x'`, or `x` in Init), directly or through definitions. Returns `branches` for a
  * parameter.
  */
-export function variableIn(
+export function denotedVariable(
   formula: Formula,
   primed: boolean,
   argumentFor: (parameter: Local, primed: boolean) => Effect | undefined = () => 'branches',
@@ -95,19 +95,19 @@ export function variableIn(
     case 'instanceVariable':
       return primed ? undefined : formula.index;
     case 'prime':
-      return primed ? variableIn(formula.of, false, argumentFor) : undefined;
+      return primed ? denotedVariable(formula.of, false, argumentFor) : undefined;
     case 'let':
-      return variableIn(formula.body, primed, argumentFor);
+      return denotedVariable(formula.body, primed, argumentFor);
     case 'local':
       return formula.local.isParameter ? argumentFor(formula.local, primed) : undefined;
     case 'call': {
       // In a parameterized instance, even a variable takes arguments.
       const { definition, arguments: operands } = formula;
-      return variableIn(definition.body, primed, (parameter, isPrimed) => {
+      return denotedVariable(definition.body, primed, (parameter, isPrimed) => {
         const operand = operands[definition.parameters.indexOf(parameter)];
         return operand === undefined
           ? argumentFor(parameter, isPrimed)
-          : variableIn(operand, isPrimed, argumentFor);
+          : denotedVariable(operand, isPrimed, argumentFor);
       });
     }
     default:

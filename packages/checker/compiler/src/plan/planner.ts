@@ -17,7 +17,12 @@ import { expandUnchanged, namedArguments, substitute } from '../ir/substitute.js
 import type { Lowering } from '../lower/environment.js';
 import { unsupportedAt } from '../parse/errors.js';
 import type { Span } from '../parse/syntax.js';
-import { assignmentOperators, createEffectAnalysis, functionIn, variableIn } from '../plan/effects.js';
+import {
+  assignmentOperators,
+  createEffectAnalysis,
+  denotedFunction,
+  denotedVariable,
+} from '../plan/effects.js';
 import { inlinedSize, planJoin, planSharedCall } from '../plan/join.js';
 import {
   type Continuation,
@@ -302,7 +307,7 @@ function planCall(planner: Planner, formula: Formula<'call'>, path: PlanPath, th
 /** `f[a]`, where the body of f assigns variables: inlines the body for that argument. */
 function planApply(planner: Planner, formula: Formula<'apply'>, path: PlanPath, then: Continuation): Plan {
   const { span, argument } = formula;
-  const f = functionIn(formula.function, planner.lowering.facts);
+  const f = denotedFunction(formula.function, planner.lowering.facts);
   const bounds = f?.bounds ?? [];
   const locals = bounds.flatMap((bound) => bound.locals.map((local) => ({ local, set: bound.set })));
   const operands = argument.op === 'tuple' && locals.length > 1 ? argument.elements : [argument];
@@ -373,7 +378,7 @@ function planBuiltin(
     const items = changes.toSorted((a, b) => missing(a) - missing(b));
     return planAlternatives(planner, { op: 'or', items, span }, path, then);
   }
-  const variable = assignmentOperators.has(name) ? variableIn(left, primed) : undefined;
+  const variable = assignmentOperators.has(name) ? denotedVariable(left, primed) : undefined;
   if (typeof variable !== 'number' || path.assigned.has(variable))
     return planGuard(planner, formula, path, then);
   const flag = path.flags.get(variable);

@@ -18,7 +18,7 @@ const noShape: Shape = {
   positions: undefined,
 };
 
-/** A placeholder for the value of a variable that is masked out. It can be copied, but not inspected. */
+/** A placeholder for the value of a variable outside the read set of a memoized action. It can be copied, but not inspected. */
 const masked = new InternedValue(-1, 2, 0, [], noShape);
 export const maskedWord: number = masked.id << 1;
 
@@ -200,7 +200,7 @@ function grow(): void {
   internTable.slots = larger;
 }
 
-/** Interns the shape of the functions with this domain. */
+/** Interns the shape (the layout that all functions with the same domain share) for a domain. */
 export function shapeOn({ id, items }: InternedValue): Shape {
   const existing = internTable.shapes.get(id);
   if (existing !== undefined) return existing;

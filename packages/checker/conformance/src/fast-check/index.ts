@@ -6,6 +6,7 @@
 
 export type { Adapter, Awaitable, NativeAdapter, StepCall } from '../drive/adapter.js';
 export * from '../model/index.js';
+// Model-based testing: `driven` is the property that an implementation conforms, and `assertDriven` checks it.
 export { type AssertDrivenOptions, assertDriven, type DrivenOptions, driven } from './assert-driven.js';
 export { type BehaviourConstraints, behaviours } from './behaviours.js';
 export type { ModelBehaviour, ModelStep } from './model-behaviour.js';

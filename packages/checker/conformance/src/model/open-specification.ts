@@ -51,5 +51,6 @@ export async function specModel<V extends Vocabulary = AnyVocabulary>(
 ): Promise<Model<V>> {
   const options = typeof model === 'object' && 'spec' in model ? model : { spec: model };
   const { limit, name, ...files }: SpecModelOptions = options;
+  // `asked` compiles goal-directed successor functions, which trace validation uses to find single steps.
   return engineModel(await openEngine({ ...files, asked: true }), { limit, name });
 }

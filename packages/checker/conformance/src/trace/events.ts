@@ -15,7 +15,8 @@ export function eventCount(trace: Trace): number {
 
 /** Whether any event observes a derived operator. */
 export function observesOperators(trace: Trace): boolean {
-  return (trace.log?.said ?? trace.events).some(({ derived }) => derived.size > 0);
+  const payloads = trace.log?.said ?? trace.events;
+  return payloads.some(({ derived }) => derived.size > 0);
 }
 
 /** Serializes a trace: the header, then one line per event. Undefined fields are omitted. */
@@ -38,7 +39,7 @@ function eventText(event: TraceEvent): string {
   const { process, seq, clock, start, end, exact } = event;
   const clocks = clock && Object.fromEntries(clock);
   const text = JSON.stringify({ process, seq, clock: clocks, start, end, ...payloadJson(event) });
-  // JSON.stringify would round the times.
+  // JSON.stringify would round the timestamps, so substitute the full-precision text from `exact`.
   return exact === undefined
     ? text
     : text.replace(`"start":${start},"end":${end}`, `"start":${exact.start},"end":${exact.end}`);

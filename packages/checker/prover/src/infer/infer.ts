@@ -7,7 +7,11 @@ import { proveSafety } from '../tactics.js';
 import { findCandidates, type Sample } from './candidates.js';
 import { encodeHoudini, houdini } from './houdini.js';
 
-/** Searches for conjuncts that make a claim's invariant inductive, and proves the claim with them. */
+/**
+ * Searches for conjuncts that make a claim's invariant inductive, and proves the claim with them.
+ *
+ * @returns the result of the proof, or a message if inference failed
+ */
 export async function proveByInference(
   session: Session,
   name: string,

@@ -54,7 +54,8 @@ export function readConstant(cursor: ConfigCursor, draft: ConstantsDraft): void 
     throw new InputError('cfg', message, separator.place);
   }
   if (!isSubstitution && !cursor.skip('=')) throw unexpectedToken(separator, `"=" or "<-" after ${name}`);
-  // `Name = [Module]value` is read as a substitution. It assigns `Name` in `Module` the model value of a root-module constant.
+  // `Name = [Module]value` is read as a substitution. `value` names a constant of the root module, and its model
+  // value is assigned to `Name` in `Module`.
   const hasModule = cursor.skip('[');
   if (isSubstitution || hasModule) readSubstitution(cursor, name, place, hasModule, draft);
   else

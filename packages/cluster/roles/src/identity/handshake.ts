@@ -16,7 +16,7 @@ import {
 export type HandshakeInput =
   /** The node has started. */
   | { readonly type: 'start' }
-  /** A greeting from another node. Older versions send none. */
+  /** A greeting (the handshake message) from another node. `greeting` is undefined if that node runs an older version. */
   | {
       readonly type: 'greeting';
       readonly from: NodeId;
@@ -121,6 +121,7 @@ export function identityHandshake(id: NodeId, { acceptors, proposers }: Cluster)
       const result = step(state, input);
       if (isAdmitted(result.state) || result.state.meeting || pendingPeers(result.state).length > 0)
         return result;
+      // No peer is pending, so persist the record that completes the handshake. `meeting` marks that write as in progress.
       const record = { type: 'met' } as const;
       return {
         state: { ...result.state, meeting: true },
@@ -153,8 +154,8 @@ function handleGreeting(
   if (identity === customLedgerIdentity) return { state: { ...state, confirmedBy }, effects: [] };
   const greet = { type: 'greet', to: from } as const;
   const recordedIdentity = previous.known.get(from);
-  // This node's WAL predates identities, so the cluster is not new. A peer that has never completed a handshake must
-  // therefore have lost its WAL.
+  // `assumed` means that this node's WAL predates identities, so the cluster is not new. A peer that has never completed
+  // a handshake must therefore have lost its WAL.
   const isLost = recordedIdentity === undefined && previous.met === 'assumed' && !greeting.met;
   if (isLost || (recordedIdentity !== undefined && recordedIdentity !== identity)) {
     return { state, effects: isNew || greeting.asks === true ? [greet] : [] };
@@ -210,6 +211,7 @@ function handleWritten(state: HandshakeState, record: HandshakeRecord): Handshak
   }
 }
 
+/** Persists each peer's WAL position (`heard`) that is ahead of the last persisted one (`noted`). */
 function persistPositions(state: HandshakeState): HandshakeStep {
   const advanced = [...state.heard].filter(([node, position]) => position > (state.noted.get(node) ?? 0));
   return {

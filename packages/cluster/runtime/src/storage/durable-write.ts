@@ -80,7 +80,7 @@ export async function replaceFile(
   chunks: readonly Uint8Array[],
 ): Promise<DiskFile> {
   const created = await withDiskErrors(tempFile, 'created', () => disk.create(tempFile));
-  let isRenamed = false;
+  let mayBeRenamed = false;
   const steps: Readonly<Record<ReplaceStep, () => Promise<void>>> = {
     write: () => writeAll(created, chunks, 0, tempFile),
     sync: () => withDiskErrors(tempFile, 'synced', () => created.sync()),
@@ -89,13 +89,13 @@ export async function replaceFile(
   };
   try {
     for (const step of replaceSteps) {
-      isRenamed ||= step === 'rename';
+      mayBeRenamed ||= step === 'rename';
       await steps[step]();
     }
     return created;
   } catch (error) {
     // Free the space, in case the disk is full.
-    if (!isRenamed) await created.truncate(0).catch(() => {});
+    if (!mayBeRenamed) await created.truncate(0).catch(() => {});
     await created.close().catch(() => {});
     throw error;
   }

@@ -6,7 +6,7 @@ import { type LogWorld, type LogWorldOptions, openLogWorld } from '../log/world.
 import type { LogProtocol } from '../simulation/protocols.js';
 import { table, wrap } from './layout.js';
 
-/** A narrated scenario of the replicated log. Real replicas run its scenes, and each claim is checked against them. */
+/** A narrated scenario of the replicated log. Real replicas run its scenes (scripted steps), and each claim is checked against the resulting state. */
 export interface LogStory {
   readonly name: string;
   readonly title: string;
@@ -137,7 +137,7 @@ function sorted(slots: readonly number[]): readonly number[] {
   return [...new Set(slots)].toSorted((a, b) => a - b);
 }
 
-/** In a story, each batch has one command, and commands are proposed in slot order. */
+/** Returns the command in the batch with this name. In a story, each batch has one command, and commands are proposed in slot order. */
 function commandOf({ journal: checker }: LogWorld, name: string): string {
   if (name === 'noop') return 'no-op';
   const slot = Number(name.split('.')[1]);

@@ -11,6 +11,7 @@ function openLedgerOn(disk: MemoryDisk): Promise<DiskLedger> {
 /** Returns one entry of a realistic sequence: a ballot, a promise and a vote record for each successive ballot. */
 export function entryAt(index: number): LedgerEntry {
   const bal = Math.floor(index / 3);
+  // Alternate between two Paxos instances, whose names are arbitrary.
   const instance = bal % 2 === 0 ? 'law' : 'bill';
   if (index % 3 === 0) return { instance, record: { type: 'ballot', bal } };
   if (index % 3 === 1) return { instance, record: { type: 'promise', bal } };

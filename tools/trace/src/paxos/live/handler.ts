@@ -1,8 +1,8 @@
 import {
-  checkLiveModel,
-  chooseLiveModels,
-  type LiveModel,
-  openLiveModel,
+  checkLivenessModel,
+  chooseLivenessModels,
+  type LivenessModel,
+  openLivenessModel,
   type Project,
 } from '@synod/models/internal';
 import { thousands } from '@synod/tla';
@@ -19,15 +19,18 @@ export interface LiveOptions {
 }
 
 /**
- * Runs `synod live [MODEL…]`, which checks that `LiveSpec` implies `Success`, and whether it still does when each
- * conjunct of `LiveSpec` is dropped in turn. Prints one table per model, and a lasso for each violation.
+ * Runs `synod live [MODEL…]`, which checks that the formula `LiveSpec` (the specification with its liveness
+ * assumptions) implies the liveness property `Success`. It repeats the check with each conjunct of `LiveSpec` dropped in
+ * turn. Prints one table per model, and a lasso-shaped counterexample for each violation.
  */
 export async function liveCommand(
   project: Project,
   names: readonly string[],
   options: LiveOptions,
 ): Promise<number> {
-  const models = await Promise.all(chooseLiveModels(names).map((entry) => openLiveModel(project, entry)));
+  const models = await Promise.all(
+    chooseLivenessModels(names).map((entry) => openLivenessModel(project, entry)),
+  );
   const tlc =
     options.tlc === true ? await findTlc({ log: (text) => console.error(`synod: ${text}`) }) : undefined;
   const results: LiveResult[] = [];
@@ -36,13 +39,13 @@ export async function liveCommand(
   return liveExitCode(results);
 }
 
-async function check(project: Project, model: LiveModel, tlc: Tlc | undefined): Promise<LiveResult> {
+async function check(project: Project, model: LivenessModel, tlc: Tlc | undefined): Promise<LiveResult> {
   const progress = terminalProgress();
   const report = (activity: string): void => progress(`${model.entry.name}: ${activity}`);
   try {
     report('exploring');
     const start = performance.now();
-    const checked = checkLiveModel(model, (states) => report(`${thousands(states)} states`));
+    const checked = checkLivenessModel(model, (states) => report(`${thousands(states)} states`));
     const seconds = (performance.now() - start) / 1000;
     const rows: LiveRow[] = [];
     for (const row of checked.rows) {

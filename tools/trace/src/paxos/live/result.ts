@@ -1,5 +1,5 @@
 import type { LivenessRow } from '@synod/liveness';
-import type { LiveModel } from '@synod/models/internal';
+import type { LivenessModel } from '@synod/models/internal';
 import type { StateGraph } from '@synod/spec';
 import type { TlcVerdict } from './tlc.js';
 
@@ -10,7 +10,7 @@ export interface LiveRow extends LivenessRow {
 
 /** The result for one model. */
 export interface LiveResult {
-  readonly model: LiveModel;
+  readonly model: LivenessModel;
   readonly graph: StateGraph;
   readonly rows: readonly LiveRow[];
   /** The time that the built-in model checker spent on exploration and lasso search. */

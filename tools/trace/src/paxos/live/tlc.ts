@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { cfgWithDropped, type LiveModel, type Project } from '@synod/models/internal';
+import { cfgDroppingConjunct, type LivenessModel, type Project } from '@synod/models/internal';
 import { isComplete, SynodError } from '@synod/tla';
 import { exitMeaning, type Tlc } from '@synod/tlc';
 import { checkWithTlc, withScratch } from '@synod/tlc/internal';
@@ -23,13 +23,13 @@ export type TlcVerdict = {
 export async function tlcVerdict(
   tlc: Tlc,
   project: Project,
-  model: LiveModel,
+  model: LivenessModel,
   dropped: string | undefined,
 ): Promise<TlcVerdict> {
   const start = performance.now();
   return withScratch(async (folder, signal) => {
     const cfg = join(folder, `${model.entry.name}.cfg`);
-    await writeFile(cfg, cfgWithDropped(model, dropped));
+    await writeFile(cfg, cfgDroppingConjunct(model, dropped));
     const outcome = await checkWithTlc(tlc, model.entry.name, { cwd: project.specs, signal, cfg });
     const { exitCode } = outcome;
     const common = { exitCode, seconds: (performance.now() - start) / 1000 };

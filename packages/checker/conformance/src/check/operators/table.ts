@@ -68,20 +68,20 @@ export interface TruthSetBuilder {
 
 /** Uses partition refinement: each tuple splits the classes of states that have agreed so far. */
 export function createTruthSetBuilder(stateCount: number): TruthSetBuilder {
-  const sets = new Int32Array(stateCount);
+  const classIds = new Int32Array(stateCount);
   let memberships: readonly (readonly boolean[])[] = [[]];
   const add = (numbers: Int32Array, truthValues: Uint8Array): void => {
     const refined: (readonly boolean[])[] = [];
     const splitIds = new Int32Array(memberships.length * 2).fill(-1);
     for (let state = 0; state < stateCount; state++) {
-      const before = sets[state] as number;
+      const before = classIds[state] as number;
       const truthValue = truthValues[numbers[state] as number] as number;
       let classId = splitIds[before * 2 + truthValue] as number;
       if (classId < 0) {
         classId = refined.push([...(memberships[before] ?? []), truthValue === 1]) - 1;
         splitIds[before * 2 + truthValue] = classId;
       }
-      sets[state] = classId;
+      classIds[state] = classId;
     }
     memberships = refined;
   };
@@ -89,7 +89,7 @@ export function createTruthSetBuilder(stateCount: number): TruthSetBuilder {
     add,
     column(tuples) {
       const texts = memberships.map((isIn) => key(set(tuples.filter((_, index) => isIn[index]))));
-      return { numbers: sets, texts };
+      return { numbers: classIds, texts };
     },
   };
 }

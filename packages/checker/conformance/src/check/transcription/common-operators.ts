@@ -11,12 +11,13 @@ import type { Operator, Refinement, TransitionSystem } from '@synod/spec';
 import { InputError, key, product, type TlaValue } from '@synod/tla';
 import { extendedModules } from '../../model/module.js';
 import { parseAppliedName, resolveAppliedOperator } from '../operators/applied-name.js';
-import { implementedBy, type ParsedModule } from './open-sides.js';
+import { type ParsedModule, refinementInstances } from './open-sides.js';
 
 /** The operators that both a TypeScript specification and its TLA+ module define. */
 export interface CommonOperators<S> {
   /** The system, restricted to these operators. */
   readonly system: TransitionSystem<S>;
+  /** The operators to evaluate in the compiled module, each with its argument tuples. */
   readonly requests: readonly AskedOperator[];
   /** Resolves one of these operators in the compiled module, given the module's own lookup. */
   readonly find: (
@@ -56,7 +57,7 @@ export function commonOperators<S>(
     prefix: string,
     sample: T | undefined,
   ): TransitionSystem<T> {
-    // Keep the order of `signatures`.
+    // Keep the order in which `signatures()` lists operators: a system's own, then those of the specifications it refines.
     const operators = subsystem.operators.flatMap((operator) =>
       pairOperator(operator, prefix + operator.name, sample),
     );
@@ -134,7 +135,7 @@ function assertBoolean(name: string, value: TlaValue): TlaValue {
 }
 
 /**
- * Lists the parts of a module that the TypeScript code lacks: derived operators, and instances that the module implements.
+ * Lists the parts of a module that the TypeScript code lacks: derived operators, and refinement mappings (named instances).
  * An operator that is used by Init, Next or a compared operator is not listed, because it is compared indirectly.
  *
  * @returns a message for each name
@@ -161,7 +162,7 @@ export function notTranscribed(
   const refinements = new Set(system.refinements.map(({ name }) => name));
   const instances = extendedModules(modules, root).flatMap((name) => {
     const module = modules.get(name);
-    return module === undefined ? [] : implementedBy(module, modules);
+    return module === undefined ? [] : refinementInstances(module, modules);
   });
   for (const { name = '', module, parameters } of instances) {
     if (refinements.has(name) || parameters.length > 0) continue;

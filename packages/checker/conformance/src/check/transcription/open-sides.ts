@@ -167,7 +167,7 @@ export function applyConstraints<S>(system: TransitionSystem<S>, sides: OpenedSi
 }
 
 /** The named instances in a module that declare variables: the specifications that it may implement. */
-export function implementedBy(module: Module, modules: Modules): readonly Instance[] {
+export function refinementInstances(module: Module, modules: Modules): readonly Instance[] {
   return module.units.filter(
     (unit): unit is Instance & Unit =>
       unit.type === 'instance' &&
@@ -190,7 +190,7 @@ function declaredVariables(root: string, modules: Modules): readonly string[] {
  */
 function withMappings(modules: Modules): Modules {
   const changed = Array.from(modules, ([name, module]): readonly [string, Module] => {
-    const added = implementedBy(module, modules).flatMap((instance) =>
+    const added = refinementInstances(module, modules).flatMap((instance) =>
       declaredVariables(instance.module, modules).map((variable) => mappedVariable(instance, variable)),
     );
     return [name, added.length === 0 ? module : { ...module, units: [...module.units, ...added] }];
