@@ -28,7 +28,7 @@ export class ValueTable {
     return value instanceof TlaSet ? this.#sets.find(value) : (this.#ids.get(key(value)) ?? -1);
   }
 
-  /** The id of the value with this key, or -1. Does not find sets. */
+  /** The id of the value with this canonical text (see `key`), or -1. Does not find sets. */
   findKey(text: string): number {
     return this.#ids.get(text) ?? -1;
   }

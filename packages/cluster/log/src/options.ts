@@ -15,7 +15,7 @@ import type { MemoryLogDisk } from './memory-store.js';
 import type { Chunks } from './snapshots/chunks.js';
 import type { LogMetrics } from './status.js';
 
-/** A trace for production. It can be enabled at any time, has a size limit, and never stops the member. */
+/** Trace recording in production. It can be enabled at any time and has a size limit. A failed write never stops the member. */
 export interface RotatingTraceOptions {
   /** The directory for the trace's segments. Members may share it. */
   readonly directory: string;
@@ -74,7 +74,7 @@ export interface LogOptions {
   readonly unread?: number;
   /**
    * The disk space to keep free, in bytes and in addition to the size of a snapshot (default 256 MiB). A member with
-   * less stops participating until space is freed, provided that the others form a quorum without it.
+   * less free space stops participating until space is freed, provided that the others form a quorum without it.
    */
   readonly reserve?: number;
   /** The size limit of a command that this member proposes, from 8 MiB (the default) to 15 MiB. */
@@ -114,7 +114,7 @@ const timingNames = namesOf<TimingOptions>()(
   'heartbeat electionTimeout startup resend requestTimeout patience outcome',
 );
 
-/** A vote must fit into one record of 16 MiB on disk. The replica's limit on the size of a promise relies on this, too. */
+/** An accepted command must fit into one 16 MiB WAL record. The replica's size limit for 1b messages also relies on this. */
 const maxCommandBytesCeiling = 15 * 1024 ** 2;
 
 /** @throws RuntimeError `unknown-option`, or `bad-option` if the options are missing or out of range */
@@ -161,7 +161,7 @@ export interface Members {
 /**
  * Parses and validates the members in the options.
  *
- * @throws RuntimeError `configuration`, `bad-address` or `stranger`
+ * @throws RuntimeError `configuration`, `bad-address`, or `stranger` if `id` is not a member
  */
 export function parseMembers({
   id,

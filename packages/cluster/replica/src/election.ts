@@ -10,7 +10,7 @@ import type { ResolvedTiming } from './timing.js';
 
 /**
  * Advances a non-leader by one tick. An election starts here: when the election timeout expires, a follower runs a
- * pre-vote, and if a quorum grants it, starts phase 1.
+ * pre-vote (role `asking`), and if a quorum grants it, starts phase 1 (role `preparing`).
  */
 export function tickElection(core: Core, random: number): void {
   const { state, timing } = core;
@@ -19,7 +19,7 @@ export function tickElection(core: Core, random: number): void {
   state.electionTimeout ??=
     state.electionElapsed + (min + Math.floor(random * (max - min + 1))) * electionBackoff(core);
   state.electionElapsed += 1;
-  // After the stop command, the log needs no leader: members that missed it fetch it from those that have it.
+  // A log sealed by a stop command (for a membership change) needs no leader: lagging members catch up from their peers.
   if (state.isSealed) return;
   switch (role.type) {
     case 'follower':
@@ -41,6 +41,7 @@ export function tickElection(core: Core, random: number): void {
   }
 }
 
+/** The `startup` timeout applies until this member has seen a leader or candidate (`contender`). */
 function electionTimeoutRange({
   state,
   timing: { electionTimeout, startup },
@@ -79,9 +80,9 @@ function requestPreVotes(core: Core): void {
 }
 
 /**
- * Answers a pre-vote. It is refused while another leader or candidate is active, including this member: a candidate
- * that granted it would invite the ballot that preempts its own. A stuck candidate grants pre-votes again after it
- * times out.
+ * Handles a pre-vote request. It is rejected while a leader or candidate other than the sender is active. That includes
+ * this member, because a candidate that granted the pre-vote would have its own ballot preempted. A stuck candidate
+ * grants pre-votes again after it times out.
  */
 export function handlePreVote(core: Core, from: NodeId): void {
   const { state } = core;
@@ -112,8 +113,8 @@ export function handlePreVoteResponse(
 /**
  * Starts phase 1 as soon as a quorum has granted the pre-vote.
  *
- * Members that have executed more than this one do not count: it must catch up first. Promises therefore report few
- * votes, however long the log is.
+ * A pre-vote does not count if its sender has executed more slots than this member, which must catch up first. This
+ * keeps the number of votes in each 1b message small, however long the log is.
  */
 function maybeStartPhase1(core: Core): void {
   const { state, quorums } = core;
@@ -179,8 +180,8 @@ export function handlePromise(core: Core, from: NodeId, message: LogMessage & { 
 /**
  * Becomes leader once a quorum has promised. Only the promises of one quorum are used, as in the specification.
  *
- * After a leadership transfer, the quorum should include the previous leader. It may hold the only vote for its last
- * proposals, and their clients would otherwise wait until those slots are reused.
+ * After a leadership transfer, the quorum should include the previous leader, which may hold the only votes for its last
+ * proposals. The clients that submitted those proposals would otherwise wait until the slots are reused.
  */
 function maybeBecomeLeader(core: Core): void {
   const { state, quorums, timing } = core;
@@ -200,8 +201,8 @@ function maybeBecomeLeader(core: Core): void {
  * Handles the rejection of this member's ballot.
  *
  * If the sender has promised a higher ballot, a candidate backs off for an election timeout, because two candidates
- * that retry immediately can preempt each other indefinitely. A leader runs a pre-vote immediately: the sender may only
- * have missed its election, and clients are waiting.
+ * that retry immediately can preempt each other indefinitely. A leader runs a pre-vote immediately: the sender may simply
+ * have missed this leader's election, and clients are waiting.
  *
  * Otherwise the ballot was rejected as implausibly far above the sender's, so this member sends intermediate ballots to
  * raise the sender's promise step by step.

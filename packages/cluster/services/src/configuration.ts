@@ -13,7 +13,7 @@ import * as z from 'zod';
 import type { ElectionSettings } from './server/election-timing.js';
 import type { StoreSettings } from './store/commands.js';
 
-/** The configuration file of a store. It is the same on all machines. */
+/** The configuration file of a key-value store cluster. It is the same on all machines. */
 export interface ServerConfiguration extends StoreSettings, ElectionSettings {
   /** The name of the cluster. Members and clients of other clusters are rejected. */
   readonly cluster: string;
@@ -95,7 +95,7 @@ const schema: z.ZodType<ServerConfiguration> = z.strictObject({
   maxTxnOps: z.number().optional(),
 });
 
-/** By default, health and metrics are served at the member's port plus this offset. */
+/** By default, health and metrics are served on the member's port plus this offset. */
 const httpPortOffset = 100;
 
 /**

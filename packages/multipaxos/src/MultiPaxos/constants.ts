@@ -26,7 +26,7 @@ export function constants(assignment: Assignment): Constants {
   return k;
 }
 
-/** Checks the assumptions of MultiPaxos about quorums, ballots and slots. ReplicatedLog shares them. */
+/** Checks the assumptions of MultiPaxos about quorums, ballots and slots. ReplicatedLog has the same assumptions. */
 export function assumeSlots(module: string, k: Constants): void {
   assumeVoting(module, ofVoting(k));
   assume(module, 'SlotAssumption', SlotAssumption(k), 'Slot must be 1..n for some n, without gaps');

@@ -6,9 +6,9 @@ import type {
   TraceReport,
 } from '@synod/conformance/internal';
 import {
-  cutText,
+  placeText as locationText,
   mismatchLabels,
-  placeText,
+  cutText as prefixSummary,
   shrunkTitle,
   suggestionText,
   traceText,
@@ -21,10 +21,11 @@ import type { RunRow } from './run-list.js';
 interface DivergenceProps {
   readonly report: TraceReport;
   readonly divergence: DivergenceReport;
+  /** The steps of the trace, as the page lists them. */
   readonly rows: readonly RunRow[];
-  /** The index in `rows` of the step that made the promise that the diverging step violates. */
+  /** The index in `rows` of the earlier Paxos promise (phase 1b) that the diverging step breaks. */
   readonly promiseRow: number | undefined;
-  /** For a mapped log, the diverging line as the program wrote it. */
+  /** If the trace was converted from an application log, the original log line of the diverging step. */
   readonly loggedLine: string | undefined;
   /** The indexes in `rows` of the steps that last changed a value that the diverging step depends on. */
   readonly causes: readonly number[];
@@ -109,11 +110,11 @@ function rawEventText({ action, params, state, derived }: EventReport): string {
 function DivergenceDetails({ report }: { report: TraceReport }): JSX.Element | null {
   const { divergence, events } = report;
   if (divergence === undefined) return null;
-  const { prefixes, prefixCount, shrunk, bound } = divergence;
+  const { prefixes, prefixCount, shrunk, bound: boundNote } = divergence;
   return (
     <details class="panel">
       <summary>Full divergence report</summary>
-      {bound !== undefined && <p>{bound}</p>}
+      {boundNote !== undefined && <p>{boundNote}</p>}
       {prefixes.map((prefix, index) => (
         <PrefixDetails key={index} {...{ divergence, prefix }} isOpen={index === 0} />
       ))}
@@ -141,7 +142,7 @@ function PrefixDetails({ divergence, prefix, isOpen }: PrefixProps): JSX.Element
   const { next, stateCount } = prefix;
   return (
     <details open={isOpen}>
-      <summary>{cutText(divergence, prefix)}</summary>
+      <summary>{prefixSummary(divergence, prefix)}</summary>
       {next.map((mismatch, index) => (
         <MismatchDetails key={index} mismatch={mismatch} />
       ))}
@@ -153,12 +154,12 @@ function PrefixDetails({ divergence, prefix, isOpen }: PrefixProps): JSX.Element
 }
 
 function MismatchDetails({ mismatch }: { mismatch: MismatchReport }): JSX.Element {
-  const { event, kind, message, conjuncts, nearest, possible } = mismatch;
+  const { event, kind, message, conjuncts, nearest, possible: enabledLabels } = mismatch;
   return (
     <div class="mismatch">
       <p>
         <b>{mismatchLabels[kind]}</b> {kind !== 'init' && <code>{event.text}</code>}{' '}
-        <span class="muted">{placeText(event)}</span>
+        <span class="muted">{locationText(event)}</span>
       </p>
       <p>{message}</p>
       {conjuncts.map((condition, index) => (
@@ -191,7 +192,7 @@ function MismatchDetails({ mismatch }: { mismatch: MismatchReport }): JSX.Elemen
           </table>
         </div>
       )}
-      {possible.length > 0 && <p class="muted small">Enabled: {possible.join(', ')}</p>}
+      {enabledLabels.length > 0 && <p class="muted small">Enabled: {enabledLabels.join(', ')}</p>}
     </div>
   );
 }

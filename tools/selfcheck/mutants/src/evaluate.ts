@@ -9,11 +9,11 @@ import type { Difference, StateWitness, TestWitness } from './witnesses/witness.
 /** A job for a worker: test one mutant. */
 export interface Task {
   readonly mutant: Mutant;
-  /** The names of the models that can kill it. */
+  /** The names of the models to run it against. */
   readonly models: readonly string[];
   /** A test case that distinguishes the mutant from the original. It is evaluated if no model kills the mutant. */
   readonly witness?: StateWitness | TestWitness | undefined;
-  /** A second mutant (the witness's `beneath`), applied to both the original and the mutated code for the witness. */
+  /** A second mutant that is applied to both the original and the mutated code before the witness is evaluated. */
   readonly baseMutant?: Mutant | undefined;
 }
 

@@ -5,7 +5,7 @@ import { batchEntry, createInserter, type StateSink } from './insert.js';
 import { hashOf, type Rows } from './seen-set.js';
 import type { WriteKey } from './state-keys.js';
 
-/** States are looked up in batches, so that their cache misses overlap. */
+/** States are looked up in batches, so that their CPU cache misses overlap. */
 const batchSize = 128;
 
 /** Thrown to abort state generation after a failure, because there may be millions of initial states left. */
@@ -37,53 +37,53 @@ export function createExpander(
   const insert = createInserter(seen, checks, sink);
   const entries = new Int32Array(batchSize * (batchEntry.row + stride));
   const multiplicity = multiplicityOf(engine);
-  let filled = 0;
-  // If the VIEW reads the level, even a stuttering step may lead to a new state.
+  let batchEnd = 0;
+  // If the VIEW reads TLCGet("level"), even a stuttering step may lead to a new state.
   const viewMayReadLevel = engine.hasEffects === true && engine.view !== undefined;
-  let [generated, parent, parentAt] = [0, -1, 0];
+  let [generated, parent, parentOffset] = [0, -1, 0];
   let parentStates: Int32Array = successor;
   let failure: SearchFailure | undefined;
 
   const flush = (): SearchFailure | undefined => {
-    if (filled > 0) failure ??= insert(entries, filled);
-    filled = 0;
+    if (batchEnd > 0) failure ??= insert(entries, batchEnd);
+    batchEnd = 0;
     return failure;
   };
   const emit: Emit = () => {
-    // The engine may emit a state once for several duplicates (`multiplicity`). If the search stops at this state, only
-    // the first duplicate counts as generated.
+    // One call may stand for several identical successors (`multiplicity`). If the search stops at this state, only the
+    // first of them counts as generated.
     const first = generated + 1;
     generated += multiplicity() ?? 1;
-    if (filled === entries.length && flush() !== undefined) throw stopGenerating;
-    const row = filled + batchEntry.row;
+    if (batchEnd === entries.length && flush() !== undefined) throw stopGenerating;
+    const row = batchEnd + batchEntry.row;
     let isChanged = parent < 0 || viewMayReadLevel;
     for (let i = 0; i < width; i++) {
       const word = successor[i] as number;
-      if (word !== parentStates[parentAt + i]) isChanged = true;
+      if (word !== parentStates[parentOffset + i]) isChanged = true;
       entries[row + stateAt + i] = word;
     }
     // A stuttering step leads to a state that has been seen.
     if (!isChanged) return;
     writeKey?.(entries, row + stateAt, entries, row);
-    entries[filled + batchEntry.hash] = hashOf(entries, row, keyWidth);
-    entries[filled + batchEntry.parent] = parent;
-    entries[filled + batchEntry.generated] = first;
-    filled = row + stride;
+    entries[batchEnd + batchEntry.hash] = hashOf(entries, row, keyWidth);
+    entries[batchEnd + batchEntry.parent] = parent;
+    entries[batchEnd + batchEntry.generated] = first;
+    batchEnd = row + stride;
   };
   return {
     get generated() {
       return failure?.generated ?? generated;
     },
     expand(from, end) {
-      [filled, generated, failure] = [0, 0, undefined];
+      [batchEnd, generated, failure] = [0, 0, undefined];
       for (parent = from; parent < end && failure === undefined; parent++) {
         const previousCount = generated;
         try {
           if (parent < 0) engine.init(emit);
           else {
             parentStates = seen.segment(parent);
-            parentAt = seen.start(parent) + stateAt;
-            engine.next(parentStates, parentAt, emit);
+            parentOffset = seen.start(parent) + stateAt;
+            engine.next(parentStates, parentOffset, emit);
           }
         } catch (error) {
           // A failure in an earlier successor takes precedence.

@@ -5,22 +5,22 @@ import type { Assignment, PoolWorker, RowCost, WorkerPool } from './worker-pool.
 
 /** Each worker has a few milliseconds of tasks queued, so that it does not go idle while the main thread is busy. */
 const tasksPerWorker = 6;
-/** How many batches the main thread runs before it needs a worker's result: enough to cover a GC pause in the worker. */
+/** How many batches ahead of the main thread the workers start: enough to cover a GC pause in a worker. */
 const leadBatches = 50;
 /** A shorter task costs the main thread more to send and receive than to run. */
 const minTaskMs = 0.05;
 
 /**
  * Divides the work of a breadth-first search among its threads. A row is a state's index in the seen set. Workers
- * check new states if there are any, because checks produce no successors to merge. Otherwise they expand rows well
- * ahead of the main thread. The main thread expands the rows in between, so the workers' results are ready by the time
- * it needs them.
+ * prefer to check invariants on new states, because that produces no successors for the main thread to merge into the
+ * seen set. Otherwise they expand rows well ahead of the main thread. The main thread expands the rows in between, so
+ * the workers' results are ready by the time it needs them.
  */
 export class Scheduler {
   readonly pool: WorkerPool;
   /** Undefined if the model has nothing to check in a state. */
   readonly #checks: DeferredChecks | undefined;
-  /** The expansions that have not been merged, in row order, and the number of their rows. */
+  /** The expansions that have not been merged, in row order, and their total number of rows. */
   readonly #expansions: Assignment[] = [];
   #assignedRows = 0;
   readonly #seen: Rows;
@@ -39,8 +39,11 @@ export class Scheduler {
     this.#mainCost = mainCost;
   }
 
-  /** The rows below this one may be expanded. Unchecked states must wait, because one that violates an invariant may have unboundedly many successors. */
-  get #expandable(): number {
+  /**
+   * The end (exclusive) of the rows that may be expanded. Unchecked states must wait, because a state that violates an
+   * invariant may have unboundedly many successors.
+   */
+  get #expandableEnd(): number {
     return this.#checks?.passed ?? this.#seen.rows;
   }
 
@@ -48,7 +51,7 @@ export class Scheduler {
   batchEnd(next: number, { batchRows }: RowCost): number {
     // With a short queue, the workers need new tasks more often.
     const rows = Math.min(batchRows, Math.max((this.#seen.rows - next) >> 4, Math.ceil(batchRows / 8)));
-    return Math.min(next + rows, this.#expansions[0]?.from ?? this.#expandable);
+    return Math.min(next + rows, this.#expansions[0]?.from ?? this.#expandableEnd);
   }
 
   /** Removes the expansion that starts at this row, if there is one. */
@@ -69,19 +72,20 @@ export class Scheduler {
   advance(next: number, levelEnd: number): SearchFailure | undefined {
     const { pool } = this;
     const checks = this.#checks;
-    const queue = this.#seen.rows - next;
+    const queueLength = this.#seen.rows - next;
     for (;;) {
       pool.receive();
       const failure = checks?.accept();
       if (failure !== undefined) return failure;
-      pool.skipBelow(next, this.#expandable);
+      pool.skipBelow(next, this.#expandableEnd);
       for (let round = 1; round <= tasksPerWorker; round++)
         if (
           !pool.ready.every((worker) => worker.tasks.length >= round || this.#assign(worker, next, levelEnd))
         )
           break;
       if (checks === undefined) return undefined;
-      if (checks.backlog <= Math.min(queue / 4, leadBatches * checks.rowCost.batchRows)) return undefined;
+      if (checks.backlog <= Math.min(queueLength / 4, leadBatches * checks.rowCost.batchRows))
+        return undefined;
       checks.checkSpeculatively();
     }
   }
@@ -90,9 +94,9 @@ export class Scheduler {
   #assign(worker: PoolWorker, next: number, levelEnd: number): boolean {
     const [checks, expansions, mainCost] = [this.#checks, this.#expansions, this.#mainCost];
     const workers = this.pool.ready.length;
-    const queue = this.#seen.rows - next;
-    // A short queue is divided finely enough for all the tasks to fit into it.
-    const share = Math.ceil(queue / (4 * tasksPerWorker * workers));
+    const queueLength = this.#seen.rows - next;
+    // If the queue is short, make the tasks smaller so that every worker gets its share.
+    const share = Math.ceil(queueLength / (4 * tasksPerWorker * workers));
     const rows = Math.min(worker.checkCost.batchRows, share);
     if (checks !== undefined && checks.backlog >= rows && isWorthSending(worker.checkCost, share)) {
       checks.assign(worker, rows);
@@ -101,10 +105,10 @@ export class Scheduler {
     if (mainCost === undefined || next < 0 || !isWorthSending(mainCost, share)) return false;
     // If merging is the bottleneck, results must not pile up.
     if (expansions.length >= 4 * leadBatches * workers) return false;
-    const lead = Math.min(leadBatches * mainCost.batchRows, Math.ceil(queue / (2 + 2 * workers)));
+    const lead = Math.min(leadBatches * mainCost.batchRows, Math.ceil(queueLength / (2 + 2 * workers)));
     const from = Math.max(expansions.at(-1)?.end ?? next, next + this.#assignedRows + lead);
     // The end of the next level is not known until the main thread has finished this one.
-    const boundary = from < levelEnd ? Math.min(levelEnd, this.#expandable) : this.#expandable;
+    const boundary = from < levelEnd ? Math.min(levelEnd, this.#expandableEnd) : this.#expandableEnd;
     const end = Math.min(from + Math.min(worker.expandCost.batchRows, share), boundary);
     if (from >= end) return false;
     expansions.push(this.pool.assign(worker, { kind: 'expand', from, end }));

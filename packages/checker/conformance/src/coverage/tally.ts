@@ -3,7 +3,10 @@ import { addBit, addBits, type Bits, bitsWithout, countBits, emptyBits } from '.
 import type { TraceCoverage } from './per-trace.js';
 import type { CoverageCount } from './report.js';
 
-/** The parts of a state graph that a suite of traces has covered. The possibly covered sets may overlap the covered ones. */
+/**
+ * The parts of a state graph that a suite of traces has covered. A trace can match several behaviours, so each part is
+ * either certainly covered (`taken` in reports) or only possibly covered (`perhaps`). The two sets may overlap.
+ */
 export interface Tally {
   readonly coveredSteps: Bits;
   readonly possiblyCoveredSteps: Bits;

@@ -26,8 +26,8 @@ import {
 } from './value.js';
 
 /**
- * Applies a function operation to each case of a value. On an atom (a value of unknown structure) the operation is
- * uninterpreted. On a sentinel in a union, such as `None`, it is undefined.
+ * Applies an operation on functions to a symbolic value, or to each case if the value is a union. On an atom (a value
+ * of unknown structure), the operation is uninterpreted. On a sentinel in a union, such as `None`, it is undefined.
  */
 function mapFunctionCases(
   encoding: Encoding,
@@ -70,7 +70,7 @@ export function isTupleOf(encoding: Encoding, value: Value, length: number): Ter
   });
 }
 
-/** EXCEPT, which changes nothing outside the domain. */
+/** Encodes EXCEPT. A key outside the domain leaves the function unchanged. */
 export function update(
   encoding: Encoding,
   value: Value,
@@ -110,7 +110,7 @@ export function update(
   );
 }
 
-/** Converts a value to a function. A union of functions is merged into one. For a non-function, the result is undefined. */
+/** Converts a value to a function. A union of functions is merged into one. For a non-function, the result is unspecified. */
 export function requireFunction(encoding: Encoding, value: Value): FunctionValue {
   const result = mapFunctionCases(
     encoding,

@@ -17,13 +17,17 @@ interface Candidate {
 export interface HoudiniProblem {
   readonly background: Background;
   readonly provedInvariants: readonly Term[];
+  /** The disjuncts of Init and Next. */
   readonly branches: readonly { readonly isInitial: boolean; readonly guards: readonly Term[] }[];
-  /** The goals come first. */
+  /** The first `goalCount` candidates are the goals, that is, the properties to prove. */
   readonly candidates: readonly Candidate[];
   readonly goalCount: number;
 }
 
-/** Well-definedness is ignored here, because the inferred invariant is proved again from scratch. */
+/**
+ * Encodes a system and its candidate invariants for the Houdini algorithm. Well-definedness conditions are omitted,
+ * because the inferred invariant is later proved from scratch.
+ */
 export function encodeHoudini(
   background: Background,
   system: System,

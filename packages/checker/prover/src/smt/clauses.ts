@@ -17,7 +17,7 @@ import {
 
 type Clause = readonly Term[];
 
-/** A disjunct is replaced by a new relation if distributing it would give more clauses than this. */
+/** A disjunct is replaced by a fresh predicate (Tseitin encoding) if distributing it would give more clauses than this. */
 const maxDistributed = 6;
 
 /** Converts closed formulas to equisatisfiable, Skolemized clauses, whose quantifiers Z3 instantiates more readily. */

@@ -2,7 +2,7 @@ import type { LogEffect, LogInput, LogStep, Replica } from '@synod/replica';
 import type { LogStore } from '../store.js';
 import type { MemberTrace } from '../trace/rotating-trace.js';
 
-/** An effect that the host passes to `perform`. The host handles `action` and `remind` (a timer request) itself. */
+/** An effect that the host passes to `perform`. It handles `action` (a trace event) and `remind` (a timer request) itself. */
 export type ExternalEffect = Exclude<LogEffect, { readonly type: 'action' | 'remind' }>;
 
 /** The delay of the replica's `remind` timer, which detects slow followers. */
@@ -13,7 +13,7 @@ export interface HostOptions {
   readonly replica: Replica;
   readonly store: Pick<LogStore, 'append' | 'sync' | 'checkpoint'>;
   readonly recorder: Pick<MemberTrace, 'observe' | 'onInput'>;
-  /** Runs an effect. Its action has been recorded, but the trace must be flushed before anything is sent. */
+  /** Runs an effect. Its trace event is already buffered, but the trace must be flushed before anything is sent. */
   readonly perform: (effect: ExternalEffect) => void;
   readonly beforeSync: () => void;
   /** Called when the disk, the trace or an effect has failed. No effect runs afterwards. */
@@ -30,8 +30,9 @@ interface WaitingGroup {
 }
 
 /**
- * Feeds inputs to a replica and runs its effects in the order that `LogStep` requires. Steps continue while the disk
- * writes, and one sync covers all records appended before it (group commit).
+ * Feeds inputs to a replica and runs its effects: `atOnce` effects without waiting for the disk, and `afterSync` effects
+ * once all earlier WAL records are durable. The replica keeps running during a sync, and one sync covers all records
+ * appended before it (group commit).
  */
 export class Host {
   readonly #options: HostOptions;
@@ -93,7 +94,7 @@ export class Host {
    * have run, or after a failure.
    */
   flush(): Promise<void> {
-    // More records may arrive while the disk writes. This call does not wait for those.
+    // More records may be appended during the sync. This call does not wait for those.
     const done = new Promise<void>((resolve) => {
       this.#waiting.push({ requiredRecords: this.#appended, effects: [{ type: 'call', call: resolve }] });
     });

@@ -26,7 +26,7 @@ export interface Member {
   transferLeadership(to?: NodeId): boolean;
   /** Notifies the peers that the next configuration has committed its first slot. */
   announceSuccessorActive(): void;
-  /** Whether this member has a snapshot, and so no longer needs the previous configuration's log. */
+  /** Whether this member has a snapshot, and so no longer needs the log from before the last membership change. */
   readonly hasSnapshot: boolean;
   /** Whether any client request is pending. */
   readonly isBusy: boolean;
@@ -64,7 +64,7 @@ export function startMember(context: MemberOptions): Member {
   const { tickMs, reachableTicks } = timingOf(context.options);
   const peerIds = context.cluster.acceptors.filter((other) => other !== id);
   let now = 0;
-  // After the process was suspended, one tick fires, not one for each missed interval.
+  // When a suspended process resumes, only one tick fires, not one for each missed interval.
   const ticker = setInterval(() => {
     filter.tick();
     if (context.options.rotatingTrace !== undefined) recorder.flush();
@@ -126,10 +126,11 @@ function transferLeadership(
   reachableTicks: number,
   to?: NodeId,
 ): boolean {
-  const { disks } = versions;
+  const { disks: isDiskFull } = versions;
+  // A candidate must be reachable, have free disk space, and support leadership transfer (wire version 2 or later).
   const candidates = replica.status.members.filter(
     ({ id, silence: ticksSinceContact }) =>
-      ticksSinceContact < reachableTicks && versions.versionsOf(id).wire > 1 && disks.get(id) !== true,
+      ticksSinceContact < reachableTicks && versions.versionsOf(id).wire > 1 && isDiskFull.get(id) !== true,
   );
   const next = candidates
     .toSorted((a, b) => a.silence - b.silence || b.executed - a.executed)
@@ -150,14 +151,14 @@ function handlePeerMessage(
       return filter.step({ type: 'message', from, message: message.message });
     case 'versions':
       return versions.receive(from, message);
-    case 'want':
+    case 'want': // A new member requests its initial snapshot.
       if (!hasState(components)) return;
       snapshots.offer(from);
       if (!snapshots.hasSnapshot) context.applyStream.takeSnapshot();
       return;
-    case 'gone-on':
+    case 'gone-on': // The next configuration has committed its first slot.
       return context.onSuccessorActive();
-    case 'offer':
+    case 'offer': // Snapshot transfer.
     case 'pull':
     case 'piece':
       if (!filter.isPaused) snapshots.transfers.receive(from, message);
@@ -198,7 +199,7 @@ function ballotPositionOf(
   components: Components,
 ): BallotPosition | undefined {
   const { ballot, index, isCurrent } = components.replica.status;
-  // Until the identity handshake completes, this member may have lost a promise.
+  // Until its peers confirm the identity of its data directory, this member cannot rule out that it lost a promise.
   if (!handshake.isParticipating || !hasState(components) || ballot < 0) return undefined;
   // The leader and one other member form a majority only in a cluster of up to three members.
   const isPairQuorum = cluster.acceptors.length <= 3;
@@ -229,6 +230,7 @@ function statusOf(
     ...(components.filter.isPaused ? { paused: true as const } : {}),
     ...(components.diskSpace.isFull ? { full: true as const } : {}),
     ...(components.diskSpace.isQuorumLowOnSpace ? { short: true as const } : {}),
+    // The highest WAL format version that the members have in common.
     ledger: components.versions.commonRecordVersion(
       members.map((member) => ({ id: member.id, isReachable: member.silence < reachableTicks })),
       configuration,

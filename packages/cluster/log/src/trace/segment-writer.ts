@@ -1,7 +1,7 @@
 import type { NodeLog } from '@synod/runtime';
 import type { SegmentFiles } from './segment-files.js';
 
-/** Why a segment was started. `gap` follows events that could not be written. */
+/** Why a trace segment (file) was started. `gap` means that earlier events were lost because they could not be written. */
 export type SegmentCause =
   | { readonly cause: 'start' | 'rotation' }
   | { readonly cause: 'gap'; readonly error: string };
@@ -9,7 +9,10 @@ export type SegmentCause =
 /** How long recording is suspended after a failed write, and after slow ones. */
 const retryMs = { failed: 1000, slow: 30_000 };
 
-/** Writes block the member, so a slow disk counts as failed. A single slow write may only be a process pause. */
+/**
+ * Writes are synchronous and block the member, so a slow disk is treated as failed. This takes several slow writes in a
+ * row, because a single one may just be a process pause.
+ */
 const slowWriteMs = 250;
 const maxSlowWrites = 3;
 
@@ -29,7 +32,7 @@ export class SegmentWriter {
   #hasStarted = false;
   #isClosed = false;
 
-  /** @param header the first line of a segment, with the state after all lines added so far */
+  /** @param header returns a segment's first line, which records the member's state after all events added so far */
   constructor(
     files: SegmentFiles,
     header: (cause: SegmentCause) => string,

@@ -67,7 +67,7 @@ async function diskFile(file: string, handle: FileHandle): Promise<DiskFile> {
     sync: () => handle.datasync(),
     close: () => handle.close(),
   };
-  // Only on Linux does O_DSYNC guarantee as much as a sync.
+  // Only on Linux is an O_DSYNC write as durable as an explicit sync.
   if (process.platform !== 'linux') return opened;
   // A small O_DSYNC write takes a third less wall-clock and CPU time than a write followed by fdatasync.
   const dsyncHandle = await open(file, constants.O_WRONLY | constants.O_DSYNC).catch(
@@ -117,15 +117,15 @@ async function syncAncestors(path: string): Promise<void> {
     try {
       await syncFolder(parent);
     } catch (error) {
-      // The parent belongs to another user, who created this directory.
+      // Ignore permission errors: the parent belongs to another user, who must have created the directory in it.
       if (!['EACCES', 'EPERM'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
     }
   }
 }
 
 /**
- * Opens a file without updating its access time, so that the node's own reads are not mistaken for another program
- * copying the file (see `isShared`). Not every system supports O_NOATIME, and not every user may use it.
+ * Opens a file without updating its access time, so that `isShared` in `openToRead` does not mistake this process's
+ * reads for another program copying the file. Not every system or user can use O_NOATIME.
  */
 function openWithoutAtime(file: string): Promise<FileHandle> {
   return open(file, constants.O_RDONLY | constants.O_NOATIME).catch(() => open(file, 'r'));
@@ -202,7 +202,7 @@ export function makeFolder(folder: string): void {
 
 /**
  * @param created receives the directories that were missing
- * @param parentExists whether the parent exists, so that a failure is final
+ * @param parentExists whether the parent is known to exist, in which case a failure is not retried
  */
 function makeFolders(path: string, created: string[], parentExists = false): void {
   try {
@@ -212,7 +212,7 @@ function makeFolders(path: string, created: string[], parentExists = false): voi
     if (isFolder(path)) return;
     const parent = dirname(path);
     if (parentExists || (error as NodeJS.ErrnoException).code !== 'ENOENT' || parent === path) throw error;
-    // Nodes start together, so another one may be creating the same directory.
+    // Cluster nodes may start concurrently, so another process may be creating the same directory.
     if (!isFolder(parent)) makeFolders(parent, created);
     makeFolders(path, created, true);
   }

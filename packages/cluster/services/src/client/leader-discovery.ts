@@ -12,9 +12,9 @@ export interface DiscoveryTiming {
   /** How long to wait for the leader after another member has responded. */
   readonly leaderGraceMs: number;
   readonly statusTimeoutMs: number;
-  /** The interval between leader probes. */
+  /** The interval between checks for a leader change. */
   readonly probeIntervalMs: number;
-  /** A member that sends nothing for this long while a request is pending is probed. Also the timeout of that probe. */
+  /** How long a member may be silent during a pending request before it is probed. The probe has the same timeout. */
   readonly silenceTimeoutMs: number;
 }
 
@@ -23,7 +23,7 @@ export interface ConnectedMember {
   readonly address: string;
   readonly connection: MemberConnection;
   readonly status: ServiceStatus;
-  /** Connection preference. 2: it is the leader. 1: it knows the leader. 0: it cannot serve requests now. */
+  /** Higher is preferred: 2 for the leader, 1 for a member that knows the leader, 0 for one that cannot serve requests now. */
   readonly rank: 0 | 1 | 2;
 }
 
@@ -33,7 +33,9 @@ export interface LeaderDiscovery {
   /** Creates a `LeaderDiscovery` for the cluster that has replaced this one. It rejects members of the old cluster. */
   forSuccessor(): LeaderDiscovery;
   /**
-   * Connects to the best member, starting from this address if one is given. @throws RuntimeError if none is reachable
+   * Connects to the member with the highest rank. If `address` is given, the search starts there.
+   *
+   * @throws RuntimeError if no member is reachable
    */
   connectBest(address?: string): Promise<ConnectedMember>;
   /** The error of the last attempt, if it failed. */
@@ -151,7 +153,7 @@ async function findBest(
   });
 }
 
-/** The error code when only members of a new cluster respond. */
+/** The error code for a cluster that has been replaced: only members of its successor respond. */
 export const newClusterCode = 'new-cluster';
 
 /** An error if the member belongs to a different cluster than the client expects. */

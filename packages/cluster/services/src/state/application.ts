@@ -10,11 +10,11 @@ export interface CommandContext {
   /** Whether a session is open. Use it for state that is tied to a session, such as leases. */
   readonly isOpen: (session: number) => boolean;
   /**
-   * True until the cluster has upgraded. While it is true, commands must behave as they did in earlier versions. See
-   * `needsUpgrade`.
+   * True until the members have agreed that all of them run a newer version of Synod (see `needsUpgrade`). While it is
+   * true, commands must behave as they did in earlier versions.
    */
   readonly isOld?: boolean;
-  /** Undefined until the cluster has upgraded. */
+  /** Undefined while `isOld` is true. */
   readonly sessions?: DetachedSessions | undefined;
 }
 
@@ -29,7 +29,7 @@ export interface DetachedSessions {
 
 /** Member-local information for queries. It differs between members, so commands cannot use it. */
 export interface QueryContext {
-  /** The approximate milliseconds until a session expires without a keep-alive. Undefined if it is not open. */
+  /** The approximate time in milliseconds until a session expires without a keep-alive. Undefined if it is not open. */
   readonly timeToLive: (session: number) => number | undefined;
 }
 
@@ -52,7 +52,7 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
   restore(chunks: AsyncIterable<Uint8Array>): Promise<void> | void;
   /**
    * Whether a command cannot grow the state. When the members' disks are nearly full, only such commands execute, and
-   * others are rejected with `no-room`. Without this method, all commands are rejected then.
+   * others are rejected with `no-room`. Without this method, all commands are rejected in that case.
    */
   allowedWhenDiskFull?(command: Command, context?: CommandContext): boolean;
   /**
@@ -64,11 +64,11 @@ export interface StateMachine<Command = unknown, Result = unknown, Query = unkno
   /** Called when a session is closed or expires, at the same log index on all members. */
   ended?(session: number, index: number): void;
   /**
-   * Called when the state continues in a new cluster, after a restore from a backup or a forced recovery from one
+   * Called when the state is carried over to a new cluster, after a restore from a backup or a forced recovery from one
    * surviving member. The old cluster may have advanced further, so add `offset` to every counter whose values must
    * stay unique, such as revisions.
    *
-   * @param cause `force` if a surviving member was forced to continue alone
+   * @param cause `force` for a forced recovery, `restore` for a restore from a backup
    */
   renumber?(offset: number, cause?: 'restore' | 'force'): void;
   /**
@@ -98,8 +98,8 @@ export function createApplication(create: () => StateMachine): StateMachine {
 }
 
 /**
- * The methods that have two names, bound to their instance. The deprecated name wins: an existing state machine may use
- * the new one for something else, or wrap the store and override only the old one.
+ * Returns the optional methods that have a deprecated alias, bound to `machine`. The deprecated name takes precedence: an
+ * existing state machine may use the new name for something else, or wrap the store and override only the old name.
  */
 export function optionalMethods(
   machine: StateMachine,

@@ -13,7 +13,8 @@ export interface Implementation {
 }
 
 /**
- * Starts the program under test, or Synod's own Paxos implementation with `--roles`. The second argument is the command line.
+ * Starts the program under test, whose command line is the second argument. With `--roles`, it uses Synod's own Paxos
+ * implementation instead.
  *
  * @throws InputError if `--roles` is used with a model of an unsupported module
  */

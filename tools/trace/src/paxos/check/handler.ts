@@ -42,7 +42,8 @@ export async function checkCommand(
   const models = chooseModels(
     project,
     names,
-    (model) => !model.byName && (model.committed || options.tlc === true),
+    ({ byName: isOptIn, committed: hasCommittedGraph }) =>
+      !isOptIn && (hasCommittedGraph || options.tlc === true),
   );
   if (models.length === 0) throw new InputError('no-models', 'no models to check');
   const progress = terminalProgress();
@@ -81,14 +82,14 @@ async function checkModels(
     results.set(entry, await run({ ...options, project, entry }, (event) => onEvent(entry.name, event)));
   };
   raiseOptimisationThreshold();
-  if (options.runsTlc || models.every(({ distinct }) => distinct < smallModelStates)) {
+  if (options.runsTlc || models.every(({ distinct: stateCount }) => stateCount < smallModelStates)) {
     for (const entry of models) await check(entry, checkConformance);
   } else {
     const pool = jobPool<CheckJob, Result, CheckEvent>({
       worker: new URL('./worker.js', import.meta.url),
-      // More workers would not help, because the largest bundled model dominates the run time.
+      // The maximum number of workers. More would not help, because the largest bundled model dominates the run time.
       most: Math.min(availableParallelism(), 4),
-      // A larger young generation saves a third of the time.
+      // The size of V8's young generation, in MB. This size cuts the run time by a third.
       nursery: 128,
     });
     try {
@@ -120,6 +121,7 @@ function resultsJson(results: readonly Result[]): string {
 const countPhrase = (number: number, subject: string): readonly string[] =>
   number === 0 ? [] : [`${number} ${subject}${number === 1 ? '' : 's'}`];
 
+/** Reports which results were cached: those for TLC's exported state graphs (side `expected`), and for specifications. */
 function cacheNotice(cachedSides: readonly Side[]): string {
   const exports = cachedSides.filter((side) => side === 'expected').length;
   const subject = [
@@ -140,7 +142,7 @@ function print(results: readonly Result[], options: CheckOptions): void {
     for (const { coloured } of divergences) console.log(`${coloured}\n`);
   }
   console.log(resultTable(results, colours(options.color)));
-  // Count only the models with a TypeScript transcription (side `actual`). The others have a note instead.
+  // Count only the models with a TypeScript transcription (side `actual`). For the others, a note was printed above.
   const transcribedCount = results.filter(({ compared }) => compared?.sides.includes('actual')).length;
   if (exitCode(results) === 0 && transcribedCount > 0)
     console.log(`\n${wrapToTerminal(conformsText(transcribedCount))}`);

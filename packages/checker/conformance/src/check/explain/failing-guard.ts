@@ -8,7 +8,7 @@ import type { Conjunct } from '../../conjunct.js';
 /**
  * Finds the guard that disables a TypeScript action at the end of a behaviour: the last guard that failed at least once.
  * The action runs once in a worker under V8 block coverage, so its code needs no instrumentation. A guard is
- * `if (…) continue;` or `if (…) return;`, and its trailing comments give the TLA+ conjunct.
+ * `if (…) continue;` or `if (…) return;`, and its trailing comments quote the corresponding TLA+ conjunct.
  *
  * @returns undefined if no guard failed
  */
@@ -16,7 +16,7 @@ export async function decidingGuard(task: GuardTask): Promise<Conjunct | undefin
   for (const counts of await measureInWorker(task)) {
     const file = fileURLToPath(counts.url);
     const source = await readFile(file, 'utf8');
-    const guard = rejectingGuards(source, counts).at(-1);
+    const guard = failedGuards(source, counts).at(-1);
     if (guard !== undefined)
       return { text: guard.text, ...(await originalLocation(file, source, guard.start)) };
   }
@@ -35,7 +35,7 @@ function measureInWorker(task: GuardTask): Promise<readonly FunctionCounts[]> {
 }
 
 /** A function's guards that failed at least once, in source order. */
-function rejectingGuards(
+function failedGuards(
   source: string,
   { ranges }: FunctionCounts,
 ): readonly { start: number; text: string }[] {

@@ -6,7 +6,7 @@ import { decodeAdvice } from './format-advice.js';
 /** A path to a value in a log line: `$.event.conf[0]`, `$["field.with.dots"].a`. */
 export interface FieldPath {
   readonly text: string;
-  /** `$` is the line, and `@` is the current element of an `each`. */
+  /** `$` is the whole log line, and `@` is the current element of the array that a mapping's `each` iterates over. */
   readonly root: '$' | '@';
   readonly steps: readonly PathStep[];
 }
@@ -69,7 +69,7 @@ export function replaceAt(json: Json, [key, ...rest]: readonly PathStep[], value
   const old = stepInto(json, key) as Json;
   const inner = replaceAt(old, rest, value);
   if (isArray(json)) return json.with(typeof key === 'number' ? key : json.indexOf(old), inner);
-  // Copying the descriptors keeps fields that are not enumerable.
+  // Copying the descriptors preserves non-enumerable fields.
   const field = { [key as string]: { value: inner, enumerable: true } };
   return Object.defineProperties({}, { ...Object.getOwnPropertyDescriptors(json as object), ...field });
 }
@@ -121,7 +121,7 @@ function stepText(step: PathStep): string {
 
 /** Advice for an invalid path that has a wildcard; otherwise empty. */
 export function wildcardAdvice(text: string): string {
-  return text.includes('[*]') ? ' To make an event of each element, put the path with [*] in "split".' : '';
+  return text.includes('[*]') ? ' To create one event per element, put the path with [*] in "split".' : '';
 }
 
 function describeContents(json: Json): string {

@@ -24,13 +24,13 @@ export interface EngineSpaceOptions {
   readonly operators: readonly string[];
   /** Returns the model value with a given name, if there is one. */
   readonly modelValue: ModelValueLookup;
-  /** Whether the engine has goal-directed successor functions for finding single steps. */
+  /** Whether the engine has goal-directed successor functions, which generate only the steps that match a query. */
   readonly asked?: boolean | undefined;
 }
 
 /**
  * The state space of a compiled specification, explored on demand, so a trace can be validated against a model that is
- * too large to enumerate. As in TLC's graph, states that the constraints exclude do not exist.
+ * too large to enumerate. As in TLC's graph, states that violate a CONSTRAINT are omitted.
  */
 export function engineSpace(
   engine: Engine,
@@ -134,20 +134,20 @@ function createStepFinder(
   const labels = new Map<number, Label>();
   const from = new Int32Array(engine.width);
   let count = 0;
-  const labelOf = (number: number): Label => getOrCreate(labels, number, () => engine.label(number));
+  const labelOf = (labelId: number): Label => getOrCreate(labels, labelId, () => engine.label(labelId));
   const find = (state: number): readonly SpaceStep[] => {
     const steps: SpaceStep[] = [];
     const seen = new Set<string>();
     from.set(states.words(state));
     withEvaluationContext(`the steps of ${engine.name}`, () =>
-      engine.next(from, 0, (number) => {
+      engine.next(from, 0, (labelId) => {
         const isAllowed = actionConstraints.every(({ holds }) => holds(from, 0, successor, 0));
         if (!isAllowed || !satisfiesConstraints(engine, successor)) return;
         const to = states.add();
-        const id = `${number} ${to}`;
+        const id = `${labelId} ${to}`;
         if (seen.has(id)) return;
         seen.add(id);
-        steps.push({ label: labelOf(number), to });
+        steps.push({ label: labelOf(labelId), to });
       }),
     );
     count += steps.length;
@@ -163,14 +163,15 @@ function createStepFinder(
     query: StepQuery,
     overrides?: Partial<SuccessorQuery>,
   ): readonly SpaceStep[] => {
-    const steps = getOrCreate(engineQueries, query, () => toEngineQuery(query));
-    return withSuccessorQuery({ ...steps, ...overrides }, () => find(state));
+    const engineQuery = getOrCreate(engineQueries, query, () => toEngineQuery(query));
+    return withSuccessorQuery({ ...engineQuery, ...overrides }, () => find(state));
   };
   const cachedSteps = createActionCache(runQuery);
   return Object.assign(
     (state: number, query: StepQuery | undefined, overrides?: Partial<SuccessorQuery>) => {
       if (query === undefined) return (allStepsByState[state] ??= find(state));
-      const bypassesCache = query.some === true || overrides !== undefined;
+      const { some: isSample } = query;
+      const bypassesCache = isSample === true || overrides !== undefined;
       return (
         (bypassesCache ? undefined : cachedSteps(state, query.action)) ?? runQuery(state, query, overrides)
       );
@@ -183,23 +184,23 @@ function createStepFinder(
 function createActionCache(
   runQuery: (state: number, query: StepQuery, overrides: Partial<SuccessorQuery>) => readonly SpaceStep[],
 ): (state: number, action: string | undefined) => readonly SpaceStep[] | undefined {
-  const cache = new Map<string, readonly SpaceStep[] | 'once' | 'many'>();
-  const allIfFew = (state: number, action: string | undefined): readonly SpaceStep[] | 'many' => {
+  const cache = new Map<string, readonly SpaceStep[] | 'requested-once' | 'too-many'>();
+  const allIfFew = (state: number, action: string | undefined): readonly SpaceStep[] | 'too-many' => {
     const notes: QueryDiagnostics = { leftOut: false, taken: new Map() };
     try {
       const steps = runQuery(state, { action, parameters: [] }, { notes, some: maxCachedElements });
-      return notes.leftOut ? 'many' : steps;
+      return notes.leftOut ? 'too-many' : steps;
     } catch (error) {
       // The evaluation error may belong to a transition that no event needs.
-      if (error instanceof InputError) return 'many';
+      if (error instanceof InputError) return 'too-many';
       throw error;
     }
   };
   return (state, action) => {
     const id = `${state} ${action}`;
     let entry = cache.get(id);
-    if (entry === 'once') entry = allIfFew(state, action);
-    cache.set(id, entry ?? 'once');
+    if (entry === 'requested-once') entry = allIfFew(state, action);
+    cache.set(id, entry ?? 'requested-once');
     return typeof entry === 'object' ? entry : undefined;
   };
 }
@@ -229,17 +230,19 @@ function createRangeFinder(stepsOf: StepFinder, states: EngineStates): NonNullab
   };
 }
 
+/** Explains why a query found no step: a value in the trace is outside its set, or the enumeration was truncated. */
 function explainNoStep(stepsOf: StepFinder, state: number, query: StepQuery): NoStepReason {
   const notes: QueryDiagnostics = { leftOut: false, taken: new Map() };
   stepsOf(state, { ...query, some: true }, { notes });
-  const violations = [...notes.taken.values()].flatMap((binding): readonly Conjunct[] => {
+  const { taken: membershipTests, leftOut: isTruncated } = notes;
+  const violations = [...membershipTests.values()].flatMap((binding): readonly Conjunct[] => {
     if (binding === undefined) return [];
     const { text, file, line } = binding.span;
     return [
       { text: text.replaceAll(/\s+/g, ' '), file, line, bindings: { [binding.name]: key(binding.value) } },
     ];
   });
-  return { outside: violations, leftOut: notes.leftOut };
+  return { outside: violations, leftOut: isTruncated };
 }
 
 /** Converts an evaluation error in the specification to a one-line InputError with its location. */
@@ -279,7 +282,7 @@ function translateQuery(
   };
 }
 
-/** The constraint that a pattern puts on a value. Undefined if it does not determine the candidates. */
+/** The constraint that a pattern puts on a value. Undefined if the pattern yields no list of candidate values. */
 function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValue | undefined {
   const values = valuesOf(pattern, modelValue);
   if (pattern.type !== 'at') return values && { values, partial: false };
@@ -296,8 +299,8 @@ function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValu
 }
 
 /**
- * The values that match a pattern when it is taken as complete, with no unlisted entries. Undefined if there are too
- * many, or if the pattern does not determine them.
+ * The values that match a pattern, assuming that a function pattern (`at`) lists its whole domain. Undefined if there
+ * are too many values, or if the pattern does not determine them.
  */
 function valuesOf(pattern: Pattern, modelValue: ModelValueLookup): readonly TlaValue[] | undefined {
   const value = valueOf(pattern);

@@ -45,7 +45,7 @@ const maxInlineLength = columns - 6;
 /** Longer values are truncated. `--json` has them in full. */
 const maxValueLength = 300;
 
-/** Formats the first few differences between the closest step and the observation. */
+/** Formats the first few differences between the closest enabled step and the trace event. */
 function nearestText({ label, differences }: NearestReport): readonly string[] {
   const head =
     label === undefined
@@ -58,10 +58,10 @@ function differenceText(difference: Difference): readonly string[] {
   const { path, trace, specification } = difference;
   const short = `${path}: the trace has ${traceText(trace)}, the specification has ${specification ?? 'no value'}`;
   if (short.length <= maxInlineLength) return [`      ${short}`];
-  return [`      ${path}`, ...sidesText(difference)];
+  return [`      ${path}`, ...multilineDifferenceText(difference)];
 }
 
-function sidesText(difference: Difference): readonly string[] {
+function multilineDifferenceText(difference: Difference): readonly string[] {
   const sets = setDifference(difference);
   if (sets?.type === 'contains') {
     return [

@@ -2,7 +2,7 @@ import { isTuple, key, nameOf, quote, TlaSet, type TlaValue } from '@synod/tla';
 import { entriesOf, withoutType } from '../pattern/pattern.js';
 import type { CallGenerator } from './codegen.js';
 
-/** The names of model values in a generated module. */
+/** Maps the name of each model value to the name that denotes it in the generated TLA+ module. */
 export type ModelValueNames = ReadonlyMap<string, string>;
 
 /** Characters that a TLA+ string literal cannot contain. */
@@ -17,7 +17,7 @@ const unrepresentable = /[\u0000-\u0008\u000B\u000E-\u001F\u007F]/;
  * string
  */
 export function valueText(value: TlaValue, names: ModelValueNames, call: CallGenerator): string | undefined {
-  const all = (values: readonly TlaValue[]): readonly string[] | undefined => {
+  const textsOf = (values: readonly TlaValue[]): readonly string[] | undefined => {
     const texts = values.map((inner) => valueText(inner, names, call));
     return texts.includes(undefined) ? undefined : (texts as readonly string[]);
   };
@@ -28,27 +28,27 @@ export function valueText(value: TlaValue, names: ModelValueNames, call: CallGen
     return names.get(value) ?? names.get(withoutType(value)) ?? stringText(value);
   if (typeof value === 'symbol') return names.get(nameOf(value));
   if (value instanceof TlaSet) {
-    const elements = all(value.elements);
+    const elements = textsOf(value.elements);
     return elements && `{${elements.join(', ')}}`;
   }
   if (isTuple(value)) {
-    const elements = all(value);
+    const elements = textsOf(value);
     return elements && `<<${elements.join(', ')}>>`;
   }
   const { domain, values } = entriesOf(value);
   if (domain.length === 0) return '<<>>';
-  const fields = domain.filter((name) => typeof name === 'string').filter(isField);
+  const fields = domain.filter((name) => typeof name === 'string').filter(isValidFieldName);
   if (fields.length === domain.length && !fields.some((field) => names.has(field))) {
-    const texts = all(values);
+    const texts = textsOf(values);
     return texts && `[${fields.map((field, i) => `${field} |-> ${texts[i]}`).join(', ')}]`;
   }
-  const [args, results] = [all(domain), all(values)];
+  const [args, results] = [textsOf(domain), textsOf(values)];
   const pairs = args && results && args.map((argument, i) => call(':>', argument, results[i] as string));
   return pairs?.reduce((merged, pair) => call('@@', merged, pair));
 }
 
 /** Whether a name is safe as a record field. It needs a lowercase letter, because reserved words are uppercase. */
-function isField(name: string): boolean {
+function isValidFieldName(name: string): boolean {
   return /^\w*[a-z]\w*$/.test(name) && !/^(\d|[WS]F_)/.test(name);
 }
 
@@ -57,7 +57,7 @@ export function stringText(text: string): string | undefined {
   return unrepresentable.test(text) ? undefined : quote(text);
 }
 
-/** Whether any string in a value also names a model value. */
+/** Whether a value contains a string that is also the name of a model value. */
 export function namesModelValue(value: TlaValue, names: ModelValueNames): boolean {
   if (typeof value === 'string') return names.has(value);
   if (typeof value !== 'object') return false;
@@ -107,12 +107,12 @@ function areComparable(values: readonly TlaValue[], names: ModelValueNames): boo
 }
 
 function shapesOf(values: readonly TlaValue[], names: ModelValueNames): readonly Shape[] {
-  const shapesByText = new Map<string, Shape>();
+  const shapesByKey = new Map<string, Shape>();
   for (const value of values) {
     const shape = shapeOf(value, names);
-    shapesByText.set(textOf(shape), shape);
+    shapesByKey.set(shapeKey(shape), shape);
   }
-  return [...shapesByText.values()];
+  return [...shapesByKey.values()];
 }
 
 function shapeOf(value: TlaValue, names: ModelValueNames): Shape {
@@ -126,10 +126,10 @@ function shapeOf(value: TlaValue, names: ModelValueNames): Shape {
   return { type: 'function', domain: shapesOf(domain, names), values: new Map(shapes) };
 }
 
-function textOf(shape: Shape): string {
-  if (shape.type === 'set') return `{${shape.elements.map(textOf).toSorted().join()}}`;
+function shapeKey(shape: Shape): string {
+  if (shape.type === 'set') return `{${shape.elements.map(shapeKey).toSorted().join()}}`;
   if (shape.type !== 'function') return shape.type;
-  return `[${Array.from(shape.values, ([argument, value]) => `${argument}: ${textOf(value)}`).join()}]`;
+  return `[${Array.from(shape.values, ([argument, value]) => `${argument}: ${shapeKey(value)}`).join()}]`;
 }
 
 /** A model value is comparable with anything. Two functions of different sizes are always comparable. */

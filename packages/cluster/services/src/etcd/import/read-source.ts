@@ -8,7 +8,7 @@ export type Source = Pick<EtcdClient, 'url' | 'call'>;
 /** The smallest possible key. As a range end, it means that there is no upper bound. */
 const zeroByte = Uint8Array.of(0);
 
-/** A linearizable read of the revision, which therefore includes every acknowledged write. */
+/** Reads the current revision. The read is linearizable, so the revision includes every acknowledged write. */
 export async function readRevision(source: Source): Promise<number> {
   const { header } = await source.call('Range', { key: zeroByte, count_only: true });
   if (header !== undefined && header.revision >= 1) return header.revision;
@@ -17,7 +17,7 @@ export async function readRevision(source: Source): Promise<number> {
 
 const concurrentLeaseReads = 64;
 
-/** Reads the granted TTL of each lease, in seconds. Leases have no history, so these are the current leases. */
+/** Reads the granted TTL of each lease, in seconds. Leases cannot be read at a past revision, so these are the current ones. */
 export async function readLeases(source: Source): Promise<ReadonlyMap<string, number>> {
   const { leases } = await source.call('LeaseLeases', {});
   const ttls = new Map<string, number>();
@@ -30,7 +30,10 @@ export async function readLeases(source: Source): Promise<ReadonlyMap<string, nu
   return ttls;
 }
 
-/** etcd limits a page only by its number of keys, and scans all remaining keys to count them. So pages should be large. */
+/**
+ * etcd limits a page by key count only, not by bytes. Pages should be large, because every request scans all remaining
+ * keys to count them.
+ */
 const pageSize = { firstKeys: 16, maxKeys: 10_000, targetBytes: 8_388_608 };
 
 /** Reads all keys at a revision, in pages. @throws ServiceError */

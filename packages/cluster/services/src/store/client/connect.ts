@@ -41,7 +41,7 @@ import { breakLock, type LockEntry, type LockState, listLocks } from './lock-que
 import { createVariable, type Variable } from './variable.js';
 import { watch } from './watch.js';
 
-/** A client of the key-value store, including the locks, elections and variables that are built on its keys. */
+/** A client of the key-value store, including the locks, elections and shared variables that are built on its keys. */
 export interface StoreClient extends KeyValueClient, DetachedLeaseClient {
   txn(transaction: Transaction): Promise<TransactionResponse>;
   txn(transaction: NestedTransaction): Promise<NestedTransactionResponse>;
@@ -54,8 +54,9 @@ export interface StoreClient extends KeyValueClient, DetachedLeaseClient {
   /** Lists the holder and the waiters of every lock, or of the named one. */
   locks(name?: string): Promise<readonly LockState[]>;
   /**
-   * Forcibly releases a lock; if `token` is given, the holder must have that fencing token. @returns the former holder,
-   * if the lock was released
+   * Forcibly releases a lock. If `token` is given, the holder must have that fencing token.
+   *
+   * @returns the former holder, if the lock was released
    */
   breakLock(name: string, token?: number): Promise<LockEntry | undefined>;
   election(name: string): Election;
@@ -66,7 +67,7 @@ export interface StoreClient extends KeyValueClient, DetachedLeaseClient {
 export type StoreService = ServiceClient<CommandV2, ResultV2, QueryV2, ReplyV2>;
 
 /**
- * Connects to a key-value store: to members run by `synod serve`, or to programs that replicate `store`.
+ * Connects to a key-value store: to members run by `synod serve`, or to programs that embed the `store` state machine.
  *
  * @param addresses the addresses of some or all members
  * @throws RuntimeError if no member is reachable
@@ -78,6 +79,7 @@ export async function connectStore(
   return createStoreClient(await connectService(addresses, options));
 }
 
+/** The expected type of each option, for `checkFields`. */
 const rangeKinds: OptionKinds<RangeOptions> = {
   revision: 'number',
   limit: 'number',
@@ -138,7 +140,7 @@ export function createStoreClient(service: StoreService): StoreClient {
     async compact(revision) {
       await service.execute({ type: 'compact', revision }).catch((error: unknown) => {
         if (!(error instanceof ServiceError) || error.code !== 'compacted') throw error;
-        // The store's message is misleading if this is the oldest retained revision. Reword it here, because replicated
+        // The store's message is misleading if `revision` is the oldest retained one. Reword it here, because replicated
         // results must never change.
         throw new ServiceError(
           error.code,
@@ -252,8 +254,9 @@ const operationKinds: { readonly [Type in NestedOperation['type']]?: OptionKinds
 };
 
 /**
- * Converts a transaction to a command. The store validates the field values. @throws ServiceError with the path of the
- * invalid field
+ * Converts a transaction to a command. The store validates the field values.
+ *
+ * @throws ServiceError with the path of the invalid field
  */
 function toTransaction(transaction: NestedTransaction): TransactionV2 {
   checkFields(transaction, transactionKinds, 'a transaction');

@@ -1,6 +1,9 @@
 import { parseBugs, type SeededBug } from '../bug.js';
 
-/** Seeded bugs in the services, each with the check that must kill it. */
+/**
+ * Seeded bugs in `@synod/services`. Each has the form `id (scenario that must detect it): description`, followed by
+ * patches to the compiled code. The ids and scenario names are stable identifiers that appear in reports.
+ */
 export const serviceBugs: readonly SeededBug[] = parseBugs(`
 # Client sessions, leases and reads
 
