@@ -1,5 +1,5 @@
 /**
- * Internal API, without compatibility guarantees. The front end of `synod/prover`.
+ * Internal API, without compatibility guarantees. `synod/prover` uses it as its front end.
  *
  * @packageDocumentation
  */

@@ -123,8 +123,9 @@ export function toValidatedTrace(
   if (validationResult === undefined || report.verdict === 'could not tell')
     return { report, start: undefined, steps: listedSteps(report), allowed: matched };
   const { order, outcome, search, space } = validationResult.validation;
+  // The number of matched events per process.
   const cut = outcome.maximal[0]?.cut ?? order.counts;
-  const walk = (divergence && fullWalk(search, cut)) ?? search.walk(cut, retainedStates);
+  const walk = (divergence && reconstructBehaviour(search, cut)) ?? search.walk(cut, retainedStates);
   const { start, steps: walkSteps = [] } = walk ?? {};
   const causes =
     divergence && walk && findCauses(divergence, space, [walk.start, ...walkSteps.map(({ state }) => state)]);
@@ -163,7 +164,10 @@ export function toValidatedTrace(
 type Validation = ModelValidation['validation'];
 
 /** Reconstructs the behaviour from its initial state. Returns undefined if that exceeds a search limit. */
-function fullWalk(search: Validation['search'], cut: readonly number[]): ReturnType<typeof search.walk> {
+function reconstructBehaviour(
+  search: Validation['search'],
+  cut: readonly number[],
+): ReturnType<typeof search.walk> {
   try {
     return search.walk(cut);
   } catch (error) {

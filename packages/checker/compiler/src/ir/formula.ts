@@ -5,8 +5,8 @@ interface Located {
   /** The source location, for errors. */
   readonly span: Span;
   /**
-   * The variables of instances that this formula was substituted for, innermost first. `instance` is the index of the
-   * INSTANCE.
+   * The variables of instantiated modules that this formula replaces through INSTANCE substitution, innermost first.
+   * `instance` is the index of the INSTANCE.
    */
   readonly replaces?: readonly { readonly instance: number; readonly name: string }[];
 }
@@ -14,7 +14,7 @@ interface Located {
 /** A name bound inside an expression. Locals are compared by identity, so two with the same name are distinct. */
 export interface Local {
   readonly name: string;
-  /** Unique within one `Lowered`. */
+  /** Unique within one lowered specification. */
   readonly id: number;
   /** Greater than 0 for an operator parameter. */
   readonly arity: number;
@@ -29,13 +29,13 @@ export interface Local {
 export interface Definition {
   /** The qualified name, such as `Send` or `V!SafeAt`. */
   readonly name: string;
-  /** Unique within one `Lowered`. */
+  /** Unique within one lowered specification. */
   readonly id: number;
   readonly parameters: readonly Local[];
   /** Set after the body has been lowered. A recursive definition is referenced before that. */
   body: Formula;
   /**
-   * The name that TLC gives its steps if it is an action, such as `J!Act`. Absent for arguments, substitutions and
+   * If the definition is an action, TLC's label for its steps, such as `J!Act`. Absent for arguments, substitutions and
    * library definitions.
    */
   readonly action?: string;

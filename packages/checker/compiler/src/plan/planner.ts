@@ -141,13 +141,17 @@ function planStep(planner: Planner, formula: Formula, path: PlanPath, then: Cont
 function isGuard(planner: Planner, formula: Formula, path: PlanPath): boolean {
   const { variables, effects, inEnabled } = planner;
   const { assigned } = path;
-  // ENABLED may leave variables unassigned. A condition that mentions one is decomposed, because evaluation may never read it.
+  // ENABLED may leave variables unassigned. A condition that mentions such a variable is split into its
+  // subformulas, because evaluation may never read the variable.
   if (inEnabled && unassignedReads(planner, [formula], path).length > 0) return false;
   if (!inEnabled && assigned.size === variables.length) return true;
   return [...effects(formula)].every((effect) => effect !== 'branches' && assigned.has(effect));
 }
 
-/** `\/` and `\E`. If the state may already be complete, the flags decide at run time whether the formula is a guard. */
+/**
+ * Plans `\/` and `\E`. If every variable may already be assigned, the run-time "is assigned" flags (`path.flags`)
+ * decide whether the formula is a guard.
+ */
 function planAlternatives(
   planner: Planner,
   formula: Formula<'and' | 'or' | 'forall' | 'exists'>,
@@ -188,8 +192,8 @@ function mayAssign({ effects }: Planner, formula: Formula, { assigned }: PlanPat
 }
 
 /**
- * A conjunct labels the step if the others are guards. If other conjuncts are primed too, it is only part of the
- * enclosing action.
+ * A conjunct labels the step if the other conjuncts are guards. If several conjuncts contain primed variables, each is
+ * only part of the enclosing action.
  */
 function planConjunction(
   planner: Planner,
@@ -218,7 +222,7 @@ function planConjunction(
 /**
  * TLC treats `\A x \in S : A` as the conjunction of its instances.
  *
- * @param bounds the formula's bounds, with their reads checked
+ * @param bounds the formula's bounds, with run-time checks on reads of possibly unassigned variables
  */
 function planForall(
   planner: Planner,
@@ -281,7 +285,7 @@ function planCall(planner: Planner, formula: Formula<'call'>, path: PlanPath, th
   const { definition, arguments: operands, span } = formula;
   const { name, action, parameters, body } = definition;
   if (analysis.isRecursive(definition)) {
-    // In an initial predicate, it may assign a variable through a parameter.
+    // In an initial predicate, the operator may assign a variable through a parameter.
     const isUnassigned = (operand: Formula): boolean =>
       operand.op === 'variable' && !path.assigned.has(operand.index) && !path.flags.has(operand.index);
     const passesUnassigned = !planner.primed && operands.some(isUnassigned);

@@ -21,7 +21,7 @@ export interface ExploredGraph {
   isCut(state: number): boolean;
 }
 
-/** Records transitions in the order in which a search finds them, without duplicates and stuttering steps. */
+/** Records transitions in the order in which a search finds them, omitting duplicates and stuttering steps. */
 export class GraphRecorder {
   #targets: Int32Array = new Int32Array(1024);
   #steps = 0;
@@ -31,20 +31,20 @@ export class GraphRecorder {
   /** For each state, its most recent predecessor plus one, which identifies a duplicate step in constant time. */
   #lastSources: Int32Array = new Int32Array(1024);
   /** One bit per state, set if a constraint excluded a step from that state. */
-  #cut: Int32Array = new Int32Array(0);
+  #constrained: Int32Array = new Int32Array(0);
   #initial = 0;
 
   /** `from` is -1 for an initial state, and `to` is -1 for a state that a constraint excludes. */
   add(from: number, to: number): void {
     if (from < 0) this.#initial = Math.max(this.#initial, to + 1);
-    else if (to < 0) this.#markCut(from);
+    else if (to < 0) this.#markConstrained(from);
     else if (to !== from) this.#addStep(from, to);
   }
 
-  #markCut(state: number): void {
+  #markConstrained(state: number): void {
     const word = state >>> 5;
-    this.#cut = ensureCapacity(this.#cut, word + 1);
-    this.#cut[word] = (this.#cut[word] as number) | (1 << (state & 31));
+    this.#constrained = ensureCapacity(this.#constrained, word + 1);
+    this.#constrained[word] = (this.#constrained[word] as number) | (1 << (state & 31));
   }
 
   #addStep(from: number, to: number): void {
@@ -61,7 +61,7 @@ export class GraphRecorder {
   graph(engine: Engine, seen: SeenSet): ExploredGraph {
     const offsets = new Int32Array(seen.rows + 1).fill(this.#steps, this.#sources);
     offsets.set(this.#offsets.subarray(0, this.#sources));
-    const cut = this.#cut;
+    const constrained = this.#constrained;
     return {
       size: seen.rows,
       initial: Array.from({ length: this.#initial }, (_, state) => state),
@@ -70,7 +70,7 @@ export class GraphRecorder {
       engine,
       words: (state) => seen.segment(state),
       at: (state) => seen.start(state) + seen.layout.stateAt,
-      isCut: (state) => ((cut[state >>> 5] ?? 0) & (1 << (state & 31))) !== 0,
+      isCut: (state) => ((constrained[state >>> 5] ?? 0) & (1 << (state & 31))) !== 0,
     };
   }
 }

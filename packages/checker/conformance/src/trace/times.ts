@@ -1,10 +1,11 @@
 import type { ExactTimes, TraceEvent } from './trace.js';
 
-/** Numbers with the same order as the actual times. */
+/** An event's start and end, as numbers that sort in the same order as the logged timestamps. */
 export type Times = Pick<TraceEvent, 'start' | 'end'>;
 
 /**
- * Returns comparable times for each event. If any time is too precise for a number, all are replaced by their ranks.
+ * Returns comparable times for each event. If any timestamp is too precise for a JavaScript number, all timestamps are
+ * replaced by their ranks.
  */
 export function comparableTimes(events: readonly TraceEvent[]): (event: TraceEvent) => Times {
   if (events.every(({ exact }) => exact === undefined)) return (event) => event;

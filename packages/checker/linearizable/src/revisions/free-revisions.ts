@@ -5,8 +5,8 @@ import { inCompletionOrder, type OperationSpan } from '../search/schedule.js';
 import { canonical } from '../values.js';
 
 /**
- * The possible revisions of a write whose outcome is unknown, but which a linearization needs: greater than `after` and
- * at most `upTo`.
+ * The possible revisions of a write of unknown outcome that takes effect in a linearization. Its revision is greater
+ * than `after` and at most `upTo`.
  */
 export interface RevisionWindow {
   readonly after: number;
@@ -37,7 +37,7 @@ export function revisionWindows(
       completed !== undefined && completed.to < before;
       completed = completions[++next]
     )
-      // Revision n is created at time 2n.
+      // Span times are logical: revision n is created at time 2n.
       for (const part of partsOf(completed))
         latest.set(part, Math.max(latest.get(part) ?? 0, Math.floor(completed.to / 2)));
     const parts = partsOf(span);
@@ -117,8 +117,8 @@ export function findOversubscribed<Item extends RevisionWindow>(
 }
 
 /**
- * A model state, and for each part the number of free revisions up to its last access. A revision is free if no
- * operation of known outcome created it.
+ * A model state, and for each part of it (such as a key) the number of free revisions up to that part's last access.
+ * A revision is free if no operation of known outcome created it.
  */
 export interface StateWithGaps {
   readonly state: unknown;

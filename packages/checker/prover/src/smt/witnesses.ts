@@ -34,7 +34,10 @@ export function hasQuantifierAlternation(term: Term): boolean {
   return result;
 }
 
-/** The source of candidate witnesses. If it includes the hypotheses, they are instantiated first, and their instances add candidates. */
+/**
+ * The source of candidate witnesses. `step` means the guards of the action being proved. If the source includes the
+ * hypotheses, they are instantiated first, and their instances add candidates.
+ */
 export type WitnessSource = 'goal' | 'goal and hypotheses' | 'step and hypotheses';
 
 /** Closed formulas whose conjunction is to be refuted. */
@@ -47,8 +50,8 @@ interface RefutationQuery {
 const maxInstances = 400;
 
 /**
- * Instantiates formulas that have quantifier alternation with the ground terms of the step and the goal. This guesses
- * the witnesses of the goal's `\E`, as WITNESS supplies them in a TLAPS proof. The result follows from the input.
+ * Instantiates formulas that have quantifier alternation with the ground terms from `source`. This guesses the witnesses of
+ * the goal's `\E`, as WITNESS supplies them in a TLAPS proof. If the returned formulas are unsatisfiable, so is the query.
  */
 export function guessWitnesses(
   { hypotheses, guards, negatedGoal }: RefutationQuery,

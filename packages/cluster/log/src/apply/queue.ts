@@ -2,7 +2,7 @@ import type { LogEffect } from '@synod/replica';
 import { RuntimeError } from '@synod/runtime';
 import type { SnapshotMeta, StoredSnapshot } from '../store.js';
 
-/** The log that an item comes from. Each configuration has its own log, with slots starting at 1. */
+/** The log that an item comes from. Each membership configuration has its own log, with slots starting at 1. */
 export interface LogSource {
   /** Opens the log's latest snapshot. */
   readonly open: () => Promise<StoredSnapshot | undefined>;
@@ -32,6 +32,7 @@ export interface ApplyQueue {
    * Enqueues a switch to the next configuration's log.
    *
    * @param index the number of commands before that log, including skipped indexes
+   * @param skipped the number of indexes skipped after a forced recovery, because lost members may have used them
    * @throws RuntimeError `damaged-ledger` if earlier commands are missing
    */
   begin(source: LogSource, index: number, skipped?: number): void;

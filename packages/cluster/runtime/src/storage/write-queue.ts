@@ -21,8 +21,9 @@ export interface WriteQueueOptions {
  * cannot be trusted, so nothing more is written.
  */
 export class WriteQueue {
-  /** The number of durable records, and of all records ever added. */
+  /** The number of durable records. */
   durable: number;
+  /** The number of records ever added, whether durable or not. */
   added: number;
   /** The number of bytes that are queued or being written. */
   pendingBytes = 0;

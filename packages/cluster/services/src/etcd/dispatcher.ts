@@ -82,7 +82,7 @@ export class Dispatcher {
   }
 
   /** Ends the streams that require a leader, so that their clients move to another member instead of waiting here. */
-  endLeaderless(): void {
+  failStreamsNeedingLeader(): void {
     for (const [call, { isStream }] of this.#calls)
       if (isStream && call.needsLeader) call.fail(etcdError('no-leader'));
   }

@@ -24,12 +24,12 @@ export interface EtcdOptions {
   readonly id: string;
   readonly cluster: string;
   readonly members: Readonly<Record<string, string>>;
-  /** `HOST:PORT` */
+  /** The listen address of the etcd API, as `HOST:PORT`. */
   readonly etcd: string;
   /** The interval between progress notifications on idle watches that request them, in seconds. */
   readonly etcdProgress?: number | undefined;
   readonly maxRangeMemoryBytes?: number | undefined;
-  /** The member's own setting, which the store may not have applied yet. */
+  /** The request size limit configured on this member. The replicated store may not have adopted it yet. */
   readonly maxRequestBytes?: number | undefined;
   readonly tls?: TlsFiles | undefined;
   readonly log: NodeLog;
@@ -140,7 +140,7 @@ function createTickHandler(member: EtcdMember, dispatcher: Dispatcher): () => vo
   const rateLimitedLog = createRateLimitedLog(log);
   let [ticks, leaderlessTicks] = [0, 0];
   const onError = (error: unknown): void => {
-    // Other errors are transient, and the step is retried.
+    // Only membership errors are logged. Other errors are transient, and reconciliation is retried.
     if (!(error instanceof RuntimeError) || error.code !== 'members') return;
     const message = `a member that was added or updated through the etcd API cannot join. ${error.message}`;
     rateLimitedLog('etcd', {
@@ -180,7 +180,7 @@ function createTickHandler(member: EtcdMember, dispatcher: Dispatcher): () => vo
     if (!member.hasCaughtUp && leader !== undefined) catchUp();
     if (leaderlessTicks * tickMs >= member.timeouts.startupMs)
       member.hasCaughtUp ||= joining === undefined && applied >= index;
-    if (leaderlessTicks * tickMs >= member.timeouts.leaderlessMs) dispatcher.endLeaderless();
+    if (leaderlessTicks * tickMs >= member.timeouts.leaderlessMs) dispatcher.failStreamsNeedingLeader();
     if (member.hasCaughtUp && ticks % ticksPerReconcile === 0) reconcile();
   };
 }

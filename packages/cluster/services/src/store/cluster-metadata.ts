@@ -9,9 +9,9 @@ export interface Alarm {
 /** A member that was added, or whose peer URLs were updated, through the etcd API. */
 export interface MemberNote {
   readonly id: number;
-  /** Absent until its node has joined. */
+  /** Absent until the member has joined the cluster. */
   readonly name?: string | undefined;
-  /** The member's new peer URLs. Absent once the member is running at them. */
+  /** The member's new peer URLs. Absent once the member is using them. */
   readonly peerURLs?: readonly string[] | undefined;
   readonly isLearner?: boolean | undefined;
 }

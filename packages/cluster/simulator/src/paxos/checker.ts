@@ -20,8 +20,8 @@ export class PaxosChecker {
   private readonly recordsFullState: boolean;
 
   /**
-   * @param moves returns the number of moves made before the current one
-   * @param recordsFullState whether each event includes the whole mapped state
+   * @param moves returns the number of simulation steps (moves) before the current one
+   * @param recordsFullState whether each event includes the whole specification state, from the refinement mapping
    */
   constructor(cluster: Cluster, moves: () => number, recordsFullState: boolean) {
     this.mapping = new PaxosMapping(cluster);

@@ -76,7 +76,7 @@ export function tracingCommand(root: string): Command {
 /** Returns the exit code: 1 if the overhead is too high. */
 async function benchTracing(root: string, parent: string, options: TracingOptions): Promise<number> {
   const rows = [headings, headings.map(() => '---:')];
-  let isMet = true;
+  let isOverheadAcceptable = true;
   for (const clients of options.clients) {
     const runs: Comparison[] = [];
     for (let run = 1; run <= options.runs; run += 1) {
@@ -89,7 +89,7 @@ async function benchTracing(root: string, parent: string, options: TracingOption
     const rounded = (value: (run: Comparison) => number): string =>
       Math.round(median(value)).toLocaleString('en-US');
     const overhead = median(({ on, off }) => on.serverCpuUs / off.serverCpuUs - 1);
-    isMet &&= overhead < maxOverhead;
+    isOverheadAcceptable &&= overhead < maxOverhead;
     rows.push([
       String(clients),
       `${rounded(({ off }) => off.serverCpuUs)} µs`,
@@ -105,7 +105,7 @@ async function benchTracing(root: string, parent: string, options: TracingOption
   console.log(
     [machineText(currentMachine()), '', ...rows.map((cells) => `| ${cells.join(' | ')} |`)].join('\n'),
   );
-  return isMet ? 0 : 1;
+  return isOverheadAcceptable ? 0 : 1;
 }
 
 /** Measures one cluster with tracing and one without. They run concurrently, so background load affects them equally. */
@@ -128,8 +128,8 @@ async function compare(
   const [off, on] = await Promise.all([measure(), measure(traces)]);
   const bytes = readdirSync(traces).reduce((sum, name) => sum + statSync(join(traces, name)).size, 0);
   // This fails unless the traces conform.
-  const program = [join(root, 'tools/trace/dist/bundle/main.js'), 'validate', '--together', traces, '--json'];
-  const { stdout } = await promisify(execFile)(process.execPath, program, { signal: load.signal });
+  const args = [join(root, 'tools/trace/dist/bundle/main.js'), 'validate', '--together', traces, '--json'];
+  const { stdout } = await promisify(execFile)(process.execPath, args, { signal: load.signal });
   const { executions } = JSON.parse(stdout) as {
     readonly executions: readonly [Record<'events' | 'seconds', number>];
   };

@@ -17,8 +17,8 @@ export interface RequestTarget {
 }
 
 /**
- * A response and the node that sent it, or a timeout if no reachable node responded. `failed` means that the instance
- * failed on at least one node.
+ * A response and the node that sent it, or a timeout if no reachable node responded. `failed` means that the Paxos
+ * instance failed on at least one node.
  */
 export type RequestResult<T> =
   | { readonly type: 'response'; readonly node: string; readonly response: T }
@@ -33,7 +33,7 @@ export type RequestResult<T> =
       readonly waitingNodes?: string;
     };
 
-/** Error codes of a node that cannot continue an instance, and so does not know the chosen value. */
+/** Error codes of a node that cannot continue a Paxos instance, and so does not know the chosen value. */
 const instanceFailureCodes = ['exhausted', 'instance-failed'];
 
 /** Error codes for which the request is retried on the next node. */

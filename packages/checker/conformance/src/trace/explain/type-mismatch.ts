@@ -6,13 +6,17 @@ import type { Validation } from '../validate.js';
 
 /** A value of the wrong type in a trace, which no step can match. */
 export interface TypeMismatch {
-  /** `keys`: a JSON object represents a function whose arguments are not strings. */
+  /**
+   * - `keys`: a JSON object was logged for a function whose arguments are not strings
+   * - `scalar`: a number or boolean was logged as a string, or the reverse
+   * - `array`: an array was logged for a set
+   */
   readonly kind: 'keys' | 'scalar' | 'array';
   /** A message with the value's path, its actual type and the expected type. */
   readonly message: string;
 }
 
-/** Only this many elements of a set are compared, because every pair is tried. */
+/** Only this many elements of a set are compared, because comparing two sets takes quadratic time. */
 const maxElements = 50;
 
 /** The first type mismatch between a logged value and a value of the specification. Other differences are ignored. */

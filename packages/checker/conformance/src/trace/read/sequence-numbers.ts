@@ -22,7 +22,7 @@ export interface SequenceChecker {
 /** Locates the event with a given process and `seq`, for messages. */
 export type FindEvent = (process: string, seq: number) => Place | undefined;
 
-/** Creates the checker for an order. It retains as little as possible about past events. */
+/** Creates the checker for a totally or partially ordered trace. It retains as little as possible about past events. */
 export function createSequenceChecker(order: TraceOrder, find: FindEvent = () => undefined): SequenceChecker {
   return order === 'total' ? totalOrderChecker() : partialOrderChecker(order, find);
 }

@@ -23,7 +23,7 @@ export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
   const choices = new WeakMap<StepQuery, readonly (readonly TlaValue[])[]>();
   const choicesOf = (query: StepQuery, action: Action): readonly (readonly TlaValue[])[] =>
     getOrCreate(choices, query, () => parametersFor(query, action));
-  // Hidden steps reach the same states from many others, so their transitions are cached.
+  // Hidden (unlogged) steps reach the same state along many paths, so each state's transitions are cached.
   const results = new WeakMap<StepQuery, Map<number, readonly SpaceStep[]>>();
   function* generateSteps(state: number, query: StepQuery): Iterable<SpaceStep> {
     const from = states.at(state);
@@ -135,7 +135,7 @@ class StateTable<S> {
  * Looks up a parameterless operator of a TypeScript specification. A name such as `V!chosen` refers to an abstract
  * specification, through the refinement mapping.
  *
- * @param stateAt returns the state with an ID
+ * @param stateAt looks up a state by its ID
  * @returns undefined if there is no such operator
  */
 export function operatorOf(

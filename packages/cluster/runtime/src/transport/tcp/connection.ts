@@ -72,7 +72,7 @@ export function createConnection(socket: Socket, limits: Limits, counters: Count
   let keepAlive: KeepAlive | undefined;
   let closed: CloseInfo | undefined;
   const reportBuffered = (): void => {
-    if (closed === undefined) connection.onBuffered(input.heldBytes, output.unsent);
+    if (closed === undefined) connection.onBuffered(input.allocatedBytes, output.unsent);
   };
   const output = frameWriter(socket, reportBuffered);
 
@@ -92,7 +92,7 @@ export function createConnection(socket: Socket, limits: Limits, counters: Count
       const { unsent } = output;
       if (unsent > limits.queue)
         connection.close('slow', 'the send queue is full because the peer is not reading');
-      else connection.onBuffered(input.heldBytes, unsent);
+      else connection.onBuffered(input.allocatedBytes, unsent);
     },
     markEstablished() {
       deadline.stop();
@@ -209,7 +209,7 @@ interface FrameListener {
 
 interface FrameInput {
   /** The memory that an unfinished frame occupies. */
-  readonly heldBytes: number;
+  readonly allocatedBytes: number;
   /** Discards the unfinished frame and all later input. */
   stop(): void;
 }
@@ -243,8 +243,8 @@ function readFrames(socket: Socket, listener: FrameListener): FrameInput {
   socket.on('end', () => listener.onEnd('closed by the peer'));
   socket.on('close', () => listener.onEnd('the connection was lost'));
   return {
-    get heldBytes() {
-      return reader?.heldBytes ?? 0;
+    get allocatedBytes() {
+      return reader?.allocatedBytes ?? 0;
     },
     stop() {
       reader = undefined;

@@ -12,24 +12,24 @@ export interface FrameReader {
   /** Whether an incomplete frame is buffered. */
   readonly hasPartialFrame: boolean;
   /** The bytes allocated for the incomplete frame. */
-  readonly heldBytes: number;
+  readonly allocatedBytes: number;
 }
 
 /** Creates a frame reader. It never allocates more than twice the bytes received, whatever length a frame claims. */
 export function frameReader(): FrameReader {
-  let held: Buffer = Buffer.alloc(0);
+  let buffer: Buffer = Buffer.alloc(0);
   let size = 0;
 
   /** Copies from the chunk until `length` bytes are buffered, and returns the chunk offset at which to continue. */
   const fill = (chunk: Buffer, offset: number, length: number): number => {
     const end = Math.min(chunk.length, offset + length - size);
     const needed = size + end - offset;
-    if (needed > held.length) {
-      const grown = Buffer.allocUnsafe(Math.max(needed, Math.min(length, 2 * held.length)));
-      held.copy(grown, 0, 0, size);
-      held = grown;
+    if (needed > buffer.length) {
+      const grown = Buffer.allocUnsafe(Math.max(needed, Math.min(length, 2 * buffer.length)));
+      buffer.copy(grown, 0, 0, size);
+      buffer = grown;
     }
-    chunk.copy(held, size, offset, end);
+    chunk.copy(buffer, size, offset, end);
     size = needed;
     return end;
   };
@@ -40,7 +40,7 @@ export function frameReader(): FrameReader {
       while (offset < chunk.length) {
         if (size < headerLength) offset = fill(chunk, offset, headerLength);
         if (size < headerLength) return;
-        const length = held.readUInt32BE(0);
+        const length = buffer.readUInt32BE(0);
         if (length > limit()) {
           yield 'too-large';
           return;
@@ -55,8 +55,8 @@ export function frameReader(): FrameReader {
         }
         offset = fill(chunk, offset, frameBytes);
         if (size < frameBytes) return;
-        const frame = held.subarray(headerLength, frameBytes);
-        held = Buffer.alloc(0);
+        const frame = buffer.subarray(headerLength, frameBytes);
+        buffer = Buffer.alloc(0);
         size = 0;
         yield frame;
       }
@@ -64,8 +64,8 @@ export function frameReader(): FrameReader {
     get hasPartialFrame() {
       return size > 0;
     },
-    get heldBytes() {
-      return size > 0 ? held.length : 0;
+    get allocatedBytes() {
+      return size > 0 ? buffer.length : 0;
     },
   };
 }

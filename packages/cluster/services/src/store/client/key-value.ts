@@ -19,13 +19,11 @@ export interface StoredKeyValue extends KeyValue {
 export interface PutOptions {
   /** Attaches the key to a session lease from `lease()`. The key is deleted when the lease ends. */
   readonly lease?: number | undefined;
-  /** Attaches the key to a detached lease from `grant()`. */
+  /** Attaches the key to a detached lease from `grant()`, which is not tied to a client session. */
   readonly leaseId?: string | undefined;
-  /**
-   * Keeps the current lease of the key, which must exist. `keepValue` keeps its value, and the given value must then be
-   * empty.
-   */
+  /** Keeps the key's current lease. The key must exist. */
   readonly keepLease?: boolean | undefined;
+  /** Keeps the key's current value. The key must exist, and the `value` argument must be empty. */
   readonly keepValue?: boolean | undefined;
   /** Returns the previous key-value pair. */
   readonly prevKv?: boolean | undefined;
@@ -126,7 +124,7 @@ export interface Lease {
   /** The value for the `lease` option of `put`. */
   readonly id: number;
   readonly ttl: number;
-  /** Aborted when the lease has ended or may have expired, because no keep-alive was acknowledged in time. */
+  /** Aborted when the lease ends, or when it may have expired because no keep-alive was acknowledged in time. */
   readonly ended: AbortSignal;
   /** Returns the remaining TTL in milliseconds (`left`) and the attached keys. */
   timeToLive(): Promise<{ readonly left: number; readonly keys: readonly Buffer[] }>;
@@ -149,8 +147,9 @@ export interface KeyValueClient {
   delete(keys: Keys, options?: Pick<PutOptions, 'prevKv'>): Promise<DeleteResponse>;
   txn(transaction: Transaction): Promise<TransactionResponse>;
   /**
-   * Iterates over changes in revision order, without gaps or duplicates. @throws CompactedError if changes were
-   * compacted before delivery
+   * Iterates over changes in revision order, without gaps or duplicates.
+   *
+   * @throws CompactedError if changes were compacted before delivery
    */
   watch(keys: Keys, options?: WatchOptions): AsyncIterableIterator<WatchResponse>;
   /** Discards the history before this revision. */
