@@ -46,7 +46,7 @@ export function protocolMarkdown(): string {
     '',
     'With these bugs, every execution is still a behaviour of `Paxos.tla`, so trace validation cannot detect them. The command nevertheless',
     'validates 100 runs of each: a rejected run would refute the argument in the last column, and the exit code would be 1. Three bugs also have an equivalence check,',
-    'which compares the mutant with the production code in every state in which that argument says they are equivalent.',
+    'which confirms that the mutant behaves like the production code in every state that the argument covers.',
     '',
     ...table('Bug', 'Description', 'Why it is undetectable', undetectableRows),
   ].join('\n')}\n`;

@@ -60,7 +60,7 @@ learner/tells-one-vote (one distinguished learner): The distinguished learner an
 +     const notifications = context.cluster.learners.filter((other) => other !== context.id).map((to) => ({ type: 'send', to, message: { type: 'chosen', bal, val } }));
 +     return { ...waiting, effects: [...waiting.effects, ...notifications] };
 
-learner/stale-chosen (five nodes): If another learner queries it before it has learned a value, replies that the last vote it received is chosen, and that learner accepts the value.
+learner/stale-chosen (five nodes): Before it has learned a value, answers queries from other learners by reporting the value of the last vote it received as chosen.
 @ learner.js
 - if (state.chosen === undefined || from === context.id)
 + const last = [...state.votes].at(-1);
@@ -80,12 +80,12 @@ host/waits-for-one-less (three nodes): Releases effects one record early, before
 - requiredRecords > durable
 + requiredRecords > durable + 1
 
-host/trace-not-completed (three nodes): After a crash, does not add the steps that are in the WAL but missing from the trace.
+host/trace-not-completed (three nodes): After a crash, does not recover missing trace events from the WAL.
 @ refinement.js
 - return missing;
 + return [];
 
-host/votes-not-completed (three nodes): After a crash, does not add the votes that are in the WAL but missing from the trace.
+host/votes-not-completed (three nodes): After a crash, does not recover the trace events of its votes from the WAL.
 @ refinement.js
 - record.bal > trace.maxVBal
 + false

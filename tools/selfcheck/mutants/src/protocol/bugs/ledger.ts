@@ -150,7 +150,7 @@ acquaintance/emptied-votes (three nodes, one without its ledger): A node that ha
 - rejectedIdentity === identity && isTrusted
 + false
 
-acquaintance/newest-confirmed (three nodes, one without its ledger): When a node has lost its WAL, its peers confirm the identity of the new WAL instead of rejecting it.
+acquaintance/newest-confirmed (three nodes, one without its ledger): When a node has lost its WAL, its peers accept the identity of its new WAL instead of rejecting the node.
 @ identity/handshake.js
 - (recordedIdentity !== undefined && recordedIdentity !== identity)
 + false

@@ -69,7 +69,7 @@ read/second-member-not-asked (a leader that was replaced): Accepts the response 
 + if (response?.type === 'ballot-position')
 +         return { ...response, type: 'result' };
 
-read/ballots-not-compared (a leader that was replaced): Treats any response from the second member as confirmation, regardless of its ballot.
+read/ballots-not-compared (a leader that was replaced): When a second member is asked to confirm the leader, accepts any response, regardless of its ballot.
 @ client/quorum-read.js
 - confirmation.ballot <= ballot
 + true
