@@ -36,9 +36,9 @@ export interface LogStore {
     readonly snapshot: SnapshotMeta | undefined;
     readonly records: readonly LogRecord[];
   };
-  /** Where this log continues an earlier configuration. Undefined in a cluster's first configuration. */
+  /** The point at which this log takes over from the previous configuration's log. Undefined in a cluster's first configuration. */
   readonly beginning?: ConfigurationStart | undefined;
-  /** The identity of this write-ahead log, and its handshake records. */
+  /** The identity of this write-ahead log, and the identity handshake records with which peers detect a lost WAL. */
   readonly origin: LedgerOrigin;
   /** Queues records for the next sync. The caller must bound the size of the backlog. */
   append(records: readonly LogRecord[]): void;

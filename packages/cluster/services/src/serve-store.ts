@@ -79,8 +79,8 @@ async function startStore(
     if (line.event === 'joining') server?.serveAsLearner();
     log(line);
   };
-  // Disable the determinism check: the store's own tests cover determinism, and the store may be large. Undefined
-  // options count as absent.
+  // Disable the determinism check: the store's own tests cover determinism, and the store may be large. The cast is
+  // safe because an undefined option is treated as absent.
   const options = {
     ...rest,
     ...election,
@@ -89,8 +89,8 @@ async function startStore(
     check: false,
     maxCommandBytes: maxStoreCommandBytes,
   } as ReplicateOptions;
-  // When the state format changes, take a snapshot. Earlier versions reject it, which stops them from replaying later
-  // commands with different results.
+  // When the state format changes, take a snapshot. Earlier versions reject that snapshot, so they cannot replay the
+  // later commands and get different results.
   const create = (): unknown => storeV2(() => setImmediate(() => member?.takeSnapshot()));
   const opened = await openMember(
     create as typeof store,

@@ -116,7 +116,7 @@ export function writeFilter(w: CodeWriter, { bound, body, span }: Formula<'filte
   return w.call('filterOf', w.value(bound.set), seededIfRandom(w, body, test), span);
 }
 
-/** A filter or a function may be evaluated lazily, so its random values must not depend on when that happens. */
+/** A filter or a function may be evaluated lazily, so its random values are seeded by its argument, to make them independent of evaluation order. */
 function seededIfRandom(w: CodeWriter, body: Formula, code: string): string {
   return w.analysis.hasEffects(body) && isNondeterministic(body) ? w.call('seededByArgument', code) : code;
 }

@@ -31,7 +31,7 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
   return catchStackOverflow({ file }, () => {
     const { linked, levelOf, lowering, texts } = prepareLowering(modules, root, config, config);
     const { scope, variables } = linked;
-    const named = (name: string): Named => {
+    const lowerNamed = (name: string): Named => {
       const { span } = definitionNamed(name, scope, config);
       const body = lowerExpression(
         callOf(name, [], { ...span, text: name }),
@@ -39,17 +39,17 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
       );
       return { name, body, span };
     };
-    const optional = (name: string | undefined): Named | undefined =>
-      name === undefined ? undefined : named(name);
-    const specificationFormula = optional(config.specification);
+    const lowerOptional = (name: string | undefined): Named | undefined =>
+      name === undefined ? undefined : lowerNamed(name);
+    const specificationFormula = lowerOptional(config.specification);
     const specification =
       specificationFormula && splitSpecification(specificationFormula, variables, lowering);
-    const behaviour = modelBehaviour(config, specification, (name) => named(name).body, linked);
+    const behaviour = modelBehaviour(config, specification, (name) => lowerNamed(name).body, linked);
     // Like newer versions of TLC, require ALIAS and POSTCONDITION to name definitions without parameters. They do not
     // affect the search.
     for (const name of [config.alias ?? [], config.postconditions ?? []].flat())
       definitionNamed(name, scope, config);
-    const properties = config.properties.map((name) => splitProperty(named(name), lowering));
+    const properties = config.properties.map((name) => splitProperty(lowerNamed(name), lowering));
     for (const formula of [...behaviour.fairness, ...properties.flatMap(({ temporal }) => temporal)])
       rejectRecursiveTemporal(formula, lowering);
     const init = buildPlan(behaviour.init, { lowering, variables }, undefined);
@@ -62,13 +62,13 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
       init,
       next,
       actions: [...new Map(actions).values()],
-      invariants: config.invariants.map(named),
-      constraints: config.constraints.map(named),
-      actionConstraints: config.actionConstraints.map(named),
+      invariants: config.invariants.map(lowerNamed),
+      constraints: config.constraints.map(lowerNamed),
+      actionConstraints: config.actionConstraints.map(lowerNamed),
       properties,
       fairness: behaviour.fairness,
-      view: optional(config.view),
-      symmetry: optional(config.symmetry),
+      view: lowerOptional(config.view),
+      symmetry: lowerOptional(config.symmetry),
       operators: stateOperators(lowering, levelOf),
       assumptions: linked.assumptions.map(({ scope: assumptionScope, statement: { name, body, span } }) => ({
         name: name ?? `the assumption on line ${span.line}`,
@@ -114,7 +114,7 @@ function rejectRecursiveTemporal(formula: Formula, { facts: analysis }: Lowering
 function modelBehaviour(
   config: Config,
   specification: Specification | undefined,
-  use: (name: string) => Formula,
+  formulaOf: (name: string) => Formula,
   linked: Linked,
 ): Specification {
   const { scope, variables } = linked;
@@ -140,7 +140,7 @@ function modelBehaviour(
     const message = `the cfg file has ${missing}, so it does not specify the model's behaviour`;
     throw new InputError('cfg', message, { file });
   }
-  return { init: use(init), next: use(next), nextName: next, ...defaults };
+  return { init: formulaOf(init), next: formulaOf(next), nextName: next, ...defaults };
 }
 
 /** Prepares a specification for lowering: resolves its names, checks its levels, and gives its constants values. */
@@ -160,6 +160,7 @@ interface Prepared {
   readonly linked: Linked;
   readonly levelOf: ReturnType<typeof checkLevels>;
   readonly lowering: Lowering;
+  /** The specification's strings and names, in TLC's order. It determines the order of set elements. */
   readonly texts: readonly string[];
 }
 

@@ -77,10 +77,11 @@ export interface Theory {
   /** The names of the definitions without parameters, in source order. */
   readonly definitions: readonly string[];
   readonly analysis: StaticAnalysis;
-  /** The ASSUMEs of an INSTANCE of this module, after substitution. `instance` is an index from a `call` node's `enters` list. */
+  /** The ASSUMEs of an INSTANCE of this module, after substitution. `instance` is the index of the INSTANCE, as listed in a `call` node's `enters`. */
   assumptionsOf(instance: number): readonly Theorem[];
   /** Lowers TLA+ text in the scope of the root module. @throws InputError if it is invalid or not supported */
   parse(text: string): Promise<Formula>;
+  /** Splits a property into its initial predicates, invariants, action properties and other temporal conjuncts. */
   split(formula: Formula): Property;
   /** The components of a tuple of variables, such as the subscript of `[Next]_vars`. */
   components(formula: Formula): readonly Formula[];
@@ -100,13 +101,15 @@ export interface Theory {
 
 type IntegerRange = readonly [min: number, max: number];
 
-const universeText = 'a quantifier without a set';
+const unboundedQuantifierText = 'a quantifier without a set';
 
 /** The domain of an unbounded quantifier. Evaluating it fails. */
-const universe = (span: Span): Formula => builtin('unsupported', [constant(universeText, span)], span);
+const universe = (span: Span): Formula =>
+  builtin('unsupported', [constant(unboundedQuantifierText, span)], span);
 
+/** Whether a formula is the placeholder domain of an unbounded quantifier. */
 export function isUniverse({ name, arguments: [first] }: Formula<'builtin'>): boolean {
-  return name === 'unsupported' && first?.op === 'constant' && first.value === universeText;
+  return name === 'unsupported' && first?.op === 'constant' && first.value === unboundedQuantifierText;
 }
 
 /** @throws InputError for unknown names and level errors */
@@ -292,14 +295,14 @@ function createEvaluator(
   variables: readonly string[],
   { constants }: ConstantTable,
   lowering: Lowering,
-  texts: readonly string[],
+  stringOrder: readonly string[],
 ): Theory['evaluate'] {
   const queries = new WeakMap<Formula, CompiledQuery>();
-  const withTable = bindInternTable(new InternTable(texts));
+  const withTable = bindInternTable(new InternTable(stringOrder));
   return (formula, now, next, integerRange) => {
     const names = [...variables, ...constants.map(({ name }) => name)];
     const compile = (source: Formula): CompiledQuery =>
-      compileQuery(source, { lowering, variables: names, texts, nextPlaceholders: [] });
+      compileQuery(source, { lowering, variables: names, texts: stringOrder, nextPlaceholders: [] });
     const query = integerRange
       ? compile(withBoundedIntegers(formula, integerRange, lowering))
       : getOrCompute(queries, formula, () => compile(formula));

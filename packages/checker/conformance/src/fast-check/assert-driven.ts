@@ -82,7 +82,7 @@ async function formatRunFailure<V extends Vocabulary>(
 
 /** Options for `driven`. */
 export interface DrivenOptions extends BehaviourConstraints {
-  /** Whether to attempt the disabled steps too, in each state reached. Default: true. */
+  /** Whether to check, in each state reached, that the implementation rejects the disabled steps. Default: true. */
   readonly refusals?: boolean;
 }
 

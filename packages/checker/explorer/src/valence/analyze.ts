@@ -11,7 +11,7 @@ import { type Path, shortestPath } from './paths.js';
  * - `two-answers`: two different values can be decided.
  * - `undecided`: a fair behaviour stays bivalent forever (a livelock).
  * - `last-ballot`: the critical states exist only because the ballots are bounded.
- * - `critical`: there is a critical state.
+ * - `critical`: there is a critical state (a bivalent state whose successors are all univalent).
  * - `unfair`: there are bivalent states, but no critical state and no fair livelock.
  * - `settled`: the initial state already determines the decision.
  * - `none`: no decision is reachable.
@@ -53,13 +53,15 @@ function classify(
 ): ValenceOutcome {
   if (conflict !== undefined) return 'two-answers';
   if (livelock !== undefined) return 'undecided';
+  const { open: bivalentStates } = valence;
   if (valence.critical.length > 0) return bound?.stillCritical === 0 ? 'last-ballot' : 'critical';
-  if (valence.open.length > 0) return 'unfair';
+  if (bivalentStates.length > 0) return 'unfair';
   return graph.initial.some((state) => valence.possible[state] !== 0) ? 'settled' : 'none';
 }
 
 function findConflict({ graph, valence, decidedIn, isCrash }: ValenceGraph): Path | undefined {
-  if (valence.answered.length === 0) return undefined;
+  const { answered: decidedBivalentStates } = valence;
+  if (decidedBivalentStates.length === 0) return undefined;
   return shortestPath(
     graph,
     graph.initial,

@@ -27,8 +27,8 @@ export interface PeerPositions {
 const persistIntervalMs = 1000;
 
 export function createPeerPositions(
-  machine: IdentityHandshake,
-  origin: Pick<LedgerOrigin, 'remember'>,
+  handshake: IdentityHandshake,
+  wal: Pick<LedgerOrigin, 'remember'>,
 ): PeerPositions {
   const buffered = new Map<NodeId, number>();
   let lastPersistedAt = Number.NEGATIVE_INFINITY;
@@ -40,7 +40,7 @@ export function createPeerPositions(
     applyTo(state) {
       let updated = state;
       for (const [from, position] of buffered)
-        updated = machine.step(updated, { type: 'progress', from, position }).state;
+        updated = handshake.step(updated, { type: 'progress', from, position }).state;
       buffered.clear();
       return updated;
     },
@@ -52,8 +52,9 @@ export function createPeerPositions(
       return true;
     },
     persist(state) {
-      const { state: next, effects } = machine.step(positions.applyTo(state), { type: 'note' });
-      for (const record of recordsOf(effects)) origin.remember(record);
+      // The `note` input makes the handshake emit position records, and `remember` queues them for the next sync.
+      const { state: next, effects } = handshake.step(positions.applyTo(state), { type: 'note' });
+      for (const record of recordsOf(effects)) wal.remember(record);
       return next;
     },
   };

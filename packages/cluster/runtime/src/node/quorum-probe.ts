@@ -5,7 +5,7 @@ import type { NodeContext } from './context.js';
 interface ProbeCallbacks {
   /** Called if no value had been chosen when the probe started. */
   readonly onNoneChosen: () => void;
-  /** Called at most once, if an acceptor has voted or does not reply. Only a learner can then determine the result. */
+  /** Called at most once, if an acceptor has voted or does not reply. Only a learner can then determine whether a value was chosen. */
   readonly onUndetermined: () => void;
 }
 

@@ -18,13 +18,13 @@ export function hashToId(name: string): number {
 export function memberIdOf(
   name: string,
   { cluster, addresses }: ServiceStatus,
-  notes: ClusterMetadata,
+  metadata: ClusterMetadata,
 ): number {
-  const matches = (note: MemberNote): boolean =>
-    note.name === undefined
-      ? urlToAddress(note.peerURLs?.[0]) === (addresses[name] ?? '')
-      : note.name === name;
-  return notes.members.find(matches)?.id ?? hashToId(`${cluster}/${name}`);
+  const matches = (record: MemberNote): boolean =>
+    record.name === undefined
+      ? urlToAddress(record.peerURLs?.[0]) === (addresses[name] ?? '')
+      : record.name === name;
+  return metadata.members.find(matches)?.id ?? hashToId(`${cluster}/${name}`);
 }
 
 export function clusterIdOf({ cluster, identity = '' }: ServiceStatus): number {

@@ -138,8 +138,8 @@ export interface StoreEvent<Kv = KeyValue> {
 }
 
 /**
- * All events of one revision. Without events it is a progress notification: the watcher has everything up to this
- * revision, and can resume after it if the connection breaks.
+ * All events of one revision. Without events it is a progress notification: the watcher has received all events
+ * up to this revision, and can resume from the next one if the connection breaks.
  */
 export interface WatchReply<Kv = KeyValue> {
   readonly revision: number;
@@ -168,18 +168,18 @@ export interface StoreSize {
   readonly settings?: Omit<StoreSettings, 'quotaBytes' | 'historyBytes'>;
 }
 
-/** Cluster-wide settings. At startup, a member applies those that have changed since its previous configuration. */
+/** Cluster-wide settings. At startup, a member applies the settings that were edited since it last applied its configuration. */
 export interface StoreSettings {
   /** The maximum size of all keys and values, plus 200 bytes per key (default 1 GiB). */
   readonly quotaBytes?: number | undefined;
   /** A fixed size limit for the history (default: the part of the quota that is free, and at least 64 MiB). */
   readonly historyBytes?: number | undefined;
-  /** Revisions older than this are compacted (default: 600, but the latest 64 MiB are kept at any age). */
+  /** Revisions older than this are compacted (default: 600 s, but the latest 64 MiB of history are kept regardless of age). */
   readonly historyRetentionSeconds?: number | undefined;
   /** If false, only clients compact, and writes are rejected when data and history fill the quota (default true). */
   readonly autoCompaction?: boolean | undefined;
   /** The maximum size of the keys and values in one request (default 1.5 MiB, up to 12 MiB). */
   readonly maxRequestBytes?: number | undefined;
-  /** The maximum number of conditions, and of operations in each branch, of a transaction (default 128, up to 32768). */
+  /** The limit on a transaction's conditions, and on the operations in each of its branches (default 128, up to 32768). */
   readonly maxTxnOps?: number | undefined;
 }

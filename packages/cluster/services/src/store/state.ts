@@ -49,8 +49,9 @@ export class State {
   /** The size of all live keys and values. */
   bytes = 0;
   slabs: Slabs = createSlabs();
-  /** The live keys, and the last items of the keys that were deleted since the last compaction. */
+  /** The current item (key, value and metadata) of each live key. */
   live: KeyIndex = createKeyIndex(this.slabs);
+  /** The last item of each key that was deleted since the last compaction. */
   tombstones: KeyIndex = createKeyIndex(this.slabs);
   /** The keys that are attached to each lease, by session ID. */
   keysByLease: Map<number, Set<string>> = new Map();
@@ -58,7 +59,7 @@ export class State {
   /** The detached leases by id, and their ids by session. */
   detachedLeases: Map<string, DetachedLease> = new Map();
   detachedLeaseIds: Map<number, string> = new Map();
-  /** Replicated metadata outside the key space. Notes have no revisions. */
+  /** Replicated metadata entries ("notes"). They are outside the key space and have no revisions. */
   notes: Map<string, string> = new Map();
 }
 
@@ -80,7 +81,7 @@ export function endLease(state: State, session: number): void {
   if (deleteLeased(state, state.revision + 1, session) > 0) state.revision += 1;
 }
 
-/** Writes a key at the revision `mod`. @returns its previous item, or 0 */
+/** Writes a key at the revision `mod`. @returns a reference to the key's previous item, or 0 if it had none */
 export function putItem(state: State, mod: number, put: Pick<Item, 'key' | 'value' | 'lease'>): number {
   const { key, value, lease } = put;
   const { buffers } = state.slabs;
@@ -113,7 +114,7 @@ export function loadItem(state: State, item: Item): void {
   moveLease(state, item.key, 0, item.lease);
 }
 
-/** Deletes all keys of an interval at a revision. @returns the number of deleted keys */
+/** Deletes all keys in a key range at a revision. @returns the number of deleted keys */
 export function deleteInterval(state: State, revision: number, interval: KeyInterval): number {
   const { live } = state;
   const count = countItems(live, interval);

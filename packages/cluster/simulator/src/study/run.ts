@@ -19,7 +19,7 @@ export type StudyFailure =
   /** Progress: no client has a result, and none can get one unless a crashed node recovers. */
   | 'no answer';
 
-/** A run of an algorithm. */
+/** A simulated run of one of the algorithms in `specs/study`. */
 export interface StudyRun {
   readonly proposed: readonly string[];
   readonly moves: readonly StudyMove[];
@@ -30,7 +30,7 @@ export interface StudyRun {
 /** The maximum number of states that `canReturnResult` explores. */
 const maxSearchStates = 20_000;
 
-/** Replays moves. Skips those that are not enabled. */
+/** Replays a sequence of moves (steps of the algorithm), and skips those that are not enabled. */
 export function replayStudy(
   system: StudySystem,
   proposed: readonly string[],

@@ -35,7 +35,8 @@ interface Result {
 }
 
 /**
- * Creates a runner for the unit tests of the transcriptions in this checkout. The tests are compiled on first use.
+ * Creates a runner for the unit tests of the transcriptions (the TypeScript translations of TLA+ modules) in this
+ * checkout. The tests are compiled on first use.
  *
  * @param scratch the directory for the compiled tests and the mutated copies of the code
  */
@@ -159,7 +160,10 @@ async function runTest(title: string, run: () => unknown): Promise<Result> {
   }
 }
 
-/** Formats two values. For two arrays, formats the first elements that differ. */
+/**
+ * Formats the original value (`specified`) and the mutant's value (`damaged`). For two arrays, formats the first
+ * elements that differ.
+ */
 function formatDifference(original: unknown, mutated: unknown): Omit<Difference, 'test'> {
   if (Array.isArray(original) && Array.isArray(mutated)) {
     const longer = original.length < mutated.length ? mutated : original;

@@ -54,10 +54,12 @@ export const scenarios: Readonly<Record<Scenario, (options: ScenarioOptions) => 
   'partitioned leader': (options) => {
     const { members } = options;
     const peers = (id: string): readonly string[] => members.ids.filter((other) => other !== id);
+    const partitionFrom = (id: string, others: readonly string[]): void =>
+      members.trouble(id, { losesFrom: others, losesTo: others });
     return readFromDeposedLeader(
       options,
-      (id) => members.trouble(id, { losesFrom: peers(id), losesTo: peers(id) }),
-      (id) => members.trouble(id, { losesFrom: [], losesTo: [] }),
+      (id) => partitionFrom(id, peers(id)),
+      (id) => partitionFrom(id, []),
     );
   },
   /**
@@ -72,7 +74,7 @@ export const scenarios: Readonly<Record<Scenario, (options: ScenarioOptions) => 
       ...peers.map((other) => readFrom(other, 1000)),
     ]);
   },
-  /** Kills two leaders while commands are in flight. Clients retry, and each command must execute exactly once. */
+  /** Kills the leader twice while commands are in flight. Clients retry, and each command must execute exactly once. */
   async 'lost responses'({ members, findings }) {
     for (let kills = 0; kills < 2; kills += 1)
       await injectFault('kill', { members, id: await members.leader(), durationMs: 300 }, findings);

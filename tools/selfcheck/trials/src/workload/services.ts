@@ -11,7 +11,7 @@ export interface Worker {
   readonly caller: Caller;
   readonly random: Random;
   readonly key: string;
-  /** Prefixes all keys of the round. */
+  /** The prefix of all keys in the current test round. */
   readonly keyPrefix: string;
   /**
    * Makes a call, and records its invocation and its response.
@@ -165,7 +165,7 @@ const variables: ServiceWorkload = {
 };
 
 /** Write-once registers: one proposal per key wins, and all clients learn the winner. */
-const names: ServiceWorkload = {
+const writeOnceRegisters: ServiceWorkload = {
   model: writeOnceRegister as Model<never>,
   keys: Array.from({ length: 40 }, (_, i) => `n${i}`) as [string, ...string[]],
   randomOperation({ client, call, keyPrefix, key }) {
@@ -213,6 +213,6 @@ export const services: Readonly<Record<ServiceName, ServiceWorkload>> = {
   store: keyValues,
   counter: counters,
   variables,
-  names,
+  names: writeOnceRegisters,
   locks,
 };

@@ -47,8 +47,8 @@ export function groupRotatedLogs(files: readonly string[]): readonly RotatedLog[
 }
 
 /**
- * @param isExplicit whether the current file was listed after its archives. A shell glob lists it before numbered
- * archives, so the user must have chosen this order.
+ * @param isExplicit whether the current file was listed after its archives. A shell glob would list it before
+ * numbered archives, so in that case the user has chosen the order.
  */
 function orderRotatedLog(current: string, archives: readonly Archive[], isExplicit: boolean): RotatedLog {
   const indices = new Set(archives.flatMap(({ index }) => index ?? []));

@@ -75,7 +75,7 @@ async function requestChange(
   }
 }
 
-/** Checks `error.name` instead of using `instanceof`, like `isUserError`. */
+/** Like `isUserError`, this checks `error.name` instead of using `instanceof`. */
 function isLogError(error: unknown): error is LogError {
   return error instanceof Error && error.name === 'LogError';
 }
@@ -143,7 +143,7 @@ export interface Target {
   readonly tls?: TlsFiles;
 }
 
-/** The current membership of a log. */
+/** The current membership of a cluster. */
 export interface Membership extends Configuration {
   readonly leader: string | undefined;
   /** The status of each member that responded. */

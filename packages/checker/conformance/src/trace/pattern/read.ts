@@ -11,8 +11,8 @@ const maxDepth = 500;
  * Parses a pattern from trace JSON. Objects, `#map` and `#contains` constrain part of a value; everything inside
  * `#exact`, `#set`, `#tup` and `[…]` is compared in full.
  *
- * @param field its path in the line, for messages: `state.maxBal`
- * @throws InputError if it is not a valid value
+ * @param field the path of the value within its trace line, such as `state.maxBal`, for error messages
+ * @throws InputError if the JSON is not a valid pattern
  */
 export function readPattern(json: Json, field: string, place: Place): Pattern {
   if (typeof json !== 'object') return readPart(json, field, place);
@@ -58,7 +58,7 @@ function readPairs(pairs: readonly Json[], field: string, place: Place): readonl
   });
 }
 
-/** Parsed arguments contain no model values, so their key is already their `traceKey`. */
+/** Parsed arguments contain no model values, so `key` suffices: `traceKey` would only turn model values into strings. */
 function entry(argument: TlaValue, pattern: Pattern): PatternEntry {
   return { argument, key: key(argument), pattern };
 }
@@ -81,7 +81,7 @@ export function readCompleteValue(json: Json, field: string, place: Place): TlaV
     return fromJson(json, { place });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    // Move the path within the value from the end of the message to the field.
+    // The message may end in `(at $PATH)`, a path within the value. Remove that suffix, and append PATH to `field`.
     const [, message = error.message, path = ''] = /^(.*?)(?: \(at \$(.*)\))?$/s.exec(error.message) ?? [];
     const advice = errorAdvice.find(([start]) => message.startsWith(start));
     const problem = advice?.[1] ?? abbreviate(message);

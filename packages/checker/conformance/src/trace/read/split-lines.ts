@@ -4,7 +4,7 @@ import { type Chunks, InputError, type Place } from '@synod/tla';
 export interface Line {
   readonly text: string;
   readonly place: Place;
-  /** Whether it is the last line and has no newline, so its writer may have died while writing it. */
+  /** Whether it is the last line and has no newline. It may then be truncated by a crash of the writer. */
   readonly isUnterminated: boolean;
   /** Set on the first line after a log rotation. */
   readonly rotated?: true;

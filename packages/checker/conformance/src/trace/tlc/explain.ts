@@ -10,8 +10,9 @@ import { type TlcRequest, type TlcTraceOutcome, validateWithTlc } from './valida
 /** The maximum number of unmatched events to explain. */
 const maxEvents = 20;
 
-/** An unmatched event that follows a maximal cut. */
+/** An unmatched event that follows a maximal cut: a prefix of the trace that conforms and cannot be extended. */
 interface UnmatchedEvent {
+  /** The index of the cut in the list of maximal cuts. */
   readonly cut: number;
   readonly event: TraceEvent;
   /** The trace up to the cut. */
@@ -19,8 +20,8 @@ interface UnmatchedEvent {
 }
 
 /**
- * Explains a divergence using only TLC. Each unmatched event is retried without its observations, and then also without
- * its parameters, to find the part that fails to match.
+ * Explains a divergence using only TLC. Each unmatched event is retried without its observations (the logged state
+ * values), and then also without its parameters, to find the part that fails to match.
  */
 export async function explainWithTlc(
   trace: Trace,

@@ -21,7 +21,7 @@ export interface CopySummary {
   /** The size of the largest key together with its value. */
   readonly maxKeyValueBytes: number;
   readonly leases: number;
-  /** How many of the leases had already ended in etcd. They and their keys expire when the new cluster starts. */
+  /** How many of the leases had already expired or been revoked in etcd. They and their keys expire when the new cluster starts. */
   readonly endedLeases: number;
 }
 
@@ -91,7 +91,7 @@ export async function copyStore(
 /** Returns a function that grants a lease like the `grant` command, at the next log index, and returns its session. */
 function createLeaseGranter(machine: SessionStateMachine, state: State): (id: string, ttl: number) => number {
   const sessions = new SessionTable(machine, () => {});
-  // Detached leases (leases that are not tied to a client session) exist only in an upgraded cluster.
+  // Detached leases (leases that are not tied to a client session) require the upgraded command set.
   machine.isUpgraded = true;
   return (id, ttl) => {
     sessions.index = (machine.index ?? 0) + 1;

@@ -31,7 +31,10 @@ const connectionWindowBytes = 16_777_216;
  */
 const maxAbandonedBytes = 67_108_864;
 
-/** The limit on PINGs per second without response data in between. gRPC clients ping after data, to estimate the bandwidth. */
+/**
+ * The limit on PINGs per second. Sending response data resets the count, because gRPC clients ping after receiving
+ * data, to estimate the bandwidth.
+ */
 const maxPings = 200;
 
 /** Limits `:authority` and `:scheme` together, because Node keeps them for the life of the stream. */
@@ -140,7 +143,7 @@ function limitPings(state: Session): void {
 }
 
 /**
- * Closes a connection after its last call once either side has sent GOAWAY, or if it does not acknowledge our
+ * Closes a connection when it is idle and either side has sent GOAWAY, or when the client does not acknowledge our
  * SETTINGS or our periodic PING.
  *
  * The PING doubles as a header timeout: Node does not report an unfinished header block, but such a block keeps the client

@@ -30,6 +30,7 @@ export const highestBallot: Story = {
     ),
     moves(lose('2a', 1, ['p1'], ['a3', 'a4', 'a5'])),
     moves(propose('p2', 'K'), prepare(2, 'p2', ['a3', 'a4', 'a5']), deliverRequests('2a', 2, 'p2', ['a3'])),
+    // A table of the acceptors' promises and votes.
     { type: 'holdings' },
     claim(
       'No value is chosen yet. A client submits M to p3, which runs phase 1 with a1, a2 and a3.',

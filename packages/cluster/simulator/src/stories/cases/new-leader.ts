@@ -18,17 +18,20 @@ const receivers: Readonly<Record<number, readonly string[]>> = {
   16: ['a3'],
 };
 
+/** A sentence of the narration, with a predicate that checks it against the run. */
 const claim = (text: string, holds: (state: LogStoryState) => boolean): LogStoryPart => ({
   type: 'claim',
   text,
   holds,
 });
+/** A scripted step of the story. */
 const scene = (play: (world: LogWorld) => void): LogStoryPart => ({ type: 'scene', play });
 const sameList = (actual: readonly (number | string)[], expected: readonly (number | string)[]): boolean =>
   actual.join() === expected.join();
 const slots = (from: number, to: number): readonly number[] =>
   Array.from({ length: to - from + 1 }, (_, i) => from + i);
 
+/** @param chance the random number that the node draws on each tick, for its election timeout */
 function tick(world: LogWorld, node: string, times: number, chance: number): void {
   for (let remaining = times; remaining > 0; remaining -= 1) world.apply({ move: 'tick', node, chance });
 }
@@ -47,6 +50,12 @@ function propose(world: LogWorld, from: number, to: number): void {
     world.apply({ move: 'propose', node: 'p', commands: [`c${slot}`] });
   }
 }
+
+const proposedCommand = (state: LogStoryState, bal: number, slot: number): string | undefined =>
+  state.named(bal, slot);
+
+const learnedSlots = (state: LogStoryState, node: string, bal: number): readonly number[] =>
+  state.knows(node, bal);
 
 const allExecuted = ({ world }: LogStoryState, slot: number): boolean =>
   world.cluster.acceptors.every((node) => world.node(node).program.slot === slot);
@@ -89,12 +98,12 @@ const newLeader: LogStory = {
     }),
     claim(
       'The leader can propose in a slot before the previous one is chosen. It sends 2a messages for c11 to c16, and most of them are lost.',
-      (state) => slots(11, 16).every((slot) => state.named(0, slot) === `c${slot}`),
+      (state) => slots(11, 16).every((slot) => proposedCommand(state, 0, slot) === `c${slot}`),
     ),
     { type: 'table', rows: (state) => votesTable(state, 0) },
     claim(
       'p has received a quorum of votes for slots 13 and 15. It has learned commands 1 to 10, 13 and 15, but cannot execute the last two because of the gaps before them.',
-      (state) => sameList(state.knows('p', 0), [...slots(1, 10), 13, 15]) && allExecuted(state, 10),
+      (state) => sameList(learnedSlots(state, 'p', 0), [...slots(1, 10), 13, 15]) && allExecuted(state, 10),
     ),
     scene((world) => {
       tickUntil(world, false, { outcome: () => 'drop' });
@@ -107,19 +116,20 @@ const newLeader: LogStory = {
     }),
     claim(
       'p is then partitioned from the others, and steps down. When it can reach a1 and a3 again, it becomes the new leader in ballot 4. It runs phase 1 once for all slots after slot 10, the last that it executed. a1 and a3 promise, and report their votes.',
-      (state) => sameList(state.promised('p', 4), ['a1', 'a3']) && state.named(4, 11) !== undefined,
+      (state) =>
+        sameList(state.promised('p', 4), ['a1', 'a3']) && proposedCommand(state, 4, 11) !== undefined,
     ),
     claim(
       'The reported votes are for slots 13 to 16. p must propose c14 and c16 again, because they may have been chosen. The votes for slots 13 and 15 confirm what p has learned. No votes are reported for slots 11 and 12.',
       (state) =>
         sameList(state.reported('p', 4), [13, 14, 15, 16]) &&
-        slots(13, 16).every((slot) => state.named(4, slot) === `c${slot}`),
+        slots(13, 16).every((slot) => proposedCommand(state, 4, slot) === `c${slot}`),
     ),
     claim(
       'p could put new commands in those two slots, but they would then be ordered before commands that were proposed earlier. Instead, it immediately fills the gap with no-ops.',
       (state) =>
         sameList(
-          [11, 12].map((slot) => state.named(4, slot) ?? ''),
+          [11, 12].map((slot) => proposedCommand(state, 4, slot) ?? ''),
           ['no-op', 'no-op'],
         ),
     ),
@@ -162,7 +172,7 @@ function votesTable(state: LogStoryState, bal: number): readonly (readonly strin
     ...slots(11, 16).map((slot) => {
       const voters = acceptors.filter((acceptor) => state.votes(acceptor, bal).includes(slot));
       const chosen = state.chosen(bal).includes(slot) ? ' (chosen)' : '';
-      return [`${slot}`, state.named(bal, slot) ?? '', `${voters.join(', ') || 'none'}${chosen}`];
+      return [`${slot}`, proposedCommand(state, bal, slot) ?? '', `${voters.join(', ') || 'none'}${chosen}`];
     }),
   ];
 }
