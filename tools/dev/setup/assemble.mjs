@@ -24,7 +24,7 @@ export async function assemble(root) {
   const packagesWithMaps = new Set((await import(registry)).transcribedPackages);
   const packages = publishedPackages(root);
   const manifests = new Map(packages.map(({ manifest }) => [manifest.name, manifest]));
-  // Staged elsewhere, because another process may be packing dist/.
+  // Write to a staging directory first, because another process may be packing dist/.
   const staged = join(root, `node_modules/.synod/dist-${process.pid}`);
   for (const { folder, manifest } of packages) {
     const name = basename(folder);
@@ -82,8 +82,8 @@ function reachableDeclarations(folder, { exports }) {
   // Iterating a set also visits the elements added meanwhile.
   for (const file of reachable) {
     for (const [, name] of readFileSync(file, 'utf8').matchAll(/['"](\.\.?\/[^'"]+)\.js['"]/g)) {
-      const inner = join(dirname(file), `${name}.d.ts`);
-      if (existsSync(inner)) reachable.add(inner);
+      const imported = join(dirname(file), `${name}.d.ts`);
+      if (existsSync(imported)) reachable.add(imported);
     }
   }
   return reachable;
@@ -110,8 +110,8 @@ function relocate(text, { file, folder, manifests, hasSourceMaps }) {
 function rewriteImports(text, up, manifests) {
   const imported = /(\bfrom\s*|\bimport\s*\(?\s*|\bresolve\(\s*)(["'`])(@synod\/[^/"'`]+)(\/[^"'`]+)?\2/g;
   return text
-    .replace(imported, (_, before, quote, name, inner = '') => {
-      const file = resolveExport(manifests.get(name), inner);
+    .replace(imported, (_, before, quote, name, subpath = '') => {
+      const file = resolveExport(manifests.get(name), subpath);
       return `${before}${quote}${up}${name.slice('@synod/'.length)}/${file}${quote}`;
     })
     .replaceAll('@synod/', 'synod/');
@@ -120,10 +120,10 @@ function rewriteImports(text, up, manifests) {
 /**
  * Resolves an import to a file of the package. A package name computed at run time resolves to the main entry point.
  */
-function resolveExport(manifest, inner) {
-  if (inner === '/package.json') return 'package.json';
+function resolveExport(manifest, subpath) {
+  if (subpath === '/package.json') return 'package.json';
   const target =
-    manifest === undefined && inner === '' ? './dist/index.js' : manifest?.exports[`.${inner}`]?.default;
-  if (target === undefined) throw new Error(`no package exports ${inner}`);
+    manifest === undefined && subpath === '' ? './dist/index.js' : manifest?.exports[`.${subpath}`]?.default;
+  if (target === undefined) throw new Error(`no package exports ${subpath}`);
   return target.slice('./'.length);
 }

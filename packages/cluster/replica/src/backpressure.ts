@@ -2,14 +2,14 @@ import { type Core, sendDurably } from './state.js';
 
 /**
  * Byte limits on votes for slots that cannot be executed yet, because an earlier slot is undecided. A promise reports
- * all such votes in one frame of at most 64 MiB, and an election needs that promise. The margins leave room for one
- * batch of the largest size.
+ * all such votes in one frame of at most 64 MiB, and an election needs that promise. Both limits leave room in the frame
+ * for one more maximum-size batch.
  */
 export const maxUnexecutedBytes = { leader: 31_457_280, follower: 49_283_072 } as const;
 
 /**
  * Whether the disk has stalled with so large a backlog that the member must not accept more. A disk that is merely slow
- * does not count: it still makes progress, and a change of leader would make it repeat that work.
+ * does not count: it still makes progress, and a change of leader would make it repeat its writes.
  */
 export function isDiskStalled({ state, limits, timing }: Core): boolean {
   const { writtenBytes, probedBytes, syncedBytes, probedAt, throttledAt, now } = state;

@@ -4,8 +4,9 @@ import { unknownName } from '@synod/options';
 export class RecorderError extends Error {
   override readonly name = 'RecorderError';
   /**
-   * A machine-readable code: `write-failed`, `damaged`, `other-process`, `other-header`, `event`, `clock`, `process`,
-   * `read-failed`, `unknown-option`.
+   * A machine-readable code: `write-failed`, `read-failed`, `unknown-option`; `damaged` (the existing trace is corrupt);
+   * `other-process`, `other-header` (the existing trace has a different process name or header); `event`, `clock`, `process` (an
+   * invalid event, vector clock or process name).
    */
   readonly code: string;
 

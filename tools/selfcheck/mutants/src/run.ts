@@ -33,7 +33,7 @@ export interface Report {
 
 /** The options of {@link runMutants}. */
 export interface RunOptions {
-  /** The mutants to test. They are a subset of `all`, against which the witnesses' ids are resolved. */
+  /** The mutants to test: a subset of `all`. The mutant ids in `witnesses` are looked up in `all`. */
   readonly mutants: readonly Mutant[];
   readonly all: readonly Mutant[];
   readonly witnesses: readonly (StateWitness | TestWitness)[];
@@ -49,7 +49,8 @@ export interface RunOptions {
 }
 
 /**
- * Tests mutants, each in its own temporary copy of the transcriptions. The originals are not modified.
+ * Tests mutants, each in its own temporary copy of the TypeScript specifications (`transcriptions`). The originals are
+ * not modified.
  *
  * @throws InputError if a model cannot be read
  */
@@ -59,6 +60,7 @@ export async function runMutants(options: RunOptions): Promise<Report> {
     options.witnesses.flatMap((witness) => witness.mutants.map((id) => [id, witness] as const)),
   );
   const byId = new Map(options.all.map((mutant) => [mutant.id, mutant]));
+  // `beneath` is the id of a base mutant, which is applied to both the original and the mutated code.
   const baseMutantOf = ({ beneath }: StateWitness | TestWitness): Mutant | undefined =>
     beneath === undefined ? undefined : byId.get(beneath);
   const tasks = options.mutants.map((mutant): Task => {

@@ -123,11 +123,11 @@ function seededIfRandom(w: CodeWriter, body: Formula, code: string): string {
 
 /** `{e : x \in S}` */
 export function writeMap(w: CodeWriter, formula: Formula<'map'>): string {
-  return w.temporary(w.call('setOf', writeMembers(w, formula, asConcrete), formula.span));
+  return w.temporary(w.call('setOf', writeElementArray(w, formula, asConcrete), formula.span));
 }
 
-/** An array of the members of `{a, b}` or `{e : x \in S}`. By default, lazy sets among them are not enumerated. */
-export function writeMembers(
+/** An array of the elements of `{a, b}` or `{e : x \in S}`. By default, lazy sets among them are not enumerated. */
+export function writeElementArray(
   w: CodeWriter,
   formula: Formula<'set' | 'tuple' | 'product' | 'map'>,
   render: Render = asValue,

@@ -8,12 +8,12 @@ import {
   isLazyFunction,
   writeApply,
   writeChoose,
+  writeElementArray,
   writeEnumeration,
   writeExcept,
   writeFilter,
   writeFunction,
   writeMap,
-  writeMembers,
   writeQuantifier,
   writeRecord,
 } from './collections.js';
@@ -203,7 +203,7 @@ function writeBuiltin(w: CodeWriter, formula: Formula<'builtin'>): string {
       ]);
     case 'UNION':
       if (first.op !== 'set' && first.op !== 'map') break;
-      return w.call('unionOfParts', writeMembers(w, first), span);
+      return w.call('unionOfParts', writeElementArray(w, first), span);
     default:
   }
   const operands = formula.arguments.map((argument) => {

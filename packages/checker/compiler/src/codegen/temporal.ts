@@ -4,7 +4,7 @@ import type { Lowered } from '../ir/model.js';
 import { inlineCall } from '../ir/substitute.js';
 import { unsupportedAt } from '../parse/errors.js';
 import { enabledDisjunctsCode, predicateDisjunctsCode, subscriptVariables } from './atoms.js';
-import { writeMembers } from './collections.js';
+import { writeElementArray } from './collections.js';
 import type { Constants } from './plan.js';
 import { arrayCode, type CodeWriter, objectCode } from './writer.js';
 
@@ -132,7 +132,7 @@ function expandQuantifier(
     constants: new Set([...constants, ...bounds.flatMap(({ locals }) => locals)]),
   };
   // The last name varies fastest here.
-  return writeMembers(w, { op: 'map', bounds: sets.toReversed(), body, span }, (inner, part) =>
+  return writeElementArray(w, { op: 'map', bounds: sets.toReversed(), body, span }, (inner, part) =>
     temporalCode(inner, part, scope),
   );
 }

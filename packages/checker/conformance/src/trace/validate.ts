@@ -9,7 +9,7 @@ import {
   spaceName,
 } from './search/bind.js';
 import { Matcher } from './search/matcher.js';
-import type { PartialEvents } from './search/partial-moves.js';
+import type { PartiallyOrderedEvents } from './search/partial-moves.js';
 import { maximalCuts, searchPartial } from './search/partial-order.js';
 import {
   type Cut,
@@ -259,7 +259,7 @@ function matchTotal(...args: Parameters<typeof searchTotal>): SearchResult {
 }
 
 function matchPartial(
-  events: PartialEvents,
+  events: PartiallyOrderedEvents,
   starts: readonly number[],
   options: SearchOptions,
 ): SearchResult {

@@ -22,7 +22,7 @@ export interface ReconfigurableLogOptions {
   readonly fail: (error: unknown) => void;
 }
 
-/** This node's member instance for one configuration, linked to its successor. A membership change starts a new one. */
+/** The replica that this node runs for one configuration. A membership change starts a new instance. */
 export interface MemberInstance extends RunningMember {
   /** Resolves with the next configuration's instance, or with undefined if there is none. */
   readonly next: Promise<MemberInstance | undefined>;

@@ -185,7 +185,7 @@ it("delays a revision above the connection's limit while other watches hold too 
   const other = openStream(undefined, new ConnectionBudget(budget)).call;
   const receivedKeys = () =>
     received.flatMap(({ events = [] }) => [...events]).map(({ kv }) => String(kv?.key));
-  other.hold(1_000_000);
+  other.setBufferedBytes(1_000_000);
   watch(allKeys);
   execute(put('small'));
   execute({ ...put('large'), value: Buffer.alloc(20_000) });

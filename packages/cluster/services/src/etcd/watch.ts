@@ -39,6 +39,7 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
   constructor(member: EtcdMember, call: Call<Response>, progressIntervalMs: number) {
     this.member = member;
     this.call = call;
+    // A revision cannot be split, so the backlog may exceed the connection's limit.
     call.allowsExcess = true;
     const timer = setInterval(() => this.#notifyIdleWatches(), progressIntervalMs);
     call.onEnd(() => {
@@ -83,14 +84,14 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
    */
   #sendProgress(id: string, watches: readonly Watch[]): void {
     const { revision } = this.member.size();
-    // A client would resume from this revision, which is before the start revision that it requested.
+    // Send nothing if a watch starts at a future revision, because its client would resume from the current one.
     if (watches.length === 0 || watches.some(({ request }) => request.start_revision > revision)) return;
     for (const watch of watches) watch.send();
     this.call.send({ header: this.member.header(revision), watch_id: id });
   }
 
   #create(request: Incoming<'WatchCreate'>): void {
-    // Nothing would ever stop a watch that is created now.
+    // A watch that is created after the call has ended would never be stopped.
     if (this.call.hasEnded) return;
     checkAlarms(this.member);
     const { revision } = this.member.size();
@@ -264,7 +265,7 @@ class Watch {
       this.#stream.bufferedBytes += bytes;
     }
     this.#buffered.revisions += 1;
-    this.#stream.call.hold(this.#stream.bufferedBytes);
+    this.#stream.call.setBufferedBytes(this.#stream.bufferedBytes);
   }
 
   /**
@@ -275,7 +276,7 @@ class Watch {
     const events = this.#unsent;
     this.#unsent = [];
     this.#stream.bufferedBytes -= this.#buffered.bytes;
-    this.#stream.call.hold(this.#stream.bufferedBytes);
+    this.#stream.call.setBufferedBytes(this.#stream.bufferedBytes);
     this.#buffered = { revisions: 0, bytes: 0 };
     if (events.length === 0) return;
     const { member, call } = this.#stream;

@@ -8,8 +8,8 @@ let queue: (() => void)[] = [];
 let isScheduled = false;
 
 /**
- * Runs a short task after those that are already queued. With one `setImmediate` per task, an iteration of the event loop would
- * grow with the number of large responses, and heartbeats would be late.
+ * Runs a short task after those that are already queued. With one `setImmediate` per task, the duration of an event
+ * loop iteration would grow with the number of large responses, and heartbeats would be late.
  */
 export function schedule(task: () => void): void {
   queue.push(task);

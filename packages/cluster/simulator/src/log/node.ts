@@ -128,7 +128,8 @@ export class LogNode extends SimulatedNode {
       case 'answer':
         env.checker.answer(id, effect.id, effect.outcome);
         return;
-      // Ignored: ticks also drive the slow-peer timer (`remind`), and the simulator never reconfigures a log (`end`).
+      // `remind` (set the slow-peer timer) is ignored because ticks also drive that timer. `end` (seal the log) is
+      // ignored because the simulator never reconfigures a log.
       case 'remind':
       case 'end':
       case 'leader':
@@ -183,6 +184,7 @@ export class LogNode extends SimulatedNode {
     return pendingSnapshot;
   }
 
+  /** `between` places the crash just after a WAL sync (`ledger`), or after the trace write that follows it (`trace`). */
   crash(keptBytes: number, between: 'ledger' | 'trace' | undefined): void {
     if (between !== undefined) {
       this.flush();

@@ -13,6 +13,9 @@ export const paxosVocabulary: Vocabulary = {
   record: recordText,
 };
 
+/**
+ * The sentence for each type of `StoryEvent`, without its subject. In a `template`, `%` stands for the senders' names.
+ */
 export const paxosPhrases: Phrases = {
   // Proposers
   begins({ bal, why: cause, value }) {
@@ -155,7 +158,7 @@ function crash({
     : `crashes during a write: ${keptBytes} of the unsynced bytes reached the disk.`;
 }
 
-/** Describes a message: `the 1a of ballot 4`. */
+/** Describes a message: `the 1a for ballot 4`. */
 function describeMessage(message: Message): string {
   const { type } = message;
   if (type === 'ask') return 'the query';

@@ -75,7 +75,7 @@ export async function measureLoad(
 }
 
 /**
- * Kills the leader while a client puts a key on each follower every 10 ms.
+ * Kills the leader while a client sends a put to each follower every 10 ms.
  *
  * @returns the seconds until a write that started after the kill succeeds
  */

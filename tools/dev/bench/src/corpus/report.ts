@@ -59,7 +59,7 @@ function describe({ verdict, reason }: CheckerResult): string {
 
 /** Formats a table of all models, the reasons by category, and the tally. */
 export function formatReport(comparisons: readonly Comparison[]): string {
-  const headings = ['model', 'distinct', 'depth', 'verdict', 'synod, s', 'TLC, s', 'ratio', ''];
+  const headings = ['model', 'distinct', 'depth', 'verdict', 'Synod (s)', 'TLC (s)', 'speedup', ''];
   const groups = categories.map((category) => ({
     category,
     models: comparisons.filter((comparison) => comparison.category === category),

@@ -20,7 +20,7 @@ import { writeToStandardOutput } from '../../terminal/write-output.js';
 import { readScheduleFile } from '../schedule-file.js';
 
 export interface StoryOptions {
-  /** A branch name, or `true` if the flag has no value. */
+  /** The name of a branch (an alternative continuation of the story), or `true` if the flag has no value. */
   readonly schedule?: string | true;
   readonly narrate?: string;
   readonly terminology?: 'paxos' | 'parliament';

@@ -2,7 +2,7 @@ import { IntList, TupleTable } from '@synod/spec';
 import { getOrCreate } from '../../memoize.js';
 import type { EventOrder } from '../order.js';
 import type { TraceEvent } from '../trace.js';
-import { type PartialEvents, PartialMoves } from './partial-moves.js';
+import { type PartiallyOrderedEvents, PartialOrderSuccessors } from './partial-moves.js';
 import {
   type Cut,
   cutSize,
@@ -29,7 +29,7 @@ import { commutativity, stubbornSets } from './stubborn-sets.js';
  * @throws InputError `limit` if a limit is reached
  */
 export function searchPartial(
-  events: PartialEvents,
+  events: PartiallyOrderedEvents,
   starts: readonly number[],
   options: SearchOptions = {},
   from: Cut = events.kinds.map(() => 0),
@@ -38,16 +38,16 @@ export function searchPartial(
   const { patience: strategyThreshold = defaultStrategyThreshold, maxFrontier = defaultMaxFrontier } =
     options;
   const pairs = starts.map((state) => Int32Array.from([...from, state]));
-  const moves = new PartialMoves(events);
+  const moves = new PartialOrderSuccessors(events);
   const search = (): PartialResult => {
     const depthFirstResult = searchDepthFirst(moves, pairs, Math.min(strategyThreshold, maxFrontier));
     if (depthFirstResult !== undefined) return depthFirstResult;
     const commute = commutativity(matcher, starts, [...new Set(kinds.flat())]);
-    const reduced = new PartialMoves(events, commute && stubbornSets(events, commute));
+    const reduced = new PartialOrderSuccessors(events, commute && stubbornSets(events, commute));
     const beamResult = searchByLevels(reduced, pairs, options, createBeamFilter(order));
     return beamResult.end === undefined ? searchByLevels(reduced, pairs, options) : beamResult;
   };
-  return withLimitLocation(order.logs[0]?.[0]?.place, () => moves.furthest, search);
+  return withLimitLocation(order.logs[0]?.[0]?.place, () => moves.maxCutSize, search);
 }
 
 /**
@@ -107,11 +107,11 @@ interface StackFrame {
  * @returns undefined if more than `maxPairs` pairs are needed
  */
 function searchDepthFirst(
-  moves: PartialMoves,
+  moves: PartialOrderSuccessors,
   starts: readonly Int32Array[],
   maxPairs: number,
 ): PartialResult | undefined {
-  const { width } = moves;
+  const { processCount: width } = moves;
   const pairs = new TupleTable(width + 1);
   const parents = new IntList();
   const deadEnds: number[] = [];
@@ -124,7 +124,7 @@ function searchDepthFirst(
     const id = pairs.add(pair);
     if (pairs.size === before) return;
     parents.push(parent);
-    if (moves.size(pair) === moves.events) {
+    if (moves.size(pair) === moves.eventCount) {
       end = id;
       return;
     }
@@ -231,20 +231,20 @@ function createBeamFilter(order: EventOrder): (level: TupleTable) => TupleTable 
  * @throws InputError `limit` if a level is too large or time runs out
  */
 function searchByLevels(
-  moves: PartialMoves,
+  moves: PartialOrderSuccessors,
   starts: readonly Int32Array[],
   options: SearchOptions,
   filterLevel: (level: TupleTable) => TupleTable = (level) => level,
 ): PartialResult {
   const maxFrontier = options.maxFrontier ?? defaultMaxFrontier;
   const place = moves.order.logs[0]?.[0]?.place;
-  const pair = new Int32Array(moves.width + 1);
+  const pair = new Int32Array(moves.processCount + 1);
   const deadEnds: SearchNode[] = [];
   let visited = 0;
-  let level = new TupleTable(moves.width + 1);
+  let level = new TupleTable(moves.processCount + 1);
   for (const start of starts) level.add(start);
   while (level.size > 0) {
-    const next = new TupleTable(moves.width + 1);
+    const next = new TupleTable(moves.processCount + 1);
     for (let row = 0; row < level.size; row++) {
       for (let i = 0; i < pair.length; i++) pair[i] = level.at(row, i);
       if ((++visited & 255) === 0 && options.expired?.() === true)
@@ -252,13 +252,13 @@ function searchByLevels(
       const chosen = moves.selectProcesses(pair);
       for (const process of chosen) moves.forEachSuccessor(pair, process, (reached) => next.add(reached));
       if (chosen.length > 0) continue;
-      const cut = Array.from(pair.subarray(0, moves.width));
-      const node = { cut, state: pair[moves.width] as number, walk: () => undefined };
-      if (moves.size(pair) === moves.events) return { end: node, deadEnds: [], visited };
+      const cut = Array.from(pair.subarray(0, moves.processCount));
+      const node = { cut, state: pair[moves.processCount] as number, walk: () => undefined };
+      if (moves.size(pair) === moves.eventCount) return { end: node, deadEnds: [], visited };
       deadEnds.push(node);
     }
     if (next.size > maxFrontier) {
-      const message = `the search frontier exceeds ${maxFrontier} (cut, state) pairs after ${moves.size(pair) + 1} of ${moves.events} events. Increase --max-frontier, or log more actions or state.`;
+      const message = `the search frontier exceeds ${maxFrontier} (cut, state) pairs after ${moves.size(pair) + 1} of ${moves.eventCount} events. Increase --max-frontier, or log more actions or state.`;
       throw limitError(message, place);
     }
     level = filterLevel(next);

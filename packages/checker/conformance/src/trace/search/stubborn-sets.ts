@@ -1,13 +1,13 @@
 import type { Matcher } from './matcher.js';
-import type { PartialEvents, StubbornSetSelector } from './partial-moves.js';
+import type { PartiallyOrderedEvents, StubbornSetSelector } from './partial-moves.js';
 
 /** The budget, in (event kind, state) lookups, for enumerating the states in which commutativity is checked. */
-const maxRegionResults = 5_000_000;
+const maxReachabilityLookups = 5_000_000;
 
 /** After this many (kind, state) lookups, the remaining pairs of kinds are assumed to be dependent. */
 const maxLookups = 50_000_000;
 
-/** Whether two kinds of events are known to commute. */
+/** Whether two kinds of events are known to commute. Events of one kind place the same conditions on a step. */
 type Commute = (a: number, b: number) => boolean;
 
 /**
@@ -21,12 +21,12 @@ export function commutativity(
   starts: readonly number[],
   kinds: readonly number[],
 ): Commute | undefined {
-  const region = new Set(starts);
-  for (const state of region) {
-    for (const kind of kinds) for (const next of matcher.after(kind, state)) region.add(next);
-    if (region.size > Math.ceil(maxRegionResults / kinds.length)) return undefined;
+  const reachable = new Set(starts);
+  for (const state of reachable) {
+    for (const kind of kinds) for (const next of matcher.after(kind, state)) reachable.add(next);
+    if (reachable.size > Math.ceil(maxReachabilityLookups / kinds.length)) return undefined;
   }
-  const states = [...region];
+  const states = [...reachable];
   const width = Math.max(...kinds) + 1;
   const cache = new Map<number, boolean>();
   let lookups = 0;
@@ -69,11 +69,14 @@ export function commutativity(
 const maxIndexEntries = 25_000_000;
 
 /**
- * Partial-order reduction with stubborn sets (Valmari 1989), which preserves every cut at which the search gets stuck.
- * If a stubborn set contains an event, it also contains every non-commuting event that may precede that event, and any
- * of the event's predecessors that are not yet matched.
+ * Partial-order reduction with stubborn sets (Valmari 1989), which preserves every cut (the number of matched events per
+ * process) at which the search gets stuck. If a stubborn set contains an event, it also contains every non-commuting
+ * event that may precede that event, and any of the event's predecessors that are not yet matched.
  */
-export function stubbornSets({ order, kinds }: PartialEvents, commute: Commute): StubbornSetSelector {
+export function stubbornSets(
+  { order, kinds }: PartiallyOrderedEvents,
+  commute: Commute,
+): StubbornSetSelector {
   /** For a kind and a process, maps each index to the next index whose event does not commute with the kind. */
   const dependents = new Map<number, Int32Array>();
   let indexEntries = 0;

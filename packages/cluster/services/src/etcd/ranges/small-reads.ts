@@ -7,7 +7,10 @@ import { checkReadable, queryRange, type ResultBudget } from '../../store/range.
 import { runOperation } from '../../store/run-operation.js';
 import type { State } from '../../store/state.js';
 
-/** A read within these limits is served synchronously, and never waits for the range budget. */
+/**
+ * A read within these limits is served synchronously, and never waits for the budget that large reads share. `keys`
+ * limits the keys returned, and `visits` the entries scanned.
+ */
 export const smallReadLimits = { keys: 1000, visits: 10_000, bytes: 1_048_576 } as const;
 
 /** Whether the ranges stay within the key limits of `smallReadLimits`. Single-key reads are exempt, because `maxTxnOps` bounds them. */
@@ -38,7 +41,8 @@ function readIfSmall<Reply>(
 ): Reply | undefined {
   if (!hasFewKeys(state, ranges)) return undefined;
   try {
-    // `chargeBudget` exempts the first key only from an unused budget, so a smaller `maxBytes` is a strict limit.
+    // The first key may exceed the budget only if `remainingBytes` equals `totalBytes` (see `chargeBudget`), so a
+    // `maxBytes` below the default is a strict limit.
     return read({ remainingBytes: maxBytes, totalBytes: smallReadLimits.bytes });
   } catch (error) {
     if (hasCode(error, 'too-large')) return undefined;

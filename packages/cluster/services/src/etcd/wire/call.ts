@@ -56,9 +56,9 @@ export class Call<Response extends object = object> {
   #maxUnreadBytes = maxUnreadBytes;
   #isPaused = false;
   #cancelCapacityWait: (() => void) | undefined;
-  /** The backlog consists of queued bytes (passed to `send`, but not encoded yet) and held bytes (see `hold`). */
+  /** The backlog consists of queued bytes (passed to `send`, but not encoded yet) and buffered bytes (see `setBufferedBytes`). */
   #queuedBytes = 0;
-  #heldBytes = 0;
+  #bufferedBytes = 0;
   #chargedBytes = 0;
   #excessBytes = 0;
   #isWritePaused = false;
@@ -188,8 +188,8 @@ export class Call<Response extends object = object> {
   }
 
   /** Sets the number of bytes that the handler has buffered for later messages. They count as unread. */
-  hold(bytes: number): void {
-    this.#heldBytes = this.hasEnded ? 0 : bytes;
+  setBufferedBytes(bytes: number): void {
+    this.#bufferedBytes = this.hasEnded ? 0 : bytes;
     this.#charge();
   }
 
@@ -201,7 +201,7 @@ export class Call<Response extends object = object> {
   #charge(): void {
     const { responses } = this;
     if (responses === undefined) return;
-    const backlog = this.#queuedBytes + this.#heldBytes;
+    const backlog = this.#queuedBytes + this.#bufferedBytes;
     const charged = this.allowsExcess ? Math.min(backlog, responses.maxUnreadBytes) : backlog;
     // A message stays in memory until all of it is encoded, so the excess does not shrink gradually.
     const excess = backlog === charged ? 0 : Math.max(this.#excessBytes, backlog - charged);
@@ -296,7 +296,7 @@ export class Call<Response extends object = object> {
 
   #markEnded(): void {
     this.hasEnded = true;
-    this.hold(0);
+    this.setBufferedBytes(0);
     for (const work of this.#endListeners) work();
     this.#endListeners.clear();
     this.onDrain();

@@ -17,7 +17,7 @@ import type { StoreSize } from '../commands.js';
 /** The status of one member, or the reason why it is unavailable. */
 export interface MemberReport {
   readonly address: string;
-  /** Undefined if no responding member knows which member has this address. */
+  /** The member's id. Undefined if no status response maps this address to an id. */
   readonly id?: string;
   readonly status?: ServiceStatus;
   /**

@@ -11,7 +11,10 @@ const initial = {
   msgs: '{}',
 };
 
-/** Witnesses for mutants of the actions of Paxos. */
+/**
+ * Witnesses for mutants of the Paxos actions that no bounded model kills: each gives a state and a call whose result the
+ * mutants change. `beneath` names a base mutant, which is applied to both the original and the mutated code.
+ */
 export const paxosActions: readonly StateWitness[] = [
   {
     ...common,
