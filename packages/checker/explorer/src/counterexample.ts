@@ -56,12 +56,14 @@ function explain(job: Job, results: PhaseResults, path: readonly PathState[]): T
     return { ...trace, steps: withAliases(job, trace.steps) };
   }
   const postcondition = violatedPostcondition(results);
-  // For a specification that reads a log: after `TLCSet("exit", TRUE)`, the next log line may be unmatched merely because the
+  const { judged: queueProperties, left: unexpandedStates = 0 } = search;
+  // A specification that reads a log reports an unmatched line by violating its postcondition, or a property that reads
+  // `TLCGet("queue")`. If `TLCSet("exit", TRUE)` left states unexpanded, the line may be unmatched merely because the
   // search stopped early.
   const mayHaveUnmatchedLine =
     postcondition === undefined
-      ? 'name' in outcome && search.judged?.includes(outcome.name) === true
-      : (search.left ?? 0) === 0;
+      ? 'name' in outcome && queueProperties?.includes(outcome.name) === true
+      : unexpandedStates === 0;
   const mismatch = mayHaveUnmatchedLine ? findUnmatchedLine(job, search) : undefined;
   const steps = labelSteps(job, mismatch?.path ?? path);
   const cause = mismatch ?? postcondition;

@@ -37,8 +37,9 @@ export async function prove(spec: string | URL, options: ProveOptions = {}): Pro
   const tasks = await selectTasks(source, options);
   const config = options.infer === true ? await loadConfig(file, options) : undefined;
   const hints = await loadHints(file);
-  const timeout = options.timeoutMs === undefined ? [] : [AbortSignal.timeout(Math.ceil(options.timeoutMs))];
-  const signal = AbortSignal.any([...timeout, ...(options.signal ? [options.signal] : [])]);
+  const timeoutSignals =
+    options.timeoutMs === undefined ? [] : [AbortSignal.timeout(Math.ceil(options.timeoutMs))];
+  const signal = AbortSignal.any([...timeoutSignals, ...(options.signal ? [options.signal] : [])]);
   const solver = createSolver(signal);
   const recorded: Hints = new Map();
   let theorem = '';
@@ -60,7 +61,7 @@ export async function prove(spec: string | URL, options: ProveOptions = {}): Pro
     const claimResult =
       'outcome' in claim
         ? claim
-        : await untilAborted(signal, timeout, () => proveClaim(session, task.name, claim, config));
+        : await untilAborted(signal, timeoutSignals, () => proveClaim(session, task.name, claim, config));
     const result: TheoremResult = {
       name: task.name,
       statement: task.statement,
@@ -136,7 +137,7 @@ async function proveClaim(
 
 async function untilAborted(
   signal: AbortSignal,
-  timeout: readonly AbortSignal[],
+  timeoutSignals: readonly AbortSignal[],
   work: () => Promise<ClaimResult>,
 ): Promise<ClaimResult> {
   try {
@@ -145,7 +146,9 @@ async function untilAborted(
     if (!signal.aborted || error !== signal.reason) throw error;
     return {
       outcome: 'unknown',
-      reason: timeout.some(({ aborted }) => aborted) ? 'The proof timed out.' : 'The proof was interrupted.',
+      reason: timeoutSignals.some(({ aborted }) => aborted)
+        ? 'The proof timed out.'
+        : 'The proof was interrupted.',
     };
   }
 }

@@ -6,13 +6,14 @@ import { type Core, setVote } from './state.js';
 import type { LogRecord } from './step.js';
 
 /**
- * Rebuilds a member's state from its snapshot and WAL, and executes the slots that it knows to be chosen. It learns the
- * most recently chosen slots again from the leader.
+ * Rebuilds a member's state from its snapshot and WAL, and executes the slots that it knows to be chosen. The WAL
+ * may not show that the latest slots were chosen; the member learns those again from the leader.
  */
 export function recover(core: Core, recovered: RecoveredState): void {
   const { state } = core;
   const { snapshot, records, traced = 0, tracedBase = 0, before: priorCommands = 0 } = recovered;
   state.index = priorCommands;
+  // The state of the previous configuration is missing, so nothing can be executed until a snapshot is installed.
   if (core.hasPredecessor && snapshot === undefined && recovered.before === undefined) state.executed = -1;
   state.traced = traced;
   state.tracedBase = tracedBase;

@@ -13,7 +13,7 @@ export const Agreement: Predicate<Voted> = operator((k, state) => {
     forAll(Chosen(k, state, s), (w) => v === w)));                          //    w \in Chosen(s) : v = w
 });
 
-/** Every proposal (2a) is safe in the sense of Voting. @spec MultiPaxos!NamedSafe */
+/** Every proposal (2a) names a value that is safe at its ballot (`SafeAt` in Voting.tla). @spec MultiPaxos!NamedSafe */
 export const NamedSafe: Predicate<Voted> = operator((k, state) => {
   return forAll(state.msgs, (m) => !(m.type === '2a')                       // \A m \in msgs : m.type = "2a" =>
     || SafeAt(ofVoting(k), V(k, state, m.slot), m.bal, m.val));             //    V(m.slot)!SafeAt(m.bal, m.val)

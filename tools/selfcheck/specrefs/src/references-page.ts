@@ -8,7 +8,7 @@ export function summary({ entries }: Comparison): string {
   return `${definitions} definitions: ${transcribed} transcribed, ${exceptions} exceptions`;
 }
 
-/** Counts all definitions, those that have their own counterpart, and those that do not. */
+/** Counts the TLA+ definitions: in total, with a TypeScript counterpart (transcribed), and without one (exceptions). */
 export function counts(entries: readonly Entry[]): {
   readonly definitions: number;
   readonly transcribed: number;
@@ -105,7 +105,7 @@ function definitionCell({ name, kind }: Entry): string {
   return kind === 'definition' ? `\`${name}\`` : `\`${name}\`, ${kind}`;
 }
 
-/** The entry's own counterparts, or those of the module that it shares them with. */
+/** The entry's TypeScript counterparts. If it reuses another module's transcription (`takenFrom`), returns that module's. */
 function transcribedBy(entry: Entry, { entries }: Comparison): readonly Reference[] {
   if (entry.takenFrom === undefined) return entry.counterparts;
   const isShared = ({ module, name }: Entry): boolean => module === entry.takenFrom && name === entry.name;

@@ -24,15 +24,15 @@ export interface VariableReads {
 export interface Test extends VariableReads {
   readonly type: 'test';
   /**
-   * Whether the condition reads the trace and no other variables, as `Log[l].event = "open"` does. Selectors decide
-   * which step an event describes.
+   * Whether the condition is a selector: it reads the trace and no other variables, as `Log[l].event = "open"` does.
+   * Selectors determine which step an event describes.
    */
   readonly isSelector: boolean;
   readonly holds: () => boolean;
   readonly explainer: Explainer;
 }
 
-/** The sets that witnesses are drawn from. */
+/** The sets that the bound variables of `\E`, or an assigned variable, range over. A witness is one choice of values. */
 interface Domain extends VariableReads {
   readonly span: Span;
   readonly sets: () => readonly Value[];
@@ -104,11 +104,13 @@ export interface Path {
   readonly failed: readonly EvaluatedTest[];
   /** The number of false conditions, plus the later conditions that cannot be evaluated. */
   readonly misses: number;
+  /** The number of those misses that are selectors. */
   readonly selectorMisses: number;
   /** The number of conditions that hold before the first false one. */
   readonly leadingPasses: number;
   /** The number of selectors that hold before the first false selector. */
   readonly leadingSelectorPasses: number;
+  /** The number of differences between the recorded state and the path's next state. */
   readonly mismatches: number;
 }
 
@@ -125,8 +127,8 @@ const maxVisits = 50_000;
 const maxEnumeratedSize = 10_000;
 
 /**
- * Limits on the number of false conditions with which a path may still branch. A search that exceeds `maxVisits` is
- * retried with the next limit.
+ * A path stops branching once its number of false conditions exceeds the tolerance. A search that exceeds `maxVisits`
+ * is retried with the next, lower tolerance.
  */
 const tolerances: readonly number[] = [Number.POSITIVE_INFINITY, 1, 0];
 
@@ -135,7 +137,7 @@ export function nearestPath(tree: ActionTree, start: SearchStart): Path | undefi
   for (const tolerance of tolerances) {
     const search = new PathSearch(tree, start, tolerance);
     const path = search.run();
-    if (!search.isExhausted) return path;
+    if (!search.isOverBudget) return path;
   }
   return undefined;
 }
@@ -181,7 +183,7 @@ class PathSearch {
     this.#unassigned = start.state.map(() => undefined);
   }
 
-  get isExhausted(): boolean {
+  get isOverBudget(): boolean {
     return this.#visits > maxVisits;
   }
 
@@ -287,7 +289,7 @@ class PathSearch {
       return sets.map((set) => elementsOf(set, domain.span));
     });
     if (lists === undefined) return then(skipCondition(path));
-    // Without a witness the body cannot hold either, so this is further from the event than a witness with one false condition.
+    // An empty set counts as two misses (the set and the body), so it ranks below a witness with one false condition.
     if (lists.some((list) => list.length === 0))
       return this.#visit(domain.nonEmpty, path, (end) => then(skipCondition(end)));
     return use(product(lists.map((list) => (list.length === 1 ? list : inPrintOrder(list)))));
@@ -307,7 +309,7 @@ class PathSearch {
     for (const alternative of alternatives) {
       // Alternatives that assign nothing share their continuation, so only the best one is continued.
       const end = this.#visit(alternative, path, mayAssign ? then : (current) => current);
-      if (this.isExhausted) return undefined;
+      if (this.isOverBudget) return undefined;
       if (end === undefined) continue;
       if (!mayAssign && end.misses === path.misses) return then(end);
       if (mayAssign && end.misses + end.mismatches === 0) return end;
@@ -365,8 +367,8 @@ function* mapIterable<T, U>(items: Iterable<T>, transform: (item: T) => U): Iter
 }
 
 /**
- * Skips a condition that cannot be evaluated. It is never reported, and counts as a miss only after a false condition,
- * which may be its guard.
+ * Skips a condition that cannot be evaluated. It is never reported. It counts as a miss only if an earlier condition
+ * was false, because that condition may be its guard.
  */
 function skipCondition(path: Path, selectors: number = 0): Path {
   if (path.misses === 0) return path;

@@ -10,7 +10,7 @@ export type TraceOrder =
   /** By time intervals on a clock that all processes share. */
   | 'interval';
 
-/** The values of variables or operators that an event or `init` records, by name. */
+/** The values of variables or operators that an event or `init` records, by name. A `Pattern` is a possibly partial value. */
 export type Observation = ReadonlyMap<string, Pattern>;
 
 /** The first line of a trace. */
@@ -31,7 +31,7 @@ export interface TraceHeader {
   readonly order: TraceOrder;
   /** Arbitrary metadata, unchanged. */
   readonly meta?: Json;
-  /** The location of a header that marks untraced steps (`midRun`), in this file or in one joined with it. */
+  /** The location of a header with `midRun`, which means that earlier steps were not traced. It may be in any joined file. */
   readonly gap?: Place | undefined;
   readonly place: Place;
 }
@@ -63,7 +63,7 @@ export interface TraceEvent {
   readonly place: Place;
 }
 
-/** Skipped lines of a file that may have been meant as events. No verdict covers them. */
+/** Lines of a file that were skipped although they may have been meant as events. They are not validated. */
 export interface SkippedLines {
   readonly file: string;
   /** The number of skipped lines. */

@@ -26,8 +26,8 @@ export interface ConformanceMatchers {
   /** Asserts that a trace (see `TraceInput`) is a behaviour of the model. Synchronous. */
   toConformTo(model: Model<Vocabulary>, options?: ConformOptions): void;
   /**
-   * Asserts that all traces in an array conform, and that they cover the given percentages of the model. Ambiguous
-   * coverage does not count. Synchronous.
+   * Asserts that all traces in an array conform, and that they cover the given percentages of the model. A step counts
+   * as covered only if a trace definitely took it. Synchronous.
    */
   toCover(model: Model<Vocabulary>, thresholds: Thresholds): void;
   /**

@@ -56,7 +56,8 @@ export function toConformTo(
 }
 
 /**
- * Asserts that conforming traces meet the coverage thresholds. Ambiguous coverage does not count.
+ * Asserts that conforming traces meet the coverage thresholds. A step counts as covered only if a trace definitely
+ * took it.
  *
  * @param thresholds the minimum coverage, in percent
  * @throws InputError if there are no traces or no thresholds, or a trace is unreadable or diverges

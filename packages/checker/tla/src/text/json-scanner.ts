@@ -41,7 +41,7 @@ const keyword = /(?:true|false|null)(?!\w)/y;
 /** Matches a prefix of a number or keyword at the end of the input. */
 const truncatedToken = /(?:-?(?:0|[1-9]\d*)?(?:\.\d*)?(?:[eE][+-]?)?|[a-zA-Z]{1,8})$/y;
 // oxlint-disable-next-line no-control-regex
-const plain = /[^"\\\u0000-\u001f]*/y;
+const unescapedCharacters = /[^"\\\u0000-\u001f]*/y;
 const escape = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
 
 /** Validates one JSON value incrementally, line by line, without retaining the text. */
@@ -102,7 +102,7 @@ export class JsonScanner {
 
 function stringEnd(text: string, quote: number): number | ScanResult {
   for (let at = quote + 1; ; ) {
-    at = match(plain, text, at);
+    at = match(unescapedCharacters, text, at);
     if (text[at] === '"') return at + 1;
     const end = match(escape, text, at);
     if (end === at)

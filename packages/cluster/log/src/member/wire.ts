@@ -10,12 +10,13 @@ export type PeerMessage =
   | { readonly type: 'offer'; readonly slot: number; readonly index: number; readonly size: number }
   /** Requests the bytes of a snapshot starting at offset `from`. */
   | { readonly type: 'pull'; readonly slot: number; readonly from: number }
+  /** A snapshot chunk that starts at offset `from`. */
   | { readonly type: 'piece'; readonly slot: number; readonly from: number; readonly bytes: Uint8Array }
   /** The sender has no state yet, and requests any snapshot. */
   | { readonly type: 'want' }
   /**
    * The highest versions that the sender supports, and whether its disk is nearly full. Older releases neither send nor
-   * read it.
+   * read this message.
    */
   | ({ readonly type: 'versions'; readonly isFull: boolean } & Versions)
   /** The next configuration is active: it has committed its first slot, so the removed members may exit. */

@@ -60,6 +60,7 @@ const outcome: FieldCodec<Outcome> = {
   },
 };
 
+/** `ends` marks a batch with a stop command, which ends the current membership configuration. */
 const batch: FieldCodec<Batch> = {
   write(writer, { bal, slot, commands, ends: isStop }) {
     writeVarint(writer, bal);
@@ -150,7 +151,7 @@ function batchesIn(value: LogMessage | LogRecord): readonly Batch[] {
   return 'votes' in value ? value.votes.map((vote) => vote.batch) : [];
 }
 
-/** An upper bound on the encoded size of a batch, including the two extra numbers of a vote. */
+/** An upper bound on the encoded size of a batch, including the slot and ballot of a vote that contains it. */
 function maxEncodedBytes({ commands }: Batch): number {
   let capacity = (6 + commands.length) * maxVarintBytes;
   for (const { length } of commands) capacity += length;
@@ -159,6 +160,9 @@ function maxEncodedBytes({ commands }: Batch): number {
 
 /**
  * The tag and fields of a kind never change. A modified message gets a new tag, which older versions reject as unknown.
+ *
+ * `alive` is the heartbeat response, `ask` and `consent` are the pre-vote request and response, and `lead` transfers
+ * leadership. The field `chosen` is the commit index, and `life` is the incarnation of the member that forwards a request.
  */
 const messages = createCodec<LogMessage>('message', {
   '1a': [1, { bal: number, from: number }],

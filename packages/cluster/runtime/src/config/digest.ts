@@ -27,8 +27,8 @@ const digestFields: { readonly [field in keyof Cluster]-?: (value: Cluster[field
  * The digest that nodes compare when they connect: the hexadecimal SHA-256 of the configuration as JSON with sorted
  * keys. It ignores the timing, and the order of acceptors and learners.
  *
- * @param log the number or name of the configuration, if the nodes run a replicated log. This keeps them from
- * connecting to single-decree nodes
+ * @param log the number or name of the membership configuration, if the nodes run a replicated log. Including it keeps
+ * them from connecting to single-decree Paxos nodes
  */
 export function clusterDigest(cluster: Cluster, log?: number | string): string {
   const common = Object.entries(digestFields).map(([field, contribute]) => [

@@ -2,7 +2,7 @@ import { packNumbers } from '@synod/runtime/internal';
 
 /** A log entry. Entries wrap the application's commands, because sessions are part of the replicated state. */
 export type Entry =
-  /** Opens a session whose id is the index of this entry. It expires after `ttl` milliseconds without activity. */
+  /** Opens a session whose id is the index of this entry. The session expires after `ttl` milliseconds without activity. */
   | { readonly type: 'open'; readonly ttl: number }
   /**
    * Executes a session's command unless its sequence number has been executed already. `ackedSequence` acknowledges the
@@ -33,7 +33,7 @@ export type Entry =
       readonly results: number;
       readonly state?: number | undefined;
     }
-  /** A member's running result digests after each entry from index `from` on. */
+  /** A member's cumulative digest of the command results, one per entry, starting at index `from`. */
   | {
       readonly type: 'digests';
       readonly member: number;
@@ -121,7 +121,11 @@ export function encodeEntry(entry: Entry): Uint8Array {
   return packNumbers([kind], write(entry));
 }
 
-/** Decodes an entry that may belong to a consistency check. @returns undefined for the kinds below `compare`, which never do */
+/**
+ * Decodes an entry that may belong to a consistency check.
+ *
+ * @returns undefined if the tag is lower than that of `compare`, because such entries only concern sessions and commands
+ */
 export function decodeCheckEntry(bytes: Uint8Array): Entry | undefined {
   return (bytes[0] ?? 0) < codecs.compare[0] ? undefined : decodeEntry(bytes);
 }

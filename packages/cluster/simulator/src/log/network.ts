@@ -20,7 +20,7 @@ export interface LogNetwork {
   find(name: LogMessageName): InFlightPacket | undefined;
   /** Removes a packet. Returns false if it is no longer in flight. */
   take(packet: InFlightPacket): boolean;
-  /** The selector that identifies the packet in a move. */
+  /** Returns the selector (sender, receiver, type, …) by which a simulation schedule refers to the packet. */
   nameOf(packet: InFlightPacket): LogMessageName;
 }
 

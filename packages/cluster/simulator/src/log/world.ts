@@ -30,7 +30,7 @@ const optionNames: Record<keyof LogWorldOptions, true> = {
 
 /**
  * A simulated cluster that runs the replicated log: its replicas, disks, state machines and network. It changes only
- * when a move is applied.
+ * when a move (one simulation event, such as a tick, a message delivery or a crash) is applied.
  */
 export interface LogWorld {
   readonly cluster: Cluster;
@@ -71,21 +71,21 @@ export function openLogWorld(cluster: Cluster, options: LogWorldOptions = {}): L
     send: (from: NodeId, to: NodeId, message: InFlightPacket['message']) => push({ from, to, message }),
     onWrite: (node: NodeId) => onWrote?.(node),
   };
-  const hosts = new Map(cluster.acceptors.map((id) => [id, new LogNode(id, env)]));
-  const node = (id: NodeId): LogNode => {
-    const host = hosts.get(id);
-    if (host === undefined) throw new RangeError(`unknown node ${id} in cluster ${cluster.name}.`);
-    return host;
+  const nodes = new Map(cluster.acceptors.map((id) => [id, new LogNode(id, env)]));
+  const getNode = (id: NodeId): LogNode => {
+    const node = nodes.get(id);
+    if (node === undefined) throw new RangeError(`unknown node ${id} in cluster ${cluster.name}.`);
+    return node;
   };
-  const context = { hosts, network, checker, push, onReceived: onReceived ?? (() => {}) };
+  const context = { nodes, network, checker, push, onReceived: onReceived ?? (() => {}) };
   return {
     cluster,
     network,
     journal: checker,
-    node,
+    node: getNode,
     apply(move) {
-      const host = hosts.get('node' in move ? move.node : move.to);
-      if (host === undefined || !host.attempt(checker, () => applyMove(context, host, move))) return false;
+      const node = nodes.get('node' in move ? move.node : move.to);
+      if (node === undefined || !node.attempt(checker, () => applyMove(context, node, move))) return false;
       moves.push(move);
       return true;
     },
@@ -109,26 +109,26 @@ export function replayLog(
 }
 
 interface MoveContext {
-  readonly hosts: ReadonlyMap<NodeId, LogNode>;
+  readonly nodes: ReadonlyMap<NodeId, LogNode>;
   readonly network: LogNetwork;
   readonly checker: LogChecker;
   readonly push: (packet: InFlightPacket) => void;
   readonly onReceived: (packet: InFlightPacket) => void;
 }
 
-/** @param host the move's node, or the receiver of its message */
-function applyMove(context: MoveContext, host: LogNode, move: LogMove): boolean {
-  const { hosts, network, checker, push } = context;
+/** @param node the node that the move names or, for a network move, the receiver of the message */
+function applyMove(context: MoveContext, node: LogNode, move: LogMove): boolean {
+  const { nodes, network, checker, push } = context;
   switch (move.move) {
     case 'propose':
-      return host.up && submit(host, checker, move.commands);
+      return node.up && submit(node, checker, move.commands);
     case 'read':
-      return host.up && submit(host, checker, [undefined]);
+      return node.up && submit(node, checker, [undefined]);
     case 'tick':
-      if (host.up) host.step({ type: 'tick', chance: move.chance ?? 0 });
-      return host.up;
+      if (node.up) node.step({ type: 'tick', chance: move.chance ?? 0 });
+      return node.up;
     case 'deliver':
-      return deliver(context, host, network.find(move));
+      return deliver(context, node, network.find(move));
     case 'lose': {
       const packet = network.find(move);
       return packet !== undefined && network.take(packet);
@@ -139,47 +139,49 @@ function applyMove(context: MoveContext, host: LogNode, move: LogMove): boolean 
       return packet !== undefined;
     }
     case 'snapshot':
-      return host.up && saveSnapshot(host, checker, move.behind ?? 0);
+      return node.up && saveSnapshot(node, checker, move.behind ?? 0);
     default:
-      return host.make(move, hosts);
+      // The node itself applies all other moves, such as crashes and restarts.
+      return node.make(move, nodes);
   }
 }
 
-function submit(host: LogNode, checker: LogChecker, commands: readonly (string | undefined)[]): boolean {
+function submit(node: LogNode, checker: LogChecker, commands: readonly (string | undefined)[]): boolean {
   const inputs = commands.flatMap((command): LogInput[] => {
-    const id = checker.ask(host.id, command);
-    if (id === undefined) return [];
+    const requestId = checker.ask(node.id, command);
+    if (requestId === undefined) return [];
     return [
       command === undefined
-        ? { type: 'barrier', id }
-        : { type: 'propose', id, command: encoder.encode(command) },
+        ? { type: 'barrier', id: requestId }
+        : { type: 'propose', id: requestId, command: encoder.encode(command) },
     ];
   });
   // At a node that is not a voter yet, the requests stay pending.
-  if (inputs.length > 0) host.step(...inputs);
+  if (inputs.length > 0) node.step(...inputs);
   return inputs.length > 0;
 }
 
 function deliver(
   { network, onReceived }: MoveContext,
-  host: LogNode,
+  node: LogNode,
   packet: InFlightPacket | undefined,
 ): boolean {
-  if (packet === undefined || !host.up || !network.take(packet)) return false;
+  if (packet === undefined || !node.up || !network.take(packet)) return false;
   const { from, message } = packet;
-  if (!host.listensTo(from)) return true;
+  if (!node.listensTo(from)) return true;
   onReceived(packet);
-  if (message.type === 'state') host.receive(message);
-  else host.step({ type: 'message', from, message });
+  if (message.type === 'state') node.receive(message);
+  else node.step({ type: 'message', from, message });
   return true;
 }
 
 /** Snapshots the state as of `lagSlots` slots ago, as a lagging state machine would. */
-function saveSnapshot(host: LogNode, { slots }: LogChecker, lagSlots: number): boolean {
-  const slot = host.program.slot - lagSlots;
+function saveSnapshot(node: LogNode, { slots }: LogChecker, lagSlots: number): boolean {
+  const { program: stateMachine } = node;
+  const slot = stateMachine.slot - lagSlots;
   const index = slots[slot - 1]?.index;
   const state: MachineState | undefined = index === undefined ? undefined : { slot, index };
-  if (state === undefined || slot <= (host.snapshot?.slot ?? 0)) return false;
-  host.save({ ...state, state }, true);
+  if (state === undefined || slot <= (node.snapshot?.slot ?? 0)) return false;
+  node.save({ ...state, state }, true);
   return true;
 }

@@ -19,7 +19,10 @@ export function segmentName(file: string): SegmentName | undefined {
 /** A vector clock, in the order of the header's `members`. */
 type Clock = readonly number[];
 
-/** Run-length encoded votes for the slots `from` to `to`. `origin` is the ballot of the first proposal, or -1 for no-ops. */
+/**
+ * Run-length encoded votes for the slots `from` to `to`. `origin` is the ballot in which their values were first
+ * proposed, or -1 for no-ops.
+ */
 type VoteRun = readonly [from: number, to: number, bal: number, origin: number];
 
 /** The first line of a segment. See docs/production-traces.md. */
@@ -39,9 +42,9 @@ export interface SegmentHeader {
   readonly time: string;
   readonly cause: 'start' | 'rotation' | 'gap';
   readonly error?: string;
-  /** The last slot that the member executed from its own disk when it started. */
+  /** The last slot that the member replayed from its own disk at startup. */
   readonly recovered: number;
-  /** The member's own clock entry when it started. */
+  /** The member's own vector clock entry at startup. */
   readonly started?: number;
   /** The peers that are known to run without recording a trace. */
   readonly untraced: readonly string[];
@@ -65,7 +68,7 @@ export type SegmentEvent = { readonly clock: Clock } & (
   | {
       readonly action: 'Answer';
       readonly b: number;
-      /** The leader's own clock entry when the read arrived. */
+      /** The leader's own vector clock entry when the read arrived. */
       readonly asked: number;
       /** The number of commands that the leader had executed when the read arrived. */
       readonly seen: number;
@@ -119,9 +122,9 @@ function parseObject(text: string): Fields | undefined {
 }
 
 /** @returns undefined if the line is not a valid event */
-export function parseEvent(text: string, members: number): SegmentEvent | undefined {
+export function parseEvent(text: string, memberCount: number): SegmentEvent | undefined {
   const fields = parseObject(text);
-  if (fields === undefined || !isClock(fields['clock'], members)) return undefined;
+  if (fields === undefined || !isClock(fields['clock'], memberCount)) return undefined;
   return eventChecks.get(fields['action'])?.(fields) === true ? (fields as SegmentEvent) : undefined;
 }
 

@@ -7,7 +7,7 @@ import { type BenchmarkTarget, freePorts, type Server, startServer } from './tar
 const program = (name: string): string => fileURLToPath(new URL(`../programs/${name}.js`, import.meta.url));
 
 /** `synod serve` sets this flag itself, and docs/client-api.md recommends it for applications that embed a member. */
-const heapGrowth = '--heap-growing-percent=300';
+const heapGrowthFlag = '--heap-growing-percent=300';
 
 /** A replicated log whose application is a key-value map: see `programs/log-member.ts`. */
 export const synodLog: BenchmarkTarget = synodTarget('log');
@@ -18,10 +18,10 @@ export function synodViaEtcdApi(etcd: BenchmarkTarget, certificates: string | un
     ...etcd,
     name: 'synod-etcd',
     async start(folder): Promise<readonly Server[]> {
-      const free = (await freePorts(9)).map((port) => `127.0.0.1:${port}`);
-      const members = { a1: free[0], a2: free[1], a3: free[2] };
+      const addresses = (await freePorts(9)).map((port) => `127.0.0.1:${port}`);
+      const members = { a1: addresses[0], a2: addresses[1], a3: addresses[2] };
       return Object.keys(members).map((id, i) => {
-        const memberConfig = { id, data: join(folder, id), http: free[3 + i], etcd: free[6 + i] };
+        const memberConfig = { id, data: join(folder, id), http: addresses[3 + i], etcd: addresses[6 + i] };
         const configuration = JSON.stringify({
           cluster: 'bench',
           members,
@@ -32,7 +32,13 @@ export function synodViaEtcdApi(etcd: BenchmarkTarget, certificates: string | un
         return {
           address: `${certificates === undefined ? 'http' : 'https'}://${memberConfig.etcd}`,
           logFile,
-          process: startServer(logFile, process.execPath, heapGrowth, program('store-server'), configuration),
+          process: startServer(
+            logFile,
+            process.execPath,
+            heapGrowthFlag,
+            program('store-server'),
+            configuration,
+          ),
         };
       });
     },
@@ -66,7 +72,7 @@ export function synodTarget(
       const members = Object.fromEntries(ports.map((port, i) => [`a${i + 1}`, `127.0.0.1:${port}`]));
       return Object.entries(members).map(([id, address]) => {
         const logFile = join(folder, `${id}.log`);
-        const args = kind === 'service' ? [heapGrowth] : [];
+        const args = kind === 'service' ? [heapGrowthFlag] : [];
         args.push(program(`${kind}-member`), id, JSON.stringify(members), join(folder, id));
         args.push(certificates ?? '', reportsStalls ? 'stalls' : '', trace);
         return { address, logFile, process: startServer(logFile, process.execPath, ...args) };

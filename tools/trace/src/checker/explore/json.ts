@@ -13,7 +13,12 @@ import {
 } from './report.js';
 import { outcomeLine } from './summary.js';
 
-/** The output of `--json`. TLA+ values appear as canonical text. */
+/**
+ * The output of `--json`. TLA+ values appear as canonical text.
+ *
+ * The field names are fixed for compatibility: `says` is the summary line, `instead` lists alternative commands, `false`
+ * lists the false subformulas, and `uncounted` gives the reasons why the number of generated states is unknown.
+ */
 export function reportJson(report: Report): string {
   const { result, search, flags, peakBytes } = report;
   const { stats, unfairLoops, alwaysPossible } = result;

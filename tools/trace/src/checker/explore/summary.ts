@@ -102,7 +102,8 @@ function noViolationText(report: Report): string {
     undecided.length === 0
       ? 'no violation found'
       : `no violation found; not checked: ${undecided.join(', ')}`;
-  if (search.left !== undefined) return `stopped by TLCSet("exit", TRUE), ${text}`;
+  const wasStoppedEarly = search.left !== undefined;
+  if (wasStoppedEarly) return `stopped by TLCSet("exit", TRUE), ${text}`;
   return countMismatch(report) ?? `all states explored, ${text}`;
 }
 
@@ -111,6 +112,7 @@ function checkedText(checks: readonly Check[]): string {
   return [...sectionTexts(checks), ...deadlock].join('; ') || 'nothing';
 }
 
+/** Lists the names of the checks, grouped by cfg file section. */
 function sectionTexts(checks: readonly Check[]): readonly string[] {
   return Object.entries(namesBySection(checks)).flatMap(([section, names]) =>
     names.length === 0 ? [] : [`${section} ${names.join(', ')}`],

@@ -67,10 +67,11 @@ export async function* eachExecution(
 ): AsyncGenerator<ReadResult> {
   const mapping = map === undefined ? undefined : await loadMapping(map);
   const isPart = together === true;
-  // Position counters carry over when a process's log continues in another file.
+  // The per-process event counts carry over when a process's log continues in another file.
   const counts = new Map<string, number>();
   const usedRules = new Set<string>();
   const read = async (file: string, rotated?: RotatedLog): Promise<Trace> => {
+    // Despite its name, `graphBytes` streams any file, or standard input.
     const source = { chunks: graphBytes(file), file: file === '-' ? standardInput : file, part: isPart };
     if (mapping === undefined) return readExecution(source);
     const { readMappedLog } = await import('@synod/conformance');
@@ -195,8 +196,9 @@ export interface PartitionedTraces {
 }
 
 /**
- * Separates the traces of the replicated log from all others. They need no model, because the window engine validates
- * them unless the options select another engine or specification. Only the start of each file is read.
+ * Separates the traces of the replicated log from all others. Replicated log traces need no bounded model, because the
+ * sliding-window validator (`--engine window`) checks them unless the options select another engine or specification.
+ * Only the start of each file is read.
  *
  * @param ambiguousFiles files that might not be traces
  */

@@ -19,17 +19,17 @@ const linePrefix = bytesOf('<<"S", <<');
  * unchanged values are detected by comparing bytes and are not parsed again.
  */
 export class StateLineParser {
-  /** The value IDs of the last line: the variables, then the operators. */
+  /** The value IDs of the most recent line: the variables, then the operators. */
   readonly #valueIds: Int32Array;
   readonly #components: Int32Array;
-  /** The value IDs of the operators in the last line. */
+  /** The value IDs of the operators in the most recent line. */
   readonly operators: Int32Array;
   readonly #columns: readonly PrintedColumn[];
   /** The separator that follows each value. */
   readonly #separators: readonly Uint8Array[];
-  /** The start offset of each value in the last line, followed by the end of that line. */
+  /** The start offset of each value in the most recent line, followed by the end of that line. */
   readonly #starts: Int32Array;
-  /** The block that holds the last line, and a view of it. */
+  /** The input buffer that holds the most recent line, and a view of it. */
   #block: Uint8Array | undefined;
   #view: DataView = new DataView(new ArrayBuffer(0));
   readonly #states: KnownStates;
@@ -62,7 +62,7 @@ export class StateLineParser {
   /**
    * Parses the line from `start` to `end`, and returns its state ID.
    *
-   * @param block may be the same object as in the last call only if the earlier bytes are unchanged
+   * @param block may be the same object as in the previous call only if the bytes of the previous line are unchanged
    * @throws InputError if the line is malformed or its state is unknown
    */
   read(block: Uint8Array, start: number, end: number, line: number): number {

@@ -6,7 +6,7 @@ import { isArray } from '../read/scan-json.js';
 import type { Fail } from './errors.js';
 import { parseTimestamp, type TimeZone } from './timestamp.js';
 
-/** The conversions that a mapping can apply to a value. */
+/** The conversions that a mapping file can apply to a value from an application log. */
 export const conversions = [
   'int',
   'string',

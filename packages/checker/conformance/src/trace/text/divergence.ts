@@ -21,7 +21,7 @@ import { escapeInvisible, formatList, shorten, truncateList } from './layout.js'
 import { mismatchText } from './mismatch.js';
 import { type Colours, noColours, reportedStateText, stateDifferences } from './values.js';
 
-/** The number of longest prefixes shown in full, and the number summarized in one line each. */
+/** The number of longest matching prefixes shown in full, and the number summarized in one line each. */
 const [maxFullPrefixes, maxSummaryPrefixes] = [2, 5];
 
 /** Formats a trace's divergence for a terminal. Returns undefined if the trace does not diverge. */
@@ -56,8 +56,8 @@ function prefixesText(divergence: DivergenceReport, colours: Colours): readonly 
 const [maxSuggestions, maxEvents] = [6, 20];
 
 /**
- * Formats the possible remedies: a model bound, a repeated step, missing events that would explain the divergence, and
- * a shorter trace that diverges in the same way.
+ * Formats the debugging hints: possible causes of the divergence (an exceeded model bound, a repeated step or a missing
+ * event), and a shorter trace that diverges in the same way.
  */
 export function remediesText(report: TraceReport, colours: Colours): readonly string[] {
   const { divergence } = report;
@@ -129,7 +129,8 @@ function shrunkText(shrunk: ShrunkReport, total: number, colours: Colours): read
 const [maxMismatches, maxEnabledLines] = [4, 3];
 
 /**
- * Formats a longest prefix: the mismatches, the lanes, the enabled steps and the states.
+ * Formats a longest matching prefix of the trace: the mismatches that follow it, the events of each process (its lane),
+ * the enabled steps and the possible states.
  *
  * @param reference a state that has already been shown
  */
@@ -173,7 +174,7 @@ function enabledText({ enabled, enabledMore }: PrefixReport): readonly string[] 
   return formatList(heading, enabled, 'step', maxEnabledLines);
 }
 
-/** Formats a cut: `21 events (a1 7, a2 7, p0 7)`. */
+/** Formats the size of a prefix, in total and per process (its cut): `21 events (a1 7, a2 7, p0 7)`. */
 export function cutText({ lanes }: DivergenceReport, { matched, cut }: PrefixReport): string {
   const events = counted(matched, 'event');
   const parts = lanes.flatMap(({ process }, lane) =>
