@@ -117,7 +117,7 @@ export interface Violation {
   };
 }
 
-/** A trace event, as the page lists it. */
+/** A trace event, as the web UI lists it. */
 export interface TraceStep {
   readonly file?: string;
   readonly line?: number;
@@ -128,7 +128,7 @@ export interface TraceStep {
    * Set for a step that the trace does not record, but that must have happened for the recorded steps to be allowed.
    */
   readonly isHidden?: true;
-  /** Set if this step was the last to change a part of the state that disables the diverging step. */
+  /** Set if this step made the last change to a value that disables the diverging step. */
   readonly isCause?: true;
   /** The state after the step, if known. */
   readonly state?: StateText;

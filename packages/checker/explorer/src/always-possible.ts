@@ -10,10 +10,11 @@ import type { State } from './trace.js';
 
 type Goal = Pick<AlwaysPossibleResult, 'name' | 'without'>;
 
-const incomplete = 'not all states were explored';
+const incompleteReason = 'not all states were explored';
 
 /**
- * Prepares the search for dead ends: states from which the goal is unreachable.
+ * Prepares the check that a goal is always reachable (AG EF goal), without using the actions in `without`. The check
+ * searches for dead ends: states from which the goal is unreachable.
  *
  * @returns a function that takes the outcome of the main search and runs the dead-end search, even after a violation
  * @throws InputError if the definition or an action does not exist, or the cfg file has a VIEW or SYMMETRY
@@ -37,7 +38,7 @@ export function prepareAlwaysPossible(
   const sample = operatorColumn(model, stepGraphOf(model.engine, { limit: 0 }).states, name);
   for (const value of sample.texts) isSatisfied(job, name, value);
   return ({ type }) => {
-    if (['limit', 'memory', 'cancelled', 'error'].includes(type)) return inconclusive(goal, incomplete);
+    if (['limit', 'memory', 'cancelled', 'error'].includes(type)) return inconclusive(goal, incompleteReason);
     const completed = withTimeLimit({ deadline: job.deadline })(() => searchDeadEnds(job, model, goal));
     return completed?.value ?? inconclusive(goal, 'timed out');
   };
@@ -45,17 +46,17 @@ export function prepareAlwaysPossible(
 
 function searchDeadEnds(job: Job, model: CompiledModel, goal: Goal): AlwaysPossibleResult {
   const { maxStates: limit = Number.POSITIVE_INFINITY } = job.options;
-  const { graph, states, isCut, expanded } = stepGraphOf(model.engine, { limit });
-  if (expanded < graph.size) return inconclusive(goal, incomplete);
+  const { graph, states, isCut: hasExcludedStep, expanded } = stepGraphOf(model.engine, { limit });
+  if (expanded < graph.size) return inconclusive(goal, incompleteReason);
   if (graph.initial.length === 0) return inconclusive(goal, 'there is no initial state');
-  const { texts, numbers } = operatorColumn(model, states, goal.name);
+  const { texts, numbers: valueIndices } = operatorColumn(model, states, goal.name);
   const satisfied = texts.map((value) => isSatisfied(job, goal.name, value));
   const allowedLabels = graph.labels.map(({ action }) => !goal.without.includes(action));
-  const isGoal = (state: number): boolean => satisfied[numbers[state] as number] === true;
+  const isGoal = (state: number): boolean => satisfied[valueIndices[state] as number] === true;
   const allowed = (step: number): boolean => allowedLabels[graph.stepLabels[step] as number] === true;
   if (findDeadEnd({ graph, goal: isGoal, allowed }).holds) return { ...goal, verdict: 'holds', deadEnds: 0 };
   // A step that a constraint removed might have led to the goal, so a state with such a step is not a definite dead end.
-  const definite = findDeadEnd({ graph, goal: (state) => isGoal(state) || isCut(state), allowed });
+  const definite = findDeadEnd({ graph, goal: (state) => isGoal(state) || hasExcludedStep(state), allowed });
   if (definite.holds)
     return inconclusive(goal, 'the constraints in the cfg file exclude transitions that may reach it');
   const stateAt = (state: number): State => namedValues(graph.variables, graph.values(state));

@@ -1,5 +1,5 @@
 import { sendToFollowers } from './replication.js';
-import { respond, takeWhile } from './responses.js';
+import { respond, shiftWhile } from './responses.js';
 import type { Core, LeaderState, Request } from './state.js';
 import { phase2Targets } from './thrifty-quorum.js';
 
@@ -35,7 +35,7 @@ export function completeReads(core: Core, leader: LeaderState): void {
     return;
   if (leader.isStopProposed) return;
   const lastConfirmedRound = quorumConfirmedRound(core, leader);
-  const confirmedReads = takeWhile(leader.pendingReads, ({ round }) => round <= lastConfirmedRound);
+  const confirmedReads = shiftWhile(leader.pendingReads, ({ round }) => round <= lastConfirmedRound);
   for (const { request } of confirmedReads) respond(core, request, { type: 'executed', index: state.index });
 }
 

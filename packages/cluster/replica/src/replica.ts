@@ -46,7 +46,7 @@ export interface ReplicaStatus {
   readonly ballot: number;
   /** Whether this member is the leader and could serve linearizable reads once a quorum confirms its leadership. */
   readonly isCurrent: boolean;
-  /** Whether this configuration's stop command has been executed. */
+  /** Whether the stop command, which seals this configuration's log for a reconfiguration, has been executed. */
   readonly hasEnded: boolean;
   /** The last executed slot, the number of executed commands, and the last slot covered by the snapshot. */
   readonly slot: number;
@@ -197,6 +197,7 @@ function handleMessage(core: Core, from: NodeId, message: LogMessage): void {
     case 'heartbeat':
       return handleHeartbeat(core, from, message);
     case 'alive':
+      // A heartbeat response. One from this member itself completes a disk probe, and carries the synced byte count.
       if (from === core.id) core.state.syncedBytes = message.round;
       else handleHeartbeatResponse(core, from, message);
       return;

@@ -2,7 +2,7 @@ import { type Batch, isSameBatch, type Outcome } from './message.js';
 import { sendToFollowers } from './replication.js';
 import { type Core, type Request, send } from './state.js';
 
-/** Responds to a local client, or to the member that forwarded the request. */
+/** Responds to a local client, or to the member that forwarded the request (`life` is that member's incarnation). */
 export function respond(core: Core, { id, origin }: Request, outcome: Outcome): void {
   if (origin === undefined) respondLocally(core, id, outcome);
   else
@@ -67,14 +67,14 @@ export function expireRequests(core: Core): void {
   const { state, timing } = core;
   const isExpired = ({ since }: { readonly since: number }): boolean =>
     state.now - since >= timing.requestTimeout;
-  // All four collections are in arrival order.
-  const expired = takeWhile(state.queue, isExpired);
+  // Queued requests, pending reads, proposals and forwarded requests are each in arrival order.
+  const expired = shiftWhile(state.queue, isExpired);
   for (const { request } of expired) {
     state.queuedBytes -= requestBytes(request);
     respond(core, request, { type: 'not-executed' });
   }
   if (state.role.type === 'leading')
-    for (const { request } of takeWhile(state.role.pendingReads, isExpired))
+    for (const { request } of shiftWhile(state.role.pendingReads, isExpired))
       respond(core, request, { type: 'not-executed' });
   for (const [slot, proposal] of state.proposals) {
     if (!isExpired(proposal)) break;
@@ -88,7 +88,7 @@ export function expireRequests(core: Core): void {
 }
 
 /** Removes and returns the leading items that satisfy the predicate. */
-export function takeWhile<T>(items: T[], predicate: (item: T) => boolean): readonly T[] {
+export function shiftWhile<T>(items: T[], predicate: (item: T) => boolean): readonly T[] {
   const end = items.findIndex((item) => !predicate(item));
   return items.splice(0, end === -1 ? items.length : end);
 }

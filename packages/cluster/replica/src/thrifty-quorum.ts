@@ -36,7 +36,10 @@ export function setPreferredQuorumFromHeartbeat(core: Core, leader: LeaderState)
   if (core.quorums.isQuorum(acknowledged)) setPreferredQuorum(leader, acknowledged);
 }
 
-/** Asks the host for the `reminded` input. Only one timer is pending at a time; after two ticks it counts as lost. */
+/**
+ * Asks the host to start a short timer (the `remind` effect), which fires as the `reminded` input. Only one timer is
+ * pending at a time; after two ticks it counts as lost.
+ */
 function armSlowPeerTimer({ state, immediate }: Core): void {
   const { role, now } = state;
   if (role.type !== 'leading' || now - role.timerArmedAt < 2) return;
@@ -45,8 +48,8 @@ function armSlowPeerTimer({ state, immediate }: Core): void {
 }
 
 /**
- * Handles the `reminded` input. A request that was already pending at the previous check is overdue, and is sent to
- * all followers.
+ * Handles the slow-peer timer. A proposal or read confirmation that was already pending when the timer last fired is
+ * overdue, and is sent to all followers.
  */
 export function onSlowPeerTimer(core: Core): void {
   const { role } = core.state;

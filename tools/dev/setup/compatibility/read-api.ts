@@ -1,4 +1,4 @@
-// Reads the public API from the declaration files of a built clone. TypeScript 7 has no compiler API, so this uses TypeScript 6.
+// Reads the public API from the declaration files of a built checkout. TypeScript 7 has no compiler API, so this uses TypeScript 6.
 import { join } from 'node:path';
 import ts from 'typescript6';
 import { publishedPackages } from '../packages.mjs';
@@ -8,13 +8,13 @@ interface Reader {
   readonly checker: ts.TypeChecker;
   readonly shapes: Map<ts.Type, Shape>;
   readonly types: Record<string, Shape>;
-  /** The types that are being described. An anonymous one gets a label only if it turns out to be recursive. */
+  /** The types currently being traversed, each with a label once it is found to be recursive. */
   readonly inProgress: Map<ts.Type, string | undefined>;
-  /** The label of each description, so that equal types are stored once. */
+  /** Maps each serialized shape to its label, so that equal types are stored once. */
   readonly labels: Map<string, string>;
 }
 
-/** Anonymous types with a longer description than this are stored once, under a label. */
+/** Types whose serialized shape is longer than this are stored once, under a label. */
 const maxInlineLength = 120;
 
 export function readApi(root: string): Api {

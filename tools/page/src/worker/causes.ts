@@ -35,8 +35,8 @@ export function findCauses(
 
 /**
  * Selects the variables that appear in the false conjuncts or differ from the trace, or all variables if there are
- * none. If a function has entries for the step's arguments, only those entries are selected. For a set element that the
- * conjuncts bind, such as a received message, the projection is its membership in the set.
+ * none. If a function has entries for the step's arguments, only those entries are selected. If a bound variable in those
+ * conjuncts holds an element of a set, such as a received message, the projection is whether the set contains it.
  */
 function relevantProjections(
   divergence: DivergenceReport,

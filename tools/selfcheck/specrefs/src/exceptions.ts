@@ -8,7 +8,7 @@ export type Exception = {
   readonly reason: string;
 } /** The definitions have no counterpart. */ & (
   | { readonly type: 'none' }
-  /** The definitions are identical to those of the same names in module `from`, and share their counterparts. */
+  /** The definitions are copied unchanged from module `from`, and share the originals' counterparts. */
   | { readonly type: 'taken over'; readonly from: string }
   /** The counterparts have these names. At least one of them quotes the definition. */
   | { readonly type: 'names'; readonly names: readonly string[] }

@@ -6,8 +6,8 @@ import pc from 'picocolors';
 export const wideTerminalColumns = 100;
 
 /**
- * Word-wraps text in a narrow terminal. Continuation lines are indented to the start of the text, or to the last column
- * of a line with two or three columns.
+ * Word-wraps text in a narrow terminal. Continuation lines align with the start of the text or, in a table row of two
+ * or three cells, with the start of the last cell.
  */
 export function wrapToTerminal(text: string, columns: number = terminalColumns()): string {
   if (columns >= wideTerminalColumns) return text;

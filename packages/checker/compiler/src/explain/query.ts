@@ -19,7 +19,7 @@ import * as explainers from './explainers.js';
 
 /** Shared by all queries on one specification. */
 export interface QueryContext extends Omit<CodegenInput, 'sets'> {
-  /** Placeholders for the variables of a missing next state. */
+  /** Placeholder values for the primed variables, used when there is no next state. */
   readonly nextPlaceholders: readonly ConcreteValue[];
 }
 
@@ -40,7 +40,12 @@ export interface CompiledQuery {
   readonly explainer: (...inputs: QueryInputs) => explainers.Explainer;
 }
 
-/** Generates and runs code that may read the current and the next state. @param write returns the code of the result */
+/**
+ * Generates and runs code that may read the current state (variable prefix `x`) and the next state (`p`, for primed).
+ * In that code, `F` is the formula table and `N` is `nextPlaceholders`.
+ *
+ * @param write returns the code of the result
+ */
 export function loadQueryCode(
   { nextPlaceholders, ...specification }: QueryContext,
   write: (w: CodeWriter) => string,
@@ -62,8 +67,9 @@ export function asDefinition(source: Definition | Formula, { lowering }: QueryCo
 export function compileQuery(source: Definition | Formula, context: QueryContext): CompiledQuery {
   const definition = asDefinition(source, context);
   /**
-   * Generates and loads a function of the query's inputs. @param write returns the code of its result, given a call of
-   * the definition
+   * Generates and loads a function of the query's inputs.
+   *
+   * @param write returns the code of the function's result, given a call to the definition
    */
   const load = (write: (w: CodeWriter, use: Formula<'call'>) => string): unknown =>
     loadQueryCode(context, (w) =>
@@ -89,14 +95,15 @@ export function compileQuery(source: Definition | Formula, context: QueryContext
 }
 
 function explainerCode(w: CodeWriter, formula: Formula): string {
-  const numbered = (part: Formula): string => `F[${w.formulas.push(part) - 1}]`;
+  const formulaRef = (part: Formula): string => `F[${w.formulas.push(part) - 1}]`;
   const explainerFunction = (write: (inner: CodeWriter) => string): string => w.function(['context'], write);
   const delegate = (write: (inner: CodeWriter) => string): string =>
     explainerFunction((inner) => inner.call('explain', write(inner), 'context'));
   const callExplainer = (
     name: keyof typeof explainers,
     write: (inner: CodeWriter) => readonly string[],
-  ): string => explainerFunction((inner) => inner.call(name, 'context', numbered(formula), ...write(inner)));
+  ): string =>
+    explainerFunction((inner) => inner.call(name, 'context', formulaRef(formula), ...write(inner)));
   switch (formula.op) {
     case 'and':
     case 'or':
@@ -141,7 +148,7 @@ function explainerCode(w: CodeWriter, formula: Formula): string {
   }
   return callExplainer('explainAtomic', (inner) => [
     inner.boolean(formula),
-    ...detailsOf(inner, formula).map((detail) => arrayCode([numbered(detail), inner.thunk(detail)])),
+    ...detailsOf(inner, formula).map((detail) => arrayCode([formulaRef(detail), inner.thunk(detail)])),
   ]);
 }
 
@@ -151,8 +158,8 @@ function explainerCode(w: CodeWriter, formula: Formula): string {
  */
 function isExplainable(formula: Formula): formula is Formula<'call'> {
   if (formula.op !== 'call') return false;
-  const { inner, action, parameters } = formula.definition;
-  return inner ? parameters.length > 0 : action !== undefined;
+  const { inner: isLocal, action: actionName, parameters } = formula.definition;
+  return isLocal ? parameters.length > 0 : actionName !== undefined;
 }
 
 /** The code of the explainer for a call. The definition's function is generated on first use. */

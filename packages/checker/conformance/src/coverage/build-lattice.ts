@@ -19,15 +19,15 @@ interface ReachableCut {
 }
 
 /**
- * Builds the lattice of all behaviours that a trace allows.
+ * Builds the lattice of all behaviours that a trace allows: a graph whose nodes are (cut, state) pairs.
  *
- * @param maxPairs the maximum number of nodes, which are (cut, state) pairs
+ * @param maxNodes the node limit
  * @returns undefined if the limit is exceeded or time runs out
  */
 export function buildLattice(
   validation: Validation,
   steps: EventSteps,
-  maxPairs: number,
+  maxNodes: number,
   expired: () => boolean,
 ): Lattice | undefined {
   const { order, search } = validation;
@@ -55,7 +55,7 @@ export function buildLattice(
         for (const { kind, target } of successors) {
           steps.event(kind, state, (step, to) => builder.edge(node, step, builder.node(target, to)));
         }
-        if (builder.pairs > maxPairs || builder.edges > maxPairs * maxEdgesPerNode) return undefined;
+        if (builder.nodeCount > maxNodes || builder.edgeCount > maxNodes * maxEdgesPerNode) return undefined;
       }
     }
     level = [...next.values()].filter(({ nodes }) => nodes.size > 0);
@@ -71,11 +71,11 @@ class LatticeBuilder {
   readonly #to = new IntList();
   readonly #step = new IntList();
 
-  get pairs(): number {
+  get nodeCount(): number {
     return this.#states.length;
   }
 
-  get edges(): number {
+  get edgeCount(): number {
     return this.#step.length;
   }
 
@@ -87,7 +87,7 @@ class LatticeBuilder {
   node({ id, nodes }: ReachableCut, state: number): number {
     const existing = nodes.get(state);
     if (existing !== undefined) return existing;
-    const node = this.pairs;
+    const node = this.nodeCount;
     this.#states.push(state);
     this.#cuts.push(id);
     nodes.set(state, node);
@@ -125,7 +125,7 @@ export type VisitStep = (step: number, to: number) => void;
 export interface EventSteps {
   /** Visits the hidden steps (those that the trace does not record) from a state. */
   hidden(state: number, visit: VisitStep): void;
-  /** Visits the transitions from a state that match an event of the given kind. */
+  /** Visits the transitions from a state that match an event kind (a class of events that match the same steps). */
   event(kind: number, state: number, visit: VisitStep): void;
 }
 

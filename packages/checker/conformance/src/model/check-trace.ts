@@ -34,7 +34,7 @@ export interface ModelValidation {
   readonly guards: ExplainGuards | undefined;
   /** The constants of the model, if known. */
   readonly constants?: Constants | undefined;
-  /** The model's largest ballot number, if that bound is derived from each trace. */
+  /** The model's largest ballot number, if the model derives that bound from the trace. */
   readonly ballots?: number;
   /** Why the result is inconclusive. */
   readonly reason?: string;
@@ -50,11 +50,16 @@ export interface ModelValidation {
  */
 export function validateAgainstSpace(
   trace: Trace,
-  { admit, space, guards, constants }: Pick<Model<Vocabulary>, 'admit' | 'space' | 'guards' | 'constants'>,
+  {
+    admit: checkHeader,
+    space,
+    guards,
+    constants,
+  }: Pick<Model<Vocabulary>, 'admit' | 'space' | 'guards' | 'constants'>,
   options: SearchOptions = {},
   advice?: (constant: string, value: TlaValue) => string,
 ): ModelValidation {
-  const warnings = admit?.(trace) ?? [];
+  const warnings = checkHeader?.(trace) ?? [];
   const result = validateTrace(trace, space, options);
   const reason =
     outOfBoundsReason(result, constants, advice) ??
@@ -170,7 +175,7 @@ export function reportTrace(
 }
 
 /**
- * Validates a trace, preferring the model's on-demand state space.
+ * Validates a trace, preferring the model's lazily explored state space (`model.searched`) if it has one.
  *
  * @throws InputError if the trace cannot be validated against the model
  */

@@ -6,7 +6,7 @@ import { haveSameFields, isAtomSort, mapFields, type SetValue, type Shape, type 
 /** Records with several fields of mixed type have exponentially many shapes. */
 const maxShapes = 256;
 
-/** The shapes that a value can have. */
+/** The shapes (structural types) that a symbolic value can have. A list of shapes denotes their union. */
 export function shapesOf(encoding: Encoding, value: Value): readonly Shape[] {
   switch (value.kind) {
     case 'scalar':
@@ -64,7 +64,10 @@ export function functionShape(encoding: Encoding, domain: SetValue, range: reado
   return { kind: 'function', domain: fixed, keys: joinShapes(encoding, domain.shapes()), range };
 }
 
-/** Returns the set if it has no free variables. A shape may refer only to such sets, because it escapes quantifier scope. */
+/**
+ * Returns the set if it has no free variables. A shape may refer only to such sets, because shapes are also used
+ * outside the quantifiers that bind those variables.
+ */
 export function ifNoFreeVariables(encoding: Encoding, set: SetValue): SetValue | undefined {
   return freeIn(encoding.unchecked(() => structuralTerm(encoding, set))).length === 0 ? set : undefined;
 }
@@ -132,7 +135,7 @@ type RecordShape = Extract<Shape, { kind: 'record' }>;
 const tagOf = (shape: Shape | undefined): string | undefined =>
   shape?.kind === 'scalar' ? shape.text : undefined;
 
-/** Records with different string tags, such as message types, are not merged: each gets its own relation. */
+/** Records with different string tags, such as message types, are not merged: each gets its own SMT relation. */
 function joinRecords(encoding: Encoding, a: RecordShape, b: RecordShape): Shape | undefined {
   if (!haveSameFields(a, b)) return undefined;
   const differsInTag = [...a.fields].some(([name, field]) => {

@@ -22,7 +22,7 @@ const minSlicedBytes = 1024;
  * The CRC-32C (Castagnoli) checksum, as in RFC 3720, appendix B.4. It detects every burst error of up to 32 bits, and
  * so every single corrupt byte.
  *
- * @param begin the start of the range, which ends at `end` (default: all bytes)
+ * @param begin the start of the byte range `[begin, end)`, which defaults to the whole array
  * @returns an unsigned 32-bit integer
  */
 export function crc32c(bytes: Uint8Array, begin = 0, end: number = bytes.length): number {

@@ -7,12 +7,12 @@ export interface BlockTotals {
   readonly leased: number;
 }
 
-/** A run of items in key order. */
+/** A block of the key index: references (`refs`) to consecutive key-value items, sorted by key. */
 export interface Block {
   readonly refs: Uint32Array;
   /**
-   * The common prefix of all keys. `heads` holds the next four bytes of each key, which decide most comparisons
-   * without reading the item.
+   * The common prefix of all keys. `heads` holds the next four bytes of each key (an abbreviated key), so most
+   * comparisons need not read the item.
    */
   prefix: string;
   readonly heads: Uint32Array;

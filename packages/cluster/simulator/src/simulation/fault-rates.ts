@@ -14,7 +14,7 @@ const knownFaults = [
   'partition',
   /** An asymmetric partition: one group can receive messages from the other, but cannot send any to it. */
   'one-way',
-  /** Nodes crash, also at critical points, and restart. They lose unsynced writes. */
+  /** Nodes crash, sometimes during a sync, and restart. They lose unsynced writes. */
   'crash',
   /** Torn writes: a crash leaves a prefix of the unsynced bytes on disk, which may end inside a record. */
   'torn',
@@ -76,11 +76,11 @@ export interface FaultRates {
   readonly partitions: number;
   /** The probability that a node crashes at a sync. */
   readonly crashAtSync: number;
-  /** The probability that a sync hangs, for up to 200 times `unitMs`. */
+  /** A sync hangs with probability `rate`, for up to 200 times `unitMs`. */
   readonly hangs?: { readonly rate: number; readonly unitMs: number };
   /** The time at which fault injection stops. */
   readonly faultsEndMs: number;
-  /** Whether the run continues until the network is empty, after every learner has learned the value. */
+  /** Whether the run continues after every learner has learned the value, until no messages are in flight. */
   readonly drainsNetwork: boolean;
 }
 

@@ -3,7 +3,7 @@ import { Disk } from './disk.js';
 import { type Handshake, newHandshake } from './handshake.js';
 import type { Protocol } from './protocols.js';
 
-/** Node-level moves, common to the simulations of single-decree Paxos and of the replicated log. */
+/** Node-level simulation events (moves), common to the simulations of single-decree Paxos and of the replicated log. */
 export type MachineMove =
   /** All of the node's writes become durable, and the effects that were waiting for them run. */
   | { readonly move: 'sync'; readonly node: NodeId }
@@ -11,10 +11,10 @@ export type MachineMove =
    * The node crashes and loses its memory. The first `kept` unsynced bytes survive (default: 0), so a record may be
    * torn.
    *
-   * With `between`, the crash comes after a sync but before its effects. With `ledger`, the WAL is durable but nothing
-   * has been traced. With `trace`, the actions have been traced but no message has been sent.
+   * `between` selects a crash point after a sync but before its effects. At `'ledger'`, the WAL is durable but nothing
+   * has been written to the trace. At `'trace'`, the trace has been written but no message has been sent.
    *
-   * With `sync`, a sync failed and only the process stops. The unsynced bytes remain readable, but the next machine
+   * With `sync: 'failed'`, a sync failed and only the process stops. The unsynced bytes remain readable, but the next machine
    * crash loses them.
    */
   | {
@@ -50,7 +50,7 @@ export abstract class SimulatedNode {
   /** Whether there are unsynced writes. */
   abstract get isDirty(): boolean;
   abstract sync(): void;
-  /** Crashes the machine. With `between`, the crash comes just after a sync, before or after tracing. */
+  /** Crashes the machine. With `between`, the crash comes after a sync, before (`'ledger'`) or after the trace write. */
   abstract crash(keptBytes: number, between: 'ledger' | 'trace' | undefined): void;
   abstract restart(): void;
   protected abstract stop(): void;

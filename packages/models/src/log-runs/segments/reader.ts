@@ -14,7 +14,7 @@ export interface FilePosition {
   readonly line: number;
 }
 
-/** A line of a segment. After a corrupt one, the rest of its file is skipped. */
+/** A line of a trace segment file. After a corrupt line, the rest of the file is skipped. */
 export type Entry = FilePosition &
   (
     | { readonly type: 'header'; readonly header: SegmentHeader; readonly number: number }
@@ -25,9 +25,9 @@ export type Entry = FilePosition &
 const chunkBytes = 65_536;
 const maxLineLength = 67_108_864;
 
-/** Reads one member's segments in order, while the member may be appending, rotating and deleting them. */
+/** Reads one member's trace segments in order, while the member may be appending, rotating and deleting them. */
 export class SegmentReader {
-  /** The files that have been opened, up to a limit. */
+  /** The first 100 files that were opened. */
   readonly files: string[] = [];
   #segments: readonly SegmentName[] = [];
   #current: { readonly name: SegmentName; readonly descriptor: number } | undefined;
@@ -126,7 +126,7 @@ export class SegmentReader {
     }
   }
 
-  /** The next file was listed before the current one was read to its end, so the current one is complete. */
+  /** Opens the next segment. It existed before the current one was read to its end, so the current one is complete. */
   #openNext(): boolean {
     const name = this.#segments.find(({ number }) => number > this.#segmentNumber);
     if (name === undefined) return false;

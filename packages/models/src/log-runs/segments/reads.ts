@@ -10,7 +10,7 @@ interface Confirmation {
   readonly leaderClock: number;
 }
 
-/** This limit is reached only while the leader's own events are missing. */
+/** The confirmations kept per ballot and member. The limit is reached only while the leader's own events are missing. */
 const maxConfirmations = 10_000;
 
 /**
@@ -27,7 +27,10 @@ export class ReadCheck {
   readonly #window: CheckpointWindow;
   /** For each ballot and member, the confirmations that a response may still rely on. */
   readonly #confirmations = new Map<number, Confirmation[][]>();
-  /** For each trusted checkpoint and member, the member's own clock entry when it first depended on the checkpoint. */
+  /**
+   * A checkpoint that follows missing events cannot be verified, and is trusted. For each such checkpoint and each
+   * member, this holds the member's own clock entry at its first event that causally depends on the checkpoint.
+   */
   readonly #firstDependentClocks = new WeakMap<SegmentHeader, number[]>();
 
   constructor(cursors: readonly MemberCursor[], window: CheckpointWindow) {
@@ -35,7 +38,7 @@ export class ReadCheck {
     this.#window = window;
   }
 
-  /** Checks any event. `Confirm` and `Answer` are also applied, unless they are rejected. */
+  /** Call this for every event. Checks the guards of `Confirm` and `Answer` events, and records those that pass. */
   check(cursor: MemberCursor, event: SegmentEvent): Violation | undefined {
     for (const { trustedHeader, index } of this.#cursors) {
       if (
@@ -79,7 +82,7 @@ export class ReadCheck {
   }
 
   #checkAnswer(leader: MemberCursor, answer: Answer): Violation | undefined {
-    const { b, index, seen } = answer;
+    const { b, index, seen: executedAtArrival } = answer;
     const { member } = leader;
     const { done, maxBal } = this.#window.stateOf(member);
     const status = this.#leaderOf(b) === leader ? this.#window.leaderStatus(b, done) : 'not-leading';
@@ -91,11 +94,11 @@ export class ReadCheck {
         'CaughtUp(read.bal)',
         `${member} has executed ${done} slots, and phase 1 reported a vote in a later one`,
       );
-    if (index < seen)
+    if (index < executedAtArrival)
       return falseGuard(
         'Reads',
         'run[read.bal]',
-        `the read returns index ${index}, but ${member} had executed ${seen} commands when it arrived`,
+        `the read returns index ${index}, but ${member} had executed ${executedAtArrival} commands when it arrived`,
       );
     const confirmers = this.#cursors.filter((cursor) =>
       cursor === leader ? maxBal <= b : this.#hasConfirmed(cursor, answer),
@@ -124,22 +127,26 @@ export class ReadCheck {
     return undefined;
   }
 
-  #hasConfirmed({ index }: MemberCursor, { b, clock, asked }: Answer): boolean {
+  #hasConfirmed({ index }: MemberCursor, { b, clock, asked: arrivalClock }: Answer): boolean {
     const list = this.#confirmations.get(b)?.[index] ?? [];
     return list.some(
-      ({ ownClock, leaderClock }) => ownClock <= (clock[index] as number) && leaderClock >= asked,
+      ({ ownClock, leaderClock }) => ownClock <= (clock[index] as number) && leaderClock >= arrivalClock,
     );
   }
 
   /** Whether a member's confirmation could be among its missing events. */
-  #mayHaveConfirmed(cursor: MemberCursor, leader: MemberCursor, { asked, clock }: Answer): boolean {
+  #mayHaveConfirmed(
+    cursor: MemberCursor,
+    leader: MemberCursor,
+    { asked: arrivalClock, clock }: Answer,
+  ): boolean {
     const { trustedHeader, absenceReason } = cursor;
     if (cursor === leader) return false;
     if (absenceReason !== undefined) return true;
     if (trustedHeader === undefined) return false;
     // A restart resets the leader's entry in the member's clock, and before the restart the member may have had no clock at all.
     if (trustedHeader.cause === 'rotation' && (clock[cursor.index] as number) >= (trustedHeader.started ?? 0))
-      return (trustedHeader.clock[leader.index] as number) >= asked;
-    return asked < (this.#firstDependentClocks.get(trustedHeader)?.[leader.index] ?? Infinity);
+      return (trustedHeader.clock[leader.index] as number) >= arrivalClock;
+    return arrivalClock < (this.#firstDependentClocks.get(trustedHeader)?.[leader.index] ?? Infinity);
   }
 }

@@ -23,7 +23,7 @@ export async function createBenchmarks(
   const factories: Readonly<Record<Group, () => Promise<readonly Benchmark[]>>> = {
     explore: () => exploreBenchmarks(bench, withLarge),
     check: () => Promise.resolve(checkBenchmarks(bench)),
-    read: () => readBenchmarks(bench),
+    read: () => exportReadingBenchmarks(bench),
     validate: () => validateBenchmarks(bench),
     growth: () => growthBenchmarks(bench, withLarge),
   };
@@ -33,7 +33,7 @@ export async function createBenchmarks(
 }
 
 /** Benchmarks reading TLC's exports: streaming through all states, and loading whole graphs in each format. */
-async function readBenchmarks({ root, scratch }: BenchContext): Promise<readonly Benchmark[]> {
+async function exportReadingBenchmarks({ root, scratch }: BenchContext): Promise<readonly Benchmark[]> {
   const traces = join(root, 'traces', 'tlc');
   const large = join(scratch, 'large.dot');
   const { states } = writeLargeDot(traces, large, 200_000_000);
@@ -41,26 +41,32 @@ async function readBenchmarks({ root, scratch }: BenchContext): Promise<readonly
   const { states: smallStates } = writeLargeDot(traces, small, 40_000_000);
   const ndjson = join(scratch, 'small.ndjson');
   await writeFile(ndjson, [...ndjsonText(await openGraph(small))].join(''));
-  const decoded = await readBenchmark('dot', 'DOT, streaming decode', 'decode-dot', large, states);
+  const decoded = await readingBenchmark('dot', 'DOT, streaming decode', 'decode-dot', large, states);
   return [
     { ...decoded, goal: { type: 'throughput', min: 100 } },
     // Peak memory should be the same for an input one fifth the size, because streaming retains nothing.
-    await readBenchmark(
+    await readingBenchmark(
       'dot-small',
       'DOT (one fifth the size), streaming decode',
       'decode-dot',
       small,
       smallStates,
     ),
-    await readBenchmark('dot-graph', 'DOT, full graph load', 'open-graph', large, states),
+    await readingBenchmark('dot-graph', 'DOT, full graph load', 'open-graph', large, states),
     {
-      ...(await readBenchmark('ndjson-graph', 'NDJSON, full graph load', 'open-graph', ndjson, smallStates)),
+      ...(await readingBenchmark(
+        'ndjson-graph',
+        'NDJSON, full graph load',
+        'open-graph',
+        ndjson,
+        smallStates,
+      )),
       baseline: scriptVariant('JSON.parse of the lines', 'parse-json-lines', [ndjson], /^\d+ lines/m),
     },
   ];
 }
 
-async function readBenchmark(
+async function readingBenchmark(
   id: string,
   task: string,
   script: string,

@@ -36,7 +36,7 @@ const arithmetic: MutationOperator = {
   },
 };
 
-/** Increments a literal. For an index, selects the other element of a pair instead. */
+/** Increments a numeric literal. An array index is swapped instead: `[0]` with `[1]`. */
 const numberLiteral: MutationOperator = {
   name: 'another number',
   *mutate({ node, parent, text }) {
@@ -59,7 +59,7 @@ function integer(node: AnyNode): number | undefined {
 
 const messageTypes = ['1a', '1b', '2a', '2b'];
 
-/** Replaces a message type with the next one. */
+/** Replaces a Paxos message type with the next one in `messageTypes`. */
 const messageType: MutationOperator = {
   name: 'another kind of message',
   *mutate({ node, parent, text }) {

@@ -14,10 +14,11 @@ export interface Scenario {
   readonly faults?: readonly FaultName[];
   /** Whether nodes restart from a compacted WAL. */
   readonly compacted?: boolean;
-  /** Whether the cluster runs a replicated log. If so, the scenario's bugs patch `@synod/replica`. */
+  /** Whether the cluster runs a replicated log. If so, the scenario's seeded bugs patch `@synod/replica`. */
   readonly log?: boolean;
   /**
-   * The name of a service check. If set, the scenario's bugs patch `@synod/services`, and the other fields are ignored.
+   * The name of a test in `checks` to run instead of a simulation. If set, the scenario's seeded bugs patch
+   * `@synod/services`, and the other fields are ignored.
    */
   readonly check?: string;
 }
@@ -59,7 +60,7 @@ const definitions: readonly Scenario[] = [
     faults: ['loss', 'delay', 'reordering', 'slow-disk'],
   },
   threeNodes,
-  // With five nodes, a minority has two members, so more bugs can show.
+  // With five nodes, a minority has two members, which exposes more bugs.
   scenario('five nodes', 5, threeProposers),
   // With an even number of nodes, exactly half is not a majority.
   scenario('four nodes', 4, threeProposers),

@@ -4,7 +4,7 @@ import type { WorkerData } from '../worker.js';
 import { type BugEvaluation, evaluateBug, type Task } from './evaluate.js';
 import type { GuardsOf } from './validate-paxos.js';
 
-/** The exports of the module that `WorkerData.host` names. */
+/** The exports of the module at the URL `WorkerData.host`. `guards` loads the evaluator for the guards of Paxos.tla. */
 export interface ProtocolHost {
   guards(project: string): Promise<GuardsOf>;
 }

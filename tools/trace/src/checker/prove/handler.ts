@@ -6,8 +6,8 @@ import { onceSigint, prestartSigintWatcher } from '../explore/sigint.js';
 import { bundledModules, type OpenTheorem } from './bundled.js';
 import { type ProveFlags, toOptions } from './flags.js';
 import { reportJson } from './json.js';
-import { countsText, type ModuleReport, openTheoremRow, type Row, toReport } from './report.js';
-import { findingsText, rowText } from './text.js';
+import { countsText, type ModuleReport, openTheoremRow, type TheoremRow, toReport } from './report.js';
+import { findingsText, theoremRowText } from './text.js';
 
 interface Target {
   readonly file: string;
@@ -65,12 +65,12 @@ async function proveModule(
   const print = flags.json === true ? (): void => {} : console.log;
   const progress = terminalProgress();
   const module = basename(file, '.tla');
-  const rows: Row[] = [];
-  const onResult = (row: Row): void => {
+  const rows: TheoremRow[] = [];
+  const onResult = (row: TheoremRow): void => {
     progress.done();
     if (rows.length === 0) print(paint.bold(module));
     rows.push(row);
-    print(rowText(row, paint));
+    print(theoremRowText(row, paint));
   };
   const onProgress: ProveOptions['onProgress'] = ({ theorem, done, total }) =>
     progress(`${module}, ${theorem}${total === 0 ? ' …' : `: ${done} of ${total} goals proved`}`);

@@ -3,11 +3,11 @@ import { counted } from '@synod/tla';
 import type { OpenTheorem } from './bundled.js';
 
 /** The result for a theorem. A theorem that was not passed to the prover has no location. */
-export type Row = Omit<TheoremResult, 'place'> & Partial<Pick<TheoremResult, 'place'>>;
+export type TheoremRow = Omit<TheoremResult, 'place'> & Partial<Pick<TheoremResult, 'place'>>;
 
 export interface ModuleReport extends Omit<ProofResult, 'theorems'> {
   readonly file: string;
-  readonly theorems: readonly Row[];
+  readonly theorems: readonly TheoremRow[];
 }
 
 export interface Report extends Pick<ProofResult, 'verdict' | 'message'> {
@@ -15,7 +15,7 @@ export interface Report extends Pick<ProofResult, 'verdict' | 'message'> {
   readonly modules: readonly ModuleReport[];
 }
 
-export function openTheoremRow(theorem: OpenTheorem): Row {
+export function openTheoremRow(theorem: OpenTheorem): TheoremRow {
   return { ...theorem, outcome: 'not attempted', hasLiveness: false, using: [], assuming: [], seconds: 0 };
 }
 
@@ -32,7 +32,8 @@ export function toReport(modules: readonly ModuleReport[], isInterrupted: boolea
 /** Counts the outcomes: `12 theorems proved, 1 failed, 2 not attempted`. */
 export function countsText(modules: readonly ModuleReport[]): string {
   const rows = modules.flatMap(({ theorems }) => theorems);
-  const count = (outcome: Row['outcome']): number => rows.filter((row) => row.outcome === outcome).length;
+  const count = (outcome: TheoremRow['outcome']): number =>
+    rows.filter((row) => row.outcome === outcome).length;
   const otherCounts = (['failed', 'unknown', 'not attempted'] as const)
     .filter((outcome) => count(outcome) > 0)
     .map((outcome) => `${count(outcome)} ${outcome}`);

@@ -3,13 +3,13 @@ import { changesText, stateText } from '@synod/conformance/text';
 import type { Counterexample } from '@synod/prover';
 import type { Place } from '@synod/tla';
 import { type Colours, terminalColumns, wrapToTerminal } from '../../terminal/display.js';
-import type { Row } from './report.js';
+import type { TheoremRow } from './report.js';
 
 const partlyProved = 'proved (safety part)';
 const timeWidth = 7;
 
 /** Formats a theorem's result, followed by the dependencies of its proof or the reason why it was not proved. */
-export function rowText(row: Row, paint: Colours): string {
+export function theoremRowText(row: TheoremRow, paint: Colours): string {
   const { outcome, name, statement, using, assuming } = row;
   const label = outcome === 'proved' && row.hasLiveness ? partlyProved : outcome;
   const colour = {
@@ -38,7 +38,7 @@ export function rowText(row: Row, paint: Colours): string {
 }
 
 /** Formats a module's counterexamples and inferred invariants, which are printed after the theorem results. */
-export function findingsText(rows: readonly Row[], paint: Colours): readonly string[] {
+export function findingsText(rows: readonly TheoremRow[], paint: Colours): readonly string[] {
   const inferred = rows.filter((row) => row.outcome === 'proved' && (row.inferred?.length ?? 0) > 0);
   return [
     ...rows.flatMap((row) =>
@@ -48,7 +48,11 @@ export function findingsText(rows: readonly Row[], paint: Colours): readonly str
   ].map((lines) => lines.join('\n'));
 }
 
-function counterexampleLines(row: Row, counterexample: Counterexample, paint: Colours): readonly string[] {
+function counterexampleLines(
+  row: TheoremRow,
+  counterexample: Counterexample,
+  paint: Colours,
+): readonly string[] {
   const { kind, constants, states, violated, error } = counterexample;
   const [headline, ...advice] = sentences(row.reason);
   const start = {
@@ -78,7 +82,7 @@ function counterexampleLines(row: Row, counterexample: Counterexample, paint: Co
  * automatically tries definitions whose names end in `Inv`.
  */
 function inferredLines(
-  { name, statement, inferred = [] }: Row,
+  { name, statement, inferred = [] }: TheoremRow,
   definition: string,
   paint: Colours,
 ): readonly string[] {

@@ -1,7 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
-/** An environment variable that all descendants of the command inherit. Its value is the supervising process's pid. */
+/**
+ * An environment variable that marks the command run by `synod lock`, and all its descendants. Its value is the
+ * supervising process's pid.
+ */
 export const markerVariable = 'SYNOD_LOCK_PROCESS';
 
 export interface Process {
@@ -9,7 +12,7 @@ export interface Process {
   readonly parent: number;
   /** Whether the process is outside synod's process group. */
   readonly isInOtherGroup: boolean;
-  /** Whether the process can be attributed to the command without its parent, for example by `markerVariable`. */
+  /** Whether the process is known to belong to the command even if it is orphaned, for example by `markerVariable`. */
   readonly isMarked: boolean;
 }
 

@@ -13,7 +13,7 @@ import { exploreCompiled } from '../sides/compiled.js';
 import { type CompiledResult } from '../sides/result.js';
 import { exploreTypeScript } from '../sides/typescript.js';
 import { type CommonOperators, commonOperators, notTranscribed } from './common-operators.js';
-import { applyConstraints, type OpenedSides, openSides } from './open-sides.js';
+import { applyConstraints, type ComparisonSides, loadComparisonSides } from './open-sides.js';
 import {
   type ComparisonResult,
   createReport,
@@ -55,7 +55,10 @@ async function compare(
   onProgress?.('compiling the specification');
   // The two sides are the TLA+ module and the TypeScript specification. A TLC export has no values for refinement
   // mappings, so they are exposed only without one.
-  const sides = await openSides(specification, options, { exposesMappings: tlc === undefined, source });
+  const sides = await loadComparisonSides(specification, options, {
+    exposesMappings: tlc === undefined,
+    source,
+  });
   const { variables } = sides.system;
   if (tlc !== undefined && tlc.graph.variables.join() !== variables.join()) {
     const message = `the export has the variables ${tlc.graph.variables.join(', ')}, but the module has ${variables.join(', ')}; export the model again`;
@@ -92,7 +95,7 @@ async function compare(
 }
 
 function exploreModule(
-  { engine, constants }: OpenedSides,
+  { engine, constants }: ComparisonSides,
   common: CommonOperators<unknown> | undefined,
   system: TransitionSystem,
   { file, tlc, limit = 1_000_000, onProgress }: TranscriptionOptions & { readonly file: string },
@@ -137,7 +140,7 @@ function attributeToTypeScript<T>(work: () => T): T {
  */
 function withInvariants<S>(
   system: TransitionSystem<S>,
-  { startsAnywhere: overridesInit, parsed }: OpenedSides,
+  { startsAnywhere: overridesInit, parsed }: ComparisonSides,
 ): TransitionSystem<S> {
   const parameterless = new Set(
     system.operators.flatMap(({ name, formals }) => (formals.length === 0 ? [name] : [])),
@@ -156,7 +159,7 @@ function withInvariants<S>(
  * @throws InputError if `except` lists an unknown name, which would silently exclude nothing
  */
 function listNotCompared(
-  { parsed, system }: OpenedSides,
+  { parsed, system }: ComparisonSides,
   { missing }: Pick<CommonOperators<unknown>, 'missing'>,
   except: readonly string[],
 ): readonly string[] {

@@ -39,29 +39,29 @@ export interface ParsedModule {
 }
 
 /** The two sides of a comparison: a TLA+ module and its TypeScript specification, with the same constants and bounds. */
-export interface OpenedSides {
+export interface ComparisonSides {
   readonly parsed: ParsedModule;
   /** Compiled lazily, as is `parsed.lowered`, so that a cached result avoids compilation. */
   readonly engine: Engine;
   readonly constants: Constants;
   readonly context: ExplainContext;
   readonly system: TransitionSystem;
-  /** Whether the cfg file starts from all states that satisfy an operator, rather than from Init. */
+  /** Whether the cfg file replaces Init with another state predicate, as in an inductive invariant check (`INIT Inv`). */
   readonly startsAnywhere: boolean;
 }
 
 /**
- * Opens a module, and applies the constants and bounds of its cfg file to the TypeScript specification.
+ * Loads a TLA+ module, and instantiates its TypeScript transcription with the constants and bounds of the cfg file.
  *
  * @param exposesMappings whether both sides expose refinement mappings as operators
  * @param source the URL of the TypeScript module
  * @throws InputError if a file cannot be read or compiled, or the TypeScript code transcribes another module
  */
-export async function openSides(
+export async function loadComparisonSides(
   specification: Specification<unknown, unknown, Vocabulary>,
   { file, cfg }: { readonly file: string; readonly cfg: string },
   { exposesMappings, source }: { readonly exposesMappings: boolean; readonly source: string | undefined },
-): Promise<OpenedSides> {
+): Promise<ComparisonSides> {
   const spec = await openModule(file, cfg);
   const { root, config } = spec;
   if (config === undefined) throw new InputError('no-cfg', 'cannot read the cfg file', { file: cfg });
@@ -141,7 +141,10 @@ function applyInit<S>(
 }
 
 /** Applies the state and action constraints of the cfg file to a system. */
-export function applyConstraints<S>(system: TransitionSystem<S>, sides: OpenedSides): TransitionSystem<S> {
+export function applyConstraints<S>(
+  system: TransitionSystem<S>,
+  sides: ComparisonSides,
+): TransitionSystem<S> {
   const { config } = sides.parsed;
   if (config.constraints.length + config.actionConstraints.length === 0) return system;
   const { engine } = sides;
@@ -219,7 +222,10 @@ function mappedVariable({ name, span, parameters, substitutions }: Instance, var
   };
 }
 
-/** The TypeScript counterpart of `withMappings`: adds an operator for each abstract variable of each refinement. */
+/**
+ * The TypeScript counterpart of `withMappings`: adds an operator for each variable of each refinement's
+ * abstract specification (`above`).
+ */
 function withMappedVariables<S>(system: TransitionSystem<S>): TransitionSystem<S> {
   const mapped = system.refinements.flatMap((refinement) =>
     refinement.above.variables.map(

@@ -5,9 +5,11 @@ import type { OrderedTrace } from './generate-module.js';
 import { cutOf, type ReachedCut, tlcOutcome } from './reached-cuts.js';
 
 /**
- * Reports a conforming trace's definite or possible invariant violations, based on TLC's output.
+ * Reports a conforming trace's invariant violations, based on TLC's output. A violation is definite if it occurs in
+ * every behaviour that matches the trace, and otherwise only possible.
  *
- * @param printed for each cut that was reached, the sets of invariants that were violated on the way to it
+ * @param printed TLC's output lines. Each has a cut (a prefix of the trace's partial order) and, in `state`, the indices
+ * in `names` of the invariants violated on one path to that cut.
  */
 export function invariantReports(
   { trace, order }: OrderedTrace,

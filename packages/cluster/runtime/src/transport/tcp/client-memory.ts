@@ -2,8 +2,8 @@ import type { ClientFlowControl } from '../transport.js';
 import type { Connection } from './connection.js';
 
 /**
- * Bounds the memory that all clients of a port occupy together: unfinished frames, requests in flight and unread
- * responses.
+ * Bounds the memory that all clients of a port occupy together: partially received (unfinished) frames, requests in
+ * flight, and responses that the client has not yet read.
  *
  * Requests and responses use a dynamic threshold: a connection may hold no more than what is still free. Heavy clients
  * therefore always leave memory for a light one, however many there are.
@@ -66,8 +66,8 @@ export function clientMemory(budget: number): ClientMemory {
       };
       connection.onBuffered = (unfinished, unread) => {
         if (unfinished !== account.unfinishedBytes) countUnfinished(pool, account, unfinished);
-        // `countUnfinished` may have closed this connection. Small amounts are not counted, which keeps the usual
-        // response cheap.
+        // `countUnfinished` may have closed this connection. Small amounts are not counted, so that a typical
+        // response needs no accounting.
         countUnread(pool, account, unread > guaranteedBytes && connection.isOpen ? unread : 0);
       };
       return createFlowControl(pool, account);
@@ -77,7 +77,7 @@ export function clientMemory(budget: number): ClientMemory {
 }
 
 function createFlowControl({ budget, total }: Pool, account: Account): ClientFlowControl {
-  // The headroom keeps a series of equally large items from using up the last byte.
+  // Leave some headroom, so that a series of equal-sized messages cannot exhaust the budget.
   const fits = (accountBytes: number, totalBytes: number, bytes: number): boolean =>
     accountBytes + bytes <= Math.max(guaranteedBytes, budget - totalBytes - Math.min(bytes, budget / 8));
   return {

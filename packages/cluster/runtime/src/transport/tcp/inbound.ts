@@ -141,8 +141,8 @@ function admitClient(
   connection: Connection,
   { admin }: ClientHello,
 ): void {
-  // An administrative connection needs no slot. Without a slot, it stays in the overflow pool, until newer sockets
-  // evict it.
+  // An administrative connection is admitted even above the connection limit. It then stays among the limiter's excess
+  // sockets (the overflow pool) until newer ones evict it.
   const refusal = admin === true ? undefined : port.refusal(connection.socket);
   if (refusal === undefined) {
     connection.write(context.hello);
@@ -175,9 +175,8 @@ function checkPeerIdentity(
 }
 
 /**
- * Admits a peer. If there is already a connection with its ID, that one is pinged. If it responds, two processes share
- * an ID, and the new one is rejected. Otherwise the peer has restarted or lost its old connection, and the new one
- * replaces it.
+ * Admits a peer. An existing connection with the same ID is pinged first. If it responds, two processes share an ID,
+ * and the new connection is rejected. Otherwise the peer has restarted or lost its old connection, which is replaced.
  */
 async function admitPeer(
   context: TcpContext,
@@ -208,6 +207,7 @@ async function admitPeer(
   connection.onFrame = (frame) => handlePeerFrame(context, connection, node, frame);
   connection.write({ ...context.hello, version });
   connection.markEstablished();
+  // A peer with this wire version is too old to send an identity handshake message (greeting).
   if (version === wireVersion) context.onGreeting(node, undefined);
   context.onAdmitted(node);
 }
