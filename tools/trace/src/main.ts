@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { url } from 'node:inspector';
+import { url as inspectorUrl } from 'node:inspector';
 import { memoryIntensiveCommands } from './command-table.js';
 
 /** Finds the command name. `--project` is the only global option that takes a value. */
@@ -19,8 +19,9 @@ if (process.pid === 1) {
   }
 }
 
-// Decide before loading anything else, so that no module is loaded twice. Under a debugger, stay in the main thread.
-if (memoryIntensiveCommands.has(findCommandName(process.argv.slice(2))) && url() === undefined) {
+// Memory-intensive commands run in a worker thread, except under a debugger. Choose the thread before loading anything
+// else, so that no module is loaded twice.
+if (memoryIntensiveCommands.has(findCommandName(process.argv.slice(2))) && inspectorUrl() === undefined) {
   const { runInThread } = await import('./run-in-thread.js');
   process.exitCode = await runInThread();
 } else {

@@ -16,7 +16,7 @@ export interface PostconditionResult {
 /**
  * Evaluates the postconditions in order until one is false, as TLC does.
  *
- * @param search undefined if the search did not run to its end
+ * @param search undefined if the search did not complete
  */
 export function checkPostconditions(
   job: Job,

@@ -97,6 +97,7 @@ function violationOf(job: Job, results: PhaseResults): Violation | undefined {
       return { kind: 'assertion', message: outcome.assertion, error: outcome.error };
     case 'complete': {
       if (until !== undefined) {
+        // `until` is a reachability goal. `search.left` counts the states left unexplored by `TLCSet("exit", TRUE)`.
         const isDecided = (search.left ?? 0) === 0 && noStatesReason(job, results) === undefined;
         return isDecided ? { kind: 'unreachable', name: until } : undefined;
       }

@@ -2,8 +2,9 @@ import { InputError } from '@synod/tla';
 import { and, FALSE, type NormalForm, type Obligation, or, TRUE } from './normal-form.js';
 
 /**
- * A node of the tableau: a segment of a behaviour during which it has the same obligations. A `[]` is only ever added
- * and a `<>` only ever discharged, so the tableau is acyclic and every cycle of a behaviour lies within one node.
+ * A node of the tableau: a segment of a behaviour in which the obligations (the `[]` and `<>` formulas that must hold)
+ * stay the same. A `[]` is only ever added and a `<>` only ever discharged,
+ * so the tableau is acyclic and every cycle of a behaviour lies within one node.
  */
 export interface TableauNode {
   /** Every state and step must satisfy this while the behaviour is in the node. */
@@ -11,7 +12,7 @@ export interface TableauNode {
   /** The behaviour may move to another node at a state or step that satisfies `guard`. */
   readonly transitions: readonly { readonly guard: NormalForm; readonly to: number }[];
   /**
-   * To stay in the node forever, a behaviour must satisfy each of these infinitely often. Undefined if it may not stay.
+   * To stay in the node forever, a behaviour must satisfy each of these infinitely often. Undefined if the node is not accepting.
    */
   readonly acceptance: readonly NormalForm[] | undefined;
 }

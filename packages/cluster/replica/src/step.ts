@@ -5,7 +5,7 @@ export type LogInput =
   | { readonly type: 'message'; readonly from: NodeId; readonly message: LogMessage }
   /** A fixed interval has passed. All timeouts are counted in ticks, so clock jumps cannot affect the member. */
   | { readonly type: 'tick'; readonly chance: number }
-  /** The timer requested by the `remind` effect has fired. It is much shorter than a tick. */
+  /** The timer requested by the `remind` effect has fired. Its delay is much shorter than a tick. */
   | { readonly type: 'reminded' }
   /** A local client submits a command. `id` must be higher than all earlier IDs. */
   | {
@@ -23,7 +23,7 @@ export type LogInput =
   | { readonly type: 'install'; readonly slot: number; readonly index: number }
   /**
    * Backpressure from the host. While it is on, this member neither proposes nor accepts batches. The host must repeat
-   * this input while it makes progress, or the disk counts as stalled after `requestTimeout` ticks.
+   * this input as long as its disk makes progress, or the disk counts as stalled after `requestTimeout` ticks.
    */
   | { readonly type: 'throttle'; readonly isOn: boolean }
   /** If this member is the leader, it transfers leadership to `to`, for example before a shutdown. */
@@ -89,7 +89,7 @@ export type LogEffect =
    * without it, the leader notices a tick or two later.
    */
   | { readonly type: 'remind' }
-  /** Respond to a client. For a barrier, `executed` carries the index from which a read is linearizable. */
+  /** Respond to a client. For a read barrier, an `executed` outcome carries the index from which a read is linearizable. */
   | { readonly type: 'answer'; readonly id: number; readonly outcome: Outcome }
   /** The leader has changed. `leader` is undefined if none is known. */
   | { readonly type: 'leader'; readonly leader: NodeId | undefined; readonly bal: number };

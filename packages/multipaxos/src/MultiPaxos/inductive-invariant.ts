@@ -45,7 +45,7 @@ export const Phase2aInv: Predicate = operator((k, state) => {
       ShowsSafeAt(ofVoting(k), V(k, state, m.slot), Q, m.bal, m.val)));     //       V(m.slot)!ShowsSafeAt(Q, m.bal, m.val)
 });
 
-/** Every vote matches a proposal, and its ballot is at most the ballot in `accepted`. @spec MultiPaxos!Phase2bInv */
+/** Every vote matches a proposal, and is no later than the acceptor's last vote in `accepted`. @spec MultiPaxos!Phase2bInv */
 export const Phase2bInv: Predicate = operator((_, state) => {
   return forAll(state.msgs, (m) => !(m.type === '2b')                       // \A m \in msgs : m.type = "2b" =>
     || (m.bal <= at(at(state.accepted, m.acc), m.slot).bal                  //    /\ m.bal <= accepted[m.acc][m.slot].bal

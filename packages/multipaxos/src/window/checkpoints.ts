@@ -70,9 +70,9 @@ export function newCheckpointWindow(
   let assumedCount = 0;
   return {
     take(event) {
-      state.isAssuming = false;
+      state.assumesUnrecordedSteps = false;
       const problem = applyIfValid(state, event);
-      if (problem === undefined && (state.isAssuming as boolean)) assumedCount += 1;
+      if (problem === undefined && (state.assumesUnrecordedSteps as boolean)) assumedCount += 1;
       return problem;
     },
     checkDurability: (a, checkpoint) => checkDurability(state, acceptorOf(state, a), checkpoint),

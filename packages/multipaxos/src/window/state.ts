@@ -25,13 +25,14 @@ export interface Acceptor {
   maxBal: number;
   /** `Len(done[a])`. The length suffices, because `Agreement` makes every executed log a prefix of one log. */
   done: number;
+  /** The last slot that the acceptor has compacted into a snapshot. */
   base: number;
   /** The highest slot in which the acceptor has ever voted. */
   lastVotedSlot: number;
   unrecorded: UnrecordedBounds;
 }
 
-/** Bounds on the unrecorded steps of an acceptor: those that precede a checkpoint or fall into a gap. */
+/** Bounds on the unrecorded steps of an acceptor: those before its trace's checkpoint, or in a gap in its trace. */
 export interface UnrecordedBounds {
   /** The acceptor may have started, promised, proposed or voted in the ballots up to this one. */
   readonly ballot: number;
@@ -73,7 +74,7 @@ export interface Ballot {
   readonly quorums: PromiseSummary[];
   /** Every slot up to this one is proposed in this ballot or chosen. */
   filledThrough: number;
-  /** The dropped slots that were proposed in this ballot, as a flat list of inclusive ranges: [from, to, from, to, …]. */
+  /** The slots that were proposed in this ballot and have left the window, as a flat list of inclusive ranges: [from, to, from, to, …]. */
   readonly droppedRanges: number[];
 }
 
@@ -85,7 +86,7 @@ export interface WindowState {
   readonly limits: WindowLimits;
   readonly ballots: Map<number, Ballot>;
   readonly slots: Map<number, Slot>;
-  /** The first slot in the window. All earlier slots are chosen. */
+  /** The first slot in the sliding window of slots kept in memory. All earlier slots are chosen. */
   firstSlot: number;
   /** Every slot up to this one is chosen. */
   chosenThrough: number;
@@ -95,7 +96,7 @@ export interface WindowState {
   /** The highest `ballot` and `slot` of the acceptors' unrecorded steps. */
   unrecorded: Pick<UnrecordedBounds, 'ballot' | 'slot'>;
   /** Set when a guard is false for the recorded steps, but unrecorded steps could make it true. */
-  isAssuming: boolean;
+  assumesUnrecordedSteps: boolean;
 }
 
 /**
@@ -137,7 +138,7 @@ export function initialState(
     snapshots: new Set(),
     leaderOf,
     unrecorded: nothingUnrecorded,
-    isAssuming: false,
+    assumesUnrecordedSteps: false,
   };
 }
 
@@ -165,8 +166,8 @@ export function addDroppedSlot({ droppedRanges }: Ballot, s: number): void {
  * Drops the state that no later step can depend on. Called after an acceptor compacts.
  *
  * Once all acceptors have compacted a slot, none executes it or votes in it, and every quorum of a new ballot reports
- * it as compacted. The leader of an old ballot may still propose for it. To check that, it suffices to know which slots
- * the ballot has proposed, unless its phase 1 reported a vote in the slot.
+ * it as compacted. The leader of an old ballot may still propose for it. To check that, it suffices to know in which slots
+ * the ballot has a proposal, unless its phase 1 reported a vote in the slot.
  */
 export function prune(state: WindowState): void {
   const { acceptors, ballots, snapshots, limits } = state;

@@ -5,7 +5,7 @@ import type { Acceptor, AcceptorSet, PromiseSummary, WindowState } from './state
 
 /** Returns `isPossible`. If it is true, records that the current event relies on unrecorded steps. */
 export function assume(state: WindowState, isPossible: boolean): boolean {
-  if (isPossible) state.isAssuming = true;
+  if (isPossible) state.assumesUnrecordedSteps = true;
   return isPossible;
 }
 

@@ -7,17 +7,17 @@ import type { Modules } from '../resolve/load-modules.js';
 import { declaredBy } from '../resolve/override.js';
 
 /** The keys of `TLCGet` that have a value only once the search has started. */
-const counters: readonly string[] = ['distinct', 'generated', 'diameter', 'queue'];
+const searchCounters: readonly string[] = ['distinct', 'generated', 'diameter', 'queue'];
 
 /** Whether a formula is `TLCGet(key)` for one of these keys. */
-function isGet(formula: Formula, keys: readonly string[]): boolean {
+function isTlcGet(formula: Formula, keys: readonly string[]): boolean {
   const [key] = formula.op === 'builtin' && formula.name === 'TLCGet' ? formula.arguments : [];
   return key?.op === 'constant' && typeof key.value === 'string' && keys.includes(key.value);
 }
 
 /** Whether a formula reads `TLCGet(key)`, directly or through definitions. */
 export function readsTlcGet(formula: Formula, key: string): boolean {
-  return contains(formula, (part) => isGet(part, [key]));
+  return contains(formula, (part) => isTlcGet(part, [key]));
 }
 
 /** @throws InputError `tla-level` if the cfg file replaces a constant with an operator that reads a search counter */
@@ -27,7 +27,7 @@ export function rejectChangingConstants(lowered: Lowered, modules: Modules, conf
     if (!declared.includes(constant)) continue;
     // After substitution, both names refer to one definition, which is listed under the name that was declared first.
     const body = bodyNamed(operator, lowered) ?? bodyNamed(constant, lowered);
-    const read = body && unavoidableGet(body, counters, lowered.lowering.facts);
+    const read = body && findUnconditionalTlcGet(body, searchCounters, lowered.lowering.facts);
     if (read === undefined) continue;
     const message = `${operator} cannot replace the constant ${constant}, because \`${read.span.text}\` changes during the search`;
     throw new InputError('tla-level', message, place);
@@ -35,7 +35,7 @@ export function rejectChangingConstants(lowered: Lowered, modules: Modules, conf
 }
 
 /**
- * Rejects temporal properties and postconditions that depend on a `TLCGet` value that will not be available to them.
+ * Rejects temporal properties and postconditions that depend on a `TLCGet` value that is unavailable when they are evaluated.
  * Call it before the search, so that the error is not reported only at the end.
  *
  * @throws InputError `tla-unsupported`
@@ -46,7 +46,12 @@ export function rejectUnavailableStatistics(lowered: Lowered, { postconditions =
     // A property that reads `TLCGet("queue")` is checked during the search.
     if (temporal.some((part) => readsTlcGet(part, 'queue'))) continue;
     for (const part of temporal) {
-      const read = unavoidableGet(part, [...counters, 'level', 'duration', 'stats'], analysis, true);
+      const read = findUnconditionalTlcGet(
+        part,
+        [...searchCounters, 'level', 'duration', 'stats'],
+        analysis,
+        true,
+      );
       if (read) throw unsupportedAt(`\`${read.span.text}\` in the temporal property ${name}`, read.span);
     }
   }
@@ -54,7 +59,7 @@ export function rejectUnavailableStatistics(lowered: Lowered, { postconditions =
   if (reason === undefined) return;
   for (const name of postconditions) {
     const body = bodyNamed(name, lowered);
-    const read = body && unavoidableGet(body, ['generated'], analysis, true);
+    const read = body && findUnconditionalTlcGet(body, ['generated'], analysis, true);
     if (read === undefined) continue;
     const construct = `\`${read.span.text}\` in POSTCONDITION ${name}, for a model whose generated states cannot be counted (${reason}),`;
     throw unsupportedAt(construct, read.span);
@@ -77,7 +82,7 @@ function bodyNamed(name: string, { operators }: Lowered): Formula | undefined {
  *
  * @param mustHold considers only evaluations that yield TRUE, which reach every conjunct
  */
-function unavoidableGet(
+function findUnconditionalTlcGet(
   root: Formula,
   keys: readonly string[],
   analysis: StaticAnalysis,
@@ -85,7 +90,7 @@ function unavoidableGet(
 ): Formula | undefined {
   const visited = { holding: new Set<Definition>(), evaluated: new Set<Definition>() };
   const find = (formula: Formula, holds: boolean): readonly Formula[] => {
-    if (isGet(formula, keys)) return [formula];
+    if (isTlcGet(formula, keys)) return [formula];
     if (formula.op === 'and' && holds) return formula.items.flatMap((item) => find(item, true));
     if (formula.op === 'always' || formula.op === 'eventually') return find(formula.of, holds);
     if (formula.op === 'let') return find(formula.body, holds);

@@ -31,8 +31,9 @@ export class LayoutOverflow extends Error {
 }
 
 /**
- * Evaluates speculatively: the plain evaluator might evaluate the same expression later, on the unmasked state, or never.
- * A failure is therefore not reported: the caller falls back to plain evaluation, which fails again if the error is real.
+ * Evaluates an expression speculatively. Unmemoized evaluation, which sees the whole state, might reach the expression
+ * later or never, so a failure is not reported. The caller falls back to unmemoized evaluation, which fails again if the
+ * error is real.
  *
  * @returns undefined if evaluation fails
  */
@@ -54,7 +55,7 @@ export interface PackedVariable {
   readonly count: number;
   /**
    * The set elements or function values seen so far, indexed by id. For a function, entry 0 is the domain, and id 0
-   * marks a masked value.
+   * marks a masked value (one outside the read set of a memoized action).
    */
   readonly elements: readonly ConcreteValue[];
 }
@@ -78,9 +79,9 @@ export interface StateLayout {
   readonly out: Int32Array;
   readonly read: readonly StateFunction<ConcreteValue>[];
   readonly write: readonly ((value: ConcreteValue) => void)[];
-  /** The word of a value that is not packed. */
+  /** Encodes a value that is not bit-packed as one 32-bit word. */
   readonly wordOf: (value: ConcreteValue) => number;
-  /** The words of each variable. */
+  /** For each variable, the indices of its words in a state. */
   readonly words: readonly (readonly number[])[];
   /** For each word, the width of its fields in bits: 32 if it holds a whole value. */
   readonly bits: readonly number[];
@@ -92,7 +93,7 @@ export interface StateLayout {
 
 interface Codec<Kind extends PackedVariable> {
   readonly packed: Kind;
-  readonly onNewPart: (part: ConcreteValue) => void;
+  readonly onNewElement: (element: ConcreteValue) => void;
   readonly read: StateFunction<ConcreteValue>;
   readonly write: (value: ConcreteValue) => void;
 }
@@ -102,7 +103,7 @@ interface Codec<Kind extends PackedVariable> {
  *
  * @param bitLayout the fields of the bit-packed variables
  * @param onElement is called once for each new element of a packed set, with its id
- * @param memory the shared values of another thread's search
+ * @param memory the shared memory of another thread's value table, if this thread joins its search
  */
 export function createStateLayout(
   variables: number,
@@ -118,7 +119,7 @@ export function createStateLayout(
   const out = new Int32Array(bits.length);
   const packedCodecs = new Map<number, Codec<PackedVariable>>();
   const sharedValues = new SharedValues(
-    (variable, part) => packedCodecs.get(variable)?.onNewPart(part),
+    (variable, element) => packedCodecs.get(variable)?.onNewElement(element),
     memory,
   );
   const [sets, functions]: [PackedSet[], PackedFunction[]] = [[], []];
@@ -152,21 +153,21 @@ function createInterner(
   { variable, elements }: PackedVariable & { readonly elements: ConcreteValue[] },
   capacity: number,
   sharedValues: SharedValues,
-): { readonly add: (part: ConcreteValue) => number; readonly intern: (part: ConcreteValue) => number } {
-  const numbers = new Map<ConcreteValue, number>();
+): { readonly add: (element: ConcreteValue) => number; readonly intern: (element: ConcreteValue) => number } {
+  const ids = new Map<ConcreteValue, number>();
   return {
-    add: (part) => {
-      const number = elements.length;
-      if (number >= capacity) throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, true));
-      elements.push(part);
-      numbers.set(part, number);
-      return number;
+    add: (element) => {
+      const id = elements.length;
+      if (id >= capacity) throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, true));
+      elements.push(element);
+      ids.set(element, id);
+      return id;
     },
-    intern: (part) => {
-      const existing = numbers.get(part);
+    intern: (element) => {
+      const existing = ids.get(element);
       if (existing !== undefined) return existing;
-      sharedValues.publishElement(variable, part, () => numbers.has(part));
-      return numbers.get(part) as number;
+      sharedValues.publishElement(variable, element, () => ids.has(element));
+      return ids.get(element) as number;
     },
   };
 }
@@ -225,32 +226,32 @@ function packedSetCodec(
   const order: number[] = [];
   const decode: StateFunction<ConcreteValue> = (states, at) => {
     const items: ConcreteValue[] = [];
-    for (const number of order)
-      if (((states[at + firstWord + (number >> 5)] as number) >>> (number & 31)) & 1)
-        items.push(elements[number] as ConcreteValue);
+    for (const id of order)
+      if (((states[at + firstWord + (id >> 5)] as number) >>> (id & 31)) & 1)
+        items.push(elements[id] as ConcreteValue);
     return sortedSet(items);
   };
   const encode = (value: ConcreteValue): void => {
     if (!(value instanceof InternedValue) || value.kind !== SET)
       throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
     for (const element of value.items) {
-      const number = intern(element);
-      const word = firstWord + (number >> 5);
-      out[word] = (out[word] as number) | (1 << (number & 31));
+      const id = intern(element);
+      const word = firstWord + (id >> 5);
+      out[word] = (out[word] as number) | (1 << (id & 31));
     }
   };
   return {
     packed: { ...packed, intern },
-    onNewPart: (element) => {
+    onNewElement: (element) => {
       // Two incomparable elements are an error only if one state has both. Unpack the set, so that this can be detected.
       const position = speculate(
         () => elements.filter((other) => compare(other, element, unknownSpan) < 0).length,
       );
       if (position === undefined)
         throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
-      const number = add(element);
-      order.splice(position, 0, number);
-      onElement(packed, element, number);
+      const id = add(element);
+      order.splice(position, 0, id);
+      onElement(packed, element, id);
     },
     ...cachedCodec(packed, out, decode, encode),
   };
@@ -266,7 +267,7 @@ function packedFunctionCodec(
   const { add, intern } = createInterner(packed, 2 ** bits, sharedValues);
   const fieldsPerWord = Math.floor(32 / bits);
   const mask = 2 ** bits - 1;
-  const unread = valueOf(maskedWord);
+  const maskedValue = valueOf(maskedWord);
   let cachedShape: InternedValue['shape'] | undefined;
   const shape = (): InternedValue['shape'] => (cachedShape ??= shapeOn(elements[0] as InternedValue));
   const decode: StateFunction<ConcreteValue> = (states, at) => {
@@ -275,8 +276,8 @@ function packedFunctionCodec(
     for (let word = at + firstWord; items.length < domain.size; word++) {
       let rest = states[word] as number;
       for (let i = 0; i < fieldsPerWord && items.length < domain.size; i++) {
-        const number = rest & mask;
-        items.push(number === 0 ? unread : (elements[number] as ConcreteValue));
+        const id = rest & mask;
+        items.push(id === 0 ? maskedValue : (elements[id] as ConcreteValue));
         rest >>>= bits;
       }
     }
@@ -287,9 +288,10 @@ function packedFunctionCodec(
       throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
     const { items } = value;
     for (let i = 0; i < items.length; i++) {
-      const part = items[i] as ConcreteValue;
+      const element = items[i] as ConcreteValue;
       const word = firstWord + Math.floor(i / fieldsPerWord);
-      if (part !== unread) out[word] = (out[word] as number) | (intern(part) << ((i % fieldsPerWord) * bits));
+      if (element !== maskedValue)
+        out[word] = (out[word] as number) | (intern(element) << ((i % fieldsPerWord) * bits));
     }
   };
   return {
@@ -302,7 +304,7 @@ function packedFunctionCodec(
       },
     },
     // The domain is stored without an id, because the same set may also occur as a value.
-    onNewPart: (part) => void (elements.length === 0 ? elements.push(part) : add(part)),
+    onNewElement: (element) => void (elements.length === 0 ? elements.push(element) : add(element)),
     ...cachedCodec(packed, out, decode, encode),
   };
 }

@@ -1,7 +1,13 @@
 import { type InputError, parseValue } from '@synod/tla';
 import { errorAt } from './errors.js';
 import type { Token } from './lexer.js';
-import { boundFrom, isBoundNext, parseBound, parseBoundNames, parseQualifiedName } from './names.js';
+import {
+  parseBound,
+  parseBoundNames,
+  parseQualifiedName,
+  startsQuantifierBound,
+  toQuantifierBound,
+} from './names.js';
 import { minus, type Operator, operators } from './operators.js';
 import type { Arm, Definition, Expression, Field, Instance, Span, Update } from './syntax.js';
 import type { TokenCursor } from './token-cursor.js';
@@ -130,12 +136,12 @@ const constructs: Readonly<Record<string, Parse | undefined>> = {
   WF_: parseFairness,
   SF_: parseFairness,
   '{': bracketed('}', (cursor) => {
-    const isBound = isBoundNext(cursor);
+    const startsWithBound = startsQuantifierBound(cursor);
     const elements = cursor.commaList(() => cursor.expression(), '}');
     const [body] = elements;
     if (body === undefined || elements.length > 1 || !cursor.skip(':')) return { type: 'set', elements };
-    if (isBound && body.type === 'apply' && body.name === '\\in') {
-      return { type: 'filter', bound: boundFrom(body), body: cursor.expression() };
+    if (startsWithBound && body.type === 'apply' && body.name === '\\in') {
+      return { type: 'filter', bound: toQuantifierBound(body), body: cursor.expression() };
     }
     return { type: 'map', body, bounds: cursor.commaList(parseBound) };
   }),
@@ -143,7 +149,7 @@ const constructs: Readonly<Record<string, Parse | undefined>> = {
     const separator = cursor.peek(1).type;
     if (separator === '|->' || (separator === ':' && cursor.peekType() === 'name'))
       return parseRecord(separator, cursor);
-    if (isBoundNext(cursor)) {
+    if (startsQuantifierBound(cursor)) {
       return { type: 'function', bounds: cursor.commaList(parseBound), body: cursor.expressionAfter('|->') };
     }
     const inner = cursor.expression();
@@ -203,7 +209,7 @@ const constructs: Readonly<Record<string, Parse | undefined>> = {
   },
 };
 
-/** Parses a construct and its closing bracket. The bracket of `[A]_v` and `<<A>>_v` is consumed with the subscript. */
+/** Parses a construct and its closing bracket. In `[A]_v` and `<<A>>_v`, `parse` has already consumed it. */
 function bracketed(end: string, parse: Parse): Parse {
   return (cursor, first) => {
     const expression = parse(cursor, first);
@@ -224,10 +230,10 @@ function parseBulletedList(cursor: TokenCursor, { type, indent }: Token): Withou
   return { type: type === '/\\' ? 'conjunction' : 'disjunction', bulleted: true, items };
 }
 
-/** Parses a quantifier. An unbounded one is opaque, because it cannot be evaluated. */
+/** Parses a quantifier. An unbounded or temporal one becomes an `opaque` node, which cannot be evaluated. */
 function parseQuantifier(cursor: TokenCursor, { type, text }: Token): WithoutSpan<Expression> {
   const isTemporal = type === '\\AA' || type === '\\EE';
-  if (!isTemporal && isBoundNext(cursor)) {
+  if (!isTemporal && startsQuantifierBound(cursor)) {
     const bounds = cursor.commaList(parseBound);
     return { type: type === '\\A' ? 'all' : 'exists', bounds, body: cursor.expressionAfter(':') };
   }
@@ -297,6 +303,6 @@ function parseFairness(cursor: TokenCursor, first: Token): WithoutSpan<Expressio
   if (action === undefined || operands.length !== 1 + pathArguments.reduce((sum, count) => sum + count, 0)) {
     throw cursor.unexpected('the parenthesized action of a fairness condition');
   }
-  const bare = { ...parsed, arguments: operands.slice(0, -1) } as Expression;
-  return { type: 'opaque', construct, fairness: { subscript: bare, action } };
+  const subscript = { ...parsed, arguments: operands.slice(0, -1) } as Expression;
+  return { type: 'opaque', construct, fairness: { subscript, action } };
 }

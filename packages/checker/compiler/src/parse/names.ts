@@ -85,14 +85,14 @@ export function parseBoundNames(cursor: TokenCursor, allowsList: boolean): Pick<
 }
 
 /** Whether the next tokens start a quantifier bound: names followed by `\in`. */
-export function isBoundNext(cursor: TokenCursor): boolean {
+export function startsQuantifierBound(cursor: TokenCursor): boolean {
   let count = 0;
   while (/^(?:name|,|<<|>>)$/.test(cursor.peek(count).type)) count += 1;
   return count > 0 && cursor.peek(count).type === '\\in';
 }
 
 /** Reinterprets the expression `x \in S` as a quantifier bound. */
-export function boundFrom({ arguments: operands, span }: Application): Bound {
+export function toQuantifierBound({ arguments: operands, span }: Application): Bound {
   const [left, set] = operands as [Expression, Expression];
   const tuple = left.type === 'tuple';
   const names = (tuple ? left.elements : [left]).map((name) => name.span.text);

@@ -11,7 +11,7 @@ import { type SearchEnd, StateSearch } from './state-search.js';
 import { acceptResult, stepTarget, type TaskResult } from './tasks.js';
 import type { TlcRuntime } from './tlc-runtime.js';
 import type { EngineExploration, EngineExploreOptions, ThreadOptions } from './types.js';
-import { RowCost, WorkerPool } from './worker-pool.js';
+import { CostPerState, WorkerPool } from './worker-pool.js';
 import { workerStartTimer } from './worker-start.js';
 
 /** The partial state graph is reported at geometrically growing sizes, so checking all partial graphs takes linear time. */
@@ -32,7 +32,7 @@ export class BreadthFirstSearch extends StateSearch {
   #end = 0;
   /** The first row of each level. */
   readonly #levelStarts: number[] = [0];
-  readonly #rowCost = new RowCost();
+  readonly #costPerState = new CostPerState();
   #nextGraphSize = firstGraphSize;
   readonly #shouldStartWorkers = workerStartTimer();
   /** Set once the workers have been started. */
@@ -138,7 +138,7 @@ export class BreadthFirstSearch extends StateSearch {
     const [previous, start] = [this.#levelStarts.at(-3), this.#levelStarts.at(-2) as number];
     const growth = previous === undefined ? 1 : (this.#end - start) / (start - previous);
     const rows = growth >= 1 ? this.seen.rows : Math.min(this.seen.rows, this.queue / (1 - growth));
-    return Math.max(rows, this.queue) * Math.min(this.#rowCost.msPerRow, elapsedMs / this.#next);
+    return Math.max(rows, this.queue) * Math.min(this.#costPerState.msPerState, elapsedMs / this.#next);
   }
 
   #startWorkers(threads: ThreadOptions): void {
@@ -160,7 +160,7 @@ export class BreadthFirstSearch extends StateSearch {
       pool,
       seen,
       this.#deferred,
-      hasSharedKeys(engine) ? this.#rowCost : undefined,
+      hasSharedKeys(engine) ? this.#costPerState : undefined,
     );
   }
 
@@ -189,10 +189,10 @@ export class BreadthFirstSearch extends StateSearch {
     if (failure !== undefined) return failure;
     const task = this.#scheduler?.takeExpansion(from);
     if (task === undefined) {
-      const end = this.#scheduler?.batchEnd(from, this.#rowCost) ?? from + this.#rowCost.batchRows;
+      const end = this.#scheduler?.batchEnd(from, this.#costPerState) ?? from + this.#costPerState.batchSize;
       return end === from ? this.#deferred?.acceptNext() : this.#expandTo(Math.min(end, this.#end));
     }
-    this.pool?.waitFor(task, 2 * (task.end - from) * this.#rowCost.msPerRow);
+    this.pool?.waitFor(task, 2 * (task.end - from) * this.#costPerState.msPerState);
     const result = acceptResult(task);
     if (result === undefined) return this.#expandTo(task.end);
     this.#next = task.end;
@@ -204,7 +204,7 @@ export class BreadthFirstSearch extends StateSearch {
     const startedAt = performance.now();
     this.#next = end;
     const failure = this.expand(from, end);
-    if (from >= 0) this.#rowCost.record({ kind: 'expand', from, end }, performance.now() - startedAt);
+    if (from >= 0) this.#costPerState.record({ kind: 'expand', from, end }, performance.now() - startedAt);
     return failure;
   }
 

@@ -42,7 +42,7 @@ export function createCanonicalizer(
     );
     const minimize = sets.map((_, index) => setMinimizer(sets.slice(index), layout.width));
     return (states, at, target, targetAt) => {
-      let coset = action.whole;
+      let coset = action.wholeGroup;
       for (let i = 0; i < steps.length; i++) {
         if (i >= unpacked.length && coset.size <= maxEnumeratedPermutations)
           return minimize[i - unpacked.length]?.(coset.members(), states, at, target, targetAt);

@@ -2,7 +2,7 @@ import type { Checks } from './checks.js';
 import type { SearchFailure } from './failure.js';
 import type { Rows } from './seen-set.js';
 import { acceptResult, checkRows, runSpeculatively, type Task } from './tasks.js';
-import { type Assignment, type PoolWorker, RowCost, type WorkerPool } from './worker-pool.js';
+import { type Assignment, CostPerState, type PoolWorker, type WorkerPool } from './worker-pool.js';
 
 /**
  * The new states of a parallel search that are still to be checked. A state is checked only after it is added to the
@@ -16,7 +16,7 @@ export class DeferredChecks {
   /** The rows below this one are initial states. */
   initialRows: number = Number.POSITIVE_INFINITY;
   /** The main thread's time to check a row. */
-  readonly rowCost: RowCost = new RowCost();
+  readonly costPerState: CostPerState = new CostPerState();
   readonly #seen: Rows;
   readonly #checks: Checks;
   readonly #pool: WorkerPool;
@@ -55,10 +55,10 @@ export class DeferredChecks {
 
   /** Checks some of the backlog in this thread. */
   checkSpeculatively(): void {
-    const task = this.#nextTask(this.rowCost.batchRows);
+    const task = this.#nextTask(this.costPerState.batchSize);
     const startedAt = performance.now();
     const result = runSpeculatively(() => checkRows(this.#seen, this.#checks, task));
-    this.rowCost.record(task, performance.now() - startedAt);
+    this.costPerState.record(task, performance.now() - startedAt);
     this.#tasks.push({ ...task, worker: undefined, result });
   }
 
@@ -75,7 +75,7 @@ export class DeferredChecks {
   acceptNext(): SearchFailure | undefined {
     if (this.#tasks.length === 0) this.checkSpeculatively();
     const task = this.#tasks.shift() as Assignment;
-    this.#pool.waitFor(task, 2 * (task.end - task.from) * this.rowCost.msPerRow);
+    this.#pool.waitFor(task, 2 * (task.end - task.from) * this.costPerState.msPerState);
     const failure = acceptResult(task) === undefined ? checkRows(this.#seen, this.#checks, task) : undefined;
     if (failure !== undefined) {
       const generated = this.#generated[failure.row & (this.#generated.length - 1)] as number;

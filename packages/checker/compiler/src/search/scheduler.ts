@@ -1,7 +1,7 @@
 import type { DeferredChecks } from './deferred-checks.js';
 import type { SearchFailure } from './failure.js';
 import type { Rows } from './seen-set.js';
-import type { Assignment, PoolWorker, RowCost, WorkerPool } from './worker-pool.js';
+import type { Assignment, CostPerState, PoolWorker, WorkerPool } from './worker-pool.js';
 
 /** Each worker has a few milliseconds of tasks queued, so that it does not go idle while the main thread is busy. */
 const tasksPerWorker = 6;
@@ -24,14 +24,14 @@ export class Scheduler {
   readonly #expansions: Assignment[] = [];
   #assignedRows = 0;
   readonly #seen: Rows;
-  readonly #mainCost: RowCost | undefined;
+  readonly #mainCost: CostPerState | undefined;
 
   /** @param mainCost the main thread's time to expand a row; undefined if workers cannot expand rows */
   constructor(
     pool: WorkerPool,
     seen: Rows,
     checks: DeferredChecks | undefined,
-    mainCost: RowCost | undefined,
+    mainCost: CostPerState | undefined,
   ) {
     this.pool = pool;
     this.#checks = checks;
@@ -48,9 +48,9 @@ export class Scheduler {
   }
 
   /** The end of the main thread's next batch. It is `next` itself if that row is unchecked or belongs to a worker. */
-  batchEnd(next: number, { batchRows }: RowCost): number {
+  batchEnd(next: number, { batchSize }: CostPerState): number {
     // With a short queue, the workers need new tasks more often.
-    const rows = Math.min(batchRows, Math.max((this.#seen.rows - next) >> 4, Math.ceil(batchRows / 8)));
+    const rows = Math.min(batchSize, Math.max((this.#seen.rows - next) >> 4, Math.ceil(batchSize / 8)));
     return Math.min(next + rows, this.#expansions[0]?.from ?? this.#expandableEnd);
   }
 
@@ -84,7 +84,7 @@ export class Scheduler {
         )
           break;
       if (checks === undefined) return undefined;
-      if (checks.backlog <= Math.min(queueLength / 4, leadBatches * checks.rowCost.batchRows))
+      if (checks.backlog <= Math.min(queueLength / 4, leadBatches * checks.costPerState.batchSize))
         return undefined;
       checks.checkSpeculatively();
     }
@@ -97,7 +97,7 @@ export class Scheduler {
     const queueLength = this.#seen.rows - next;
     // If the queue is short, make the tasks smaller so that every worker gets its share.
     const share = Math.ceil(queueLength / (4 * tasksPerWorker * workers));
-    const rows = Math.min(worker.checkCost.batchRows, share);
+    const rows = Math.min(worker.checkCost.batchSize, share);
     if (checks !== undefined && checks.backlog >= rows && isWorthSending(worker.checkCost, share)) {
       checks.assign(worker, rows);
       return true;
@@ -105,11 +105,11 @@ export class Scheduler {
     if (mainCost === undefined || next < 0 || !isWorthSending(mainCost, share)) return false;
     // If merging is the bottleneck, results must not pile up.
     if (expansions.length >= 4 * leadBatches * workers) return false;
-    const lead = Math.min(leadBatches * mainCost.batchRows, Math.ceil(queueLength / (2 + 2 * workers)));
+    const lead = Math.min(leadBatches * mainCost.batchSize, Math.ceil(queueLength / (2 + 2 * workers)));
     const from = Math.max(expansions.at(-1)?.end ?? next, next + this.#assignedRows + lead);
     // The end of the next level is not known until the main thread has finished this one.
     const boundary = from < levelEnd ? Math.min(levelEnd, this.#expandableEnd) : this.#expandableEnd;
-    const end = Math.min(from + Math.min(worker.expandCost.batchRows, share), boundary);
+    const end = Math.min(from + Math.min(worker.expandCost.batchSize, share), boundary);
     if (from >= end) return false;
     expansions.push(this.pool.assign(worker, { kind: 'expand', from, end }));
     this.#assignedRows += end - from;
@@ -117,6 +117,6 @@ export class Scheduler {
   }
 }
 
-function isWorthSending({ msPerRow }: RowCost, rows: number): boolean {
-  return rows * msPerRow >= minTaskMs;
+function isWorthSending({ msPerState }: CostPerState, rows: number): boolean {
+  return rows * msPerState >= minTaskMs;
 }

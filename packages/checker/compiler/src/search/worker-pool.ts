@@ -13,16 +13,16 @@ export interface WorkerData {
     readonly reductions: Reductions;
   };
   readonly port: MessagePort;
-  /** Indexed by {@link signal}. */
-  readonly signals: Int32Array;
+  /** Indexed by {@link counterIndex}. */
+  readonly counters: Int32Array;
   readonly seen: SeenSetMemory;
 }
 
 /**
- * Indices of the shared counters. The main thread waits on `replies`. `expanded` and `checked` are state indices (rows of
- * the seen set) below which the main thread no longer needs results.
+ * Indices of the shared counters. The main thread waits on `replies`. `expanded` and `checked` are state indices in
+ * the seen set, below which the main thread no longer needs results.
  */
-export const signal = { replies: 0, expanded: 1, checked: 2 } as const;
+export const counterIndex = { replies: 0, expanded: 1, checked: 2 } as const;
 
 export interface WorkerRequest extends Task {
   /** The new memory of the seen set, if it has grown. */
@@ -42,19 +42,19 @@ export interface Assignment extends Task {
   result: TaskResult | undefined;
 }
 
-/** Estimates the time that a thread takes to process one state (row). */
-export class RowCost {
-  msPerRow = 0.1;
+/** Estimates the time that a thread takes to process one state. */
+export class CostPerState {
+  msPerState = 0.1;
 
-  /** The number of rows that take about a millisecond, which outweighs the cost of a message. */
-  get batchRows(): number {
-    return Math.min(Math.ceil(1 / this.msPerRow), 4096);
+  /** The number of states per task: about a millisecond of work, which outweighs the cost of a message. */
+  get batchSize(): number {
+    return Math.min(Math.ceil(1 / this.msPerState), 4096);
   }
 
   record({ from, end }: Task, elapsedMs: number): void {
     // The bound keeps a garbage collection from distorting the estimate.
-    this.msPerRow += (Math.min(elapsedMs / (end - from), 4 * this.msPerRow) - this.msPerRow) / 4;
-    this.msPerRow = Math.max(this.msPerRow, 1e-6);
+    this.msPerState += (Math.min(elapsedMs / (end - from), 4 * this.msPerState) - this.msPerState) / 4;
+    this.msPerState = Math.max(this.msPerState, 1e-6);
   }
 }
 
@@ -63,8 +63,8 @@ export interface PoolWorker {
   readonly port: MessagePort;
   /** The worker's task queue. The first task is running. */
   readonly tasks: Assignment[];
-  readonly expandCost: RowCost;
-  readonly checkCost: RowCost;
+  readonly expandCost: CostPerState;
+  readonly checkCost: CostPerState;
   /** The capacity of the seen set when its memory was last sent to this worker. */
   capacity: number;
   isReady: boolean;
@@ -82,7 +82,7 @@ export class WorkerPool {
   readonly ready: PoolWorker[] = [];
   readonly #seen: SeenSet;
   readonly #workers: PoolWorker[];
-  readonly #signals = new Int32Array(new SharedArrayBuffer(12));
+  readonly #counters = new Int32Array(new SharedArrayBuffer(12));
   #replies = 0;
 
   constructor(options: ThreadOptions, search: WorkerData['search'], seen: SeenSet) {
@@ -90,14 +90,14 @@ export class WorkerPool {
     this.#seen = seen;
     this.#workers = Array.from({ length: options.count - 1 }, () => {
       const { port1: port, port2 } = new MessageChannel();
-      const data: WorkerData = { options, search, port: port2, signals: this.#signals, seen: seen.memory };
+      const data: WorkerData = { options, search, port: port2, counters: this.#counters, seen: seen.memory };
       const url = new URL('./worker.js', import.meta.url);
       // A worker cannot start with some of the parent's flags, such as --input-type.
       const thread = new Worker(url, { workerData: data, transferList: [port2], execArgv: [] });
       thread.on('error', (error) => {
         this.failure ??= { error };
       });
-      const costs = { expandCost: new RowCost(), checkCost: new RowCost() };
+      const costs = { expandCost: new CostPerState(), checkCost: new CostPerState() };
       return { thread, port, tasks: [], ...costs, capacity: seen.capacity, isReady: false };
     });
     const events = process.getBuiltinModule('node:events');
@@ -111,8 +111,8 @@ export class WorkerPool {
   }
 
   assign(worker: PoolWorker, task: Task): Assignment {
-    const isGrown = worker.capacity !== this.#seen.capacity;
-    worker.port.postMessage(isGrown ? { ...task, seen: this.#seen.memory } : task);
+    const hasGrown = worker.capacity !== this.#seen.capacity;
+    worker.port.postMessage(hasGrown ? { ...task, seen: this.#seen.memory } : task);
     worker.capacity = this.#seen.capacity;
     const assignment = { ...task, worker, result: undefined };
     worker.tasks.push(assignment);
@@ -121,13 +121,13 @@ export class WorkerPool {
 
   /** Lets the workers skip the tasks that the main thread has taken over. */
   skipBelow(expanded: number, checked: number): void {
-    this.#signals[signal.expanded] = expanded;
-    this.#signals[signal.checked] = checked;
+    this.#counters[counterIndex.expanded] = expanded;
+    this.#counters[counterIndex.checked] = checked;
   }
 
   /** Completes the assignments whose replies have arrived. */
   receive(): void {
-    const replies = Atomics.load(this.#signals, signal.replies);
+    const replies = Atomics.load(this.#counters, counterIndex.replies);
     if (replies === this.#replies) return;
     this.#replies = replies;
     for (const worker of this.#workers) {
@@ -155,7 +155,7 @@ export class WorkerPool {
       task.worker?.tasks[0] === task && remainingMs > 0;
       remainingMs = deadline - performance.now()
     ) {
-      Atomics.wait(this.#signals, signal.replies, this.#replies, remainingMs);
+      Atomics.wait(this.#counters, counterIndex.replies, this.#replies, remainingMs);
       this.receive();
     }
   }

@@ -7,9 +7,9 @@ import { SeenSet } from './seen-set.js';
 import { stateKeys, withReductionsOf } from './state-keys.js';
 import { checkRows, runSpeculatively, stepTarget, type Task, type TaskResult } from './tasks.js';
 import type { LoadEngine } from './types.js';
-import { signal, type WorkerData, type WorkerReply, type WorkerRequest } from './worker-pool.js';
+import { counterIndex, type WorkerData, type WorkerReply, type WorkerRequest } from './worker-pool.js';
 
-const { options, search, port, signals, seen: memory } = workerData as WorkerData;
+const { options, search, port, counters, seen: memory } = workerData as WorkerData;
 const { load } = (await import(options.module)) as { readonly load: LoadEngine };
 const engine = withReductionsOf(search.reductions, await load(options.from));
 const keys = stateKeys(engine);
@@ -64,14 +64,15 @@ function serve(request: WorkerRequest): void {
   if (request.seen !== undefined) seen.attach(request.seen);
   const startedAt = performance.now();
   const isNeeded =
-    request.from >= Atomics.load(signals, request.kind === 'expand' ? signal.expanded : signal.checked);
+    request.from >=
+    Atomics.load(counters, request.kind === 'expand' ? counterIndex.expanded : counterIndex.checked);
   const reply: WorkerReply = isNeeded
     ? { result: run(request), elapsedMs: performance.now() - startedAt }
     : {};
   const { entries } = reply.result ?? {};
   port.postMessage(reply, entries === undefined ? [] : [entries.buffer as ArrayBuffer]);
-  Atomics.add(signals, signal.replies, 1);
-  Atomics.notify(signals, signal.replies);
+  Atomics.add(counters, counterIndex.replies, 1);
+  Atomics.notify(counters, counterIndex.replies);
 }
 
 port.on('message', (first: WorkerRequest) => {
@@ -84,5 +85,5 @@ port.on('message', (first: WorkerRequest) => {
 // Signal readiness on `port`, which the main thread polls during the search, and on `parentPort`, which it awaits only
 // before the search starts.
 port.postMessage({} satisfies WorkerReply);
-Atomics.add(signals, signal.replies, 1);
+Atomics.add(counters, counterIndex.replies, 1);
 parentPort?.postMessage('ready');

@@ -112,7 +112,7 @@ export const maxEnumeratedSize = 1_000_000;
 /** TLC can iterate over larger sets one element at a time. Here they are materialized, up to this size. */
 const maxIteratedSize = 4_000_000;
 
-/** Forces a lazy value, so that it can be stored and compared. */
+/** Fully evaluates (forces) a lazy value, so that it can be stored and compared. */
 export function concrete(value: Value, span: Span): ConcreteValue {
   return isLazy(value) ? force(value, span) : value;
 }
@@ -232,8 +232,8 @@ function isInLazy(value: Value, { description }: LazySet, span: Span): boolean {
 }
 
 /**
- * `left = right`. As in TLC, values of different kinds cannot be compared: that is an error, not FALSE. A model value can be
- * compared with everything.
+ * `left = right`. As in TLC, values of different kinds cannot be compared: that is an error, not FALSE. An untyped model
+ * value can be compared with any value.
  */
 export function equal(left: Value, right: Value, span: Span): boolean {
   if (left === right) return true;

@@ -85,11 +85,15 @@ interface Orbit {
   readonly stabilizer: () => Subgroup;
 }
 
-/** The permutations that map the variables handled so far to their representatives: `first`, then any of `subgroup`. */
+/**
+ * A state is canonicalized one variable at a time. A coset holds the permutations that map the variables processed so far
+ * to their orbit representatives. Each is `first` followed by an element of `subgroup`.
+ */
 export interface Coset {
   /** Its index in {@link GroupAction.cosets}. */
   readonly id: number;
   readonly first: Permutation;
+  /** `first`, extended to values. */
   readonly renaming: ValuePermutation;
   readonly subgroup: Subgroup;
   /** The number of its permutations. */
@@ -100,7 +104,7 @@ export interface Coset {
 /** The action of a SYMMETRY group on values. */
 export class GroupAction {
   readonly cosets: Coset[] = [];
-  readonly whole: Coset;
+  readonly wholeGroup: Coset;
   /** The values that are permuted. */
   readonly #points: readonly ConcreteValue[];
   readonly #renamings = new Map<string, ValuePermutation>();
@@ -108,7 +112,7 @@ export class GroupAction {
   /** Interned subgroups, keyed by group order. Interning lets equal subgroups share their computed orbits. */
   readonly #subgroups = new Map<bigint, Subgroup[]>();
 
-  /** @param choice the representative of an orbit: its least member, which is the same in all threads, or the one that is seen first */
+  /** @param choice the representative of an orbit: its least member, which is the same in all threads, or the first member encountered */
   constructor(symmetry: Value, choice: 'least' | 'first') {
     this.#choice = choice;
     const elements = elementsOf(requireSet('SYMMETRY', symmetry, unknownSpan), unknownSpan);
@@ -124,7 +128,7 @@ export class GroupAction {
       group.add(permutation);
     }
     this.#points = points;
-    this.whole = this.#coset(group.identity, this.#shared(group));
+    this.wholeGroup = this.#coset(group.identity, this.#internSubgroup(group));
   }
 
   /** Returns the representative of `value` under `coset`, and the permutations that map the value to it. */
@@ -169,10 +173,10 @@ export class GroupAction {
         stabilizer.add(compose(compose(pathTo(member), generator), inverse));
       }
     }
-    return this.#shared(stabilizer);
+    return this.#internSubgroup(stabilizer);
   }
 
-  #shared(group: PermutationGroup): Subgroup {
+  #internSubgroup(group: PermutationGroup): Subgroup {
     const candidates = getOrCompute(this.#subgroups, group.order, () => []);
     const existing = candidates.find((other) => group.generators.every((item) => other.group.has(item)));
     if (existing !== undefined) return existing;

@@ -33,7 +33,7 @@ function queueStep(
 }
 
 /**
- * Whether a model is the standard, initially empty queue. A custom model may be derived from it and behave differently.
+ * Whether a model is the unmodified, initially empty FIFO queue, rather than a custom model derived from it.
  */
 export function isQueue(model: Model): boolean {
   const isCustomized =

@@ -39,19 +39,17 @@ function readCentralDirectory(bytes: Buffer): Entry[] {
   let position = bytes.readUInt32LE(end + 16);
   for (let i = 0; i < count; i++) {
     if (bytes.readUInt32LE(position) !== 0x02014b50) throw new RangeError('invalid central directory entry');
-    const [name, extra, comment] = [28, 30, 32].map((field) => bytes.readUInt16LE(position + field)) as [
-      number,
-      number,
-      number,
-    ];
+    const [nameLength, extraLength, commentLength] = [28, 30, 32].map((field) =>
+      bytes.readUInt16LE(position + field),
+    ) as [number, number, number];
     entries.push({
-      name: bytes.toString('utf8', position + 46, position + 46 + name),
+      name: bytes.toString('utf8', position + 46, position + 46 + nameLength),
       method: bytes.readUInt16LE(position + 10),
       compressedSize: bytes.readUInt32LE(position + 20),
       size: bytes.readUInt32LE(position + 24),
       offset: bytes.readUInt32LE(position + 42),
     });
-    position += 46 + name + extra + comment;
+    position += 46 + nameLength + extraLength + commentLength;
   }
   return entries;
 }

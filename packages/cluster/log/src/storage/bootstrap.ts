@@ -29,7 +29,7 @@ export const recoveryIndexGap = 1_000_000_000;
 
 /**
  * Bootstraps a single-member cluster from an application snapshot. Add further members once it is running. The cluster
- * gets a new identity, so no node or client of another cluster confuses the two clusters, even if their names match.
+ * gets a new identity, so nodes and clients cannot mistake it for another cluster with the same name.
  *
  * @param state the application's snapshot after `index` commands
  * @throws RuntimeError `not-empty` if the directory already contains a log
@@ -51,6 +51,7 @@ export async function bootstrapLog(
   const store = await memberDisk.open(2, toCluster(configuration, name), {
     beginning: { configuration, index },
     identity,
+    // There are no peers, so record the identity handshake as complete.
     acquaintances: [{ type: 'met' }],
   });
   try {
@@ -149,7 +150,7 @@ function countCommands(batches: readonly Batch[]): number {
 
 /**
  * The batches after slot `from`: those known to be chosen, and the votes that follow them without a gap. A stop command
- * that may not have been chosen is omitted, with everything after it.
+ * (which ends the log for a membership change) that may not have been chosen is omitted, with everything after it.
  */
 function survivingBatches(
   records: readonly LogRecord[],

@@ -6,7 +6,7 @@ export type DropReason = (typeof dropReasons)[number];
 
 const dropReasons = ['queue-full', 'too-large', 'malformed', 'unknown-node'] as const;
 
-/** Why a connection was closed or its hello rejected. */
+/** Why a connection was closed or its handshake message (hello) was rejected. */
 export type RefusalReason = (typeof refusalReasons)[number];
 
 const refusalReasons = [
@@ -14,7 +14,7 @@ const refusalReasons = [
   'too-large',
   /** A frame is not valid msgpack, or has an unknown structure. */
   'malformed',
-  /** A frame is not allowed at this point: a second hello, or an envelope from a client. */
+  /** A frame is not allowed at this point: a second hello, or an envelope (a node-to-node message) from a client. */
   'unexpected',
   /** The handshake or a partly received frame timed out, or the other side stopped answering pings or reading. */
   'slow',

@@ -101,7 +101,7 @@ export async function admitMember(
 export async function publishUrl(member: EtcdMember): Promise<void> {
   const { url, service } = member.context;
   const { member: localName, ledger: formatVersion = 1 } = member.status;
-  // Until all members support notes, this write would wait, and block the client commands queued behind it.
+  // Notes need WAL format 3. Until all members support it, this write would wait, and block the client commands queued behind it.
   if (!service.machine.isUpgraded && formatVersion < 3) return;
   if (member.metadata().ofKind('url').get(localName) !== url)
     await member.execute({ type: 'note', name: `url ${localName}`, text: url });
@@ -116,10 +116,10 @@ export async function reconcileMetadata(member: EtcdMember): Promise<void> {
     member.refreshStatus();
     for (const name of staleNotes(member)) await member.execute({ type: 'note', name });
   }
-  const expected = member
+  const pendingMembers = member
     .metadata()
     .members.filter(({ peerURLs, isLearner }) => peerURLs !== undefined && isLearner !== true);
-  await Promise.all(expected.map((note) => admitMember(member, note)));
+  await Promise.all(pendingMembers.map((note) => admitMember(member, note)));
 }
 
 /** The names of the notes of removed members, and of former learners. */
@@ -139,7 +139,7 @@ function staleNotes(member: EtcdMember): readonly string[] {
 
 /**
  * Rejects a new member if the reachable members would not form a quorum of the enlarged cluster. The leader checks
- * every change itself, but an addition reaches it only when the new member starts.
+ * every change itself, but it learns of an addition only when the new member starts.
  */
 export async function checkHealthy(member: EtcdMember): Promise<void> {
   const addresses = Object.values(member.status.addresses);
@@ -163,6 +163,7 @@ export async function waitForPeersToApply(member: EtcdMember): Promise<void> {
   await Promise.all(Object.values(addresses).map(wait));
 }
 
+/** Rethrows an error. If the leader rejected a change that would lose the quorum, throws etcd's `unhealthy` instead. */
 export function rethrowAsUnhealthy(error: unknown): never {
   throw error instanceof RuntimeError && error.message.includes('members would answer')
     ? etcdError('unhealthy')

@@ -2,7 +2,7 @@ import type { LogOptions, LogStatus } from '@synod/log';
 import { RuntimeError } from '@synod/runtime';
 import { formatValue } from '@synod/runtime/internal';
 
-/** Failure detection among members. Use the same values on all of them. */
+/** Failure detection settings, in milliseconds. Use the same values on all members. */
 export interface ElectionSettings {
   /** The interval between the leader's heartbeats: 50 to 2000, rounded down to a multiple of 50 (default 50). */
   readonly heartbeatIntervalMs?: number | undefined;

@@ -9,7 +9,7 @@ import type { ServiceEvents } from './options.js';
 export interface EventReporter extends Required<Observer> {
   readonly report: (level: 'info' | 'error', event: string, detail: string) => void;
   readonly onLeaderChange: (leader: string | undefined) => void;
-  /** Reports that the member has failed. @returns the error for all further calls */
+  /** Reports that the member has failed. @returns the error with which all later requests are rejected */
   readonly onFailure: (error: unknown) => ServiceError;
   readonly onDivergence: (divergence: Divergence) => void;
   /** The last divergence detected, if any. */
@@ -51,7 +51,7 @@ function createWarningLogger(): NodeLog {
   };
 }
 
-/** The default logger of the replicated log. It reports only what needs an operator's action. */
+/** The default logger of the replicated log. It warns only that the member is waiting to join, which needs an operator. */
 export const warnIfJoining: NodeLog = ({ event, message = event }) => {
   if (event === 'joining') process.emitWarning(message, { type: 'SynodWarning', code: event });
 };
@@ -73,8 +73,8 @@ export function createEventReporter(
     },
     onFailure(error) {
       const detail = `this member has stopped: ${error instanceof Error ? error.message : String(error)}`;
-      // A caller that passes a logger is expected to handle `stopped` too. Without this report, other callers would
-      // only see an unresponsive process.
+      // A caller that passes a logger is expected to watch the member's `stopped` promise too. Without this report,
+      // a caller with no logger would only see an unresponsive process.
       if (options.log === undefined && !isRemoval(error)) report('error', 'ended', detail);
       return new ServiceError('not-executed', detail);
     },

@@ -27,7 +27,7 @@ const ranges = {
 export const maxStoreCommandBytes: number = ranges.maxRequestBytes[1] + 3 * 1024 ** 2;
 
 /** @returns a description of the valid values, or undefined if `value` is valid */
-export function settingProblem(name: SettingName, value: unknown): string | undefined {
+export function validateSetting(name: SettingName, value: unknown): string | undefined {
   if (name === 'autoCompaction') return typeof value === 'boolean' ? undefined : 'true or false';
   const [min, max] = ranges[name];
   const isValid = Number.isInteger(value) && (value as number) >= min && (value as number) <= max;
@@ -45,7 +45,7 @@ export function settingsFromNotes(notes: ReadonlyMap<string, string>): StoreSett
     if (text === undefined) return [];
     const value = text === 'true' || text === 'false' ? text === 'true' : Number(text);
     // Ignore invalid values, because any client can write a note.
-    return settingProblem(name, value) === undefined ? [[name, value]] : [];
+    return validateSetting(name, value) === undefined ? [[name, value]] : [];
   });
   return Object.fromEntries(entries) as StoreSettings;
 }

@@ -4,6 +4,7 @@ import type { Cluster, NodeId } from '@synod/roles';
 /** A node's promises and votes according to its trace. Other nodes may rely on them. */
 interface TracedVotes {
   maxBal: number;
+  /** The last slot that its snapshot covers. */
   base: number;
   readonly votes: Map<number, { readonly bal: number; readonly v: string }>;
 }
@@ -62,7 +63,7 @@ export function untracedActions(
 /**
  * Checks that a restarted node has kept its promises and votes. Returns a message if it has not.
  *
- * @param records the node's checkpoint after recovery
+ * @param records the node's recovered state, as WAL records
  * @param base the last slot that its snapshot covers
  */
 export function checkDurability(

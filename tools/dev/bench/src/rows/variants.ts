@@ -12,12 +12,12 @@ export interface StateCounts {
 /** The Java arguments that run TLC with its temporary files in the scratch directory. */
 export function tlcArguments(
   { tlc, scratch }: Pick<BenchContext, 'tlc' | 'scratch'>,
-  states: string,
+  metadir: string,
   workers: string,
   cfg: string,
 ): readonly string[] {
   const java = ['-XX:+UseParallelGC', `-Djava.io.tmpdir=${scratch}`, '-cp', tlc.jar, 'tlc2.TLC'];
-  return [...java, '-workers', workers, '-metadir', join(scratch, states), '-config', cfg];
+  return [...java, '-workers', workers, '-metadir', join(scratch, metadir), '-config', cfg];
 }
 
 /** Runs TLC on a model with two workers. */
@@ -72,7 +72,7 @@ export function scriptVariant(
   };
 }
 
-/** Explores the TypeScript version of the specification directly, without the TLA+ compiler. */
+/** Explores the TypeScript transcription of the specification directly, without the TLA+ compiler. */
 export function transcriptionVariant(
   { root }: BenchContext,
   model: string,

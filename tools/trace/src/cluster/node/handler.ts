@@ -50,7 +50,7 @@ async function run(options: NodeCommandOptions, defer: (close: () => void) => vo
   if (options.metrics !== undefined && prometheus !== undefined) {
     defer(await serveMetrics(options.metrics, prometheus));
   }
-  const ledger = await runtime.openLedger(data, {
+  const wal = await runtime.openLedger(data, {
     cluster: cluster.name,
     node: id,
     configuration: runtime.shortDigest(cluster),
@@ -67,7 +67,7 @@ async function run(options: NodeCommandOptions, defer: (close: () => void) => vo
   const node = await runtime.startNode({
     id,
     cluster,
-    ledger,
+    ledger: wal,
     transport,
     log,
     ...(traces && { traces }),
@@ -75,10 +75,7 @@ async function run(options: NodeCommandOptions, defer: (close: () => void) => vo
     ...(dieAfter && { reached: crashHook(dieAfter) }),
   });
   // If compaction fails, so does the next sync, which stops the node.
-  const compactionTimer = setInterval(
-    () => void ledger.compactIfLarge().catch(() => {}),
-    compactionIntervalMs,
-  );
+  const compactionTimer = setInterval(() => void wal.compactIfLarge().catch(() => {}), compactionIntervalMs);
   defer(() => clearInterval(compactionTimer));
   const listenNote =
     listenAddress === undefined ? '' : `, listening on ${runtime.formatAddress(transport.address)}`;
@@ -119,7 +116,7 @@ async function respondWithMetrics(prometheus: Prometheus, response: ServerRespon
   response.writeHead(200, { 'content-type': prometheus.contentType }).end(text);
 }
 
-/** Returns a hook that sends SIGKILL to this process at the nth crash point, so nothing more is written or closed. */
+/** Returns a hook that sends SIGKILL to this process the nth time it reaches a crash point, so nothing more is written or closed. */
 function crashHook({ moment: crashPoint, times }: DieAfter): (point: CrashPoint) => void {
   let remaining = times;
   return (point) => {

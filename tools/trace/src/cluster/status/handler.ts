@@ -38,14 +38,14 @@ function connectionFlags({ endpoints, config, tlsCa, tlsCert, tlsKey }: StoreOpt
 const pollIntervalMs = 1000;
 
 /** Polls until interrupted. On a terminal it redraws the table; otherwise it prints one line per change. */
-export function watch(poll: () => Promise<ClusterHealth>, isJson: boolean, paint: Colours): Promise<0> {
+export function watch(poll: () => Promise<ClusterHealth>, isJson: boolean, palette: Colours): Promise<0> {
   return untilInterrupted<0>(async (signal) => {
     const draw = !isJson && process.stdout.isTTY ? createRedrawer(process.stdout) : undefined;
     let before: ClusterHealth | undefined;
     while (!signal.aborted) {
       const health = await poll();
       const changes = describeChanges(before, health);
-      if (draw !== undefined) draw(statusText(health, paint));
+      if (draw !== undefined) draw(statusText(health, palette));
       else if (!isJson) for (const line of changes) console.log(`${timeText(new Date())}  ${line}`);
       else if (changes.length > 0) console.log(statusJson(health, 0));
       before = health;

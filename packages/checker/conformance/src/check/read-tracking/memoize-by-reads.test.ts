@@ -19,14 +19,14 @@ function apply<T extends string | number | boolean>(
   subject: Parameters<typeof memoizeByReads<State>>[0] = system,
 ): { calls: number; values: readonly T[] } {
   let calls = 0;
-  const { numbers, outcomes } = memoizeByReads(
+  const { outcomeIds, outcomes } = memoizeByReads(
     subject,
     states,
   )((state) => {
     calls++;
     return evaluate(state);
   });
-  return { calls, values: Array.from(numbers, (number) => outcomes[number] as T) };
+  return { calls, values: Array.from(outcomeIds, (id) => outcomes[id] as T) };
 }
 
 it.each<[string, number, (state: State) => string | number]>([

@@ -7,9 +7,9 @@ import { indexVariable } from './index-variable.js';
 import { NondeterministicOperatorError } from './state-read.js';
 import { createReadTracker, type ReadTracker, type TruthValues } from './tracker.js';
 
-/** The results of a state function: `numbers[state]` is an index into `outcomes`. */
+/** The results of a state function: `outcomeIds[state]` is an index into `outcomes`. */
 export interface Outcomes<T> {
-  readonly numbers: Int32Array;
+  readonly outcomeIds: Int32Array;
   readonly outcomes: readonly T[];
 }
 
@@ -57,7 +57,7 @@ function createMemoizer<S>(
     if (isNondeterministic) return evaluateEach(evaluate);
     try {
       const memoized = new MemoizedFunction(evaluate, states, tracker);
-      return { numbers: memoized.all(), outcomes: memoized.outcomes };
+      return { outcomeIds: memoized.all(), outcomes: memoized.outcomes };
     } catch (error) {
       if (!(error instanceof NondeterministicOperatorError)) throw error;
       isNondeterministic = true;
@@ -66,7 +66,7 @@ function createMemoizer<S>(
   };
 
   function evaluateEach<T>(evaluate: (state: S) => T): Outcomes<T> {
-    return { numbers: identityIds(states.length), outcomes: states.map(evaluate) };
+    return { outcomeIds: identityIds(states.length), outcomes: states.map(evaluate) };
   }
 }
 
@@ -87,8 +87,8 @@ function columnsOf<S>(
 /** Returns the states that satisfy a predicate, memoizing the predicate by read set. */
 export const filterMemoized: StateFilter = (system, states, condition) => {
   const stateList = [...states];
-  const { numbers, outcomes } = memoizeByReads(system, stateList)(condition);
-  return stateList.filter((_, state) => outcomes[numbers[state] as number] === true);
+  const { outcomeIds, outcomes } = memoizeByReads(system, stateList)(condition);
+  return stateList.filter((_, state) => outcomes[outcomeIds[state] as number] === true);
 };
 
 /** An operator's truth value in each state, computed on demand. */
@@ -111,12 +111,12 @@ function lazyTruthValues<S>(states: Int32Array, memoized: MemoizedFunction<S, bo
 }
 
 /**
- * The hit rate is reassessed every `sampleSize` states. Memoization is also suspended if the first `maxInitialMisses`
+ * The hit rate is reassessed every `sampleSize` states. Memoization is also suspended if the first `maxInitialFullReads`
  * evaluations all read the entire state.
  */
-const [sampleSize, maxInitialMisses] = [1000, 50];
+const [sampleSize, maxInitialFullReads] = [1000, 50];
 
-/** A state function that is memoized by read set. It is a class so that V8 can inline its methods for all functions. */
+/** A state function that is memoized by read set. It is a class so that all instances share their methods, which V8 can then inline. */
 class MemoizedFunction<S, T> {
   /** The results computed so far. */
   readonly outcomes: T[] = [];
@@ -139,9 +139,9 @@ class MemoizedFunction<S, T> {
 
   /** Returns the index in `outcomes` of the result for every state. */
   all(): Int32Array {
-    const numbers = new Int32Array(this.#states.length);
-    for (let state = 0; state < numbers.length; state++) numbers[state] = this.outcome(state);
-    return numbers;
+    const outcomeIds = new Int32Array(this.#states.length);
+    for (let state = 0; state < outcomeIds.length; state++) outcomeIds[state] = this.outcome(state);
+    return outcomeIds;
   }
 
   /** Returns the index in `outcomes` of the result for a state. */
@@ -168,7 +168,7 @@ class MemoizedFunction<S, T> {
     // A function that reads the entire state never gets a cache hit, so there is no need to wait for a full sample.
     if (readsAll)
       this.#isSuspended =
-        ++this.#fullReadCount === maxInitialMisses && outcomes.length === this.#fullReadCount;
+        ++this.#fullReadCount === maxInitialFullReads && outcomes.length === this.#fullReadCount;
     return outcome;
   }
 }

@@ -38,14 +38,14 @@ const states: readonly State[] = Array.from({ length: 1024 }, (_, i) => ({
 /** The values in all states, and the number of evaluations. */
 function apply(evaluate: (state: State) => boolean): { values: readonly boolean[]; calls: number } {
   let calls = 0;
-  const { numbers, outcomes } = memoizeByReads(
+  const { outcomeIds, outcomes } = memoizeByReads(
     system,
     states,
   )((state) => {
     calls++;
     return evaluate(state);
   });
-  return { calls, values: Array.from(numbers, (number) => outcomes[number] as boolean) };
+  return { calls, values: Array.from(outcomeIds, (id) => outcomes[id] as boolean) };
 }
 
 const safeAt = operator((_: typeof k, s: State, b: number) => s.turn >= b || !at(s.votes, 'a1').has(b));

@@ -138,8 +138,8 @@ it.each<[string, number, (state: State) => string | number | boolean]>([
       turn === 1 ? at(maxBal, 'a2') : sent.has(2) && sent.has(1) ? key(at(maxBal, 'a1')) : 'no',
   ],
 ])('a function that reads %s has %i outcomes, and the right one in every state', (_, count, evaluate) => {
-  const { numbers, outcomes } = forAllStates(evaluate);
-  expect(Array.from(numbers, (number) => outcomes[number])).toEqual(states.map(evaluate));
+  const { outcomeIds, outcomes } = forAllStates(evaluate);
+  expect(Array.from(outcomeIds, (id) => outcomes[id])).toEqual(states.map(evaluate));
   expect(outcomes).toHaveLength(count);
 });
 
@@ -148,10 +148,8 @@ it('memoized values are exact even when an argument affects only a few states', 
   const buggy = ({ votes, maxBal, sent }: State, a: string, b: number): boolean =>
     at(votes, a).has([b, 'v']) !== (at(maxBal, 'a2') === b && sent.has(2) && at(votes, 'a1').size === 1);
   for (const [a, b] of [...acceptors].flatMap((name) => [0, 1].map((ballot) => [name, ballot] as const))) {
-    const { numbers, outcomes } = forAllStates((state) => buggy(state, a, b));
-    expect(Array.from(numbers, (number) => outcomes[number])).toEqual(
-      states.map((state) => buggy(state, a, b)),
-    );
+    const { outcomeIds, outcomes } = forAllStates((state) => buggy(state, a, b));
+    expect(Array.from(outcomeIds, (id) => outcomes[id])).toEqual(states.map((state) => buggy(state, a, b)));
     expect(outcomes.length).toBeLessThan(32);
   }
 });
@@ -165,15 +163,15 @@ it('a stateful predicate falls back to evaluating each state', () => {
     const seen = new Set<boolean>();
     return forAll(sent, (n) => !seen.has(n > 0) && seen.add(n > 0).size > 0);
   };
-  const { numbers, outcomes } = memoizeByReads(system, states)(isAllNew);
-  expect(Array.from(numbers, (number) => outcomes[number])).toEqual(states.map(isAllNew));
+  const { outcomeIds, outcomes } = memoizeByReads(system, states)(isAllNew);
+  expect(Array.from(outcomeIds, (id) => outcomes[id])).toEqual(states.map(isAllNew));
 });
 
 it('untracking a value returns the original and counts as reading all of it', () => {
   const originals: TlaValue[] = [];
-  const { numbers } = forAllStates((state) => originals.push(untrack(state.maxBal)));
+  const { outcomeIds } = forAllStates((state) => originals.push(untrack(state.maxBal)));
   expect(originals).toEqual([0, 16, 32, 48].map((state) => states[state]?.maxBal));
-  expect(Array.from(numbers)).toEqual(states.map((_, i) => (i >> 4) & 3));
+  expect(Array.from(outcomeIds)).toEqual(states.map((_, i) => (i >> 4) & 3));
 });
 
 it('repeated membership tests of a record share one read', () => {
@@ -184,8 +182,8 @@ it('repeated membership tests of a record share one read', () => {
   const forAllWithMessages = memoizeByReads(system, withMessages as unknown as readonly State[]);
   // More tests than the limit on distinct membership reads.
   for (let round = 0; round < 120; round++) {
-    const { numbers, outcomes } = forAllWithMessages(({ sent }) => sent.has({ bal: 1 }));
+    const { outcomeIds, outcomes } = forAllWithMessages(({ sent }) => sent.has({ bal: 1 }));
     expect(outcomes).toEqual([false, true]);
-    expect(Array.from(numbers, (number) => outcomes[number])).toEqual(states.map(({ sent }) => sent.has(1)));
+    expect(Array.from(outcomeIds, (id) => outcomes[id])).toEqual(states.map(({ sent }) => sent.has(1)));
   }
 });

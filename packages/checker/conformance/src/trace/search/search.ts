@@ -4,14 +4,14 @@ import type { TraceEvent } from '../trace.js';
 /** Limits on a trace validation search. */
 export interface SearchOptions {
   /**
-   * The maximum number of possible states at one position of a total order, or of (cut, state) pairs in one level of a
-   * partial order. Default: 1,000,000.
+   * The maximum number of possible states at one position of a totally ordered trace, or of (cut, state) pairs in one
+   * search level of a partially ordered trace. Default: 1,000,000.
    */
   readonly maxFrontier?: number;
   /**
-   * The threshold for switching search strategy. For a partial order, the number of pairs visited before partial-order
-   * reduction starts. For a total order, the number of states reached by hidden steps, per 20 events, before best-first
-   * search starts. Default: 20,000.
+   * The threshold for switching search strategy. For a partial order, it is the number of pairs visited before
+   * partial-order reduction starts. For a total order, best-first search starts once hidden (unlogged) steps reach this
+   * many states per 20 events. Default: 20,000.
    */
   readonly patience?: number;
   /** Polled frequently. The search stops once it returns true. */
@@ -90,9 +90,9 @@ export interface Outcome {
 
 /** The result of searching a partial order. */
 export interface PartialResult {
-  /** The last pair of a behaviour that matches every event; undefined if there is none. */
+  /** The last (cut, state) pair of a behaviour that matches every event; undefined if there is none. */
   readonly end: SearchNode | undefined;
-  /** The dead-end pairs, if no behaviour matches every event. Their cuts include every maximal cut. */
+  /** The pairs that have no successor, if no behaviour matches every event. Their cuts include every maximal cut. */
   readonly deadEnds: readonly SearchNode[];
   readonly visited: number;
 }

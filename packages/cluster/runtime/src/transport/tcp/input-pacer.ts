@@ -8,10 +8,10 @@ import type { Socket } from 'node:net';
  */
 export type InputPacer = (socket: Socket, chunkBytes: number, handle: (max: number) => number) => void;
 
-/** Node accepts only one connection per turn, so turns must stay short. */
+/** Node accepts only one connection per event loop turn, so turns must stay short. */
 const maxFramesPerTurn = 1000;
 
-/** A chunk this small has few frames, and need not wait behind a flood. */
+/** A chunk this small has few frames, and need not wait behind a flood of requests from other clients. */
 const smallChunkBytes = 1024;
 
 /**

@@ -8,7 +8,7 @@ import {
   type SettingName,
   settingNames,
   settingNoteName,
-  settingProblem,
+  validateSetting,
 } from '../settings.js';
 
 /** Separates the store's settings from a member's other options. @throws RuntimeError `bad-option` */
@@ -22,9 +22,9 @@ export function splitSettings<Options extends StoreSettings>(
 function readSettings(options: StoreSettings): StoreSettings {
   const present = settingNames.filter((name) => options[name] !== undefined);
   for (const name of present) {
-    const problem = settingProblem(name, options[name]);
-    if (problem !== undefined)
-      throw new RuntimeError('bad-option', `${name} must be ${problem}, got ${formatValue(options[name])}.`);
+    const expected = validateSetting(name, options[name]);
+    if (expected !== undefined)
+      throw new RuntimeError('bad-option', `${name} must be ${expected}, got ${formatValue(options[name])}.`);
   }
   const conflict = present.find((name) => name === 'historyBytes' || name === 'historyRetentionSeconds');
   if (options.autoCompaction === false && conflict !== undefined)
@@ -63,7 +63,7 @@ export function appliedConfigNoteName(id: string): string {
   return `configured ${id}`;
 }
 
-function readRecord(notes: SettingsView['notes'], id: string): StoreSettings | undefined {
+function readAppliedConfig(notes: SettingsView['notes'], id: string): StoreSettings | undefined {
   try {
     return readSettings(JSON.parse(notes.get(appliedConfigNoteName(id)) ?? '') as StoreSettings);
   } catch {
@@ -78,17 +78,17 @@ function readRecord(notes: SettingsView['notes'], id: string): StoreSettings | u
  */
 export function editedSettings(configured: StoreSettings, view: SettingsView): readonly SettingName[] {
   const { id, members, notes, effective } = view;
-  const record = readRecord(notes, id);
-  const peerRecords = members.filter((other) => other !== id).map((other) => readRecord(notes, other));
+  const record = readAppliedConfig(notes, id);
+  const peerRecords = members.filter((other) => other !== id).map((other) => readAppliedConfig(notes, other));
   return settingNames.filter((name) => {
     const [value, previous] = [configured[name], record?.[name]];
-    const isShared = (candidate: unknown): boolean =>
+    const isConfiguredOnPeer = (candidate: unknown): boolean =>
       peerRecords.some((other) => other?.[name] === candidate);
     if (value === previous || value === effective[name]) return false;
-    // A removed setting is reset by the last member that had it, unless it was overridden meanwhile.
-    if (value === undefined) return effective[name] === previous && !isShared(previous);
+    // The last member to remove a setting from its configuration resets it, unless it has been overridden since.
+    if (value === undefined) return effective[name] === previous && !isConfiguredOnPeer(previous);
     // A new member with a copy of its peers' configuration file has not edited anything.
-    return record !== undefined || !isShared(value);
+    return record !== undefined || !isConfiguredOnPeer(value);
   });
 }
 
@@ -107,8 +107,8 @@ function commandsFor(name: SettingName, configured: StoreSettings): readonly Com
     return [configured[name] === undefined ? automatic : { type: 'quota', history: configured[name] }];
   if (name === 'historyRetentionSeconds')
     return [{ type: 'note', name: settingNoteName(name), text: configured[name]?.toString() }];
-  // These notes are never deleted, because they stop earlier versions from opening data that they would treat
-  // differently.
+  // These notes are never deleted: their presence stops earlier versions from opening the data, which those
+  // versions would treat differently.
   const note = {
     type: 'note',
     name: settingNoteName(name),

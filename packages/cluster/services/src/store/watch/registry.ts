@@ -18,7 +18,7 @@ import {
   catchUp,
   changeAt,
   isWatched,
-  lastChangeOf,
+  lastChangeRevision,
   sendChanges,
   sendTo,
   type Watcher,
@@ -156,7 +156,7 @@ function notifyAsynchronously(synced: SyncedWatchers, state: State, unsynced: Un
 /** The change of a key in the current revision, if there is one. */
 function lastChange(state: State, key: string): Change | undefined {
   const { live, tombstones, slabs, revision } = state;
-  if (lastChangeOf(state, key) !== revision) return undefined;
+  if (lastChangeRevision(state, key) !== revision) return undefined;
   const item = getItem(live, key);
   return item === 0 ? [0, getItem(tombstones, key)] : [item, itemAt(slabs.buffers, item, 0, revision - 1)];
 }

@@ -13,7 +13,7 @@ export interface Watcher {
   /** The first revision to deliver. */
   from: number;
   readonly prevKv: boolean;
-  /** Whether it receives reply objects rather than their encoding. */
+  /** Whether the watcher runs in this process, and receives replies as objects rather than encoded bytes. */
   readonly inProcess?: boolean;
   /** @returns false if nothing more can be sent */
   readonly send: (event: WatchReplyV2) => boolean;
@@ -21,8 +21,11 @@ export interface Watcher {
   readonly end: () => void;
 }
 
-/** A change of one key: the item that it created, or 0 for a deletion; and the key's previous item, or 0. */
-export type Change = readonly [item: number, before: number];
+/**
+ * A change to one key, as references to two items (stored versions of the key): the new one, or 0 for a deletion, and the
+ * previous one, or 0 if the key did not exist.
+ */
+export type Change = readonly [item: number, previous: number];
 
 export function changeAt(history: History, index: number): Change {
   return [changedItem(history, index), itemBefore(history, index)];
@@ -75,7 +78,7 @@ function deletionOf(key: Bytes, modRevision: number): KeyValue {
 }
 
 /** The revision that last changed or deleted a key; 0 if there is none, or the deletion was compacted. */
-export function lastChangeOf({ live, tombstones, slabs }: State, key: string): number {
+export function lastChangeRevision({ live, tombstones, slabs }: State, key: string): number {
   const item = getItem(live, key);
   if (item !== 0) return numericField(slabs.buffers, item, 'mod');
   return getItem(tombstones, key) === 0 ? 0 : deletionRevision(tombstones, key);
@@ -85,7 +88,7 @@ export function lastChangeOf({ live, tombstones, slabs }: State, key: string): n
 export function firstMissedChange(state: State, { interval, from }: Watcher): number {
   const { history } = state;
   // Most single-key watchers have missed nothing, however much else was written.
-  if (interval.to === undefined && lastChangeOf(state, interval.from) < from) return history.end;
+  if (interval.to === undefined && lastChangeRevision(state, interval.from) < from) return history.end;
   return firstChangeFrom(history, from);
 }
 
@@ -101,12 +104,12 @@ export function catchUp(state: State, watcher: Watcher): boolean {
   for (let index = firstMissedChange(state, watcher); index < history.end; index += 1) {
     const change = changeAt(history, index);
     if (!isWatched(buffers, watcher, change)) continue;
-    const mod = revisionOf(history, index);
-    if (mod > revision && changes.length > 0) {
+    const modRevision = revisionOf(history, index);
+    if (modRevision > revision && changes.length > 0) {
       if (!sendChanges(buffers, watcher, revision, changes)) return false;
       changes = [];
     }
-    revision = mod;
+    revision = modRevision;
     changes.push(change);
   }
   if (changes.length > 0 && !sendChanges(buffers, watcher, revision, changes)) return false;

@@ -1,6 +1,10 @@
 import { parseBugs, type SeededBug } from '../bug.js';
 
-/** Seeded bugs in persistence: what is written to the WAL (`ledger`), when it is written, and what a restart recovers. */
+/**
+ * Seeded bugs in persistence: what is written to the WAL, when it is written, and what a restart recovers. Each starts
+ * with `id (scenario): description`. Ids and scenario names appear in JSON reports, and cannot change: in them, `ledger`
+ * is the WAL, and `acquaintance` is the handshake in which nodes exchange WAL identities.
+ */
 export const ledgerBugs: readonly SeededBug[] = parseBugs(String.raw`
 # Missing and late WAL records
 
