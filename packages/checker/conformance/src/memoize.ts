@@ -39,7 +39,7 @@ const maxCachedChars = 32_000_000;
 
 /**
  * Memoizes a function in bounded memory. When the cached text exceeds the limit, the cache is cleared; frequently used
- * entries are soon recomputed.
+ * entries are soon cached again.
  *
  * @param length the number of characters that an entry retains
  */

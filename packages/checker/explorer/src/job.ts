@@ -13,19 +13,19 @@ export interface Request {
   readonly source: ModelSource;
   readonly options: CheckModelOptions;
   readonly host: Host;
-  /** A `performance.now()` timestamp, as is `deadline`. */
+  /** `startTime` and `deadline` are `performance.now()` timestamps. */
   readonly startTime: number;
   readonly deadline: number | undefined;
 }
 
 /** A request whose model has been compiled. */
 export interface Job extends Request {
-  /** The cfg file without the checks that the options disable. */
+  /** The parsed cfg file, with the disabled checks removed. */
   readonly config: Config;
   readonly model: CompiledModel;
 }
 
-/** Removes the disabled checks, so that they need not be compiled or even be supported. */
+/** Removes the disabled checks, so that they are not compiled and may use unsupported constructs. */
 export function enabledConfig({ source: { config }, options: { check = {}, until } }: Request): Config {
   const invariants = until === undefined && check.invariants !== false;
   const properties = until === undefined && check.properties !== false;

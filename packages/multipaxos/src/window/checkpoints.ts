@@ -20,20 +20,21 @@ import {
 } from './validator.js';
 
 /**
- * A validator for traces that start from checkpoints or have gaps. A checkpoint bounds the steps that are missing. An
- * event that the recorded steps do not enable is rejected, unless missing steps within these bounds could have enabled
- * it. No vote is missing in the slots above `trustedThrough`.
+ * A sliding-window validator for traces that start from checkpoints or have gaps. A checkpoint records an acceptor's
+ * state, and so gives upper bounds on the ballots and slots of the steps missing from the trace. An event that the
+ * recorded steps do not enable is rejected, unless missing steps within these bounds could have enabled it. No vote is
+ * missing in the slots above `trustedThrough`.
  */
 export interface CheckpointWindow extends Window {
   /** Checks that an acceptor has not lost a recorded promise, vote or snapshot. */
   checkDurability(a: string, checkpoint: AcceptorCheckpoint): Problem | undefined;
   /** The steps that lead from an acceptor's recorded state to a checkpoint, such as votes that a crash left unrecorded. */
   stepsTo(a: string, checkpoint: AcceptorCheckpoint): readonly LogEvent[];
-  /** The acceptor's recorded state, without its votes. */
+  /** The acceptor's recorded promise (`maxBal`), snapshot slot (`base`) and number of executed slots (`done`). */
   stateOf(a: string): Pick<AcceptorCheckpoint, 'maxBal' | 'base' | 'done'>;
   /** Rolls an acceptor back to its snapshot after a restart. It then re-executes the later slots. */
   rewind(a: string): void;
-  /** Trusts a checkpoint that follows missing steps. Returns a problem if its votes conflict with recorded ones. */
+  /** Assumes that a checkpoint after a trace gap is valid. Returns a problem if its votes conflict with recorded ones. */
   trust(a: string, checkpoint: AcceptorCheckpoint): Problem | undefined;
   /** Replaces an acceptor's state with a trusted checkpoint. */
   restore(a: string, checkpoint: AcceptorCheckpoint): void;
@@ -59,7 +60,7 @@ export interface CheckpointWindow extends Window {
 
 const unbounded: UnrecordedBounds = { ballot: Infinity, slot: Infinity, done: Infinity, base: Infinity };
 
-/** @throws InputError if the constants violate an assumption of the module */
+/** @throws InputError if the constants violate an assumption of the TLA+ module */
 export function newCheckpointWindow(
   constants: LogConstants,
   limits: Partial<WindowLimits> = {},

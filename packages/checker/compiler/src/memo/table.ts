@@ -6,9 +6,9 @@ const initialSlots = 32;
 /** Keys of up to this many words are looked up without a loop. */
 const maxShortKeyWords = 4;
 
-/** A hash table from the masked words of a state to a non-zero result. */
+/** A memoization hash table. A key is a bit-packed state (32-bit words) ANDed with `mask`; a value is a non-zero result. */
 export class MemoTable {
-  /** The bits of the state that are read. */
+  /** The read set: the bits of the state that the memoized formula reads. */
   readonly mask: Int32Array;
   /** The words with a non-zero mask, as a bit set of their indices modulo 32. */
   words = 0;
@@ -27,7 +27,11 @@ export class MemoTable {
   #slots: Int32Array = new Int32Array(initialSlots);
   #slotMask = initialSlots - 1;
 
-  /** The mask starts empty, and grows with `widen`. @param width the number of words in a state */
+  /**
+   * The mask starts empty, and grows with `widen`.
+   *
+   * @param width the number of words in a state
+   */
   constructor(width: number) {
     this.mask = new Int32Array(width);
     this.maskedState = new Int32Array(width);
@@ -49,7 +53,7 @@ export class MemoTable {
     this.#fields[2 * field + 1] = this.mask[word];
   }
 
-  /** The result for a state, or 0 if there is none. */
+  /** The result for the state at offset `at` of `states`, or 0 if there is none. */
   get(states: Int32Array, at: number): number {
     this.#lookups += 1;
     const width = this.#keyWidth;
@@ -86,7 +90,7 @@ export class MemoTable {
     if (this.size > minEntriesToDisable && this.size * 4 > this.#lookups * 3) this.isDisabled = true;
   }
 
-  /** The offset of the slot that holds a state's key, or else of a free one. */
+  /** The offset of the slot that holds a state's key, or of a free slot if the key is absent. */
   #offsetOf(states: Int32Array, at: number): number {
     const width = this.#keyWidth;
     const fields = this.#fields;

@@ -8,6 +8,7 @@ import { withCheckedReads } from './checked-reads.js';
 
 export type PlannerInput = Pick<Lowered, 'lowering' | 'variables'>;
 
+/** The context for compiling Init or an action into a plan: the ordered tests and assignments that generate its states. */
 export interface Planner extends PlannerInput {
   /** Whether the plan assigns the next state. For Init, it assigns the current state. */
   readonly primed: boolean;
@@ -20,7 +21,7 @@ export interface Planner extends PlannerInput {
   readonly remainders: Set<Formula>;
   /** Whether inlining every call would make the plan very large. */
   readonly isLarge: boolean;
-  /** For each join, by its continuation: the path that enters it, and the plans that its branches share. */
+  /** The control-flow join points, keyed by continuation: the path before the branches, and the plans that they share. */
   readonly joins: WeakMap<
     Continuation,
     { readonly entry: PlanPath; readonly sharedPlans: Map<string, SharedPlan> }
@@ -84,7 +85,7 @@ export function requireAssigned(
   );
 }
 
-/** Plans the rest once for each combination of flags, so that the assigned variables are statically known. */
+/** Plans the rest once for each combination of values of `path.flags`, so that the assigned variables are statically known. */
 export function splitByFlags(path: PlanPath, span: Span, then: Continuation): Plan {
   const [first, ...otherFlags] = path.flags;
   if (first === undefined) return then(path);
@@ -119,6 +120,7 @@ export function withReads<const Terms extends readonly Formula[]>(
 ): Plan {
   const { lowering, variables, primed, inEnabled } = planner;
   const nameOf = (index: number): string => `${variables[index]}${primed ? "'" : ''}`;
+  // Dependency sets name variable 3 `x3` in the current state, and `p3` in the next state.
   const isAlwaysRead = (index: number): boolean =>
     terms.some((term) => lowering.facts.strictDependencies(term).has(`${primed ? 'p' : 'x'}${index}`));
   const fail = (missing: readonly number[]): Plan => {

@@ -11,7 +11,7 @@ import type { Trace, TraceEvent, TraceOrder } from './trace.js';
 export interface EventOrder {
   /** The sorted process names. A total order has a single unnamed process. */
   readonly processes: readonly string[];
-  /** The events of each process, sorted by `seq`. */
+  /** The events of each process, sorted by sequence number (`seq`). */
   readonly logs: readonly (readonly TraceEvent[])[];
   /** The number of events of each process. */
   readonly counts: readonly number[];
@@ -122,8 +122,8 @@ function clockPredecessors(processes: readonly string[], logs: EventOrder['logs'
 }
 
 /**
- * An event e precedes f if e ended before f started. So do all earlier events of e's process, because `seq` orders
- * them.
+ * An event e precedes f if e ended before f started. All earlier events of e's process then precede f too, because
+ * `seq` orders them.
  */
 function intervalPredecessors(logs: EventOrder['logs'], times: (event: TraceEvent) => Times): CountBefore {
   // Suffix minima of the end times. Unlike the end times, they are sorted, so binary search works even if an event
@@ -150,7 +150,7 @@ function assertTimesFollowSeq(log: readonly TraceEvent[], countBefore: (event: T
   throw new InputError('trace-order', message, event.place);
 }
 
-/** Binary search for the index of the first number that fails `within`. The array must be partitioned by it. */
+/** Binary search for the index of the first number that fails `within`. All numbers that pass must come first. */
 export function partitionPoint(
   numbers: readonly number[],
   limit: number,

@@ -6,9 +6,9 @@ type LassoEvaluator = (formula: Temporal) => readonly boolean[];
 const maxQuoteLength = 80;
 
 /**
- * Explains in sentences why a formula is false on a lasso. The sentences number states from 1.
+ * Returns sentences that explain why a formula is false on a lasso. They use 1-based state numbers.
  *
- * @param loopStart the position that follows the last one
+ * @param loopStart the position that the lasso loops back to after its last state
  */
 export function explainViolation(
   formula: Temporal,

@@ -8,7 +8,7 @@ import type { Term } from '../smt/term.js';
 import { type Conjunct, distinctConjuncts, isBuiltin, unfold } from './conjuncts.js';
 import { shapesFromFacts } from './typing.js';
 
-/** A translated conjunct. */
+/** A conjunct with its translation to an SMT term. */
 export interface Fact extends Conjunct {
   readonly term: Term;
   readonly conditions: readonly Condition[];
@@ -27,7 +27,7 @@ export interface Background {
 /** The name prefix of the symbols that represent constants. */
 export const constantPrefix = 'constant ';
 
-/** @param premises further constant formulas that are assumed */
+/** @param premises constant-level formulas to assume in addition to the module's ASSUMEs */
 export function encodeConstants(
   encoding: Encoding,
   theory: Theory,
@@ -43,7 +43,7 @@ export function encodeConstants(
       values.set(position, encodeConstant(evaluator, position, conjuncts));
     }
     const value = values.get(position);
-    // Throwing here skips a fact that defines a constant's type in terms of the constant itself.
+    // The constant is still being encoded. Throwing skips the assumption that defines its type in terms of itself.
     if (value === undefined) throw new UnassignedError(index, false);
     return value;
   };

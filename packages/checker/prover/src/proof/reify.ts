@@ -3,15 +3,15 @@ import { integer, type SetValue, type Value } from '../encode/value.js';
 import { interpret, type Model } from '../smt/finite-model.js';
 import { bindings, cartesianProduct, is, type Term, type Variable } from '../smt/term.js';
 
-/** The value is undefined or too large in this model. */
+/** The value is undefined or too large in the SMT model. */
 export class NotRepresentableError extends Error {}
 
 const maxElements = 1000;
 
 /**
- * The TLA+ value that a symbolic value has in a model.
+ * Evaluates a symbolic value in an SMT model, and returns the concrete TLA+ value.
  *
- * @param names renames model values: maps the name of an element in the SMT model to the name to use
+ * @param names maps the names of elements of the SMT model to the names of TLA+ model values
  */
 export function reify(
   root: Value,

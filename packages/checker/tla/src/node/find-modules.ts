@@ -17,7 +17,7 @@ export interface ModuleFile {
 /** Looks up a module by name. Resolves to undefined if there is none. */
 export type FindModule = (name: string) => Promise<ModuleFile | undefined>;
 
-/** The directories of TLC's Java overrides, relative to the module. */
+/** The directories of TLC's Java overrides, relative to the root of a library. */
 const overrideDirs = ['tlc2/overrides', 'tlc2/module'];
 
 /**

@@ -23,7 +23,7 @@ export interface ExportOptions {
   readonly tlc: Tlc;
   /**
    * Leaves `steps.dot` and `states.txt` uncompressed, for an export that is read once and discarded. Only a raw export
-   * may be written by several workers, in which case its order is not deterministic.
+   * may use several TLC workers, in which case the order of its states and transitions is not deterministic.
    */
   readonly raw?: boolean;
   /**

@@ -67,7 +67,7 @@ export function exportWrapper(plan: ExportPlan, sources: readonly SourceFile[]):
     `---- MODULE ${name} ----`,
     `EXTENDS ${plan.model}, TLC`,
     ...(modelValues.length === 0 ? [] : [`CONSTANTS ${modelValues.join(', ')}`]),
-    // TLC uses a definition's name as the label only if its body is a conjunction. It expands any other body.
+    // TLC uses a definition's name as the label only if the body is a conjunction. TLC inlines any other definition.
     ...labels.map(
       ({ label, instance }) => `${label} == TRUE /\\ ${instance.formula ?? actionCall(instance)}`,
     ),

@@ -42,7 +42,7 @@ export async function changeMembers(
     {
       configuration,
       live: new Set([id, ...reachable]),
-      outdated: reachable.filter((peer) => versions.versionsOf(peer).ledger < 2),
+      outdated: reachable.filter((peer) => versions.versionsOf(peer).ledger < minWalVersion),
       ...(joiner && {
         node: { member: joiner.member, disk: joiner.disk, isWaitingToJoin: joiner.joining !== undefined },
       }),
@@ -55,7 +55,10 @@ export async function changeMembers(
   return proposeStop(state, { ...next, first: chooseFirstLeader(next, configuration, [id, ...reachable]) });
 }
 
-/** How long each member has to acknowledge a heartbeat and to report its versions. */
+/** The first WAL format version (`ledger` in a member's version report) that supports membership changes. */
+const minWalVersion = 2;
+
+/** The time allowed for a member to acknowledge a heartbeat and to report the format versions that it supports. */
 const healthCheckTimeoutMs = 1500;
 
 /**
@@ -73,7 +76,7 @@ async function reachablePeers({
     const { members } = member.replica;
     for (const { id, confirmed = 0 } of members) if (confirmed > round) acknowledged.add(id);
     const isComplete = members.every(
-      ({ id }) => acknowledged.has(id) && member.versions.versionsOf(id).ledger > 1,
+      ({ id }) => acknowledged.has(id) && member.versions.versionsOf(id).ledger >= minWalVersion,
     );
     if (isComplete || performance.now() > deadline) break;
     await sleep(20);

@@ -35,7 +35,7 @@ export interface ConfigurationStart {
 }
 
 /** The number of indexes skipped at the start of a configuration. */
-export function skippedBefore(logStart: ConfigurationStart | undefined): number {
+export function skippedIndexCount(logStart: ConfigurationStart | undefined): number {
   return logStart?.configuration.skipped ?? 0;
 }
 

@@ -3,7 +3,7 @@ import type { Cluster, NodeId } from '@synod/roles';
 import type { LogSource } from '../apply/queue.js';
 import type { ApplyStream } from '../apply/stream.js';
 import type { MemberDisk } from '../storage/member-disk.js';
-import { skippedBefore } from './configuration.js';
+import { skippedIndexCount } from './configuration.js';
 
 export interface ReplayOptions {
   readonly id: NodeId;
@@ -11,8 +11,9 @@ export interface ReplayOptions {
   readonly applyStream: ApplyStream;
 }
 
-/** The log of an earlier configuration on this node's disk, sealed by its stop command. */
+/** The log of an earlier configuration on this node's disk, sealed by the stop command of a membership change. */
 export interface SealedLog {
+  /** The configuration number. */
   readonly number: number;
   close(): Promise<void>;
 }
@@ -36,7 +37,9 @@ export async function replaySealedLog(
   const source: LogSource = { open: () => store.readSnapshot(), onSlotApplied: async () => false };
   // If there is a snapshot, the stream starts with it and needs no `begin`.
   if (recovered.snapshot === undefined)
-    applyStream.begin(source, logStart?.index ?? 0, skippedBefore(logStart));
+    applyStream.begin(source, logStart?.index ?? 0, skippedIndexCount(logStart));
+  // The replica is opened only for its recovery effects, so its incarnation number (`life`) does not matter.
+  // `isLater` means that this log continues the log of an earlier configuration.
   const { start } = openReplica(
     { id, cluster, life: 0, isLater: logStart !== undefined },
     { ...recovered, before: logStart?.index },

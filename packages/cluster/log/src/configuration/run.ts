@@ -69,7 +69,7 @@ export async function runConfiguration(context: RunOptions): Promise<RunningMemb
     }
   };
   try {
-    // Bind the address first: if another process has the same ID, this one must not touch the trace.
+    // Bind the address first: if another process is running as this member, binding fails before the trace file is touched.
     await transport.start();
     member = startMember({ ...context, store, channel, handshake });
     handshake.start();

@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { defaultReplicaLimits, type LogStep, openReplica, type ReplicaStatus } from '@synod/replica';
 import { quorumSystem } from '@synod/roles';
 import type { LogSource } from '../apply/queue.js';
-import { skippedBefore } from '../configuration/configuration.js';
+import { skippedIndexCount } from '../configuration/configuration.js';
 import { clusterIdentity } from '../configuration/probe-peers.js';
 import { SnapshotManager } from '../snapshots/manager.js';
 import { logDirectoryOf } from '../storage/member-disk.js';
@@ -51,7 +51,7 @@ export function resume(
 ): void {
   // If a snapshot exists or must be fetched, the apply stream starts from that snapshot, so `begin` is not called.
   if (hasState({ replica }) && store.recovered.snapshot === undefined)
-    applyStream.begin(source, commandsBefore(store) ?? 0, skippedBefore(store.beginning));
+    applyStream.begin(source, commandsBefore(store) ?? 0, skippedIndexCount(store.beginning));
   host.start(start);
 }
 

@@ -19,7 +19,7 @@ export class SnapshotBackpressure {
 
   /**
    * @param logAllowanceBytes the log growth allowed in addition to `logPerSnapshotByte.max`, in bytes
-   * @param throttle called when throttling starts or stops, and again after each chunk written while it is on
+   * @param throttle called when throttling starts or stops, and again after each snapshot chunk while throttled
    */
   constructor(logAllowanceBytes: number, throttle: (isOn: boolean) => void) {
     this.#logAllowanceBytes = logAllowanceBytes;
@@ -31,7 +31,7 @@ export class SnapshotBackpressure {
     return this.#logBytes > this.#logAllowanceBytes / 2 + logPerSnapshotByte.urgent * this.#snapshotBytes;
   }
 
-  addLog(bytes: number): void {
+  recordLogGrowth(bytes: number): void {
     this.#logBytes += bytes;
     this.#update();
   }
@@ -55,9 +55,10 @@ export class SnapshotBackpressure {
   }
 
   #update(): void {
-    const isAhead = this.#logBytes > this.#logAllowanceBytes + logPerSnapshotByte.max * this.#snapshotBytes;
-    if (isAhead === this.#isThrottling) return;
-    this.#isThrottling = isAhead;
-    this.#throttle(isAhead);
+    const isOverLimit =
+      this.#logBytes > this.#logAllowanceBytes + logPerSnapshotByte.max * this.#snapshotBytes;
+    if (isOverLimit === this.#isThrottling) return;
+    this.#isThrottling = isOverLimit;
+    this.#throttle(isOverLimit);
   }
 }

@@ -130,7 +130,7 @@ export class SnapshotManager {
   onExecute({ commands }: Batch): void {
     const bytes = commands.reduce((sum, { length }) => sum + length, 0);
     this.#logBytes += bytes;
-    this.#backpressure?.addLog(bytes);
+    this.#backpressure?.recordLogGrowth(bytes);
   }
 
   /** Abandons the snapshots that are being written. */

@@ -20,7 +20,7 @@ export interface Backup extends BackupHeader, Pick<StoredSnapshot, 'size' | 'rea
 }
 
 /**
- * Starts writing a backup: a standalone snapshot file that belongs to no slot of any log. It is written under a
+ * Starts writing a backup: a standalone snapshot file, not tied to a log slot. It is written under a
  * temporary name and renamed once it is durable, so an existing file stays intact until then.
  *
  * @throws RuntimeError `disk-full` or `disk-failed`, as do all methods of the writer
@@ -59,8 +59,8 @@ const sectorBytes = 512;
 const digestLength = 32;
 
 /**
- * Streams the bytes of a backup file to a callback. They are followed by zero padding and a SHA-256 of everything
- * before it, as etcd's tools expect. `openBackup` ignores both.
+ * Streams the bytes of a backup file to a callback. Appends zero padding and a SHA-256 digest of all preceding bytes,
+ * as etcd's tools expect. `openBackup` ignores the padding and the digest.
  *
  * @param write receives the next bytes, and must not retain them
  */
@@ -115,7 +115,7 @@ async function withoutDigest(reader: DiskReader | undefined): Promise<DiskReader
 /** A temporary file that has not been written for this long was abandoned by its process. */
 const abandonedAfterMs = 86_400_000;
 
-/** Removes the temporary files of crashed backups with the same name, because each may be as large as a full backup. */
+/** Removes the temporary files left by interrupted backups to `file`, because each may be as large as a full backup. */
 async function removeAbandoned(file: string, disk: LogDisk): Promise<void> {
   const folder = dirname(file);
   const prefix = `${basename(file)}.`;

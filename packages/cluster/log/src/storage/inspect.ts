@@ -3,7 +3,7 @@ import { type LogRecord, openReplica } from '@synod/replica';
 import { clusterOf } from '@synod/roles';
 import { type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
 import { withDiskErrors } from '@synod/runtime/internal';
-import { type ConfigurationStart, skippedBefore } from '../configuration/configuration.js';
+import { type ConfigurationStart, skippedIndexCount } from '../configuration/configuration.js';
 import type { SnapshotMeta } from '../store.js';
 import { listConfigurations, logDirectoryOf, readSegmentHeader } from './member-disk.js';
 import { type LogDirectory, listLogFiles, recoverLog, segmentName, snapshotName } from './recover.js';
@@ -187,7 +187,7 @@ function checkPredecessors(dataDir: string, logs: readonly StoredLog[]): void {
     const { configuration, beginning: logStart } = log;
     if (logStart?.earlier === undefined) return;
     const { earlier: previousNumber } = logStart;
-    const index = logStart.index - skippedBefore(logStart);
+    const index = logStart.index - skippedIndexCount(logStart);
     log = logs.find((candidate) => candidate.configuration === previousNumber);
     if (log?.hasEnded === true && log.executed?.index === index) continue;
     const reason = log === undefined ? 'is missing' : 'does not end at that command';

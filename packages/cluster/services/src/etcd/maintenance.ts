@@ -10,7 +10,7 @@ import type { YieldingTask } from '../util/time-slices.js';
 import { activeAlarms, usedBytes } from './alarms.js';
 import { termOf } from './ids.js';
 import type { EtcdMember } from './member.js';
-import { lazyList, RangeReader, reserveRangeMemory, runForCall } from './ranges/large-reads.js';
+import { lazyList, RangeReader, reserveRangeMemory, runCancellable } from './ranges/large-reads.js';
 import type { Call } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/errors.js';
 import type { Handlers } from './wire/methods.js';
@@ -111,11 +111,11 @@ async function computeHash(
   const reader = new RangeReader(member, call, [allKeys]);
   const { compacted } = member.size();
   const { refs } = await reader.select(allKeys, reader.revision);
-  const hash = await runForCall(call, checksumOf(lazyList(refs, (ref) => reader.item(ref))));
+  const hash = await runCancellable(call, checksumOf(lazyList(refs, (ref) => reader.item(ref))));
   return { hash, compact_revision: compacted || -1, hash_revision: allKeys.revision || reader.revision };
 }
 
-/** The bytes to hash before yielding. Each key counts as one kilobyte in addition to its size. */
+/** The bytes to hash before yielding. Each key adds a fixed overhead of 1 KiB to the count. */
 const hashBytesPerStep = 1_048_576;
 
 function* checksumOf(kvs: Iterable<KeyValue>): YieldingTask<number> {

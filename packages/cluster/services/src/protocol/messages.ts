@@ -8,11 +8,11 @@ import type { Outcome } from './results.js';
  *
  * - `send`: proposes a log entry. The response is its `Outcome`.
  * - `read`: a linearizable query. `stale-read`: a query of the member's local state.
- * - `subscribe`: subscribes to events, until a `cancel` request with the same id. `ack` is flow control: four bytes with
- *   the number of response bytes that the client has consumed since the last `ack`.
+ * - `subscribe`: subscribes to events, until a `cancel` request with the same id. `ack` provides flow control: its body is
+ *   a four-byte count of the response bytes that the client has consumed since the last `ack`.
  * - `status`: requests the member's status, which names the leader and all addresses.
  * - `backup`: streams a snapshot (see `BackupMessage`). `ack` and `cancel` work as for `subscribe`.
- * - `unconfirmed-read`: a read from a member that believes it is the leader. It is valid only if a concurrent
+ * - `unconfirmed-read`: a read served by a member that believes it is the leader. It is valid only if a concurrent
  *   `confirm` request to a second member confirms the leadership (see `readWithConfirmation`).
  */
 export interface ServiceRequest {
@@ -37,7 +37,7 @@ export type ServiceResponse =
   | ({ readonly type: 'ballot-position'; readonly id: number; readonly body: Uint8Array } & BallotPosition)
   /** The request was not executed, or its stream has ended. Retry on this or another member. */
   | { readonly type: 'unavailable'; readonly id: number }
-  /** An unsolicited notification that the leader has changed. The member's status names the new one. */
+  /** An unsolicited notification that the leader has changed. A `status` request returns the new leader. */
   | { readonly type: 'leader-changed'; readonly id: 0 };
 
 /** The maximum size of a frame, and of the result in it. */
@@ -71,7 +71,7 @@ export function encodeServiceRequest({ type, id, body }: ServiceRequest): Uint8A
   return packNumbers([applicationRequestTag, requestKinds.indexOf(type)], [id], body);
 }
 
-/** @returns undefined for malformed bytes, and for a request that only later versions know */
+/** @returns undefined for malformed bytes, and for a request type from a later version */
 export function decodeServiceRequest(bytes: Uint8Array): ServiceRequest | undefined {
   const [body, id = 0] = unpackNumbers(bytes, 2, 1) ?? [];
   const type = requestKinds[bytes[1] ?? -1];
@@ -103,7 +103,7 @@ export function encodeServiceResponse(response: ServiceResponse): Uint8Array {
     : packNumbers([applicationRequestTag, responseKinds.outcome], [id], encodeData(outcome));
 }
 
-/** @returns undefined for malformed bytes, and for a response that only later versions know */
+/** @returns undefined for malformed bytes, and for a response type from a later version */
 export function decodeServiceResponse(bytes: Uint8Array): ServiceResponse | undefined {
   const [rest, id = 0] = unpackNumbers(bytes, 2, 1) ?? [];
   if (rest === undefined || bytes[0] !== applicationRequestTag) return undefined;

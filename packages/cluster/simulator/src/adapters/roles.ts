@@ -71,6 +71,7 @@ export function rolesAdapter(model: PaxosModel, options: DriveRolesOptions = {})
   };
 }
 
+/** A learner's `finish` message asks a proposer to start a ballot. `chance` is the role's random input. */
 const startBallotRequest: Input = {
   type: 'message',
   from: 'learner',
@@ -155,7 +156,7 @@ function received(message: PaxosMessage): Input {
 /** The role implementations under test. */
 export type DrivenRoles = Pick<typeof productionRoles, 'acceptor' | 'proposer'>;
 
-/** The running roles and a lossless network. */
+/** The simulated cluster: the running roles and a lossless network. */
 export interface World {
   readonly acceptors: Map<NodeId, Host<AcceptorState>>;
   /** Indexed by ballot. */
@@ -226,7 +227,7 @@ interface Host<S> {
 interface Outcome<S> {
   readonly host: Host<S>;
   readonly actions: readonly Action[];
-  /** The sent messages that exist in the specification. */
+  /** The sent messages of the types that Paxos.tla defines: 1a, 1b, 2a and 2b. */
   readonly sent: readonly PaxosMessage[];
 }
 

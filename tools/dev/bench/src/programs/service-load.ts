@@ -24,7 +24,7 @@ const { values } = parseArgs({
     operation: { type: 'string', default: 'put' },
     interval: { type: 'string', default: '0' },
     certificates: { type: 'string', default: '' },
-    /** The number of keys to preload, without measuring anything. */
+    /** If positive, preloads this many keys and exits without running a benchmark. */
     fill: { type: 'string', default: '0' },
     /** Puts and reads a key at this interval, in seconds, until the process is killed. */
     probe: { type: 'string', default: '0' },
@@ -72,7 +72,7 @@ async function fill(keys: number): Promise<void> {
   await Promise.all(Array.from({ length: 16 }, run));
 }
 
-/** Prints the kind, the start time and the latency in milliseconds of each request. */
+/** Prints the operation, the start time and the latency in milliseconds of each request. */
 async function probe(intervalMs: number): Promise<never> {
   const { put, get } = operations(await connectClient(endpoints[0] ?? ''));
   reportStalls();

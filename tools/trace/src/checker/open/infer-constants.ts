@@ -1,7 +1,7 @@
 import type { Trace } from '@synod/conformance/internal';
 import { InputError, type Json } from '@synod/tla';
 
-/** The values that a trace of Consensus, Voting or Paxos mentions, grouped by constant set. */
+/** The values that occur in a trace of Consensus, Voting or Paxos, grouped by the CONSTANT that they belong to. */
 export type MentionedValues = { readonly [constant in 'Acceptor' | 'Ballot' | 'Value']: Set<Json> };
 
 const formalParameters: { readonly [action: string]: readonly string[] } = {
@@ -49,7 +49,7 @@ export function findMentions(trace: Trace): MentionedValues {
   return mentions;
 }
 
-/** The elements of an array, `#set`, `#contains`, `#tup` or `#map`. */
+/** The elements of a JSON array, or of a collection encoded with the tag `#set`, `#contains`, `#tup` or `#map`. */
 function elements(json: Json): readonly Json[] {
   if (typeof json !== 'object' || json === null) return [];
   if ('#exact' in json) return elements(json['#exact']);
@@ -87,7 +87,7 @@ export function inferConstants(
   // An acceptor that is listed twice must not count twice towards a majority.
   const listed = elements(constants.get('Acceptor') ?? []);
   const acceptors = [...new Map(listed.map((name) => [JSON.stringify(name), name])).values()];
-  const isSmall = acceptors.length > 0 && acceptors.length <= maxAcceptors;
+  const canListMajorities = acceptors.length > 0 && acceptors.length <= maxAcceptors;
   const candidates: { readonly [name: string]: Json | undefined } = {
     None: none,
     // If the trace logs no value, a single arbitrary value is enough.
@@ -96,7 +96,7 @@ export function inferConstants(
       : values.length > 0
         ? values
         : ['v1'],
-    Quorum: isSmall ? subsets(acceptors, Math.floor(acceptors.length / 2) + 1) : undefined,
+    Quorum: canListMajorities ? subsets(acceptors, Math.floor(acceptors.length / 2) + 1) : undefined,
   };
   const unknown = missing.filter(
     (name) => candidates[name] === undefined && !(name === 'Quorum' && missing.includes('Acceptor')),

@@ -1,13 +1,13 @@
 import type { TheoremResult } from '@synod/prover';
 
 /** A theorem that the prover cannot prove yet. It is listed, so that the output does not imply that it was proved. */
-export type OpenTheorem = Pick<TheoremResult, 'name' | 'statement'> & { readonly reason: string };
+export type UnprovedTheorem = Pick<TheoremResult, 'name' | 'statement'> & { readonly reason: string };
 
 interface BundledModule {
   readonly module: string;
   /** Default: all theorems. */
   readonly theorems?: readonly string[];
-  readonly open?: readonly OpenTheorem[];
+  readonly open?: readonly UnprovedTheorem[];
 }
 
 /** The modules that `synod prove` proves by default. Each module is listed after the module that it refines. */

@@ -3,17 +3,17 @@ import type { Project } from '@synod/models/internal';
 import { type ProveOptions, prove } from '@synod/prover';
 import { colours, terminalProgress } from '../../terminal/display.js';
 import { onceSigint, prestartSigintWatcher } from '../explore/sigint.js';
-import { bundledModules, type OpenTheorem } from './bundled.js';
+import { bundledModules, type UnprovedTheorem } from './bundled.js';
 import { type ProveFlags, toOptions } from './flags.js';
 import { reportJson } from './json.js';
-import { countsText, type ModuleReport, openTheoremRow, type TheoremRow, toReport } from './report.js';
+import { countsText, type ModuleReport, type TheoremRow, toReport, unprovedTheoremRow } from './report.js';
 import { findingsText, theoremRowText } from './text.js';
 
 interface Target {
   readonly file: string;
   readonly theorems?: readonly string[] | undefined;
   /** Theorems that have no proof yet. They are only listed in the report. */
-  readonly open?: readonly OpenTheorem[];
+  readonly open?: readonly UnprovedTheorem[];
 }
 
 /** The longest delay that a timer accepts. */
@@ -77,7 +77,7 @@ async function proveModule(
   const result = await prove(file, { ...options, theorems, onProgress, onResult }).finally(() =>
     progress.done(),
   );
-  for (const theorem of open) onResult(openTheoremRow(theorem));
+  for (const theorem of open) onResult(unprovedTheoremRow(theorem));
   for (const warning of result.warnings) print(`  ${paint.yellow('warning:')} ${warning}`);
   for (const text of findingsText(rows, paint)) print(`\n${text}`);
   if (rows.length > 0) print('');

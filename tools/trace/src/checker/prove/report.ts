@@ -1,8 +1,8 @@
 import type { ProofResult, TheoremResult } from '@synod/prover';
 import { counted } from '@synod/tla';
-import type { OpenTheorem } from './bundled.js';
+import type { UnprovedTheorem } from './bundled.js';
 
-/** The result for a theorem. A theorem that was not passed to the prover has no location. */
+/** A theorem's row in the report. It has no source location (`place`) if the theorem was not passed to the prover. */
 export type TheoremRow = Omit<TheoremResult, 'place'> & Partial<Pick<TheoremResult, 'place'>>;
 
 export interface ModuleReport extends Omit<ProofResult, 'theorems'> {
@@ -15,7 +15,7 @@ export interface Report extends Pick<ProofResult, 'verdict' | 'message'> {
   readonly modules: readonly ModuleReport[];
 }
 
-export function openTheoremRow(theorem: OpenTheorem): TheoremRow {
+export function unprovedTheoremRow(theorem: UnprovedTheorem): TheoremRow {
   return { ...theorem, outcome: 'not attempted', hasLiveness: false, using: [], assuming: [], seconds: 0 };
 }
 

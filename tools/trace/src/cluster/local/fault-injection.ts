@@ -58,7 +58,7 @@ export function faultTestHost(progress: Progress): FaultTestHost {
     freePorts,
     startProcess,
     stopChildren,
-    /** Configures a single-decree cluster. */
+    /** Configures a cluster of single-decree Paxos nodes, which agree on one value. */
     async valueNodes(folder, nodes, timing) {
       const { start, ...cluster } = await createLocalCluster(folder, { nodes, timing });
       const silent = { logLevel: 'silent' } as const;

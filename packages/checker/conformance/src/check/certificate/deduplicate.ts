@@ -9,6 +9,7 @@ export interface DeduplicatorOptions {
   readonly onTransition: (from: number, label: number, to: number) => void;
 }
 
+// Bit flags of a state. A state is active if the current window contains a transition from it.
 const active = 1;
 const closed = 2;
 
@@ -22,9 +23,9 @@ export class TransitionDeduplicator {
   readonly reopened: Set<number> = new Set();
   readonly #options: DeduplicatorOptions;
   /** Transitions of the states seen in the current window. */
-  #young = new TupleTable(3);
+  #current = new TupleTable(3);
   /** Transitions of the states seen in the previous window. */
-  #old = new TupleTable(3);
+  #previous = new TupleTable(3);
   readonly #scattered = new TupleTable(3);
   readonly #tuple = new Int32Array(3);
   #flags = new Uint8Array(1024);
@@ -48,33 +49,33 @@ export class TransitionDeduplicator {
       return;
     }
     this.#flags[from] = flags | active;
-    if (this.#old.find(tuple) < 0) this.#young.add(tuple);
+    if (this.#previous.find(tuple) < 0) this.#current.add(tuple);
     if (++this.#lines === window) this.#rotate();
   }
 
   /** Emits the remaining transitions. */
   finish(): void {
-    for (const steps of [this.#old, this.#young, this.#scattered]) {
+    for (const steps of [this.#previous, this.#current, this.#scattered]) {
       for (let row = 0; row < steps.size; row++) this.#emit(steps, row);
     }
   }
 
-  /** Closes the states that were inactive in this window. Transitions of the others may still be repeated. */
+  /** Closes the states that had no transition in this window. The other states may still get duplicates, so they stay open. */
   #rotate(): void {
-    const [old, young] = [this.#old, this.#young];
-    for (let row = 0; row < old.size; row++) {
-      const from = old.at(row, 0);
+    const [previous, current] = [this.#previous, this.#current];
+    for (let row = 0; row < previous.size; row++) {
+      const from = previous.at(row, 0);
       if (((this.#flags[from] as number) & active) !== 0) {
-        young.add(this.#tupleOf(from, old.at(row, 1), old.at(row, 2)));
+        current.add(this.#tupleOf(from, previous.at(row, 1), previous.at(row, 2)));
       } else {
         this.#flags[from] = closed;
-        this.#emit(old, row);
+        this.#emit(previous, row);
       }
     }
-    // Every active state now has a transition in `young`, because those in `old` were just moved there.
-    for (let row = 0; row < young.size; row++) this.#flags[young.at(row, 0)] = 0;
-    this.#old = young;
-    this.#young = new TupleTable(3);
+    // Every active state now has a transition in `current`, because those in `previous` were just moved there.
+    for (let row = 0; row < current.size; row++) this.#flags[current.at(row, 0)] = 0;
+    this.#previous = current;
+    this.#current = new TupleTable(3);
     this.#lines = 0;
   }
 

@@ -4,8 +4,8 @@ import type { OperatorColumn, OperatorTable } from '../operators/table.js';
 import type { RefinementCheck } from '../refinement.js';
 
 /**
- * The state limit for exploring one side of a comparison, given the expected state count, such as TLC's. A side that
- * exceeds the limit certainly diverges, and may have infinitely many states.
+ * The state limit for exploring one side of a comparison (the TLA+ or the TypeScript specification), given the expected
+ * state count, such as TLC's. A side that exceeds the limit cannot match, and may have infinitely many states.
  */
 export function maxStates(expected: number): number {
   return expected * 3 + 1000;

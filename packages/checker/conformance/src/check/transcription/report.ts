@@ -12,12 +12,12 @@ import {
 import type { CompiledResult } from '../sides/result.js';
 import type { TlcExport } from '../sides/tlc-export.js';
 
-/** The raw result of comparing a module with its transcription. */
+/** The raw result of comparing a TLA+ module with its transcription (its line-by-line translation to TypeScript). */
 export interface ComparisonResult {
   readonly compared: Omit<Verdict, 'conforms' | 'divergences'>;
   readonly differences: readonly ExplainedDivergence[];
   readonly notCompared: readonly string[];
-  /** The comparison of a TLC export with the module, if one was given. */
+  /** The comparison of the module with a state graph exported by TLC, if such a graph was given. */
   readonly tlc: TlcComparison | undefined;
 }
 
@@ -133,11 +133,11 @@ export interface TranscriptionOptions {
   /** The maximum number of states to explore. Default: 1,000,000. */
   readonly limit?: number | undefined;
   /**
-   * The URL of the module that exports the TypeScript specification under its name. If given, the report names the
-   * guard that disables a missing step.
+   * The URL of the JavaScript module that exports the TypeScript specification, with the specification's name as the
+   * export name. If given, the report names the guard that disables a missing step.
    */
   readonly source?: string | undefined;
-  /** A TLC export that includes operator values. If given, all three sides are compared with each other. */
+  /** A TLC export that includes operator values. If given, TLC, the TLA+ module and the TypeScript code are all compared. */
   readonly tlc?: TlcExport | undefined;
   /** A cache for the exploration of the compiled module: returns a stored result, or calls `compute`. */
   readonly keep?:
@@ -171,7 +171,7 @@ export interface TranscriptionReport {
   readonly text: string;
   /** Absent if the comparison could not start. */
   readonly compared?: TranscriptionCounts;
-  /** Detailed statistics: the sides that were compared, and the transitions checked for each refinement. */
+  /** Detailed statistics: which sides (TLC, TLA+, TypeScript) were compared, and the transitions checked for each refinement. */
   readonly figures?: Omit<Verdict, 'conforms' | 'divergences'>;
   /** The differences in order, each with the conjuncts that cause it. */
   readonly differences: readonly ExplainedDivergence[];

@@ -46,7 +46,7 @@ export async function readDotGraph(
     known: {
       initial: true,
       steps: true,
-      // TLC versions after 1.7 (`head`) include the parameters in action labels.
+      // TLC builds after 1.7, reported as `head`, include the parameters in action labels.
       parameters: source.labels !== undefined || hasParameters || (hasActions && summary.writer === 'head'),
       values: true,
       complete: counts?.generated !== undefined,
@@ -74,12 +74,12 @@ function createEdgeBuffer(): {
       labels.push(label);
       tos.push(to);
     },
-    addTo(builder, numbers) {
+    addTo(builder, labelIds) {
       for (let i = 0; i < froms.length; i++) {
         const [from, to] = [states[froms.at(i)], states[tos.at(i)]];
         // Either end may be a state that a constraint excludes.
         if (from === undefined || to === undefined) continue;
-        builder.step(from, numbers[labels.at(i)] as number, to);
+        builder.step(from, labelIds[labels.at(i)] as number, to);
       }
     },
   };

@@ -18,11 +18,11 @@ export interface Check {
   readonly read: (state: number) => TlaValue;
 }
 
-/** The conditions that an event places on a step. Events with equal conditions share one kind. */
+/** An equivalence class of trace events: those that place the same conditions on a step. */
 export interface EventKind {
   /**
-   * The query for the event's action and parameters. Undefined without an action: the event then matches any single
-   * step or stuttering.
+   * The query for the event's action and parameters. Undefined if the event names no action, in which case it matches
+   * any single step, including a stuttering step.
    */
   readonly question: StepQuery | undefined;
   /** The query for candidate transitions: `question` or any action, narrowed by the observed state. */
@@ -40,7 +40,7 @@ export function mayStutter({
   return eventQuery === undefined || repeats === true;
 }
 
-/** The fields of an event that binding uses. */
+/** The fields of an event that `Binder` reads. */
 type BoundEvent = Pick<TraceEvent, 'action' | 'parameters' | 'state' | 'derived' | 'place'>;
 
 /** Whether a state satisfies all checks of an observation. */
@@ -68,7 +68,7 @@ export function matchesQuery(
 export class Binder {
   readonly kinds: EventKind[] = [];
   readonly #space: StateSpace;
-  /** The name of the space in messages. */
+  /** The name of the state space in error messages. */
   readonly #name: string;
   readonly #format: TraceHeader['format'];
   readonly #wildcardLabels: ReadonlySet<string> | undefined;
@@ -124,16 +124,16 @@ export class Binder {
         eventQuery.action,
         eventQuery.parameters.map((pattern) => pattern?.json),
       ]);
-    // The parameters that are missing or not compared may differ, so the entire event must be the same.
+    // Two events may differ in parameters that are missing or not compared, so the key covers the entire event.
     return isComplete || state.size + derived.size > 0
       ? JSON.stringify([process, kindKey(event)])
       : undefined;
   }
 
   /**
-   * Returns a function that takes the kinds of a log's events in order. If an event repeats an earlier step of a
-   * repeatable action, the function returns a variant of its kind that also matches stuttering. The event is passed
-   * lazily, because long traces materialize it on demand.
+   * Returns a function to call on each event of a log, in order, with the index of the event's kind. If the event
+   * repeats an earlier step of an action that the trace header lists as `repeatable`, the function returns a variant of
+   * the kind that also matches stuttering. The event is passed lazily, because long traces materialize it on demand.
    */
   markRepeats({ repeatable = [], place }: TraceHeader): (kind: number, event: () => TraceEvent) => number {
     if (repeatable.length === 0) return (kind) => kind;
@@ -208,7 +208,7 @@ export class Binder {
     return { action: name, parameters: patterns, or: this.#wildcardLabels };
   }
 
-  /** If no transition is labelled with its action, a failed lookup by action is inconclusive, not a divergence. */
+  /** Throws if the graph has no action labels: a failed lookup by action would be inconclusive, not a divergence. */
   #assertLabelled(name: string, field: string, place: TraceEvent['place']): void {
     const { coarse } = this.#space;
     if (coarse?.all !== true || coarse.labels.has(name)) return;

@@ -260,7 +260,7 @@ export function clientCertificateProblem(socket: TLSSocket): string | undefined 
   return socket.authorized ? undefined : describeVerifyError(String(socket.authorizationError));
 }
 
-/** Verifies the server's certificate. It must name the expected member, or else the dialled host. */
+/** Verifies the server's certificate. It must name `member` if given, and the dialled host otherwise. */
 function verifyServerCertificate(
   { host }: Address,
   member: string | undefined,

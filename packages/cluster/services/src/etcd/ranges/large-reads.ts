@@ -25,7 +25,7 @@ export function lazyList<Element>(
 }
 
 /** Runs a computation in time slices, and abandons it when the gRPC call ends. */
-export function runForCall<Result>(call: Call, steps: YieldingTask<Result>): Promise<Result> {
+export function runCancellable<Result>(call: Call, steps: YieldingTask<Result>): Promise<Result> {
   return runInSlices(steps, () => call.checkActive());
 }
 
@@ -47,7 +47,7 @@ export async function reserveRangeMemory(
 ): Promise<void> {
   await member.context.budget.reserve(
     call,
-    await runForCall(call, totalSelectionBytes(member.state(), ranges)),
+    await runCancellable(call, totalSelectionBytes(member.state(), ranges)),
   );
 }
 
@@ -100,7 +100,7 @@ export class RangeReader {
       range.revision === 0
         ? segmentsOf(interval, revision, written)
         : [{ interval, revision: range.revision }];
-    return runForCall(this.#call, selectKeys(this.#pin.state, range, segments));
+    return runCancellable(this.#call, selectKeys(this.#pin.state, range, segments));
   }
 
   /** The key and value are views of the store's memory, and are valid only until the call ends. */

@@ -4,7 +4,7 @@ import type { YieldingTask } from '../../util/time-slices.js';
 import type { EtcdMember } from '../member.js';
 import type { Call } from '../wire/call.js';
 import type { LazyList } from '../wire/schema.js';
-import { lazyList, runForCall } from './large-reads.js';
+import { lazyList, runCancellable } from './large-reads.js';
 import { sortIncrementally } from './merge-sort.js';
 import { smallReadLimits } from './small-reads.js';
 
@@ -41,7 +41,7 @@ export async function listLeases(member: EtcdMember, call: Call): Promise<LazyLi
     );
     return lazyList(order, (i) => ({ ID: ids[i] as string }));
   }
-  return runForCall(call, list());
+  return runCancellable(call, list());
 }
 
 /** The keys attached to a lease, sorted. */
@@ -62,5 +62,5 @@ export async function listLeasedKeys(
     );
     return lazyList(order, (i) => fromBinaryString(keys[i] as string));
   }
-  return runForCall(call, list());
+  return runCancellable(call, list());
 }

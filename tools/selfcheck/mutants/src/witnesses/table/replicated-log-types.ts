@@ -2,7 +2,7 @@ import type { StateWitness } from '../witness.js';
 import { logWitnesses } from './log-defaults.js';
 import { typeInvariantReason } from './reasons.js';
 
-/** Witnesses for mutants of the type invariant of ReplicatedLog. */
+/** Witnesses: ill-typed states that kill the listed mutants of ReplicatedLog's type invariant. */
 export const replicatedLogTypes: readonly StateWitness[] = [
   ...logWitnesses(typeInvariantReason, [
     {
