@@ -60,7 +60,7 @@ export {
   type CheckOptions,
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   check,
-  // Compares exploration results with TLC's and with each other.
+  // Compares the exploration results of the TypeScript specification, the compiled specification and TLC.
   /** @deprecated Use `checkTranscription`: it runs the entire comparison and locates each difference. */
   compareResults as compareFound,
   /** @deprecated Use `TranscriptionReport`. */
@@ -102,7 +102,7 @@ export {
 } from './check/operators/table.js';
 export {
   // Filters states by a predicate that is memoized by read set.
-  /** @deprecated Use `withInitialPredicate` from `@synod/spec` without this argument. */
+  /** @deprecated Call `withInitialPredicate` from `@synod/spec` without its `filter` argument. */
   filterMemoized as pickByReads,
 } from './check/read-tracking/memoize-by-reads.js';
 export {
@@ -179,7 +179,7 @@ export {
   type CoverageLimits,
   /** @deprecated Use `CoverageReport`. */
   type TraceCoverage,
-  /** @deprecated Use `coverageSuite`, with one trace or many. */
+  /** @deprecated Use `coverageSuite`, with one or more traces. */
   traceCoverage,
 } from './coverage/per-trace.js';
 export {
@@ -229,7 +229,7 @@ export {
 export {
   /** @deprecated Use `ExportedGraph`. */
   type Numbering,
-  /** @deprecated Use `ndjsonText` or `jsonText`: their states have these numbers. */
+  /** @deprecated Use `ndjsonText` or `jsonText`: their output has the same state numbers. */
   numberStates,
 } from './graph/numbering.js';
 export {

@@ -47,7 +47,7 @@ export type Outcome =
   /** The command may or may not have been executed, and may still be. */
   | { readonly type: 'unknown' };
 
-/** The messages between the members of a log. The first four are those of ReplicatedLog.tla. */
+/** The messages between the replicas of a log. The first four are those of ReplicatedLog.tla. */
 export type LogMessage =
   /** Prepare: requests a promise, and the votes for slots starting at `from`. ReplicatedLog!Phase1a. */
   | { readonly type: '1a'; readonly bal: number; readonly from: number }
@@ -58,7 +58,7 @@ export type LogMessage =
       readonly base: number;
       readonly votes: readonly (Vote & { readonly slot: number })[];
     }
-  /** Proposal: requests a vote. All slots up to `chosen` are chosen. ReplicatedLog!Phase2a. */
+  /** Proposal: requests a vote. `chosen` is the leader's commit index. ReplicatedLog!Phase2a. */
   | {
       readonly type: '2a';
       readonly bal: number;
@@ -70,7 +70,7 @@ export type LogMessage =
   | { readonly type: '2b'; readonly bal: number; readonly slot: number }
   /** The sender rejects `bal`. The highest ballot that it has seen is `maxBal`. */
   | { readonly type: 'rejected'; readonly bal: number; readonly maxBal: number }
-  /** The leader's heartbeat. `round` numbers the heartbeats that need a response; round 0 needs none. */
+  /** The leader's heartbeat. `round` is a sequence number that the response echoes, or 0 if no response is needed. */
   | { readonly type: 'heartbeat'; readonly bal: number; readonly chosen: number; readonly round: number }
   /** Heartbeat response: the sender has promised no higher ballot, and has executed `executed` slots. */
   | { readonly type: 'alive'; readonly bal: number; readonly round: number; readonly executed: number }

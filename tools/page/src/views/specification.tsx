@@ -4,7 +4,7 @@ import { useMemo, useState } from 'preact/hooks';
 import type { BundledContent } from '../bundled-files.js';
 import { BallotDiagram, BallotLegend, ValueMark } from '../components/ballot-diagram.js';
 import { ConditionLine, ErrorMessage, Panel, Progress, Stepper, ViewHeader } from '../components/common.js';
-import { GroupedIndex } from '../components/grouped-index.js';
+import { GroupedMenu } from '../components/grouped-menu.js';
 import { DisabledSteps, NextSteps } from '../components/next-steps.js';
 import { RunList, type RunRow } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
@@ -84,7 +84,7 @@ function SpecificationHeader({
       isViolation={first !== undefined}
       description={description}
     >
-      <GroupedIndex
+      <GroupedMenu
         label="All specifications"
         groups={bundled.modelGroups.map(({ group, models }) => ({
           group,

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { BundledContent } from '../bundled-files.js';
 import { Panel, Stepper, ViewHeader } from '../components/common.js';
-import { GroupedIndex } from '../components/grouped-index.js';
+import { GroupedMenu } from '../components/grouped-menu.js';
 import { LogClusterDiagram } from '../components/log-cluster.js';
 import { PaxosClusterDiagram } from '../components/paxos-cluster.js';
 import { logStoryItems } from '../simulation/log.js';
@@ -17,7 +17,7 @@ interface StoriesProps {
   readonly bundled: BundledContent;
   readonly navigate: (route: readonly string[]) => void;
   /** Continues in the cluster view, where the user controls the simulation. */
-  readonly takeOver: (scenario: Scenario) => void;
+  readonly openScenario: (scenario: Scenario) => void;
   readonly showCounterexample: (root: string) => void;
 }
 
@@ -34,7 +34,7 @@ export function StoriesView({
   route,
   bundled,
   navigate,
-  takeOver,
+  openScenario,
   showCounterexample,
 }: StoriesProps): JSX.Element {
   const [name = 'one-proposer', requestedPosition = '0', branch] = route;
@@ -55,7 +55,7 @@ export function StoriesView({
         headline={`${title}.`}
         description={`Step with the arrows. Click a message${isLesson(name) ? '' : ' or a control'} to take over the run.`}
       >
-        <GroupedIndex
+        <GroupedMenu
           label="All scenarios"
           groups={[
             { group: 'Lessons', entries: lessons },
@@ -73,13 +73,13 @@ export function StoriesView({
       {logStory === undefined ? (
         <PaxosStory
           key={`${name} ${branch}`}
-          {...{ name, branch, goTo, navigate, takeOver }}
+          {...{ name, branch, goTo, navigate, openScenario }}
           requestedPosition={Number(requestedPosition) || 0}
         />
       ) : (
         <LogStory
           key={name}
-          {...{ name, goTo, takeOver }}
+          {...{ name, goTo, openScenario }}
           requestedPosition={Number(requestedPosition) || 0}
         />
       )}
@@ -91,7 +91,7 @@ interface StoryProps {
   readonly name: string;
   readonly requestedPosition: number;
   readonly goTo: (position: number) => void;
-  readonly takeOver: StoriesProps['takeOver'];
+  readonly openScenario: StoriesProps['openScenario'];
 }
 
 function PaxosStory({
@@ -100,7 +100,7 @@ function PaxosStory({
   requestedPosition,
   goTo,
   navigate,
-  takeOver,
+  openScenario,
 }: StoryProps & {
   readonly branch: string | undefined;
   readonly navigate: StoriesProps['navigate'];
@@ -149,7 +149,7 @@ function PaxosStory({
             {...{ cluster, simulation }}
             isLesson={isLesson(name)}
             applyMove={(move: Move) =>
-              takeOver({ kind: 'paxos', cluster, protocol, moves: appendMove(story, moves, move) })
+              openScenario({ kind: 'paxos', cluster, protocol, moves: appendMove(story, moves, move) })
             }
           />
         </Panel>
@@ -158,7 +158,7 @@ function PaxosStory({
   );
 }
 
-function LogStory({ name, requestedPosition, goTo, takeOver }: StoryProps): JSX.Element | null {
+function LogStory({ name, requestedPosition, goTo, openScenario }: StoryProps): JSX.Element | null {
   const items = useMemo(() => {
     const story = logStories.find((candidate) => candidate.name === name);
     return story === undefined ? [] : logStoryItems(story);
@@ -179,7 +179,7 @@ function LogStory({ name, requestedPosition, goTo, takeOver }: StoryProps): JSX.
         <Panel title="Current state">
           <LogClusterDiagram
             scenario={item.scenario}
-            setScenario={(scenario) => takeOver({ kind: 'log', ...scenario })}
+            setScenario={(scenario) => openScenario({ kind: 'log', ...scenario })}
           />
         </Panel>
       </div>

@@ -7,7 +7,7 @@ import { createUnitTestRunner } from './witnesses/unit-tests.js';
 
 /** The startup data of a worker thread. */
 export interface WorkerData {
-  /** The URL of the module that exports the {@link Host} as `host`. */
+  /** The URL of the module that exports `host`, the {@link Host} that loads the models. */
   readonly host: string;
   readonly project: string;
   /** The directory for mutated copies. The parent thread removes it. */

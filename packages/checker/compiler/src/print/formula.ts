@@ -109,7 +109,10 @@ function printBinder(formula: Binder, names: PrintScope): string {
   }
 }
 
-/** Prints `x \in S, y \in T`. S and T cannot use x and y, but are printed in the inner scope so that they do not rebind them. */
+/**
+ * Prints `x \in S, y \in T`. S and T cannot refer to x or y, but are printed in the inner scope so that binders inside
+ * S and T do not reuse those names.
+ */
 function printBounds(bounds: readonly FormulaBound[], inner: PrintScope): string {
   const texts = bounds.map(({ locals, tuple, set }) => {
     const boundNames = locals.map((local) => inner.texts.get(local)).join(', ');
@@ -132,8 +135,8 @@ function printLet({ definitions, body }: Formula<'let'>, names: PrintScope): str
     );
     return `${head(definition, inner, parameters)} == ${print(definition.body, withParameters)}`;
   });
-  const first = recursive.length === 0 ? '' : `RECURSIVE ${recursive.join(', ')} `;
-  return `(LET ${first}${texts.join(' ')} IN ${print(body, inner)})`;
+  const recursiveDeclaration = recursive.length === 0 ? '' : `RECURSIVE ${recursive.join(', ')} `;
+  return `(LET ${recursiveDeclaration}${texts.join(' ')} IN ${print(body, inner)})`;
 }
 
 /** The parameters of an operator declaration: `Op(_, _)`. */
@@ -141,7 +144,7 @@ function placeholders(count: number): readonly string[] {
   return new Array<string>(count).fill('_');
 }
 
-/** Chooses an unused name for each bound name. */
+/** Extends a scope with a fresh name for each bound identifier. */
 function withNames(bound: readonly (Local | Definition)[], names: PrintScope): PrintScope {
   const texts = new Map(names.texts);
   const used = new Set(texts.values());
@@ -183,13 +186,13 @@ function printUse(formula: Formula<'local' | 'operator' | 'call' | 'builtin'>, n
   return print(expanded, names);
 }
 
-const prefixes: ReadonlySet<string> = new Set(['SUBSET', 'UNION', 'DOMAIN']);
+const prefixOperators: ReadonlySet<string> = new Set(['SUBSET', 'UNION', 'DOMAIN']);
 
-/** `Op(a, b)`, `V!+(a, b)`, `a + b`, `~a`, `a^+`. */
+/** Prints an operator application: `Op(a, b)`, `V!+(a, b)`, `a + b`, `~a`, `a^+`. */
 function printApplication(name: string, operands: readonly string[]): string {
   const [first, second] = operands;
   if (first === undefined) return name;
-  if (/^\w/.test(name) && !prefixes.has(name)) return `${name}(${operands.join(', ')})`;
+  if (/^\w/.test(name) && !prefixOperators.has(name)) return `${name}(${operands.join(', ')})`;
   if (second !== undefined) return `(${first} ${name} ${second})`;
   return name.startsWith('^') ? `(${first}${name})` : `(${name === '-.' ? '-' : name} ${first})`;
 }

@@ -1,6 +1,6 @@
 import type { TraceReport } from '../trace/report.js';
 
-/** The result of driving an implementation through behaviours, as plain data. */
+/** The result of a model-based test, which drives an implementation through behaviours. It is plain data. */
 export interface DriveReport {
   readonly spec: string;
   /** The name of the model that the implementation was checked against. */

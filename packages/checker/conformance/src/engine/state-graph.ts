@@ -38,12 +38,12 @@ export interface EngineVisitor {
  * @returns the states, and the number of states whose successors were generated (the lowest IDs)
  * @throws InputError `view` or `symmetry` if the cfg file uses VIEW or SYMMETRY, which merge distinct states
  */
-export function visitEngine(
+export function traverseStateSpace(
   engine: Engine,
   { limit = Number.POSITIVE_INFINITY, onProgress }: StepGraphOptions,
   visitor: EngineVisitor,
 ): { readonly states: EngineStates; readonly expanded: number } {
-  assertExact(engine);
+  assertNoViewOrSymmetry(engine);
   const { successor, actionConstraints, width } = engine;
   const states = engineStates(engine);
   const addState = (isInitial: boolean): number => {
@@ -84,7 +84,7 @@ export function stepGraphOf(engine: Engine, options: StepGraphOptions = {}): Ste
   const hasExcludedStep = new Set<number>();
   const labels = createLabelTable(engine);
   let generated = 0;
-  const { states, expanded } = visitEngine(engine, options, {
+  const { states, expanded } = traverseStateSpace(engine, options, {
     initial(state) {
       generated++;
       initial.add(state);
@@ -123,7 +123,7 @@ function createTransitionList(): {
 } {
   const [starts, labels, targets] = [new IntList(), new IntList(), new IntList()];
   let first = 0;
-  // The successors of the current state. Most transitions have a new target, and so need no duplicate check.
+  // The successors of the current state. A transition to a new successor cannot be a duplicate, so most skip the scan.
   const seenTargets = new Set<number>();
   return {
     from() {
@@ -201,7 +201,7 @@ export function satisfiesConstraints({ constraints }: Engine, words: Int32Array)
 }
 
 /** @throws InputError `view` or `symmetry` if the cfg file uses VIEW or SYMMETRY, which merge distinct states */
-function assertExact({ name, view, representative }: Engine): void {
+function assertNoViewOrSymmetry({ name, view, representative }: Engine): void {
   const feature = view !== undefined ? 'VIEW' : representative !== undefined ? 'SYMMETRY' : undefined;
   if (feature === undefined) return;
   const message = `cannot build the exact state graph of ${name}, because ${feature} merges states. Use a cfg file without it.`;

@@ -2,7 +2,7 @@ import {
   type CoveragePlan,
   type CoverageProblem,
   countEvents,
-  createNearestSearch,
+  createNearestTargetSearch,
   type TestPath,
 } from './test-paths.js';
 
@@ -45,7 +45,7 @@ function coverGreedily(
 ): readonly TestPath[] {
   const { graph, paths, sources, maxLength } = problem;
   const uncovered = new Set(targetSteps.map((step) => actionOfStep[step] as number));
-  const search = createNearestSearch(problem, (step) => uncovered.has(actionOfStep[step] as number));
+  const search = createNearestTargetSearch(problem, (step) => uncovered.has(actionOfStep[step] as number));
   const testPaths: { start: number; steps: number[] }[] = [];
   for (const step of targetSteps.toSorted((a, b) => distanceTo(problem, a) - distanceTo(problem, b))) {
     while (uncovered.has(actionOfStep[step] as number)) {

@@ -17,7 +17,7 @@ import {
   type CoveragePlan,
   type CoverageProblem,
   countEvents,
-  createNearestSearch,
+  createNearestTargetSearch,
   createProblem,
   type TestPath,
 } from './test-paths.js';
@@ -104,7 +104,7 @@ function limitLength(
   const { graph, paths, sources, maxLength } = problem;
   const truncated = testPaths.map(({ start, steps }) => ({ start, steps: steps.slice(0, maxLength) }));
   const counts = timesCovered(goals, truncated);
-  const search = createNearestSearch(problem, (step) => counts[goals.goalOfStep[step] as number] === 0);
+  const search = createNearestTargetSearch(problem, (step) => counts[goals.goalOfStep[step] as number] === 0);
   const extra: TestPath[] = [];
   for (const { steps } of testPaths) {
     for (const step of steps.slice(maxLength)) {
@@ -168,7 +168,7 @@ function coversNewGoal(
 
 /**
  * Orders paths greedily by the number of newly covered goals. A path's gain only decreases as others are chosen, so it
- * is recomputed only when the path would be next.
+ * is recomputed only when the path is the best remaining candidate (lazy greedy).
  */
 function orderByGain(testPaths: readonly TestPath[], goals: Goals): readonly TestPath[] {
   const counts = new Int32Array(goals.size);
@@ -231,7 +231,7 @@ export interface GeneratedSuite {
 export interface GeneratedBound {
   /** A lower bound on the total number of steps needed to cover the same goals, even without a length limit. */
   readonly events: number;
-  /** The minimum number of behaviours with a total of `events` steps, if known. */
+  /** The minimum number of behaviours in a suite that attains the `events` bound, if known. */
   readonly behaviours?: number;
   /** Whether the generated behaviours attain the bound on events, and so are optimal. */
   readonly exact: boolean;

@@ -45,7 +45,7 @@ const maxExpanded = 2000;
  * Returns a breadth-first search for a shortest path that starts in a given state and ends with a target transition.
  * The search returns undefined if it finds none within the given length and the `maxExpanded` budget.
  */
-export function createNearestSearch(
+export function createNearestTargetSearch(
   { graph, usable }: CoverageProblem,
   isTarget: (step: number) => boolean,
 ): (from: number, maxLength: number) => readonly number[] | undefined {

@@ -91,7 +91,7 @@ export function responsesOf({ isSingle }: Request, result: unknown): readonly un
   if (isSingle) return [result];
   const list = isRecord(result) ? result['responses'] : result;
   if (!Array.isArray(list)) return [];
-  // Jepsen's transactions repeat the request, with the values that were read. Any other response is returned as is.
+  // Jepsen echoes each micro-operation with the value read. Any other response is returned as is.
   return list.map((response: unknown) =>
     Array.isArray(response) && isMicroOpList([response]) ? (response[2] as unknown) : response,
   );
@@ -180,7 +180,7 @@ function invalidRequest(reason: string, input: unknown): HistoryError {
   );
 }
 
-/** The key states that a result reports. Empty if the result has no revision. */
+/** The state of each key that a result reveals. Empty if the result has no revision. */
 export function observationsOf(
   request: Request,
   result: unknown,
@@ -192,9 +192,9 @@ export function observationsOf(
   const succeeded = !isRecord(result) || result['succeeded'] !== false;
   const { compare, success, failure } = request;
   // If a transaction with several conditions fails, the result does not show which condition was false.
-  const decided = succeeded || compare.length === 1 ? compare : [];
+  const knownComparisons = succeeded || compare.length === 1 ? compare : [];
   const observations: Observation[] = [];
-  for (const comparison of decided) {
+  for (const comparison of knownComparisons) {
     const observed = observedByComparison(comparison, succeeded);
     if (observed !== 'unknown') observations.push({ part: comparison.key, revision: observedAt, observed });
   }
@@ -239,7 +239,7 @@ function toObservedState({
 
 const asNumber = (value: unknown): number | undefined => (typeof value === 'number' ? value : undefined);
 
-/** The key state that a comparison reveals (undefined for a missing key). Only an equality reveals anything. */
+/** The state of a key, as revealed by a comparison (undefined for a missing key). Only equality reveals anything. */
 function observedByComparison(
   { target, result, value }: Comparison,
   holds: boolean,

@@ -6,6 +6,7 @@ import type { Background } from './constants.js';
 import type { Problem } from './obligation.js';
 import { findSmallModel, largerSizes, smallSizes } from './small-models.js';
 
+/** Why proofs are vacuous: contradictory `assumptions` or an unsatisfiable `init`. `none` if they are not vacuous. */
 export type Vacuity = 'none' | 'assumptions' | 'init' | 'unknown';
 
 /** Checks whether proofs are vacuous because the assumptions are contradictory or there is no initial state. */

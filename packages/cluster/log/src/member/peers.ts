@@ -48,7 +48,7 @@ export function createPeers(
 /** Encodes messages. A phase 2a message goes to several members, so its encoding is cached. */
 function createEncoder(
   members: readonly NodeId[],
-  position: () => number,
+  walPosition: () => number,
 ): (message: PeerMessage, clock: VectorClock | undefined) => Uint8Array {
   let last:
     | {
@@ -59,7 +59,7 @@ function createEncoder(
     | undefined;
   return (message, clock) => {
     if (message.type !== 'log' || message.message.type !== '2a')
-      return encodePeerMessage(message, members, position(), clock);
+      return encodePeerMessage(message, members, walPosition(), clock);
     const proposal = message.message;
     const isSame =
       last?.proposal.batch === proposal.batch &&
@@ -67,7 +67,7 @@ function createEncoder(
       last.proposal.chosen === proposal.chosen &&
       (clock === undefined || members.every((member) => clock[member] === last?.clock?.[member]));
     if (last === undefined || !isSame || last.proposal.slot !== proposal.slot)
-      last = { proposal, clock, bytes: encodePeerMessage(message, members, position(), clock) };
+      last = { proposal, clock, bytes: encodePeerMessage(message, members, walPosition(), clock) };
     return last.bytes;
   };
 }

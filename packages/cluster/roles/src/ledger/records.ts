@@ -51,7 +51,7 @@ export function encodeLedgerHeader(
   );
 }
 
-/** Encodes a handshake record, to append to a version 2 WAL. */
+/** Encodes a record of the identity handshake, to append to a version 2 WAL. Its JSON key is `acquaintance`. */
 export function encodeHandshakeRecord(record: HandshakeRecord): Uint8Array {
   return encode({ acquaintance: record });
 }
@@ -110,7 +110,10 @@ export function parseEntry(payload: Uint8Array): StoredEntry | undefined {
   return typeof instance === 'string' ? { instance, record: parsed } : undefined;
 }
 
-/** Parses a handshake record. Returns undefined if the payload is not one. */
+/**
+ * Parses a handshake record: `met` (the handshake is complete), `known` (a peer's WAL identity) or `heard` (a peer's WAL
+ * position). Returns undefined if the payload is not one.
+ */
 export function parseHandshakeRecord(payload: Uint8Array): HandshakeRecord | undefined {
   const { type, node, identity, position, assumed } = fields(parse(payload)['acquaintance']);
   if (type === 'met') return assumed === true ? { type, assumed } : { type };

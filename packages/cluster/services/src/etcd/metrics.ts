@@ -26,7 +26,7 @@ const writeMethods: ReadonlySet<Method['name']> = new Set([
   'LeaseGrant',
   'LeaseRevoke',
 ]);
-/** A write that ends with one of these codes counts as a failed proposal, because the log returned no result. */
+/** A write that ends with one of these codes counts as a failed proposal, because the replicated log returned no result. */
 const failedProposalCodes: ReadonlySet<string | undefined> = new Set([
   'Canceled',
   'DeadlineExceeded',

@@ -12,7 +12,7 @@ export interface SimulateOptions {
   /** The values that clients propose, to random nodes at random times. Must not be empty. */
   readonly values: readonly string[];
   readonly faults: Faults;
-  /** The maximum number of moves. Default: 2000. */
+  /** The maximum number of moves (simulator steps, such as a message delivery or a crash). Default: 2000. */
   readonly moves?: number | undefined;
   /**
    * How much state each event records: its own node's (`own`, the default) or the whole state (`all`). With `all`,
@@ -162,7 +162,7 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
     }
   }
 
-  /** Restarts a node. Its client may retry, because it may not have received a response. */
+  /** Restarts a node. A proposer's client may then retry, because the crash may have left its request unanswered. */
   private restartWithClient(node: NodeId): void {
     const { random, values } = this;
     if (!this.restart(node) || !this.cluster.proposers.includes(node) || !random.bernoulli(512)) return;
@@ -208,7 +208,7 @@ function runDeadlineMs(faultsEndMs: number, { timing, lastBallot }: Cluster): nu
   return faultsEndMs + (lastBallot === undefined ? 60 * retry + 4 * backoff.most : (tries + 2) * retry);
 }
 
-/** Whether every running learner has reported the chosen value. A report is an effect, so it waits for the sync. */
+/** Whether every running learner has reported the chosen value, which it does only after its pending WAL syncs. */
 export function allLearned(world: World): boolean {
   return world.cluster.learners.every((id) => {
     const { up, state, waiting } = world.node(id);

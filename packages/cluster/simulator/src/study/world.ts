@@ -1,3 +1,5 @@
+// Simulates the consensus algorithms in `specs/study`, hence the prefix `Study` in the names below.
+
 /** The nodes of an algorithm and the values that clients may propose, each in a fixed order. */
 export interface StudyCluster {
   readonly nodes: readonly string[];
@@ -19,8 +21,8 @@ export interface StepContext<S> {
 
 /**
  * An executable version of a consensus algorithm in `specs/study`, with one handler per event. A handler returns the
- * next state, or the same state to ignore the event. Nodes never retract information, so a message is modelled as the
- * sender's current state, and a delayed message as a state that has not been received yet.
+ * next state, or the same state to ignore the event. A node's state only accumulates information, so a
+ * message is modelled as the sender's current state, and a delayed message as a state that has not been received yet.
  */
 export interface StudyProgram<S> {
   start(self: string, cluster: StudyCluster): S;

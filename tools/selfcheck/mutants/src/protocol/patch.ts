@@ -106,11 +106,11 @@ function functionRange(text: string, name: string): readonly [start: number, end
 export type Roles = typeof productionRoles;
 
 /**
- * Makes nodes restart from a compacted WAL. Missing trace events are still derived from the full WAL, because they are
- * written to the trace before compaction.
+ * Makes nodes restart from a compacted WAL. Trace events lost in a crash are still recovered from the full WAL, because
+ * a real node writes them to the trace before it compacts.
  */
 export function withCompaction(roles: Roles): Protocol {
-  const fullLedgers = new WeakMap<LedgerRecord, readonly LedgerRecord[]>();
+  const fullWals = new WeakMap<LedgerRecord, readonly LedgerRecord[]>();
   return {
     ...roles,
     readLedger(bytes) {
@@ -118,12 +118,12 @@ export function withCompaction(roles: Roles): Protocol {
       const entries = roles.compactEntries(contents.entries);
       const last = entries.at(-1)?.record;
       const all = contents.entries.map(({ record }) => record);
-      if (last !== undefined) fullLedgers.set(last, all);
+      if (last !== undefined) fullWals.set(last, all);
       return { ...contents, entries };
     },
     missingActions(id, records, trace) {
       const last = [...records].at(-1);
-      return roles.missingActions(id, (last && fullLedgers.get(last)) ?? records, trace);
+      return roles.missingActions(id, (last && fullWals.get(last)) ?? records, trace);
     },
   };
 }

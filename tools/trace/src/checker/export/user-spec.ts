@@ -17,7 +17,7 @@ export interface ExportSpecOptions {
   readonly out?: string;
   /** Leave TLC's output uncompressed. */
   readonly plain?: boolean;
-  /** `compare` and `orManifests` apply to bundled models only. */
+  /** `--compare` and `--or-manifests` (fall back to checksums if TLC is unavailable) apply to bundled models only. */
   readonly compare?: boolean;
   readonly orManifests?: boolean;
 }

@@ -28,7 +28,7 @@ import { type Execution } from './executions.js';
 export interface TlcCase {
   readonly execution: Execution;
   readonly model: TlcModel;
-  /** If available, a target with which another engine can explain a divergence found by TLC. */
+  /** The same model for a built-in engine, if available. It is used to explain a divergence that TLC finds. */
   readonly target: Target | undefined;
 }
 
@@ -109,7 +109,7 @@ async function createReport(
   if (outcome.conforms) return { ...report, verdict: 'conforms' };
   const gap = gapReason(trace);
   if (gap !== undefined) return { ...report, verdict: 'could not tell', reason: gap };
-  const result = target && tryOtherEngine(target, execution, context);
+  const result = target && tryBuiltInEngine(target, execution, context);
   if (result === undefined) {
     const divergence = await explainWithTlc(trace, outcome, {
       ...model,
@@ -133,10 +133,10 @@ async function createReport(
 }
 
 /**
- * Validates with another engine. Returns undefined if it cannot handle this trace, for example because the constants
- * differ.
+ * Validates with a built-in engine instead of TLC. Returns undefined if that engine cannot handle the trace, for example
+ * because the trace and the model have different constants.
  */
-function tryOtherEngine(
+function tryBuiltInEngine(
   target: Target,
   { trace }: Execution,
   { search }: ValidationContext,

@@ -40,7 +40,7 @@ export interface Result {
   readonly verdict: 'conforms' | 'diverges' | 'could not tell';
   /** Why the check was inconclusive. */
   readonly reason?: string;
-  /** Names a part that was not compared, although the verdict might seem to cover it. */
+  /** A caveat on the verdict: what was not compared. */
   readonly note?: string;
   /** What was compared. Undefined if the check was inconclusive. */
   readonly compared?: Omit<Verdict, 'conforms' | 'divergences'>;
@@ -108,10 +108,10 @@ export async function checkConformance(job: CheckJob, onEvent: (event: CheckEven
   }
 }
 
-type Tlc = TlcExport & Pick<TlcExportSource, 'counts'>;
+type TlcResult = TlcExport & Pick<TlcExportSource, 'counts'>;
 
 /** Reads TLC's committed export, or runs TLC. */
-async function loadTlcResult(job: CheckJob, onEvent: (event: CheckEvent) => void): Promise<Tlc> {
+async function loadTlcResult(job: CheckJob, onEvent: (event: CheckEvent) => void): Promise<TlcResult> {
   const { project, entry, runsTlc } = job;
   onEvent({ activity: runsTlc ? 'running TLC' : 'reading the export' });
   if (runsTlc) return exportWithTlc(project, entry, (activity) => onEvent({ activity }));
@@ -156,7 +156,7 @@ const modelFile = ({ project, entry }: CheckJob, extension: string): string =>
 
 async function checkWithTypeScript(
   job: CheckJob,
-  tlc: Tlc,
+  tlc: TlcResult,
   onEvent: (event: CheckEvent) => void,
 ): Promise<Comparison> {
   const { specification, url } = transcriptionOf(job.entry.module);
@@ -192,7 +192,7 @@ const compiledOnlyNames: SideNames = {
  */
 async function checkCompiledOnly(
   job: CheckJob,
-  { graph }: Tlc,
+  { graph }: TlcResult,
   onEvent: (event: CheckEvent) => void,
 ): Promise<Comparison> {
   const { entry } = job;

@@ -1,7 +1,7 @@
 import type { Engine } from '@synod/compiler';
 import type { Label, StateGraph } from '@synod/spec';
 import { key } from '@synod/tla';
-import { visitEngine } from '../../engine/state-graph.js';
+import { traverseStateSpace } from '../../engine/state-graph.js';
 import { memoize } from '../../memoize.js';
 import { Certifier, type GraphCertificate } from './certificate.js';
 
@@ -26,7 +26,7 @@ export function certifyEngine(
   const labelOf = memoize((labelId: number) => engine.label(labelId).key);
   // A transition that is generated twice counts once.
   const seenTargets = new Map<string, Set<number>>();
-  visitEngine(
+  traverseStateSpace(
     engine,
     { limit, onProgress },
     {

@@ -43,18 +43,18 @@ export function outOfBoundsReason(
   const { outcome, search, space, order } = validation;
   if (outcome.conforms || constants === undefined) return undefined;
   const domainOf = createDomainLookup(space);
-  const byKind = search.binder.kinds.map(
+  const outOfBoundsByKind = search.binder.kinds.map(
     (kind) =>
       outOfBoundsParameter(kind, space, constants, domainOf) ?? outOfBoundsKey(kind, space, constants),
   );
   const inBounds = order.counts.map((count, process) => {
     const kinds = search.kinds[process] ?? [];
     let index = 0;
-    while (index < count && byKind[kinds[index] as number] === undefined) index++;
+    while (index < count && outOfBoundsByKind[kinds[index] as number] === undefined) index++;
     return index;
   });
   const firstOutsideByProcess = inBounds.map(
-    (index, process) => byKind[search.kinds[process]?.[index] ?? -1],
+    (index, process) => outOfBoundsByKind[search.kinds[process]?.[index] ?? -1],
   );
   const firstOutside = firstOutsideByProcess.findIndex((value) => value !== undefined);
   const outside = firstOutsideByProcess[firstOutside];
@@ -77,7 +77,7 @@ function largerModelAdvice(constant: string): string {
   return `Validate it against a model with a larger ${constant} or, for a bundled specification, use --engine model.`;
 }
 
-/** Shrinks a cut to exclude every event that depends on an excluded one. */
+/** Shrinks a cut (an event count per process) to exclude every event that depends on an excluded one. */
 function excludeDependants(inBounds: number[], predecessorsOf: Validation['order']['needs']): void {
   for (let changed = true; changed; ) {
     changed = false;
@@ -94,7 +94,10 @@ function excludeDependants(inBounds: number[], predecessorsOf: Validation['order
   }
 }
 
-/** Returns a cached lookup of an action parameter's domain. Its keys treat model values as strings (`traceKey`). */
+/**
+ * Returns a cached lookup of an action parameter's domain. Each domain is keyed by `traceKey`, which treats model
+ * values as strings.
+ */
 function createDomainLookup(
   space: StateSpace,
 ): (action: string, parameter: number) => ReadonlyMap<string, TlaValue> {
@@ -133,8 +136,8 @@ function outOfBoundsParameter(
 }
 
 /**
- * Finds an out-of-bounds key in the logged state: the function's domain is a constant set, and no constant contains the
- * key.
+ * Finds an out-of-bounds key in the logged state: a key that occurs in no constant, logged for a function whose domain
+ * is a constant set.
  */
 function outOfBoundsKey(
   { steps: stepQuery }: EventKind,

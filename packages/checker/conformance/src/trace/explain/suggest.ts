@@ -7,7 +7,7 @@ import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
 import type { StateSpace } from '../space/state-space.js';
 import { nextEvents, searchTotal, type Validation } from '../validate.js';
 
-/** Limits on the longest matching prefixes that are tried, and on the suggestions returned. */
+/** The maximum numbers of longest matching prefixes to try, and of suggestions to return. */
 const maxPrefixes = 20;
 const maxSuggestions = 10;
 
@@ -21,7 +21,7 @@ class BudgetExhausted extends Error {}
 
 /**
  * Suggests unrecorded steps that would let a diverging trace continue: a single step before the first unmatched event,
- * or an action to declare as hidden. Suggestions that match the most events come first.
+ * or an action to declare as hidden (never logged). Suggestions that match the most events come first.
  *
  * @param onGiveUp called with a description of each attempt that exceeded its budget
  */
@@ -111,7 +111,7 @@ function withBudget(space: StateSpace, budget: number): StateSpace {
   };
 }
 
-/** The maximum number of events that can be matched, starting from a cut and states. */
+/** The maximum number of events that can be matched, starting from a trace prefix (`cut`) in any of the given states. */
 function maxMatched(
   { order, search, trace }: Validation,
   matcher: Matcher,

@@ -1,6 +1,6 @@
-// `{}` is a partial function without entries, so it matches every function. `JSON.stringify` also writes it for every
-// Map, so such a match may be accidental. To detect this, the trace is validated again with `{}` restricted to empty
-// values.
+// In a trace, an object constrains only the keys that it lists, so `{}` is a wildcard that matches every function.
+// `JSON.stringify` also writes `{}` for every Map, so such a match may be accidental. To detect this, the trace is
+// validated again with exact matching, in which `{}` matches only empty values.
 
 import {
   formatError,
@@ -119,7 +119,7 @@ export function emptyObjectWarningText(fields: readonly string[], place: Place =
   return formatError(new InputError('empty-object', message, place));
 }
 
-/** The number of interpretations doubles with each ambiguous object. */
+/** A limit is needed because the number of interpretations of a logged value doubles with each ambiguous object. */
 const maxAmbiguousObjects = 6;
 
 /** The number of objects in a logged value that have two interpretations. */

@@ -10,7 +10,7 @@ export interface GraphSpaceOptions {
   readonly parameters: boolean;
   /** The parameter names of each action, where known. */
   readonly formals?: ReadonlyMap<string, readonly string[]>;
-  /** Labels that do not identify an action. */
+  /** Labels that do not identify an action, such as the empty label or the name of an enclosing formula. */
   readonly coarse?: ReadonlySet<string>;
   /** The parameterless operators, as functions of a state. */
   readonly operators?: ReadonlyMap<string, (state: number) => TlaValue>;

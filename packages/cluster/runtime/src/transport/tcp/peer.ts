@@ -10,7 +10,7 @@ import { type Address, formatAddress } from '../address.js';
 import type { PeerChannel } from '../sender.js';
 import { tlsConnectOptions } from '../tls/credentials.js';
 import { encodeFrame } from '../wire/codec.js';
-import { greetingVersion, type NodeHello, wireVersion } from '../wire/frame.js';
+import { handshakeWireVersion, type NodeHello, wireVersion } from '../wire/frame.js';
 import type { Connection } from './connection.js';
 import type { TcpContext } from './context.js';
 import { type DialResult, dial } from './dial.js';
@@ -200,15 +200,15 @@ interface Greeter {
 }
 
 function createGreeter(context: TcpContext, node: NodeId): Greeter {
-  let version: NodeHello['version'] = greetingVersion;
+  let version: NodeHello['version'] = handshakeWireVersion;
   let sendsGreetings = false;
   let lastSent: IdentityGreeting | undefined;
   return {
     hello() {
       const { hello } = context;
-      sendsGreetings = context.greeting(node) !== undefined && version === greetingVersion;
+      sendsGreetings = context.greeting(node) !== undefined && version === handshakeWireVersion;
       // The peer may be upgraded at any time, so the attempt after this one tries the new version again.
-      version = greetingVersion;
+      version = handshakeWireVersion;
       return sendsGreetings ? { ...hello, version } : hello;
     },
     isOlderRelease(result) {
@@ -221,7 +221,7 @@ function createGreeter(context: TcpContext, node: NodeId): Greeter {
       lastSent = undefined;
     },
     pendingGreeting() {
-      const greeting = version === greetingVersion ? context.greeting(node) : undefined;
+      const greeting = version === handshakeWireVersion ? context.greeting(node) : undefined;
       if (greeting === undefined || isSameGreeting(greeting, lastSent)) return undefined;
       lastSent = greeting;
       return encodeFrame({ type: 'greeting', ...greeting });

@@ -6,13 +6,13 @@ import type { Envelope } from '../transport.js';
 export const wireVersion = 1;
 
 /** The peer protocol version that adds the identity handshake (`greeting` frames). Older nodes use version 1. */
-export const greetingVersion = 2;
+export const handshakeWireVersion = 2;
 
 /** A node's first frame, which identifies it. */
 export interface NodeHello {
   readonly type: 'hello';
   readonly as: 'node';
-  readonly version: typeof wireVersion | typeof greetingVersion;
+  readonly version: typeof wireVersion | typeof handshakeWireVersion;
   readonly cluster: string;
   /** The configuration digest: see `clusterDigest`. */
   readonly configuration: string;

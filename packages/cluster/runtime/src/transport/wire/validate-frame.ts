@@ -5,7 +5,7 @@ import {
   type ClientHello,
   type DecodedFrame,
   type Frame,
-  greetingVersion,
+  handshakeWireVersion,
   type NodeHello,
   wireVersion,
 } from './frame.js';
@@ -80,7 +80,7 @@ const version: Validator<typeof wireVersion> = (value) => {
 const nodeHello = shape<NodeHello>({
   type: exactly('hello'),
   as: exactly('node'),
-  version: (value) => (value === greetingVersion ? greetingVersion : version(value)),
+  version: (value) => (value === handshakeWireVersion ? handshakeWireVersion : version(value)),
   cluster: name,
   configuration: name,
   node: name,
@@ -119,6 +119,7 @@ export const readResponse: Validator<ClientResponse> = oneOf<ClientResponse>({
   failed: shape({ type: exactly('failed'), code: name, message: printable }),
 });
 
+/** The identity handshake, in which nodes exchange the IDs of their write-ahead logs to detect a lost or stale one. */
 const greeting = shape<Frame & { readonly type: 'greeting' }>({
   type: exactly('greeting'),
   identity: name,
@@ -130,7 +131,7 @@ const greeting = shape<Frame & { readonly type: 'greeting' }>({
   asks: optional((value) => boolean(value) || undefined),
 });
 
-const read: Validator<Frame> = oneOf<Exclude<Frame, { readonly type: 'bytes' }>>({
+const readFrame: Validator<Frame> = oneOf<Exclude<Frame, { readonly type: 'bytes' }>>({
   hello: (value) => (text(plainObject(value)['as']) === 'client' ? clientHello(value) : nodeHello(value)),
   refused: shape({ type: exactly('refused'), reason: name, message: printable }),
   envelope: shape<Frame & { readonly type: 'envelope' }>({ type: exactly('envelope'), ...envelopeFields }),
@@ -144,7 +145,7 @@ const read: Validator<Frame> = oneOf<Exclude<Frame, { readonly type: 'bytes' }>>
 /** Checks that a value decoded by msgpack is a valid frame. */
 export function validateFrame(value: unknown): DecodedFrame {
   try {
-    return otherVersion(value) ?? read(value);
+    return otherVersion(value) ?? readFrame(value);
   } catch (error) {
     if (!(error instanceof MalformedFrameError)) throw error;
     return { type: 'malformed', problem: error.message };
@@ -156,6 +157,6 @@ function otherVersion(value: unknown): DecodedFrame | undefined {
   const { type, version: announced, as } = plainObject(value);
   if (!Number.isSafeInteger(announced) || announced === wireVersion || text(type) !== 'hello')
     return undefined;
-  if (announced === greetingVersion && as !== undefined && text(as) === 'node') return undefined;
+  if (announced === handshakeWireVersion && as !== undefined && text(as) === 'node') return undefined;
   return { type: 'other-version', version: announced as number };
 }

@@ -24,9 +24,9 @@ export interface LockStore extends Pick<KeyValueClient, 'range' | 'watch'> {
 }
 
 /**
- * A lease that runs transactions in its own session. After a cluster is replaced, the client's next command must get
- * the `new-cluster` error. A lock retries automatically, so it would swallow that error if it used the client's
- * session.
+ * A lease that runs transactions in its own session. After a cluster is replaced (for example, restored from a backup),
+ * the client's next command must get the `new-cluster` error. A lock retries automatically, so it would swallow that
+ * error if it used the client's session.
  */
 export interface LockLease extends Lease, Pick<KeyValueClient, 'txn'> {}
 
@@ -108,7 +108,7 @@ export function createHeldLock(
     () => markLost('its key was deleted.'),
     () => undefined,
   );
-  // The key still records when the wait started, and should record when the lock was acquired.
+  // The key's value still holds the time at which the wait started. Update it to the time of acquisition.
   if (hasWaited) rewriteKey();
   return {
     token,

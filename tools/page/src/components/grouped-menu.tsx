@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useId, useRef } from 'preact/hooks';
 
-interface IndexProps {
+interface GroupedMenuProps {
   readonly label: string;
   readonly groups: readonly {
     readonly group: string;
@@ -12,7 +12,7 @@ interface IndexProps {
 }
 
 /** A button that opens a popover menu, with one column of entries per group. */
-export function GroupedIndex({ label, groups, current, onSelect }: IndexProps): JSX.Element {
+export function GroupedMenu({ label, groups, current, onSelect }: GroupedMenuProps): JSX.Element {
   const id = useId();
   const panel = useRef<HTMLDivElement>(null);
   return (
