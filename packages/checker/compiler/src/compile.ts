@@ -36,8 +36,8 @@ export interface CompileOptions {
    */
   readonly operatorNames?: ReadonlySet<string> | undefined;
   /**
-   * The parameter names of each action that can be queried. Enables goal-directed successor generation with `withSuccessorQuery`,
-   * which uses known parameter values instead of enumerating their sets.
+   * The actions whose successors can be queried by parameter value, each with its parameter names. Enables
+   * `withSuccessorQuery`, which uses the given parameter values instead of enumerating the sets that they range over.
    */
   readonly asked?: ReadonlyMap<string, readonly string[]> | undefined;
   /**

@@ -6,11 +6,13 @@ import type { LogAction, LogRecord } from './step.js';
  * A summary of a member's trace: the state that the recorded actions imply, and that other members may have observed.
  */
 export interface ReplicaTraceSummary {
-  /** The last executed slot, and the last compacted one. */
+  /** The last executed slot. */
   executed: number;
+  /** The last compacted slot. */
   base: number;
-  /** The member's highest ballot, and its last vote for each slot above `base`. */
+  /** The highest ballot that the member has promised or voted in. */
   maxBal: number;
+  /** The member's last vote for each slot above `base`. */
   readonly votes: Map<number, { readonly bal: number; readonly v: string }>;
 }
 

@@ -1,4 +1,4 @@
-// Access to a built clone or to the installed `synod` package, through its public entry points only.
+// Access to a built clone of this repository or to the installed `synod` package, through its public entry points only.
 
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';

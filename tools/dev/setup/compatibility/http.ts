@@ -24,7 +24,7 @@ export function memberRoutes(address: string): Promise<readonly string[]> {
 
 /** Returns the routes that a member serves on its `etcd` address. */
 export async function etcdRoutes(address: string): Promise<readonly string[]> {
-  // A malformed body shows that a route exists without running it.
+  // An existing route rejects a malformed body with 400, without executing the request.
   const exists = async (path: string): Promise<boolean> => {
     const response = await fetch(`http://${address}${path}`, { method: 'POST', body: '{"a"}' });
     await response.text();

@@ -8,7 +8,7 @@ export interface Fold {
 export interface RunLayout {
   /** Row indexes and folds, from top to bottom. An open fold precedes its rows. */
   readonly items: readonly (number | Fold)[];
-  /** Maps each row index to the item that shows or hides the row. */
+  /** Maps each row index to an index in `items`: that of the row itself, or of the last visible item before it. */
   readonly itemIndexByRow: Int32Array;
 }
 

@@ -14,7 +14,7 @@ import {
 import { transcriptionOf } from '@synod/models/internal';
 import { shortestPaths, type TransitionSystem } from '@synod/spec';
 import { key, SynodError } from '@synod/tla';
-import { notEvaluated, rethrowUnlessFromMutant } from './errors.js';
+import { notEvaluatedError, rethrowUnlessFromMutant } from './errors.js';
 import { type HostedModel, type MutatedModel } from './host.js';
 import { mutationModels } from './models.js';
 import type { Mutant } from './mutant.js';
@@ -75,7 +75,7 @@ async function assertLoadsUnmutated(model: HostedModel): Promise<void> {
   try {
     await model.open(specification, url);
   } catch (error) {
-    throw notEvaluated(`cannot load ${model.name}, even without the mutant`, error);
+    throw notEvaluatedError(`cannot load ${model.name}, even without the mutant`, error);
   }
 }
 

@@ -1,7 +1,7 @@
 import { InputError } from '@synod/tla';
 
 /** The error for a mutant whose check could not be loaded or run. Such a mutant is neither killed nor a survivor. */
-export function notEvaluated(context: string, cause: unknown): InputError {
+export function notEvaluatedError(context: string, cause: unknown): InputError {
   const detail = cause instanceof Error ? cause.message : String(cause);
   return new InputError('not-evaluated', `${context}: ${detail}`, undefined, { cause });
 }
@@ -12,7 +12,7 @@ export function notEvaluated(context: string, cause: unknown): InputError {
 export function rethrowUnlessFromMutant(error: unknown): void {
   // Any check would kill a mutant that is not valid JavaScript, so this is a bug in the mutation operator.
   if (error instanceof SyntaxError || error instanceof ReferenceError) throw error;
-  if (isEnvironmentError(error)) throw notEvaluated('the check could not run', error);
+  if (isEnvironmentError(error)) throw notEvaluatedError('the check could not run', error);
 }
 
 /** Whether Node or the operating system raised the error or one of its causes. Specifications do no I/O. */

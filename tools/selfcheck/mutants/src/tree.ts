@@ -6,7 +6,7 @@ import { transcribedPackages, transcriptions } from '@synod/models/internal';
 import type { Specification } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import { copyPackages } from './copy-packages.js';
-import { notEvaluated } from './errors.js';
+import { notEvaluatedError } from './errors.js';
 import type { Mutant } from './mutant.js';
 
 /**
@@ -79,7 +79,7 @@ export async function loadSpecification(
     Specification | undefined
   >;
   const specification = exported[name];
-  if (specification === undefined) throw notEvaluated(`cannot load ${module}`, `missing export ${name}`);
+  if (specification === undefined) throw notEvaluatedError(`cannot load ${module}`, `missing export ${name}`);
   return specification;
 }
 
@@ -90,7 +90,7 @@ export async function importCopy(url: string, name: string): Promise<unknown> {
   } catch (error) {
     // Invalid JavaScript is a bug in the mutation operator.
     if (error instanceof SyntaxError) throw error;
-    throw notEvaluated(`cannot load ${name}`, error);
+    throw notEvaluatedError(`cannot load ${name}`, error);
   }
 }
 

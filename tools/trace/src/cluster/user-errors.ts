@@ -1,7 +1,7 @@
 import type { MemberConfiguration } from '@synod/services';
 import { InputError, parseJson } from '@synod/tla';
 
-/** Converts user-facing errors of the runtime, the recorder and the services to one-line `InputError`s. */
+/** Converts user-facing errors of the runtime, the trace recorder and the services to one-line `InputError`s. */
 export async function withUserErrors<T>(action: () => Promise<T>): Promise<T> {
   try {
     return await action();
@@ -11,7 +11,10 @@ export async function withUserErrors<T>(action: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Checks `error.name` instead of using `instanceof`, because the error classes' packages are loaded lazily. */
+/**
+ * Whether the error is a user-facing error from the runtime or the trace recorder. It checks `error.name` instead of
+ * using `instanceof`, because the error classes' packages are loaded lazily.
+ */
 export function isUserError(error: unknown): error is Error & { readonly code: string } {
   return error instanceof Error && (error.name === 'RuntimeError' || error.name === 'RecorderError');
 }

@@ -52,7 +52,10 @@ export function parseArgument(cursor: TokenCursor): Expression {
   return isBare && operators.has(cursor.peekType()) ? parseQualifiedName(cursor) : cursor.expression();
 }
 
-/** The tokens that can follow an operator symbol without operands: the end of a list, or the start of a unit. */
+/**
+ * The tokens that can follow an operator symbol without operands: the end of a list, or the start of the next
+ * definition or declaration.
+ */
 const afterBareOperator = /^(?:[,)]|rule|====|IN|(?!CHOOSE|SUBSET|UNION|DOMAIN|ENABLED|UNCHANGED)[A-Z]{5,})$/;
 
 /** A parameter or a declared constant: `x`, `F(_, _)`, `_ + _`, `-. _` or `_'`. */

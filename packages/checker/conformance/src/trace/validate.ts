@@ -19,7 +19,7 @@ import {
   type SearchOptions,
   type Walk,
 } from './search/search.js';
-import { TotalSearch } from './search/total-order.js';
+import { TotalOrderSearch } from './search/total-order.js';
 import type { StateSpace } from './space/state-space.js';
 import type { EventLog, EventPayload, Trace, TraceEvent, TraceHeader } from './trace.js';
 
@@ -237,8 +237,8 @@ export function searchTotal(
   starts: readonly number[],
   options: SearchOptions,
   from = 0,
-): TotalSearch {
-  const search = new TotalSearch(matcher, starts, options);
+): TotalOrderSearch {
+  const search = new TotalOrderSearch(matcher, starts, options);
   const index = (): number => from + search.matched;
   const event = {
     // The location is needed only if the search reaches a limit.
@@ -317,7 +317,7 @@ export function followTrace(
 ): IncrementalValidator {
   assertSameSpec({ header }, space);
   const { binder, matcher, starts } = bindHeader(header, space, options);
-  const search = new TotalSearch(matcher, starts, options);
+  const search = new TotalOrderSearch(matcher, starts, options);
   const markRepeat = binder.markRepeats(header);
   let isMatching = starts.length > 0;
   return {

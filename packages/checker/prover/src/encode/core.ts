@@ -5,6 +5,7 @@ import {
   and,
   anyOf,
   atMost,
+  booleanIte,
   conjuncts,
   equals,
   exists,
@@ -17,7 +18,6 @@ import {
   not,
   type Sort,
   same,
-  select,
   subtract,
   type Term,
 } from '../smt/term.js';
@@ -107,7 +107,7 @@ export function choice(encoding: Encoding, condition: Term, a: Value, b: Value):
   if (condition === false || a.kind === 'undefined') return b;
   if (a.kind === 'scalar' && b.kind === 'scalar' && a.sort === b.sort)
     return a.sort === 'Bool'
-      ? boolean(select(condition, a.term, b.term))
+      ? boolean(booleanIte(condition, a.term, b.term))
       : scalar(a.sort, ite(condition, a.term, b.term));
   if (isAtom(a) && isAtom(b)) encoding.merge(a.sort, b.sort);
   if (a.kind === 'set' && b.kind === 'set') return choiceOfSets(encoding, condition, a, b);
@@ -145,9 +145,9 @@ function choiceOfSets(encoding: Encoding, condition: Term, a: SetValue, b: SetVa
       both((set, guard) =>
         set.generators().map((item) => ({ ...item, guard: and(guard, item.guard) })),
       ).flat(),
-    has: (value) => select(condition, ...both((set) => member(encoding, value, set))),
+    has: (value) => booleanIte(condition, ...both((set) => member(encoding, value, set))),
     shapes: () => [...a.shapes(), ...b.shapes()],
-    isFinite: () => select(condition, ...both((set) => set.isFinite())),
+    isFinite: () => booleanIte(condition, ...both((set) => set.isFinite())),
     size: (sizeOf) => ite(condition, ...both(sizeOf)),
   };
 }

@@ -210,8 +210,8 @@ export const implies = (premise: Term, conclusion: Term): Term => or(not(premise
 
 export const iff = (a: Term, b: Term): Term => same(a, b) || and(implies(a, b), implies(b, a));
 
-/** `ite` for formulas, which stays in negation normal form. */
-export const select = (condition: Term, a: Term, b: Term): Term =>
+/** If-then-else over formulas. Unlike `ite`, it keeps the result in negation normal form. */
+export const booleanIte = (condition: Term, a: Term, b: Term): Term =>
   or(and(condition, a), and(not(condition), b));
 
 export function ite(condition: Term, a: Term, b: Term): Term {

@@ -42,14 +42,14 @@ export class ApplyStream {
   #appliedIndex = 0;
   /** The last fully applied slot. */
   #appliedSlot: SnapshotMeta = { slot: 0, index: 0 };
-  /** The bytes of commands since the last snapshot, or Infinity if a snapshot has been requested. */
+  /** The total size of the commands since the last snapshot, or Infinity if a snapshot has been requested. */
   #bytesSinceSnapshot = 0;
   /** The callers of `applied`, keyed by index because there may be thousands. */
   readonly #waiters = new Map<number, Waiter[]>();
   /** Set when there will be no more entries. */
   #termination: Termination | undefined;
 
-  /** @param maxUnreadBytes the maximum bytes of commands waiting to be applied */
+  /** @param maxUnreadBytes the maximum total size of the commands waiting to be applied */
   constructor(maxUnreadBytes: number) {
     this.#queue = createApplyQueue(maxUnreadBytes);
   }
@@ -62,7 +62,7 @@ export class ApplyStream {
     this.#queue.replace(meta, source);
   }
 
-  /** Continues with the log of another configuration, after `index` commands. */
+  /** Switches to the log of another membership configuration, after `index` commands. */
   begin(source: LogSource, index: number, skipped?: number): void {
     this.#queue.begin(source, index, skipped);
   }
@@ -102,7 +102,7 @@ export class ApplyStream {
     this.#queue.wake();
   }
 
-  /** Whether the backlog exceeds its limit. It becomes false again when the backlog is down to half the limit. */
+  /** Whether the backlog of unapplied commands exceeds its limit. It becomes false again when the backlog is down to half the limit. */
   get isBehind(): boolean {
     return this.#queue.isFull;
   }
@@ -113,10 +113,10 @@ export class ApplyStream {
   }
 
   /** Ends the stream, either normally or with the error that made the member fail. */
-  end(failure: Termination = {}): void {
+  end(termination: Termination = {}): void {
     if (this.#termination !== undefined) return;
-    this.#termination = failure;
-    for (const { reject } of [...this.#waiters.values()].flat()) reject(failure.error ?? stoppedError());
+    this.#termination = termination;
+    for (const { reject } of [...this.#waiters.values()].flat()) reject(termination.error ?? stoppedError());
     this.#queue.wake();
   }
 

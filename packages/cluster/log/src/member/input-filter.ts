@@ -13,13 +13,13 @@ export interface InputFilter {
 type ClientInput = LogInput & { readonly type: 'propose' | 'barrier' };
 
 /**
- * Withholds inputs from a replica that must not participate yet: either the identity handshake is incomplete, or it is
- * still waiting for its initial snapshot. If such replicas could vote and all other members failed, they would keep
- * extending a log whose prefix is lost.
+ * Withholds inputs from a replica that must not participate yet: either the identity handshake is incomplete, or the
+ * replica is still waiting for its initial snapshot. If such replicas could vote and all other members failed, they
+ * would keep extending a log whose prefix is lost.
  *
  * It also pauses a replica whose application is too far behind or whose disk is nearly full. A paused replica behaves
- * like a suspended process: the others continue, and it catches up later. Unread commands therefore cannot exhaust its
- * memory.
+ * like a suspended process: the others continue, and it catches up later. Unapplied commands therefore cannot exhaust
+ * its memory.
  *
  * @param isPausedForSpace whether the member has stopped participating because its disk is nearly full
  * @param hasState whether the member has the application state at the start of its log

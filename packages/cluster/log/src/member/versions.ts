@@ -10,7 +10,7 @@ const ownVersions: Versions = { wire: 2, ledger: 4 };
 
 /** Periodically exchanges supported versions and disk status with the peers. */
 export interface VersionTracker {
-  /** Call it at each tick. It repeats the announcement periodically, because a peer may have restarted. */
+  /** Call it at each tick. It announces this member's versions and disk status periodically, because a peer may have restarted. */
   tick(isFull: boolean): void;
   receive(from: NodeId, message: PeerMessage & { readonly type: 'versions' }): void;
   /** The versions that a member supports, or version 1 if it has not reported them recently. */
@@ -29,9 +29,10 @@ export interface VersionTracker {
   readonly disks: ReadonlyMap<NodeId, boolean>;
 }
 
-/** The ticks between announcements, and the ticks after which a peer's announcement expires. */
+/** The interval between announcements. */
 const announceTicks = 20;
 
+/** How long a peer's announcement stays valid. */
 const expiryTicks = 3 * announceTicks;
 
 const initialVersions: Versions = { wire: 1, ledger: 1 };

@@ -18,18 +18,21 @@ import type { NodeLog } from './logger.js';
 import type { Timers } from './options.js';
 import { createPeerPositions, recordsOf } from './peer-positions.js';
 
-/** A node's running identity handshake, which decides whether it may participate. */
+/**
+ * A node's running identity handshake. Nodes exchange greetings that carry the identity and position of their
+ * write-ahead logs (WALs), so that a node with a lost or stale WAL does not participate in Paxos.
+ */
 export interface Handshake {
   /** Whether the node may promise, vote and start ballots. */
   readonly isParticipating: boolean;
   /** `waitsFor` lists the nodes with which the handshake is incomplete, if any. */
   readonly status: { readonly waitsFor?: string };
   /**
-   * Whether an input must be withheld from the roles, because the node does not participate yet. A client's proposal is
+   * Whether an input must be withheld from the Paxos roles, because the node does not participate yet. A client's proposal is
    * kept and delivered later.
    */
   withholds(instance: Instance, input: Input): boolean;
-  /** The identity of a peer's write-ahead log (WAL), if it is known. */
+  /** The identity of a peer's WAL, if it is known. */
   identityOf(node: NodeId): string | undefined;
   /** Whether the node accepts messages from a peer. */
   acceptsFrom(from: NodeId): boolean;
@@ -39,7 +42,7 @@ export interface Handshake {
   start(): void;
   /** Periodically records the peers' WAL positions. Call it before each sync of the WAL. */
   persistPositionsIfDue(): void;
-  /** Appends the latest positions to the WAL, and stops the handshake. */
+  /** Appends the peers' latest positions to the WAL, and stops the handshake. */
   stop(): void;
 }
 
@@ -58,7 +61,7 @@ export interface HandshakeOptions {
   readonly isNew?: boolean;
   readonly log: NodeLog;
   readonly fail: (error: unknown) => void;
-  /** Delivers a withheld input to its instance. */
+  /** Delivers a withheld input to its Paxos instance. */
   readonly step: (instance: Instance, input: Input) => void;
 }
 
@@ -154,7 +157,7 @@ function runHandshake(options: HandshakeOptions, origin: LedgerOrigin): Handshak
       retryGreetings(options, pendingPeers, () => step({ type: 'timeout' }));
     },
     persistPositionsIfDue() {
-      // Positions are written with the next sync, so that a query alone causes no write.
+      // Positions are written with the next sync, so that a read-only query causes no disk write.
       if (positions.isDue(state)) state = positions.persist(state);
     },
     stop() {
@@ -227,6 +230,7 @@ function runEffect(
   effect: HandshakeEffect,
 ): void {
   if (effect.type === 'greet') transport.greet?.(effect.to);
+  // `outcast` means that this node's WAL is lost or stale, and `met` that the handshake is complete.
   if (effect.type === 'outcast') fail(stateLossError(id, effect.why, messagesCarryPosition));
   if (effect.type !== 'met') return;
   log({
@@ -240,10 +244,10 @@ function runEffect(
 /**
  * The error for a node whose WAL is lost or stale, with advice on how to recover.
  *
- * @param isLog whether the node runs a replicated log, whose membership can change
+ * @param isReplicatedLog whether the node runs a replicated log, whose membership can change
  */
-function stateLossError(id: NodeId, loss: StateLoss, isLog: boolean): RuntimeError {
-  const remedy = isLog
+function stateLossError(id: NodeId, loss: StateLoss, isReplicatedLog: boolean): RuntimeError {
+  const remedy = isReplicatedLog
     ? `start it with an empty data directory and run "synod member replace ${id}"`
     : 'the other nodes continue without it. Before another node fails, copy the values to a new cluster: ' +
       'run "synod query" on this cluster and "synod propose" on the new one';

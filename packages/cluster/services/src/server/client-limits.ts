@@ -31,7 +31,7 @@ export interface WatchLimit {
   readonly limit: number;
   /** The number of watches rejected since the member started. */
   readonly rejected: number;
-  /** Counts a new watch. @returns the reason to reject it instead, if the limit is reached */
+  /** Reserves capacity for a new watch. If the limit has been reached, returns the rejection message instead. */
   acquire(): string | undefined;
   release(): void;
 }

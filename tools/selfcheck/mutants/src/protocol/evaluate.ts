@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import * as productionRoles from '@synod/roles';
 import { type Protocol, productionLogProtocol } from '@synod/simulator';
-import { notEvaluated, rethrowUnlessFromMutant } from '../errors.js';
+import { notEvaluatedError, rethrowUnlessFromMutant } from '../errors.js';
 import { checks } from '../services/checks.js';
 import { CheckFailure, type ServiceInternals } from '../services/internals.js';
 import type { SeededBug } from './bug.js';
@@ -51,7 +51,8 @@ export async function evaluateBug(
   const result = testPaxos(protocol, scenario, limits, guards);
   // The simulator turns any exception into a crash, and a node that always crashes makes no progress.
   const crash = result.violations.crash?.sentence;
-  if (crash?.endsWith(' is not defined') === true) throw notEvaluated(`the patch of ${id} is invalid`, crash);
+  if (crash?.endsWith(' is not defined') === true)
+    throw notEvaluatedError(`the patch of ${id} is invalid`, crash);
   const equivalenceCheck = equivalenceChecks.get(id);
   return { trial: result, ...(equivalenceCheck && { witness: equivalenceCheck(roles, productionRoles) }) };
 }
@@ -65,7 +66,7 @@ const checkTimeoutMs = 20_000;
  */
 async function runServiceCheck(internals: ServiceInternals, name: string): Promise<SimulationResult> {
   const check = Object.hasOwn(checks, name) ? checks[name] : undefined;
-  if (check === undefined) throw notEvaluated(`cannot run the check "${name}"`, 'no such check');
+  if (check === undefined) throw notEvaluatedError(`cannot run the check "${name}"`, 'no such check');
   const cancelTimeout = new AbortController();
   const timeout = async (): Promise<never> => {
     await delay(checkTimeoutMs, undefined, { signal: cancelTimeout.signal });
@@ -79,7 +80,7 @@ async function runServiceCheck(internals: ServiceInternals, name: string): Promi
     // Compare by name, because each copy of the services has its own ServiceError class.
     const isViolation =
       error instanceof CheckFailure || (error instanceof Error && error.name === 'ServiceError');
-    if (!isViolation) throw notEvaluated(`cannot run the check "${name}"`, error);
+    if (!isViolation) throw notEvaluatedError(`cannot run the check "${name}"`, error);
     return { runs: 1, violations: { answer: { seed: 1, sentence: error.message } } };
   } finally {
     cancelTimeout.abort();

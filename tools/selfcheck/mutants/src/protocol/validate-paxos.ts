@@ -20,7 +20,7 @@ import type { Scenario } from './scenario.js';
 /** Returns a function that evaluates the guards of the TLA+ source in the states of a state space. */
 export type GuardsOf = (constants: Constants, space: StateSpace) => ExplainGuards;
 
-/** Why a run is not a behaviour of Paxos.tla. */
+/** Why a simulation run is not a behaviour of Paxos.tla. */
 export interface TraceMismatch {
   /** What does not match: the initial state, the action, its parameters, or the observed values. */
   readonly kind: 'init' | 'action' | 'parameters' | 'observation';
@@ -88,8 +88,8 @@ function differenceText({ path, trace, specification = 'nothing' }: Difference):
 }
 
 /**
- * Converts the events to a totally ordered trace, and merges each learner's observation into the preceding event. Both
- * describe the same state, and a separate event without an action could match any step.
+ * Converts the events to a totally ordered trace. An event that only records a learned value is merged into the
+ * preceding event, because the two describe the same state, and an event without an action could match any step.
  */
 function inTotalOrder(events: readonly SimulatedEvent[]): readonly object[] {
   const lines: TraceEvent[] = [];

@@ -33,18 +33,18 @@ export function createMemoryService(
 ): MemoryService {
   const { createStateMachine, store, openSession, encodeEntry, encodeData, decodeResult, createStoreClient } =
     internals;
-  let member = createStateMachine(store());
+  let machine = createStateMachine(store());
   let index = 0;
   const queries: { readonly type: string }[] = [];
   const execute = (entry: Uint8Array): number => {
     index += 1;
-    member.apply(index, entry);
+    machine.apply(index, entry);
     return index;
   };
   const sent: Uint8Array[] = [];
   const send: Send = async (entry) => {
     const entryIndex = execute(entry);
-    const outcome = member.outcomeOf(entryIndex, entry);
+    const outcome = machine.outcomeOf(entryIndex, entry);
     if (!isUnreliable || entry[0] !== encodeEntry(sampleRunEntry)[0]) return outcome;
     sent.push(entry);
     if (sent.length % 5 === 0) execute(sent[sent.length - 3] as Uint8Array);
@@ -55,28 +55,29 @@ export function createMemoryService(
     execute: async (command: unknown) => (await session).execute(command),
     async read(query: { readonly type: string }) {
       queries.push(query);
-      return decodeResult(encodeData({ answer: member.query(query) }));
+      return decodeResult(encodeData({ answer: machine.query(query) }));
     },
     subscribe: (query: () => unknown, signal?: AbortSignal) =>
-      toAsyncIterator((onEvent) => member.subscribe(query(), onEvent, () => {}), signal),
+      toAsyncIterator((onEvent) => machine.subscribe(query(), onEvent, () => {}), signal),
     openSession: (ttl: number) => openSession(send, { ttl, timeout }),
     close: async () => (await session).close(),
   };
   return {
     get machine() {
-      return member;
+      return machine;
     },
     client: createStoreClient(service),
     queries,
     applyEntry: (entry) => execute(encodeEntry(entry)),
     async restoreFromSnapshot() {
       const next = createStateMachine(store());
-      await next.restore(toByteChunks(member.snapshot()));
-      member = next;
+      await next.restore(toByteChunks(machine.snapshot()));
+      machine = next;
     },
   };
 }
 
+/** Used only to obtain the type tag of `run` entries, which carry client commands. */
 const sampleRunEntry: Entry = {
   type: 'run',
   session: 0,

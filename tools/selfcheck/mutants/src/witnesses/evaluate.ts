@@ -1,6 +1,6 @@
 import { type Constants, instantiate, type Specification, type TransitionSystem } from '@synod/spec';
 import { InputError, isTuple, key, parseValue, set, type TlaValue } from '@synod/tla';
-import { notEvaluated, rethrowUnlessFromMutant } from '../errors.js';
+import { notEvaluatedError, rethrowUnlessFromMutant } from '../errors.js';
 import type { Mutant } from '../mutant.js';
 import { identityMutant, loadSpecification, type MutatedTree, withMutatedTree } from '../tree.js';
 import type { Difference, StateWitness } from './witness.js';
@@ -26,7 +26,7 @@ export async function witnessDifference(
     (tree) => evaluate(witness, tree),
   );
   if (original.error)
-    throw notEvaluated(`the witness ${witness.call} fails without the mutant`, original.error);
+    throw notEvaluatedError(`the witness ${witness.call} fails without the mutant`, original.error);
   const mutated = await withMutatedTree([...baseMutants, mutant], scratch, (tree) => evaluate(witness, tree));
   if (original.text === mutated.text) return undefined;
   return { test: witness.test?.title ?? witness.call, specified: original.text, damaged: mutated.text };

@@ -7,7 +7,7 @@ import { inspect, isDeepStrictEqual } from 'node:util';
 import { type TranscriptionName, transcribedPackages } from '@synod/models/internal';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { packageFolder } from '../compiled-source.js';
-import { notEvaluated, rethrowUnlessFromMutant } from '../errors.js';
+import { notEvaluatedError, rethrowUnlessFromMutant } from '../errors.js';
 import type { Mutant } from '../mutant.js';
 import { identityMutant, importCopy, type MutatedTree, withMutatedTree } from '../tree.js';
 import { drainTests } from './vitest-subset.js';
@@ -105,7 +105,7 @@ async function* runTests({ compiledDir, name, file }: Tests, tree: MutatedTree):
   const script = file.replace(/ts$/, 'js');
   const source = join(compiledDir, name, 'src', script);
   if (!existsSync(source))
-    throw notEvaluated(`cannot load ${file}`, `packages/${name}/src has no such test file`);
+    throw notEvaluatedError(`cannot load ${file}`, `packages/${name}/src has no such test file`);
   const text = readFileSync(source, 'utf8');
   const vitest = new URL('vitest-subset.js', import.meta.url).href;
   writeFileSync(join(copy, 'dist', script), text.replace("'vitest'", `'${vitest}'`));

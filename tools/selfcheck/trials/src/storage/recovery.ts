@@ -2,7 +2,7 @@ import { type MemoryDisk, memoryDisk } from '@synod/runtime';
 import { thousands } from '@synod/tla';
 import type { FaultTestHost, Progress } from '../host.js';
 
-/** The result of injecting one kind of fault into a node's storage at every position. */
+/** The result of injecting one kind of fault into a node's storage, at every byte or disk operation. */
 export interface StorageTestResult {
   readonly name: string;
   readonly records: number;
@@ -10,11 +10,11 @@ export interface StorageTestResult {
   readonly bytes: number;
   /** The number of cases tested. */
   readonly tried: number;
-  /** The cases in which recovery found all acknowledged records, and none that was never written. */
+  /** The number of cases in which recovery found all acknowledged records, and none that was never written. */
   readonly kept: number;
-  /** The cases in which recovery reported corruption and refused to open the storage. */
+  /** The number of cases in which recovery reported corruption and refused to open the storage. */
   readonly refused: number;
-  /** The cases that failed. */
+  /** The number of cases that failed. */
   readonly wrong: number;
   /** Descriptions of the first few failures. */
   readonly examples: readonly string[];
@@ -31,7 +31,7 @@ export interface StorageOptions {
   readonly progress?: Progress;
 }
 
-/** The numbers of appended and acknowledged records. For a replicated log, these count slots. */
+/** The numbers of appended and acknowledged records. For a replicated log, these are numbers of slots. */
 export interface WriteProgress {
   appended: number;
   acknowledged: number;
@@ -185,7 +185,7 @@ export async function testCrashes<W extends WriteProgress>(
 }
 
 /**
- * Fails each disk operation once, which ends the process. The process restarts on the same machine, whose page cache
+ * Injects an I/O error into each disk operation in turn, which ends the process. The process restarts on the same machine, whose page cache
  * still holds the unsynced data, and then the machine crashes.
  */
 export async function testIoErrors<W extends WriteProgress>(

@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { pinoLog } from '@synod/runtime';
 import { type MemberConfiguration, type RangeReply, type ServedStore, serveStore } from '@synod/services';
-import { passes, type SoakData, soakKey, soakValue } from '../workload/soak-data.js';
+import { type SoakData, soakKey, soakValue, writePasses } from '../workload/soak-data.js';
 
 export interface SoakTask {
   readonly id: string;
@@ -63,7 +63,7 @@ async function countMismatchedKeys(member: ServedStore, data: SoakData): Promise
   for (let index = 0; index < data.keys; index += 1) {
     const [kv] = (member.readStale({ type: 'range', key: Buffer.from(soakKey(index)) }) as RangeReply).kvs;
     // A write whose outcome was unknown is repeated, so a key's version may exceed the number of write passes.
-    if (kv === undefined || kv.version < passes || !soakValue(data, index, passes).equals(kv.value))
+    if (kv === undefined || kv.version < writePasses || !soakValue(data, index, writePasses).equals(kv.value))
       mismatches += 1;
     if (data.valueBytes > 65_536 || index % 256 === 0) await yieldToEventLoop();
   }

@@ -5,7 +5,7 @@ import { connectStore, ServiceError, type StoreClient } from '@synod/services';
 import { thousands } from '@synod/tla';
 import { ensureEmptyDirectory, eventually, type Processes, superviseProcesses } from '../processes.js';
 import { type FaultTestOptions, type FaultTestResult, formatReport } from '../report.js';
-import { passes, type SoakData, soakKey, soakValue } from '../workload/soak-data.js';
+import { type SoakData, soakKey, soakValue, writePasses } from '../workload/soak-data.js';
 import type { SoakReport, SoakTask } from './soak-member.js';
 
 export interface SoakTestOptions extends FaultTestOptions {
@@ -107,7 +107,7 @@ async function runSoakWorkload(
     return [
       `${thousands(valueBytes)} B`,
       megabytes(bytes),
-      `${megabytes((passes * data.keys * valueBytes) / seconds)}/s`,
+      `${megabytes((writePasses * data.keys * valueBytes) / seconds)}/s`,
       `${(maxLatencyMs / 1000).toFixed(1)} s`,
       String(snapshots.size),
       String(ballots.size),
@@ -174,7 +174,7 @@ interface Load extends SoakTestOptions, Workload {
 }
 
 /**
- * Writes every key `passes` times, and restarts the leader halfway through.
+ * Writes every key `writePasses` times, and restarts the leader halfway through.
  *
  * @returns the latency of the slowest request
  */
@@ -182,13 +182,15 @@ async function writeAll(load: Load): Promise<number> {
   const { data, keysPerRequest, members, seed, signal, progress } = load;
   let maxLatencyMs = 0;
   let restarted: Promise<void> | undefined;
-  for (let pass = 1; pass <= passes; pass += 1) {
+  for (let pass = 1; pass <= writePasses; pass += 1) {
     let next = 0;
     const write = async (): Promise<void> => {
       while (next < data.keys && !signal.aborted) {
         const first = next;
         next = Math.min(first + keysPerRequest, data.keys);
-        progress(`values of ${data.valueBytes} bytes, pass ${pass} of ${passes}: ${thousands(next)} keys`);
+        progress(
+          `values of ${data.valueBytes} bytes, pass ${pass} of ${writePasses}: ${thousands(next)} keys`,
+        );
         if (pass === 2 && next > data.keys / 2) restarted ??= restartLeader(members);
         const indexes = Array.from({ length: next - first }, (_, i) =>
           scatter(first + i, seed + pass, data.keys),

@@ -5,7 +5,7 @@ export interface SoakData {
 }
 
 /** The number of write passes: every key is written once, and then overwritten twice. */
-export const passes = 3;
+export const writePasses = 3;
 
 export function soakKey(index: number): string {
   return `soak/${String(index).padStart(10, '0')}`;

@@ -13,7 +13,7 @@ const heapGrowthFlag = '--heap-growing-percent=300';
 /**
  * Runs `synod serve --config FILE`: one member of a store, until it is stopped.
  *
- * @returns the exit code: 0 after a requested shutdown, or after its removal from the cluster
+ * @returns the exit code: 0 after a requested shutdown, or after the member is removed from the cluster
  * @throws InputError if the member cannot start, or fails
  */
 export function runServer({
@@ -59,7 +59,7 @@ export function runServer({
   }).finally(forceExitIfStderrBlocked);
 }
 
-/** Unread log output would keep the process alive after the member has stopped. */
+/** Log output that is blocked on a full stderr pipe would keep the process alive after the member has stopped. */
 function forceExitIfStderrBlocked(): void {
   if (process.stderr.writableLength > 0) setTimeout(() => process.exit(), 1000).unref();
 }

@@ -95,6 +95,7 @@ export function mutantText(result: Result, paint: Colours): string {
   return [`${paint.bold(id)}  ${location}`, ...outcomeText(result, paint)].join('\n');
 }
 
+/** A witness is a constructed state or a test that kills a mutant which no bounded model detects. */
 function outcomeText({ mutant, outcome, witness }: Result, paint: Colours): readonly string[] {
   switch (outcome.type) {
     case 'caught':

@@ -15,20 +15,23 @@ const deadlineCheckInterval = 256;
 /** The number of calls to `after` between deadline checks, even if all are cache hits. */
 const cachedDeadlineCheckInterval = 4096;
 
-/** Computes an event's successor states in a state space, allowing for hidden steps. Results are memoized. */
+/**
+ * Computes an event's successor states in a state space, allowing for hidden steps (steps that the trace does not
+ * record). Results are memoized.
+ */
 export class Matcher {
   readonly #space: StateSpace;
   readonly #kinds: readonly EventKind[];
   readonly #hidden: readonly StepQuery[];
   readonly #options: SearchOptions;
   readonly #closures = new Map<number, readonly number[]>();
-  readonly #after: Map<number, readonly number[]>[] = [];
+  readonly #successorCache: Map<number, readonly number[]>[] = [];
   /** Interned single-state results. Most results have one state, and sharing them saves memory. */
-  readonly #single = new Map<number, readonly number[]>();
+  readonly #singletons = new Map<number, readonly number[]>();
   #calls = 0;
 
   /**
-   * @param kinds the event kinds; the array grows as further events are bound
+   * @param kinds the event kinds (events with the same conditions share one); the array grows as the trace is read
    * @param hidden one query for each hidden action
    * @param options the limits on the size of a result and on time
    */
@@ -71,7 +74,7 @@ export class Matcher {
    */
   closures(states: readonly number[]): readonly number[] {
     const maxStates = this.#options.maxFrontier ?? defaultMaxFrontier;
-    const reached = this.#reach(states, maxStates);
+    const reached = this.#boundedClosure(states, maxStates);
     if (reached === undefined) throw hiddenLimitError(maxStates);
     return [...reached];
   }
@@ -81,7 +84,7 @@ export class Matcher {
     return this.#hidden.flatMap((query) => Array.from(this.#space.steps(state, query), ({ to }) => to));
   }
 
-  #reach(states: readonly number[], maxStates: number): ReadonlySet<number> | undefined {
+  #boundedClosure(states: readonly number[], maxStates: number): ReadonlySet<number> | undefined {
     const reached = new Set(states);
     if (!this.hides) return reached;
     let expanded = 0;
@@ -103,11 +106,13 @@ export class Matcher {
    */
   after(kind: number, state: number): readonly number[] {
     if (++this.#calls % cachedDeadlineCheckInterval === 0) this.#checkTime();
-    const cache = (this.#after[kind] ??= new Map<number, readonly number[]>());
+    const cache = (this.#successorCache[kind] ??= new Map<number, readonly number[]>());
     const cached = cache.get(state);
     if (cached !== undefined) return cached;
     this.#checkTime();
-    const successors = this.#intern([...this.#find(this.#kinds[kind] as EventKind, this.closure(state))]);
+    const successors = this.#intern([
+      ...this.#matchingSuccessors(this.#kinds[kind] as EventKind, this.closure(state)),
+    ]);
     cache.set(state, successors);
     return successors;
   }
@@ -116,8 +121,8 @@ export class Matcher {
     const [only] = successors;
     if (only === undefined) return noStates;
     if (successors.length > 1) return successors;
-    const cached = this.#single.get(only) ?? successors;
-    this.#single.set(only, cached);
+    const cached = this.#singletons.get(only) ?? successors;
+    this.#singletons.set(only, cached);
     return cached;
   }
 
@@ -132,16 +137,21 @@ export class Matcher {
     states: readonly number[],
     maxStates: number,
   ): { readonly after: ReadonlySet<number>; readonly looked: number } | undefined {
-    const reached = this.#reach(states, maxStates);
-    return reached && { after: this.#find(this.#kinds[kind] as EventKind, reached), looked: reached.size };
+    const reached = this.#boundedClosure(states, maxStates);
+    return (
+      reached && {
+        after: this.#matchingSuccessors(this.#kinds[kind] as EventKind, reached),
+        looked: reached.size,
+      }
+    );
   }
 
   /** Returns the states after an event of this kind, with no hidden steps before it. */
   afterWithoutHiddenSteps(kind: number, state: number): Iterable<number> {
-    return this.#find(this.#kinds[kind] as EventKind, [state]);
+    return this.#matchingSuccessors(this.#kinds[kind] as EventKind, [state]);
   }
 
-  #find(kind: EventKind, states: Iterable<number>): ReadonlySet<number> {
+  #matchingSuccessors(kind: EventKind, states: Iterable<number>): ReadonlySet<number> {
     const { steps: stepQuery, checks } = kind;
     const successors = new Set<number>();
     let expanded = 0;

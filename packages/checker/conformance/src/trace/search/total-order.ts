@@ -14,10 +14,10 @@ import {
 
 /**
  * Matches a totally ordered trace event by event, tracking the set of possible states (the frontier). Earlier frontiers
- * are stored so that a behaviour can be reconstructed. If hidden steps reach too many states, it switches to best-first
- * search.
+ * are stored so that a behaviour can be reconstructed. If hidden steps (steps that the trace does not record) reach too
+ * many states, the search switches to best-first order.
  */
-export class TotalSearch {
+export class TotalOrderSearch {
   readonly #matcher: Matcher;
   readonly #options: SearchOptions;
   /** The distinct frontiers. The same ones recur often. */
@@ -26,7 +26,8 @@ export class TotalSearch {
   /** For each event kind, the successor of each frontier; -1 if there is none. */
   readonly #next: Map<number, number>[] = [];
   /** The frontier ID at each position in the trace. */
-  readonly #layers = new IntList();
+  readonly #frontierIdByPosition = new IntList();
+  /** The kind of each matched event. Events that place the same conditions on a step share a kind. */
   readonly #kinds = new IntList();
   #current = 0;
   #visited: number;
@@ -39,13 +40,13 @@ export class TotalSearch {
     this.#options = options;
     this.#frontiers = [starts];
     this.#frontierIds = new Map([[starts.join(), 0]]);
-    this.#layers.push(0);
+    this.#frontierIdByPosition.push(0);
     this.#visited = starts.length;
   }
 
   /** The number of events matched. */
   get matched(): number {
-    return this.#layers.length - 1 + (this.#bestFirst?.matched ?? 0);
+    return this.#frontierIdByPosition.length - 1 + (this.#bestFirst?.matched ?? 0);
   }
 
   /** The possible states after the matched events, before any hidden step. */
@@ -61,18 +62,22 @@ export class TotalSearch {
   /**
    * Returns the states of one matching behaviour, one after each event.
    *
-   * @param maxSteps limits the result to this many steps at the end
+   * @param maxSteps limits the result to the last `maxSteps` steps
    */
   walk(maxSteps: number = this.matched): Walk | undefined {
     const tail = this.#bestFirst?.walk();
     const states = (tail ?? []).slice(1).toReversed();
     let [state] = tail ?? this.states;
-    for (let layer = this.#layers.length - 1; layer > Math.max(0, this.matched - maxSteps); layer--) {
+    for (
+      let position = this.#frontierIdByPosition.length - 1;
+      position > Math.max(0, this.matched - maxSteps);
+      position--
+    ) {
       if (state === undefined) return undefined;
       states.push(state);
       const target = state;
-      const kind = this.#kinds.at(layer - 1);
-      const before = this.#frontiers[this.#layers.at(layer - 1)];
+      const kind = this.#kinds.at(position - 1);
+      const before = this.#frontiers[this.#frontierIdByPosition.at(position - 1)];
       state = before?.find((from) => this.#matcher.after(kind, from).includes(target));
     }
     if (state === undefined) return undefined;
@@ -91,14 +96,14 @@ export class TotalSearch {
     const cached = this.#next[kind]?.get(this.#current);
     // On a cache miss, the matcher checks the deadline too.
     if (this.matched % deadlineCheckInterval === deadlineCheckInterval - 1) this.#checkTime(event);
-    const next = cached ?? this.#find(kind, event);
+    const next = cached ?? this.#computeNextFrontier(kind, event);
     if (next === undefined) {
       this.#bestFirst = new BestFirstSearch(this.#matcher, this.states, this.#options);
       return this.#pushBestFirst(this.#bestFirst, kind, event);
     }
     if (next < 0) return false;
     this.#current = next;
-    this.#layers.push(next);
+    this.#frontierIdByPosition.push(next);
     this.#kinds.push(kind);
     this.#visited += this.states.length;
     return true;
@@ -113,11 +118,11 @@ export class TotalSearch {
   }
 
   /** Returns the frontier after an event: -1 if it is empty, or undefined if hidden steps reach too many states. */
-  #find(kind: number, { place }: Pick<TraceEvent, 'place'>): number | undefined {
+  #computeNextFrontier(kind: number, { place }: Pick<TraceEvent, 'place'>): number | undefined {
     const reached = withLimitLocation(
       place,
       () => this.matched,
-      () => this.#after(kind),
+      () => this.#successorStates(kind),
     );
     if (reached === undefined) return undefined;
     const maxFrontier = this.#options.maxFrontier ?? defaultMaxFrontier;
@@ -130,7 +135,7 @@ export class TotalSearch {
     return next;
   }
 
-  #after(kind: number): ReadonlySet<number> | undefined {
+  #successorStates(kind: number): ReadonlySet<number> | undefined {
     if (this.#matcher.hides) {
       const { patience: strategyThreshold = defaultStrategyThreshold } = this.#options;
       const result = this.#matcher.afterAny(

@@ -96,14 +96,14 @@ export function tupleText(elements: readonly (string | number)[]): string {
   return `<<${elements.join(', ')}>>`;
 }
 
-/** Generates the formula that tests whether an expression matches an observation. */
+/** Generates the formula that tests whether an expression matches an observation (a value in the trace). */
 export type Test = (expression: string) => string;
 
 /** Collects the definitions of a generated module, deduplicated and in dependency order. */
 export function createDefinitions(
   { series }: NameAllocator,
-  operators: string,
-  constants: string,
+  operatorPrefix: string,
+  constantPrefix: string,
 ): {
   readonly lines: readonly string[];
   /** Returns the name of an operator with these parameters and this body. */
@@ -113,7 +113,7 @@ export function createDefinitions(
 } {
   const lines: string[] = [];
   const namesByDefinition = new Map<string, string>();
-  const names = { operator: series(operators), constant: series(constants) };
+  const names = { operator: series(operatorPrefix), constant: series(constantPrefix) };
   const define = (kind: 'operator' | 'constant', parameters: string, body: string): string => {
     const definition = `${parameters} == ${body}`;
     const existing = namesByDefinition.get(definition);
@@ -132,7 +132,7 @@ export function createDefinitions(
 
 /**
  * Generates tests that distinguish sets from functions (including records and tuples). TLC has no type test for
- * arbitrary values, so they examine the start of `ToString`. A set that is too large to enumerate looks like a
+ * arbitrary values, so the tests examine how the value's `ToString` text begins. A set that is too large to enumerate looks like a
  * function, but matches no observation.
  */
 export function typeTests(

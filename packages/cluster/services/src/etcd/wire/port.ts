@@ -24,6 +24,7 @@ export interface PortOptions {
   readonly address: Address;
   readonly tls: TlsFiles | undefined;
   readonly log: NodeLog;
+  /** Starts handling an API call. */
   readonly begin: StartHandler;
   readonly endpoints: Endpoints;
   /** Default: `portLimits()`, which assumes the store's default request limit. */
@@ -38,7 +39,7 @@ export interface Port {
   close(): void;
 }
 
-/** The time that a client has for the TLS handshake, and for its first bytes. */
+/** The time that a client has for the TLS handshake, and to send its first bytes. */
 const handshakeTimeoutMs = 10_000;
 
 /** How long a rejected client stays connected, so that its first call can return the reason. */
@@ -48,7 +49,7 @@ const rejectionLingerMs = 1000;
 const probePath = /^\/(?:health|livez|readyz)(?:$|[/?])/;
 
 /**
- * Listens for gRPC, which is HTTP/2, and for JSON over either version of HTTP.
+ * Serves the etcd API on one port: gRPC over HTTP/2, and the JSON gateway over HTTP/1.1 or HTTP/2.
  *
  * @throws RuntimeError if the address or the certificates cannot be used
  */
@@ -67,21 +68,21 @@ export async function openPort(options: PortOptions): Promise<Port> {
   const servers = httpServers(limits, logRejection, (exchange, headers, isGrpcCall) =>
     isGrpcCall ? handleGrpc(exchange, headers, begin) : handleJson(exchange, headers, begin, endpoints),
   );
-  const rejectors = rejectingServers(options, logRejection);
+  const rejecting = rejectingServers(options, logRejection);
   const drain = (): void => {
     servers.drain();
-    rejectors.drain();
+    rejecting.drain();
   };
   const accept = (socket: Socket): void =>
     detectHttpVersion(socket, (isHttp2) => {
       const problem = tls === undefined ? undefined : checkClientCertificate(socket);
       if (problem !== undefined) {
         logRejection(problem);
-        return rejectors.accept(socket, isHttp2, new EtcdError('unauthenticated', `synod: ${problem}.`));
+        return rejecting.accept(socket, isHttp2, new EtcdError('unauthenticated', `synod: ${problem}.`));
       }
       const refusal = connectionGuard.refusal(socket);
       if (refusal === undefined) servers.accept(socket, isHttp2);
-      else rejectors.accept(socket, isHttp2, new EtcdError('unavailable', `synod: ${refusal}.`));
+      else rejecting.accept(socket, isHttp2, new EtcdError('unavailable', `synod: ${refusal}.`));
     });
   const tlsOptions = { accept, onFailure: logRejection, protocols: ['h2', 'http/1.1'] };
   const onConnection =
@@ -115,7 +116,7 @@ export async function openPort(options: PortOptions): Promise<Port> {
   };
 }
 
-/** Serves both versions of HTTP within one set of limits. */
+/** Creates an HTTP/1.1 and an HTTP/2 server that share one set of limits. */
 function httpServers(
   limits: PortLimits,
   report: (reason: string) => void,
@@ -134,8 +135,9 @@ function httpServers(
 }
 
 /**
- * Fails each call of a rejected client with the reason, because clients do not show the text of a GOAWAY. These servers
- * have small limits of their own, so unauthenticated clients cannot use up the budget of other clients.
+ * Answers each call from a rejected client with an error that gives the reason, because clients do not show the text of
+ * a GOAWAY. These servers have small limits of their own, so unauthenticated clients cannot use up the budget of other
+ * clients.
  */
 function rejectingServers(
   { begin, endpoints }: PortOptions,
@@ -182,7 +184,7 @@ function detectHttpVersion(socket: Socket, onDetected: (isHttp2: boolean) => voi
 function checkClientCertificate(socket: Socket): string | undefined {
   if (!(socket instanceof TLSSocket))
     return 'this member requires TLS with a client certificate; use an https:// endpoint';
-  // Go clients also withhold a certificate whose authority the server does not list.
+  // Go clients also withhold a certificate if its issuer is not among the CAs that the server advertises.
   if (socket.getPeerX509Certificate() === undefined)
     return "no client certificate was presented; this member requires one signed by the cluster's certificate authority";
   const problem = clientCertificateProblem(socket);

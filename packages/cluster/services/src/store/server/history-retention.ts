@@ -5,7 +5,7 @@ import type { CommandV2, RetentionReply } from '../commands-v2.js';
 import { isManagedLimit, noHistoryLimit } from '../history-limit.js';
 import { defaultSettings, settingNoteName } from '../settings.js';
 
-/** The log format version (`status.ledger`) from which members manage retention and support all settings. */
+/** The log format version (`status.ledger`) that introduced automatic history retention and support for all settings. */
 export const settingsVersion = 4;
 
 /** A member's view of the store and the cluster. */
@@ -25,7 +25,7 @@ const reserveBytes = 512 * 1024 ** 2;
 const samplesPerPeriod = 20;
 
 /**
- * Decides when the history is compacted. Only this class reads a clock: its decisions reach the state machine as `quota` and
+ * Decides when the revision history is compacted. Only this class reads a clock: its decisions reach the state machine as `quota` and
  * `compact` commands, which earlier versions apply in the same way.
  */
 export class HistoryRetention {
@@ -39,7 +39,11 @@ export class HistoryRetention {
     this.#memoryBytes = memoryBytes;
   }
 
-  /** Call it regularly on every member, so that a new leader knows the age of the history. @param now in milliseconds */
+  /**
+   * Samples the current revision. Call it regularly on every member, so that a new leader knows the age of the history.
+   *
+   * @param now the current time in milliseconds
+   */
   observe({ revision, settings }: RetentionReply, now: number): void {
     const periodMs = 1000 * (settings.historyRetentionSeconds ?? defaultSettings.historyRetentionSeconds);
     const samples = this.#samples;
@@ -55,7 +59,8 @@ export class HistoryRetention {
     const { limit, fixedLimit, settings } = view.retention();
     const isManaged =
       limit === noHistoryLimit && fixedLimit === undefined && settings.autoCompaction !== false;
-    // A leader on an earlier version does not compact, so any member restores the limit if such a version rejoins.
+    // A leader on an earlier version does not compact, so if a member on such a version rejoins, any member may restore
+    // the state machine's history limit.
     if (formatVersion === settingsVersion - 1 && isManaged)
       return { type: 'quota', history: baseHistoryBytes, mode: 'managed' };
     if (role !== 'leading') return undefined;
@@ -83,11 +88,11 @@ export class HistoryRetention {
   #compactionTarget(view: RetentionView): number {
     const { limit, fixedLimit, settings } = view.retention();
     const isManaged = limit === noHistoryLimit && fixedLimit === undefined;
-    // By default, the history within `baseHistoryBytes` does not expire.
-    const expirable = isManaged ? view.retention(baseHistoryBytes).oldest : 0;
+    // By default, the most recent `baseHistoryBytes` of history do not expire.
+    const maxExpirableRevision = isManaged ? view.retention(baseHistoryBytes).oldest : 0;
     const byAge = Math.min(
       this.#expiredRevision,
-      settings.historyRetentionSeconds === undefined ? expirable : Infinity,
+      settings.historyRetentionSeconds === undefined ? maxExpirableRevision : Infinity,
     );
     const availableBytes = this.#availableBytes(view);
     if (!isManaged || view.size.history <= availableBytes) return byAge;

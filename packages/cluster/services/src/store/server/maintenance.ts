@@ -15,7 +15,7 @@ import {
 } from './configured-settings.js';
 import { HistoryRetention, type RetentionView, settingsVersion } from './history-retention.js';
 
-/** The interval between steps while commands are being applied, and while the store is idle. */
+/** The interval between maintenance steps while commands are being applied, and while the store is idle. */
 const intervalMs = 50;
 const idleIntervalMs = 1000;
 
@@ -23,7 +23,7 @@ const idleIntervalMs = 1000;
 const maxStartupDelayMs = 2500;
 
 /**
- * Applies a member's settings to the replicated state, and manages the history.
+ * Applies a member's settings to the replicated state, and compacts the revision history.
  *
  * @returns the service for clients, whose first requests wait until the settings are applied
  */
@@ -34,7 +34,7 @@ export function maintainStore(
   stopped: Promise<void>,
 ): Service {
   const maintenance = new Maintenance(service, configured, log);
-  // A failed step is planned again from the current state.
+  // Errors are ignored, because the next step retries from the current state.
   const step = skipWhileRunning(() => maintenance.step().catch(() => {}));
   const timer = setInterval(step, intervalMs).unref();
   const stop = (): void => {
@@ -123,8 +123,8 @@ class Maintenance {
   async #configure(status: ServiceStatus): Promise<void> {
     const { machine } = this.#service;
     const configured = this.#configured;
-    // With no settings configured, there is work only if some were removed. Check on every step, because the note with
-    // this member's last applied configuration may appear during log replay.
+    // With no settings configured, there is work only if some were removed. Check on every step, because log replay
+    // may yet restore the note (a replicated metadata entry) that holds this member's last applied configuration.
     if (Object.keys(configured).length === 0 && !this.#notes().has(appliedConfigNoteName(status.member)))
       return;
     if (this.#upToDateSince === undefined) await this.#service.readBarrier();
@@ -132,20 +132,21 @@ class Maintenance {
     const view = this.#settingsView(status);
     const edited = editedSettings(configured, view);
     const { ledger: formatVersion = 1 } = status;
+    // Version-gated settings need every member to support `settingsVersion`. Other settings need the previous version.
     const isGated =
       edited.some((name) => gatedSettings.includes(name)) &&
       !hasVersionGatedSettings(this.#queryRetention().settings);
     if (
       isGated ? formatVersion < settingsVersion : !machine.isUpgraded && formatVersion < settingsVersion - 1
     )
-      return this.#waitForMembers(this.#upToDateSince);
+      return this.#warnIfUpgradeIsPending(this.#upToDateSince);
     const commands = settingsCommands(configured, view);
     if (commands.length > 0) await this.#run(commands);
     this.#isConfigured = true;
     this.#report(edited, this.#settingsView(status).effective);
   }
 
-  #waitForMembers(since: number): void {
+  #warnIfUpgradeIsPending(since: number): void {
     if (this.#hasWarned || performance.now() - since < maxStartupDelayMs) return;
     this.#hasWarned = true;
     this.#finishStartup();
