@@ -1,6 +1,6 @@
 // Property-based tests use a fixed seed, so that only a code change can make them fail. SYNOD_SEED overrides it: a number,
-// or "new" for a random seed, which fast-check prints on failure. SYNOD_RUNS=20 runs each property twenty times as
-// often, as `pnpm trials` does.
+// or "new" for a random seed, which fast-check prints on failure. SYNOD_RUNS=20 multiplies the number of runs per
+// property by 20; `pnpm trials` uses it.
 import { configureGlobal, readConfigureGlobal } from 'fast-check';
 import { vi } from 'vitest';
 

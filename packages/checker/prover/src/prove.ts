@@ -50,7 +50,7 @@ export async function prove(spec: string | URL, options: ProveOptions = {}): Pro
   const run = async (task: Task): Promise<void> => {
     const claim = claimOf(session, task);
     // The abstract module's theorems carry over through a refinement only if that module's assumptions hold.
-    for (const instance of 'refined' in claim ? claim.refined : []) {
+    for (const instance of 'refinedInstances' in claim ? claim.refinedInstances : []) {
       if (checkedInstances.has(instance)) continue;
       checkedInstances.add(instance);
       for (const assumption of source.theory.assumptionsOf(instance)) await run(taskOf(assumption));

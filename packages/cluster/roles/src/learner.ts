@@ -61,7 +61,7 @@ function step(context: LearnerContext, state: LearnerState, input: Input): Step<
         ? retryQuery(context, state, input.chance)
         : { state, effects: [] };
     case 'propose':
-      // This node's client needs the result, even if the votes go to other learners and their notification is lost.
+      // This node's client needs the result, even if the votes go to other learners and their `chosen` messages are lost.
       return state.chosen === undefined
         ? waitForVotes(context, { ...state, proposing: true })
         : { state, effects: [] };
@@ -161,11 +161,12 @@ function retryQuery(context: LearnerContext, state: LearnerState, random: number
 
 /**
  * The proposer that a learner asks to run a ballot, if any. The learner asks none:
- * - before it has broadcast its query `tries` times;
+ * - before it has broadcast its query `timing.tries` times;
  * - while it has seen no vote, because then nothing was chosen, and a query alone starts no ballot;
  * - while its own node is proposing, because the two proposers would keep preempting each other.
  *
- * The last two conditions do not apply if `lastBallot` is set, because another proposer may still have a ballot left.
+ * The second and third conditions do not apply if the ballots are bounded by `lastBallot`, because another proposer may
+ * still have an unused ballot.
  */
 export function selectRecoveryProposer(
   { proposers, timing, lastBallot }: Cluster,

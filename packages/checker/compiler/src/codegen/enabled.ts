@@ -9,9 +9,9 @@ import type { CodeWriter } from './writer.js';
 
 /** `ENABLED A`. The variables of enclosing module instances are treated as additional state variables. */
 export function writeEnabledWithInstances(w: CodeWriter, formula: Formula<'enabled'>): string {
-  const first = w.variables.length;
-  const { action, variables } = bindInstanceVariables(formula.action, first, w.lowering);
-  for (const index of variables.keys()) w.emitted.set(`substituted in ${first + index}`, w.states.now);
+  const firstIndex = w.variables.length;
+  const { action, variables } = bindInstanceVariables(formula.action, firstIndex, w.lowering);
+  for (const index of variables.keys()) w.emitted.set(`substituted in ${firstIndex + index}`, w.states.now);
   const names = [...w.variables, ...variables.map(({ name }) => name)];
   return writeEnabled(w.with({ variables: names, out: w.out }), { ...formula, action });
 }
@@ -44,22 +44,22 @@ export function inlinedForEnabled(
   const { definition, arguments: operands, span } = formula;
   const { name, parameters, body } = definition;
   if (parameters.length === 0) return undefined;
-  const isNeeded =
+  const usesEnabled =
     getOrCompute(containsEnabled, definition, () => hasEnabled(body)) ||
     operands.some((operand) => operand.op === 'lambda' && hasEnabled(operand));
-  if (!isNeeded) return undefined;
+  if (!usesEnabled) return undefined;
   if (!analysis.isRecursive(definition)) {
     const { values, definitions } = namedArguments(parameters, operands, lowering);
     return { op: 'let', definitions, body: substitute(body, values, lowering), span };
   }
   analysis.readsOf(definition);
-  const isByName = parameters.some((parameter, index) => {
+  const needsCallByName = parameters.some((parameter, index) => {
     const operand = operands[index] as Formula;
     if (!analysis.isPrimed(parameter))
       return contains(operand, ({ op }) => op === 'prime' || op === 'unchanged');
     return contains(operand, ({ op, replaces }) => op === 'variable' || replaces !== undefined);
   });
-  if (!isByName) return undefined;
+  if (!needsCallByName) return undefined;
   throw unsupportedAt(
     `\`${name}\`, a recursive operator that passes an action or a variable to ENABLED,`,
     span,

@@ -56,7 +56,7 @@ export function splitSpecification(
 }
 
 /**
- * Makes a constant conjunct fail if it is FALSE, as TLC does. Otherwise the specification would have no behaviours, and
+ * Wraps a constant conjunct so that it raises an error if it is FALSE, as in TLC. Otherwise the specification would have no behaviours, and
  * every check would pass vacuously.
  */
 function failIfConstantFalse(
@@ -115,12 +115,12 @@ export function splitProperty(
     } else if (formula.op !== 'always' || analysis.isTemporal(formula.of)) {
       temporal.push(wrap(formula));
     } else {
-      const closed = wrap(formula.of);
-      const { span } = closed;
+      const wrapped = wrap(formula.of);
+      const { span } = wrapped;
       const [action, unchanged] = formula.of.op === 'or' ? formula.of.items : [];
-      if (action === undefined || unchanged?.op !== 'unchanged') always.push(closed);
+      if (action === undefined || unchanged?.op !== 'unchanged') always.push(wrapped);
       // Under `\A`, the subscript may depend on the bound variable, so `[A]_v` is not split.
-      else if (isQuantified) steps.push({ action: closed, unchanged: constant(false, span), span, within });
+      else if (isQuantified) steps.push({ action: wrapped, unchanged: constant(false, span), span, within });
       else steps.push({ action: wrap(action), unchanged: wrap(unchanged), span, within });
     }
   };
@@ -128,7 +128,7 @@ export function splitProperty(
   return { name, span: root.span, initial, always, steps, temporal };
 }
 
-/** Wraps one conjunct of a LET's body in the definitions that it uses. Unused ones are dropped, because they may have a higher level. */
+/** Wraps one conjunct of a LET's body in the definitions that it uses. Unused ones are dropped, because they may have a higher TLA+ level than the conjunct. */
 function withUsedDefinitions(formula: Formula<'let'>, body: Formula): Formula {
   const used = reachable(definitionsIn(body));
   const definitions = formula.definitions.filter((definition) => used.has(definition));

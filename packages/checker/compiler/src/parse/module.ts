@@ -54,6 +54,7 @@ class ModuleParser extends TokenCursor {
 
   module(): Module {
     const { source } = this;
+    // A `rule` token is a horizontal rule, `----`.
     this.expect('rule');
     this.expect('MODULE');
     const name = this.word().text;
@@ -81,12 +82,16 @@ class ModuleParser extends TokenCursor {
       );
     }
     const nestedNames = new Set(nested.map((inner) => inner.module.name));
-    const needs = [...extended, ...this.needs, ...nested.flatMap((inner) => inner.module.needs)];
+    const dependencies = [
+      ...extended,
+      ...this.dependencies,
+      ...nested.flatMap((inner) => inner.module.needs),
+    ];
     return {
       name,
       file: source.file,
       extends: extended,
-      needs: needs.filter((needed) => !nestedNames.has(needed.name)),
+      needs: dependencies.filter((dependency) => !nestedNames.has(dependency.name)),
       units,
       recursive: this.recursive,
       nested,
@@ -102,7 +107,7 @@ function parseLocatedName(cursor: TokenCursor): Module['needs'][number] {
   return { name: cursor.name(), span: cursor.span(first) };
 }
 
-/** Parses a unit, without its comments. Returns undefined for a unit that the syntax tree omits, such as USE or RECURSIVE. */
+/** Parses a unit (a top-level declaration, definition or statement), without its comments. Returns undefined for a unit that the syntax tree omits, such as USE or RECURSIVE. */
 function parseUnit(
   cursor: TokenCursor,
 ): Constants | Variables | Statement | Instance | Definition | undefined {
@@ -136,17 +141,17 @@ function parseStatement(cursor: TokenCursor): Statement {
   const type = first.type.startsWith('ASSUM') ? 'assume' : 'theorem';
   const name = cursor.peek(1).type === '==' ? cursor.name() : undefined;
   if (name !== undefined) cursor.consume();
-  const isProved = type === 'theorem' && first.type !== 'AXIOM';
-  const content = isProved ? parseStatementBody(cursor) : { body: cursor.expression() };
+  const mayHaveProof = type === 'theorem' && first.type !== 'AXIOM';
+  const content = mayHaveProof ? parseStatementBody(cursor) : { body: cursor.expression() };
   const span = cursor.span(first);
-  if (isProved) skipProof(cursor);
+  if (mayHaveProof) skipProof(cursor);
   return { type, name, ...content, span };
 }
 
 /** `Op(a, F(_)) == e`, `f[x \in S] == e`, `a + b == e`, `-. a == e`, `a' == e` or `I(a) == INSTANCE M` */
 function parseDefinition(cursor: TokenCursor): Definition | Instance {
   const first = cursor.peek();
-  const previousNeedCount = cursor.needs.length;
+  const previousDependencyCount = cursor.dependencies.length;
   if (cursor.peekType() === 'INSTANCE')
     return parseInstance(cursor, first, { name: undefined, parameters: [] });
   const isName = cursor.peekType() === 'name';
@@ -176,7 +181,7 @@ function parseDefinition(cursor: TokenCursor): Definition | Instance {
     body: bounds === undefined ? body : { type: 'function', bounds, body, span },
     span,
     local: false,
-    ...(cursor.needs.length > previousNeedCount ? { hasInstances: true } : {}),
+    ...(cursor.dependencies.length > previousDependencyCount ? { hasInstances: true } : {}),
   };
 }
 
@@ -204,6 +209,6 @@ function parseInstance(
   };
   const substitutions = cursor.skip('WITH') ? cursor.commaList(substitution) : [];
   const span = cursor.span(first);
-  cursor.needs.push({ name: module, span });
+  cursor.dependencies.push({ name: module, span });
   return { type: 'instance', span, ...head, module, substitutions, local: false };
 }

@@ -18,7 +18,7 @@ export abstract class TokenCursor {
   /** The declarations in `recursive` that have been defined. */
   readonly defined: Set<Module['recursive'][number]> = new Set();
   /** The module's dependencies: the modules named by INSTANCE so far. */
-  readonly needs: Module['needs'][number][] = [];
+  readonly dependencies: Module['needs'][number][] = [];
   /**
    * The unique names of the instances in enclosing LETs: `I 12:5` for `I`, because another LET may define its own I.
    */

@@ -4,17 +4,17 @@ import { endOf, type SpaceBehaviour } from './behaviour.js';
 import { behaviourFrom, stepLookup } from './by-labels.js';
 
 /**
- * Behaviours up to this length also get the expensive candidates: removing two non-adjacent steps, and following the
- * same labels through other states.
+ * Behaviours up to this length also get the expensive candidates: removing two non-adjacent steps, and removing one
+ * step while searching for any path with the remaining labels.
  */
 const maxExhaustiveLength = 16;
 
 /**
  * Yields distinct, strictly shorter behaviours that resemble the given one, the most aggressive first: its prefixes,
- * then the behaviour with a range of steps removed (from half its length down to one step). For a short behaviour it then
- * removes each pair of steps, and each single step while letting the others pass through different states. A later step
- * whose label is no longer enabled is removed too. If a label leads to several states, the step with the most similar
- * effect is chosen.
+ * then the behaviour with a range of steps removed (from half its length down to one step). A later step whose label
+ * is no longer enabled is removed too. If a label leads to several states, the step with the most similar effect is
+ * chosen. For a short behaviour, it then removes each pair of steps. Finally, it removes each single step and searches
+ * for any path with the remaining labels.
  *
  * Shrinking greedily until no candidate fails gives a behaviour from which no single step and its dependants can be
  * removed.
@@ -23,7 +23,7 @@ const maxExhaustiveLength = 16;
  * @returns the candidates, generated lazily
  */
 export function* shrinkCandidates(space: StateSpace, behaviour: SpaceBehaviour): Iterable<SpaceBehaviour> {
-  const steps = plannedSteps(behaviour);
+  const steps = originalSteps(behaviour);
   const seen = new Set<string>();
   const isNew = (candidate: SpaceBehaviour): boolean => {
     const text = candidate.steps.map(({ label, to }) => `${label.key} ${to}`).join('\n');
@@ -66,7 +66,7 @@ function* removalRanges(length: number): Iterable<readonly Range[]> {
 function removeSteps(
   space: StateSpace,
   start: number,
-  steps: readonly PlannedStep[],
+  steps: readonly OriginalStep[],
   ranges: readonly Range[],
 ): SpaceBehaviour {
   const [first = [0, 0]] = ranges;
@@ -76,7 +76,7 @@ function removeSteps(
 }
 
 /** A step of the original behaviour, with its source state. */
-export interface PlannedStep {
+export interface OriginalStep {
   readonly from: number;
   readonly step: SpaceStep;
 }
@@ -84,12 +84,12 @@ export interface PlannedStep {
 /** The number of steps of lookahead used to choose among transitions with the same label. */
 const lookahead = 40;
 
-function plannedSteps({ start, steps }: SpaceBehaviour): readonly PlannedStep[] {
+function originalSteps({ start, steps }: SpaceBehaviour): readonly OriginalStep[] {
   let from = start;
   return steps.map((step) => {
-    const planned = { from, step };
+    const original = { from, step };
     from = step.to;
-    return planned;
+    return original;
   });
 }
 
@@ -97,15 +97,15 @@ function plannedSteps({ start, steps }: SpaceBehaviour): readonly PlannedStep[] 
 function replayLabels(
   space: StateSpace,
   behaviour: SpaceBehaviour,
-  rest: readonly PlannedStep[],
+  rest: readonly OriginalStep[],
 ): SpaceBehaviour {
   const steps = [...behaviour.steps];
   let state = endOf(behaviour);
-  for (const [i, planned] of rest.entries()) {
+  for (const [i, original] of rest.entries()) {
     const step =
-      state === planned.from
-        ? planned.step
-        : mostSimilarStep(space, state, planned, rest.slice(i + 1, i + 1 + lookahead));
+      state === original.from
+        ? original.step
+        : mostSimilarStep(space, state, original, rest.slice(i + 1, i + 1 + lookahead));
     if (step === undefined) continue;
     steps.push(step);
     state = step.to;
@@ -114,19 +114,19 @@ function replayLabels(
 }
 
 /**
- * Among the transitions with the planned label, picks the one with the most similar effect. Ties go to the transition
- * after which the most remaining steps can be replayed.
+ * Among the transitions with the original step's label, picks the one with the most similar effect. Ties go to the transition
+ * that allows the largest number of remaining steps to be replayed.
  */
 function mostSimilarStep(
   space: StateSpace,
   state: number,
-  planned: PlannedStep,
-  rest: readonly PlannedStep[],
+  original: OriginalStep,
+  rest: readonly OriginalStep[],
 ): SpaceStep | undefined {
-  const enabled = stepLookup(space)(state, planned.step.label);
+  const enabled = stepLookup(space)(state, original.step.label);
   if (enabled.length < 2) return enabled[0];
-  const plannedEffect = effectOf(space, planned.from, planned.step.to);
-  const distances = enabled.map((step) => distance(plannedEffect, effectOf(space, state, step.to)));
+  const originalEffect = effectOf(space, original.from, original.step.to);
+  const distances = enabled.map((step) => distance(originalEffect, effectOf(space, state, step.to)));
   const minDistance = Math.min(...distances);
   const nearest = enabled.filter((_, i) => distances[i] === minDistance);
   if (nearest.length < 2) return nearest[0];
@@ -135,7 +135,7 @@ function mostSimilarStep(
 }
 
 /** Counts the labels that can be followed from a state, always taking the first matching transition. */
-function countFollowable(space: StateSpace, from: number, rest: readonly PlannedStep[]): number {
+function countFollowable(space: StateSpace, from: number, rest: readonly OriginalStep[]): number {
   const stepsFrom = stepLookup(space);
   let state = from;
   let count = 0;
@@ -172,23 +172,23 @@ function collectChanges(before: TlaValue, after: TlaValue, path: string, effect:
   const text = key(after);
   if (before === after || key(before) === text) return;
   if (before instanceof TlaSet && after instanceof TlaSet) {
-    const [old, fresh] = [keysOf(before), keysOf(after)];
-    for (const element of fresh) if (!old.has(element)) effect.add(`${path} + ${element}`);
-    for (const element of old) if (!fresh.has(element)) effect.add(`${path} - ${element}`);
+    const [old, current] = [keysOf(before), keysOf(after)];
+    for (const element of current) if (!old.has(element)) effect.add(`${path} + ${element}`);
+    for (const element of old) if (!current.has(element)) effect.add(`${path} - ${element}`);
     return;
   }
-  const [old, fresh] = [entriesOf(before), entriesOf(after)];
-  if (old === undefined || fresh === undefined) {
+  const [old, current] = [entriesOf(before), entriesOf(after)];
+  if (old === undefined || current === undefined) {
     effect.add(`${path} = ${text}`);
     return;
   }
-  for (const [argument, value] of fresh) {
+  for (const [argument, value] of current) {
     const entryPath = `${path}[${argument}]`;
     const oldValue = old.get(argument);
     if (oldValue === undefined) effect.add(`${entryPath} = ${key(value)}`);
     else collectChanges(oldValue, value, entryPath, effect);
   }
-  for (const argument of old.keys()) if (!fresh.has(argument)) effect.add(`${path}[${argument}] removed`);
+  for (const argument of old.keys()) if (!current.has(argument)) effect.add(`${path}[${argument}] removed`);
 }
 
 function keysOf(set: TlaSet): ReadonlySet<string> {

@@ -1,7 +1,7 @@
 import type { StateGraph } from '@synod/spec';
 import { InputError, type Place } from '@synod/tla';
 import * as z from 'zod';
-import { describeValue, fieldText, firstViolation } from '../trace/read/field-errors.js';
+import { describeValue, firstViolation, formatFieldPath } from '../trace/read/field-errors.js';
 import { type Bits, decodeBits } from './bit-set.js';
 import { graphDigest } from './graph-digest.js';
 import { legacyNumbering, type Numbering, translateTally } from './legacy-numbering.js';
@@ -70,7 +70,7 @@ function checkReport(json: unknown, location: Place): StoredReport {
   const violation = firstViolation(json, reportSchema);
   if (violation === undefined) return reportSchema.parse(json);
   const { issue, actual } = violation;
-  throw corruptReport(fieldText(issue.path), `${issue.message}, but is ${actual}`, location);
+  throw corruptReport(formatFieldPath(issue.path), `${issue.message}, but is ${actual}`, location);
 }
 
 function decodeTally(sets: CoverageSets, graph: StateGraph, location: Place): Tally {

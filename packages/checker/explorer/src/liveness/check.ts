@@ -26,7 +26,9 @@ export interface LivenessViolation {
 /** A behaviour that would violate a property if fairness did not exclude it. */
 interface UnfairLasso {
   readonly lasso: LivenessViolation;
+  /** The fairness conditions that the behaviour violates. */
   readonly excludedBy: readonly string[];
+  /** The other fairness conditions without which the property fails. */
   readonly alsoNeeded: readonly string[];
 }
 
@@ -120,7 +122,7 @@ export interface PartialGraphChecker {
   /** Returns whether the search should continue. */
   readonly onPartialGraph: (graph: ExploredGraph) => boolean;
   readonly violation: () => LivenessResult | undefined;
-  /** The cached atom values, which the check of the complete graph reuses. */
+  /** The cached values of the atomic formulas, which the check of the complete graph reuses. */
   readonly atomCache: AtomCache | undefined;
 }
 
@@ -223,7 +225,7 @@ function toViolation(
 const maxProbedStates = 1000;
 
 /**
- * TLC evaluates fairness at every step, even if no loop depends on it. Evaluating it on the first states detects the same errors cheaply.
+ * TLC evaluates fairness at every step, even if no loop depends on it. Evaluating it on the first `maxProbedStates` states detects the same errors cheaply.
  *
  * @throws EvaluationError if the condition cannot be evaluated
  */

@@ -26,8 +26,8 @@ const maxAttempts = 12;
 
 /**
  * Linearizes a history key by key, although some multi-key operations have unknown outcomes. Each of those is assumed
- * not to have happened until a result requires it. It is then placed at an unused revision that is consistent with all
- * of its keys.
+ * not to have happened until another operation's result requires it. It is then placed (given a linearization point) at a revision that
+ * no other operation created, and that is consistent with the histories of all its keys.
  *
  * @returns the operations of unknown outcome that the linearization needs, in order; undefined if this heuristic fails,
  * which does not prove that the history is non-linearizable
@@ -104,14 +104,14 @@ function placeOperation(
       if (usedTimes.has(time)) continue;
       attempts++;
       const next = new Map<string, KeyResult>();
-      for (const [part, operation] of candidate.projections) {
-        const spans = [...(results.get(part)?.spans ?? []), { operation, from: time, to: time }];
+      for (const [projectedKey, operation] of candidate.projections) {
+        const spans = [...(results.get(projectedKey)?.spans ?? []), { operation, from: time, to: time }];
         const result = checkKey(spans, model, budget);
         if (result.violationTime <= violationTime) break;
-        next.set(part, result);
+        next.set(projectedKey, result);
       }
       if (next.size < candidate.projections.size) continue;
-      for (const [part, improved] of next) results.set(part, improved);
+      for (const [projectedKey, improved] of next) results.set(projectedKey, improved);
       usedTimes.add(time);
       remaining.delete(candidate);
       return { span: candidate.span, before: time };

@@ -5,7 +5,7 @@ import { isBuiltin, isConstantLevel, unfold } from './conjuncts.js';
 
 /** The safety part of a specification, `Init /\ [][Next]_vars`. */
 export interface System {
-  /** The cfg entries that select this system (`SPECIFICATION …` or `INIT … NEXT …`). Undefined if its formulas are unnamed. */
+  /** The cfg entries that select this system (`SPECIFICATION …` or `INIT … NEXT …`). Undefined if a cfg file cannot name its formulas. */
   readonly cfg: string | undefined;
   /** Constant formulas that are assumed in addition to the ASSUMEs. */
   readonly premises: readonly Formula[];
@@ -33,7 +33,7 @@ export type Claim =
       readonly safety: Safety;
       readonly hasLiveness: boolean;
       /** The module instances (`INSTANCE`) whose actions or specifications the conclusion uses. */
-      readonly refined: readonly number[];
+      readonly refinedInstances: readonly number[];
     }
   | { readonly kind: 'liveness' };
 
@@ -83,7 +83,7 @@ export function classify(theory: Theory, theorem: Formula): Claim {
     system: systemOf(theory, premises, theorem),
     safety,
     hasLiveness: temporal.length > 0,
-    refined: refinedInstances(theory, original),
+    refinedInstances: refinedInstances(theory, original),
   };
 }
 

@@ -13,7 +13,7 @@ export class DotHeaderAndFooter {
   writer: '1.7' | 'head' = '1.7';
   /** The number of the last line read. The statement reader also updates it. */
   line = 0;
-  #stage: 'first' | 'header' | 'body' | 'closing' | 'legend' | 'end' = 'first';
+  #section: 'first' | 'header' | 'body' | 'closing' | 'legend' | 'end' = 'first';
   readonly #file: string | undefined;
 
   constructor(file: string | undefined) {
@@ -22,36 +22,36 @@ export class DotHeaderAndFooter {
 
   /** Whether the next line may be a statement. */
   get inBody(): boolean {
-    return this.#stage === 'body';
+    return this.#section === 'body';
   }
 
   /** Returns whether a line is a node or edge statement. Throws if it is neither a statement nor a valid header or footer line. */
   isStatement(text: string, line: number): boolean {
     this.line = line;
-    if (this.#stage !== 'body') this.#frameLine(text);
-    else if (text === '}') this.#stage = 'closing';
+    if (this.#section !== 'body') this.#readHeaderOrFooterLine(text);
+    else if (text === '}') this.#section = 'closing';
     else if (!text.startsWith('{')) return true;
     else if (!rankLine.test(text)) this.#fail('a "rank = same" line');
     return false;
   }
 
-  #frameLine(text: string): void {
-    const stage = this.#stage;
-    if (stage === 'first') {
+  #readHeaderOrFooterLine(text: string): void {
+    const section = this.#section;
+    if (section === 'first') {
       const message = 'Not a graph written by TLC with -dump dot: the first line does not match.';
       if (!firstLinePattern.test(text))
         throw new InputError('dot-foreign', message, { file: this.#file, line: this.line });
-      this.#stage = 'header';
-    } else if (stage === 'header') {
+      this.#section = 'header';
+    } else if (section === 'header') {
       if (!headerLine.test(text)) this.#fail("TLC's graph header");
       if (text.startsWith('node ')) this.writer = 'head';
-      if (text === 'color="white";') this.#stage = 'body';
-    } else if (stage === 'closing') {
-      if (text === '}') this.#stage = 'end';
-      else if (legendStart.test(text)) this.#stage = 'legend';
+      if (text === 'color="white";') this.#section = 'body';
+    } else if (section === 'closing') {
+      if (text === '}') this.#section = 'end';
+      else if (legendStart.test(text)) this.#section = 'legend';
       else this.#fail('the closing "}" of the graph');
-    } else if (stage === 'legend') {
-      if (text === '}}') this.#stage = 'end';
+    } else if (section === 'legend') {
+      if (text === '}}') this.#section = 'end';
       else if (!legendLine.test(text)) this.#fail('a legend line');
     } else if (text !== '') this.#fail('end of file after the graph');
   }
@@ -61,7 +61,7 @@ export class DotHeaderAndFooter {
   }
 
   finish(): void {
-    if (this.#stage === 'end') return;
+    if (this.#section === 'end') return;
     const message = 'Unterminated graph: TLC was interrupted, or the file is truncated. Export again.';
     throw new InputError('dot-incomplete', message, { file: this.#file, line: this.line });
   }

@@ -41,7 +41,7 @@ export function dotCounter(
 
 const stateMarker = Buffer.from('<<"S", ');
 
-/** Counts the state lines that the wrapper module prints. */
+/** Counts the state lines that the generated wrapper module makes TLC print. */
 export function stateCounter(counts: Pick<ExportCounts, 'states'>): (line: Buffer) => void {
   return (line) => {
     if (!line.subarray(0, stateMarker.length).equals(stateMarker)) {

@@ -12,7 +12,7 @@ import { openSnapshotFile } from './snapshot-file.js';
 
 /** A member's log as stored on disk: everything that the member would recover. */
 export interface StoredLog extends LogOwner {
-  /** Unique among all logs that the member has had. */
+  /** An ID that is unique among all logs that the member has had. */
   readonly identity: string;
   /** The files that the member needs, snapshot first, with their sizes in bytes. */
   readonly files: readonly { readonly file: string; readonly length: number }[];
@@ -78,8 +78,8 @@ export async function inspectLogs(dataDir: string, disk: LogDisk = nodeDisk): Pr
 const maxAttempts = 5;
 
 async function listAllFiles(dataDir: string, disk: LogDisk): Promise<readonly string[]> {
-  const folders = await withDiskErrors(dataDir, 'read', () => listConfigurations(dataDir, disk));
-  const files = folders.map(async (number) => {
+  const configurations = await withDiskErrors(dataDir, 'read', () => listConfigurations(dataDir, disk));
+  const files = configurations.map(async (number) => {
     const folder = logDirectoryOf(dataDir, number);
     const { segments, snapshots } = await listLogFiles({ disk, folder });
     return [...segments.map(segmentName), ...snapshots.map(snapshotName)].map((name) => join(folder, name));
@@ -103,12 +103,13 @@ async function readOnce(dataDir: string, disk: LogDisk): Promise<StoredLogs> {
   for (const number of await withDiskErrors(dataDir, 'read', () => listConfigurations(dataDir, disk))) {
     const logDir = { disk, folder: logDirectoryOf(dataDir, number) };
     if (number === 1 && (await hasOnlyDowngradeGuard(logDir))) continue;
-    const before = corruptionErrors.length;
+    const previousErrorCount = corruptionErrors.length;
     const snapshot = await collectCorruption(() => checkSnapshot(logDir));
     const log = await collectCorruption(() => readLog(logDir, snapshot));
     if (log !== undefined) logs.push(log);
-    // A snapshot makes earlier logs obsolete, so ignore their errors: a crash may have left them partly removed.
-    if (log?.snapshot !== undefined && corruptionErrors.length === before) corruptionErrors.length = 0;
+    // An intact snapshot makes earlier logs obsolete, so ignore their errors: a crash may have left them partly removed.
+    if (log?.snapshot !== undefined && corruptionErrors.length === previousErrorCount)
+      corruptionErrors.length = 0;
   }
   if (corruptionErrors.length === 0) await collectCorruption(async () => checkPredecessors(dataDir, logs));
   return { logs, damage: corruptionErrors };
@@ -116,8 +117,9 @@ async function readOnce(dataDir: string, disk: LogDisk): Promise<StoredLogs> {
 
 interface CheckedSnapshot {
   readonly file: string;
-  /** The size of the state and of the file, in bytes. */
+  /** The size of the state, in bytes. */
   readonly size: number;
+  /** The size of the file, in bytes. */
   readonly length: number;
 }
 
@@ -181,7 +183,7 @@ async function hasOnlyDowngradeGuard(logDir: LogDirectory): Promise<boolean> {
   return last !== undefined && (await readSegmentHeader(logDir, last))?.['goesOn'] !== undefined;
 }
 
-/** A log without a snapshot continues an earlier one, which must exist and end at the right index. */
+/** A log without a snapshot continues an earlier one, which must exist and end where this one starts. */
 function checkPredecessors(dataDir: string, logs: readonly StoredLog[]): void {
   for (let log = logs.at(-1); log !== undefined && log.snapshot === undefined; ) {
     const { configuration, beginning: logStart } = log;

@@ -11,7 +11,9 @@ import {
 } from './ledger.js';
 import { encodeAll, totalLength, WriteQueue } from './write-queue.js';
 
+/** A node's write-ahead log (WAL), stored in a file. */
 export interface DiskLedger extends Ledger {
+  /** The WAL's identity, and the handshake records about its peers. */
   readonly origin: LedgerOrigin;
   /** The file size in bytes. All of it is durable. */
   readonly size: number;

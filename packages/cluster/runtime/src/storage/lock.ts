@@ -119,7 +119,7 @@ async function lockedError(folder: string, process: RunningProcess, advice: stri
 /** A process on this machine. Process IDs are reused, so `startTime` distinguishes processes where it is available. */
 export interface RunningProcess {
   readonly pid: number;
-  /** The process's start time in ticks since boot, and the boot ID. `unknown` if there is no `/proc`. */
+  /** The process's start time in ticks since boot, followed by the boot ID. `unknown` if there is no `/proc`. */
   readonly startTime: string;
   /** The PID namespace, which differs between containers. Empty if it is unknown. */
   readonly namespace: string;
@@ -164,8 +164,8 @@ async function readProcessStat(pid: number): Promise<ProcessStat | undefined> {
   try {
     const boot = await readFile('/proc/sys/kernel/random/boot_id', 'utf8');
     const stat = await readFile(`/proc/${pid}/stat`, 'utf8');
-    // The second field is a name in parentheses, which may contain anything. The third is the state, and the 22nd is
-    // the start time.
+    // The second field is the command name in parentheses, which may contain any character. The third is the state,
+    // and the 22nd is the start time.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const [state = '', ticks = ''] = [fields[0], fields[19]];
     return { startTime: `${ticks}-${boot.slice(0, 8)}`, isZombie: state === 'Z' || state === 'X' };

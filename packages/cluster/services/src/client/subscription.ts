@@ -7,10 +7,10 @@ import type { ClusterConnection } from './cluster-connection.js';
 import type { ResponseStream } from './member-connection.js';
 
 /**
- * Iterates over the events of a subscription. It resubscribes when the connection is lost, or when the member drops it
- * for being slow. Events that were already received are delivered first.
+ * Iterates over the events of a subscription. It resubscribes when the connection is lost, or when the member cancels the
+ * subscription because the client is too slow. Events that were already received are delivered first.
  *
- * @param query returns the query for the events after those already delivered
+ * @param query returns the query that resumes after the last delivered event
  * @throws ServiceError if the application rejects the subscription
  */
 export async function* subscribe(

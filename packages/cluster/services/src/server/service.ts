@@ -15,7 +15,7 @@ export interface Service {
   readonly send: (entry: Uint8Array) => Promise<Outcome>;
   /** ReadIndex: resolves when the local state has every write that was acknowledged before the call. */
   readonly readBarrier: () => Promise<void>;
-  /** This member's configuration and highest ballot; undefined if it is not participating. */
+  /** This member's configuration number and highest ballot; undefined if it is not participating in consensus. */
   readonly ballotPosition: () => BallotPosition | undefined;
   /**
    * Like `ballotPosition`, but undefined unless the local state is up to date for that ballot. The client must still
@@ -34,6 +34,9 @@ export interface ServiceOptions {
   readonly maxWatches?: number | undefined;
   readonly log?: NodeLog | undefined;
 }
+
+/** The WAL record version that all members must support before the cluster can upgrade. */
+const minWalVersionForUpgrade = 3;
 
 /** Creates the service that all clients of a member use, in-process and over TCP. */
 export function createService(
@@ -55,7 +58,7 @@ export function createService(
   return {
     machine: state,
     watches: createWatchLimit(options.maxWatches, options.log),
-    send: withUpgrade(state, send, () => (log.status().ledger ?? 1) >= 3),
+    send: withUpgrade(state, send, () => (log.status().ledger ?? 1) >= minWalVersionForUpgrade),
     readBarrier: createReadBarrier(log),
     ballotPosition: () => log.standing(),
     unconfirmedReadPosition() {
@@ -72,6 +75,7 @@ export function createService(
         ...health(),
         addresses,
         sessions,
+        // Advertises support for reads in which the client itself confirms the leader.
         glances: true,
         ...(maxCommandBytes !== undefined && { maxCommandBytes }),
         ...(divergence && { different: divergence }),
@@ -95,7 +99,8 @@ const tooOldResult = encodeData({
 } satisfies Result);
 
 /**
- * Upgrades the cluster before the first command that needs it.
+ * Wraps `send` so that it upgrades the cluster before the first command that earlier versions do not support. The
+ * upgrade is a log entry that enables such commands.
  *
  * @param canUpgrade whether all members run a version that supports the upgrade
  */

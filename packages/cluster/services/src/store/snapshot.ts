@@ -32,17 +32,18 @@ interface SnapshotHeader {
   readonly quota: number;
   readonly historyQuota: number;
   /**
-   * The detached leases and the notes. Both are omitted if empty, so that the snapshot is identical to an earlier version's: the members
-   * of a mixed-version cluster compare state digests.
+   * `grants` holds the detached leases (as in etcd, not tied to a client session), and `notes` the replicated metadata
+   * entries. Both are omitted if empty, so that the snapshot is identical to the one that an earlier version writes: the
+   * members of a mixed-version cluster compare state digests.
    */
   readonly grants?: readonly (readonly [id: string, session: number, ttl: number])[];
   readonly notes?: readonly (readonly [name: string, text: string])[];
 }
 
 /**
- * Format 1.1 has the same layout. It stops earlier versions from opening a store with settings that they would ignore.
+ * Format 1.1 has the same layout as format 1. It stops earlier versions from opening a store with settings that they would ignore.
  */
-const formats = { first: 1, gated: 1.1 };
+const formats = { first: 1, withSettings: 1.1 };
 
 /** The first byte of an item. */
 const kinds = { key: 0, put: 1, delete: 2 } as const;
@@ -63,7 +64,7 @@ function timeSlicer(): () => Promise<void> {
   };
 }
 
-/** A reader that has copied a chunk can return it with `next(chunk)`. The next chunk then reuses its buffer. */
+/** A reader that has copied a chunk can hand it back with `next(chunk)`. The next chunk then reuses its buffer. */
 export type SnapshotChunks = AsyncGenerator<Uint8Array, void, unknown>;
 
 /**
@@ -73,7 +74,7 @@ export type SnapshotChunks = AsyncGenerator<Uint8Array, void, unknown>;
 export function takeSnapshot(state: State): SnapshotChunks {
   const { revision, compacted, quota, historyQuota, detachedLeases, notes } = state;
   const header: SnapshotHeader = {
-    format: hasVersionGatedSettings(state.settings) ? formats.gated : formats.first,
+    format: hasVersionGatedSettings(state.settings) ? formats.withSettings : formats.first,
     revision,
     compacted,
     quota,
@@ -114,12 +115,12 @@ async function* encodeItemBlocks(view: StateView): SnapshotChunks {
   const yieldIfDue = timeSlicer();
   for (const _ of writeAll(view, block)) {
     if (block.end > 0) {
-      const chunk = finish(block);
+      const chunk = finishBlock(block);
       if ((yield chunk) !== chunk) block.bytes = Buffer.alloc(0);
     }
     await yieldIfDue();
   }
-  if (block.end > 0) yield finish(block);
+  if (block.end > 0) yield finishBlock(block);
   yield encodeLength(0);
 }
 
@@ -134,7 +135,7 @@ function* writeAll({ compacted, live, history, buffers }: StateView, to: Block):
     to.end += length;
     return length;
   };
-  const writeIfCompacted = (ref: number): number =>
+  const writeIfBeforeCompaction = (ref: number): number =>
     ref !== 0 && numericField(buffers, ref, 'mod') < compacted ? write(kinds.key, ref) : skipCost;
   const writeChange = (i: number): number => {
     const ref = changedItem(history, i);
@@ -151,9 +152,9 @@ function* writeAll({ compacted, live, history, buffers }: StateView, to: Block):
     ...live.map((refs) => ({
       from: 0,
       to: refs.length,
-      write: (i: number) => writeIfCompacted(refs[i] ?? 0),
+      write: (i: number) => writeIfBeforeCompaction(refs[i] ?? 0),
     })),
-    { from: start, to: end, write: (i) => writeIfCompacted(itemBefore(history, i)) },
+    { from: start, to: end, write: (i) => writeIfBeforeCompaction(itemBefore(history, i)) },
     { from: start, to: end, write: writeChange },
   ];
   // Yielding after each item would allocate about as much garbage as the size of the items themselves.
@@ -196,7 +197,7 @@ function ensureCapacity(block: Block, length: number): void {
   bytes.copy(block.bytes, 0, 0, end);
 }
 
-function finish(block: Block): Buffer {
+function finishBlock(block: Block): Buffer {
   const { bytes, end } = block;
   bytes.writeUInt32BE(end - 4);
   block.end = 0;
@@ -215,11 +216,11 @@ export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<S
   const next = async (): Promise<Buffer> => read((await read(4)).readUInt32BE());
   const header = decodeData(await next()) as SnapshotHeader;
   const { format, revision, compacted, quota, historyQuota, grants = [], notes } = header;
-  if (format !== formats.first && format !== formats.gated)
+  if (format !== formats.first && format !== formats.withSettings)
     throw new ServiceError(
       'unknown-format',
       `the store on disk has format version ${format}, ` +
-        `but only versions ${formats.first} and ${formats.gated} are supported. ` +
+        `but only versions ${formats.first} and ${formats.withSettings} are supported. ` +
         'Use the version of Synod that wrote it.',
     );
   const state = Object.assign(new State(), {
@@ -231,7 +232,7 @@ export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<S
     settings: settingsFromNotes(new Map(notes)),
   });
   for (const [id, session, ttl] of grants) addDetachedLease(state, id, { session, ttl });
-  // Every revision has a change, except for those that a restore skipped.
+  // Every revision has a change, except for those skipped when a backup was restored.
   let last = Math.max(compacted, 1);
   const onChange = (mod: number): void => {
     if (mod > last + 1) state.restoredAt = mod - 1;

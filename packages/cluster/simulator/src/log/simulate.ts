@@ -19,7 +19,7 @@ import { type LogWorld, openLogWorld } from './world.js';
 export interface SimulateLogOptions {
   readonly cluster: Cluster;
   readonly faults: Faults;
-  /** The maximum number of moves. Default: 50,000, which no run should reach. */
+  /** The maximum number of moves (simulation steps). Default: 50,000, which no run should reach. */
   readonly moves?: number | undefined;
   readonly protocol?: LogProtocol | undefined;
   /** Called for each injected fault. */
@@ -38,10 +38,10 @@ const optionNames: Record<keyof SimulateLogOptions, true> = {
  * Runs one deterministic simulation of the replicated log. The same seed and options give the same run on every
  * machine.
  *
- * Clients of every node submit commands and reads while faults are injected. After the faults stop, the run ends when
+ * Clients on every node submit commands and reads while faults are injected. After the faults stop, the run ends when
  * every running node has executed the whole log, including a new command from one of its own clients. If crashes are
- * enabled, the leader then crashes, and the cluster must recover once more. Each of the two elections must finish
- * within a bounded number of ballots and ticks.
+ * enabled, the leader then crashes, and the cluster must recover once more. Both elections (after the faults stop, and
+ * after that crash) must finish within a bounded number of ballots and ticks.
  *
  * @param seed an integer from 0 to 2^53 - 1
  * @throws RangeError for an unknown option
@@ -56,6 +56,7 @@ type LogSchedulerEvent =
   | { readonly type: 'tick'; readonly node: NodeId; readonly incarnation: number }
   /** Clients submit this many commands to a node; 0 means a read. */
   | { readonly type: 'clients'; readonly node: NodeId; readonly commands: number }
+  /** A node takes a snapshot, `lagSlots` slots behind its last executed slot. */
   | { readonly type: 'snapshot'; readonly node: NodeId; readonly lagSlots: number }
   /** A process is paused until the given time, and then resumes with its stale state. */
   | { readonly type: 'pause'; readonly node: NodeId; readonly until: number };

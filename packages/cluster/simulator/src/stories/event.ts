@@ -14,8 +14,8 @@ export interface AcceptorPromise {
 }
 
 /**
- * The fields of each kind of event, apart from `type` and `who`. The keys are the values of `type`; they are part of
- * the public API.
+ * The fields of each kind of event, apart from `type` and `who`. The keys are the values of `type`. They are
+ * part of the public API, and each reads as a sentence after the node's name: "p1 begins".
  */
 interface EventFields {
   /**
@@ -25,7 +25,7 @@ interface EventFields {
   readonly begins: Ballot & { readonly why: 'client' | 'time' | 'asker'; readonly value: string | undefined };
   /** A learner requests a proposal from a proposer that is already running a ballot. */
   readonly 'is at it': From;
-  /** A client proposes a value, and the proposer does not start a ballot for it. */
+  /** A client proposes a value, and the proposer does not start a ballot for it. `decided` is set if the proposer knows that a value is chosen. */
   readonly notes: { readonly value: string; readonly decided: boolean };
   /** An acceptor promises a ballot and reports its last vote. `again` is set for a duplicate request. */
   readonly promises: Ballot & { readonly vote: Vote | undefined; readonly again: boolean };
@@ -104,7 +104,7 @@ interface From {
   readonly from: NodeId;
 }
 
-/** What a move did, in a form that can be narrated. `who` is the affected node. */
+/** The effect of one move (simulation step), in a form that can be narrated. `who` is the affected node. */
 export type StoryEvent = {
   [T in keyof EventFields]: { readonly type: T; readonly who: NodeId } & EventFields[T];
 }[keyof EventFields];

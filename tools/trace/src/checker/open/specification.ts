@@ -51,6 +51,7 @@ export async function openFromOptions(
 /**
  * Creates the error for a missing specification option.
  *
+ * @param qualifier the words after "no specification" in the message, such as `given`
  * @param file the trace being validated
  */
 export function noSpecificationError(qualifier: string, file?: string): InputError {
@@ -143,8 +144,8 @@ export function rejectOptions(message: string): never {
 }
 
 /**
- * Returns the named models or, without names, those that match `isDefault`. Models marked `explored` are excluded,
- * because only `synod explore` can handle their size.
+ * Returns the named models or, without names, those that match `isDefault`. Models marked `explored` are excluded:
+ * they are too large for any command except `synod explore`.
  *
  * @throws InputError if a name is unknown (suggesting the closest one) or a model is too large
  */

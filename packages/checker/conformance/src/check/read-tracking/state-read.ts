@@ -6,7 +6,7 @@ import type { TlaValue } from '@synod/tla';
  * test (`<<0, v1>> \in votes[a1]`), or the truth value of an operator (`SafeAt(1, v1)`).
  */
 export interface StateRead {
-  /** For each state, the ID of the variable's value, or the state's own ID for an operator. */
+  /** For each state, the ID of the variable's value. If the read evaluates an operator, it is the state's own ID. */
   readonly values: Int32Array;
   /** The number of distinct IDs in `values`. */
   readonly valueCount: number;
@@ -33,9 +33,9 @@ export interface Component {
    * The read that selects the elements that may satisfy a predicate, or undefined if no state has such an element. The
    * predicate returns undefined for an element that it cannot decide.
    *
-   * @param isAny whether only the existence of such an element matters
+   * @param existenceOnly whether only the existence of such an element matters
    */
-  predicateRead(condition: (element: TlaValue) => boolean | undefined, isAny: boolean): StateRead | undefined;
+  predicateRead(condition: (element: TlaValue) => boolean | undefined, existenceOnly: boolean): StateRead | undefined;
   /** The read that evaluates a Boolean operator on this component, or undefined if the application cannot be cached. */
   operatorRead(operator: PurePredicate, constants: unknown, args: readonly unknown[]): StateRead | undefined;
 }
@@ -50,5 +50,5 @@ export interface Variable extends Component {
   value(state: number): TlaValue;
 }
 
-/** Thrown if the same read results lead a function to different next reads: it depends on more than the state. */
+/** Thrown if an operator performs different reads after getting the same results, so it depends on more than the state. */
 export class NondeterministicOperatorError extends Error {}

@@ -24,7 +24,7 @@ export function createLabelReader(
   generatedLabels: ReadonlyMap<string, ParsedLabel> | undefined,
   file: string | undefined,
 ): LabelReader {
-  const numbers = new Map<string, number>();
+  const ids = new Map<string, number>();
   const labels: ParsedLabel[] = [];
   let [hasActions, hasParameters] = [false, false];
   let unparsed: string | undefined;
@@ -41,9 +41,9 @@ export function createLabelReader(
     return { action: label.name, parameters: label.parameters ?? [] };
   };
   const intern = (text = ''): number => {
-    const existing = numbers.get(text);
+    const existing = ids.get(text);
     if (existing !== undefined) return existing;
-    numbers.set(text, labels.length);
+    ids.set(text, labels.length);
     return labels.push(resolve(text)) - 1;
   };
   return {

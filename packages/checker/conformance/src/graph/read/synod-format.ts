@@ -25,11 +25,11 @@ export interface StateGraphReader {
  * @throws InputError if an entry or field is invalid, missing or unexpected; the reader's methods throw it too
  */
 export function createStateGraphReader(
-  json: unknown,
+  headerJson: unknown,
   kind: GraphKind,
   headerLocation: Place,
 ): StateGraphReader {
-  const header = readHeader(json, headerLocation);
+  const header = readHeader(headerJson, headerLocation);
   const builder = new GraphBuilder(header.module ?? '', header.variables);
   const valueDecoders = header.variables.map(() => createValueDecoder(header));
   const decodeParameter = createValueDecoder(header);
@@ -61,12 +61,12 @@ export function createStateGraphReader(
       add(size, state.values, state.initial, location);
       return true;
     },
-    state(part, location) {
+    state(json, location) {
       const names = ['state', 'initial', 'values'] as const;
-      const { state, initial: mark, values: byName } = fieldsOf(part, 'A state', names, location);
+      const { state, initial: initialFlag, values: byName } = fieldsOf(json, 'A state', names, location);
       if (state !== builder.size)
         throw invalidGraph(`Expected state ${builder.size}, got ${formatJson(state)}`, location);
-      if (mark !== undefined && mark !== true)
+      if (initialFlag !== undefined && initialFlag !== true)
         throw invalidGraph('"initial" must be true or absent', location);
       const fields = fieldsOf(byName, '"values"', header.variables, location);
       const missing = header.variables.find((name) => !Object.hasOwn(fields, name));
@@ -75,10 +75,10 @@ export function createStateGraphReader(
       const stateValues = header.variables.map((name, index) =>
         (valueDecoders[index] as ValueDecoder)(fields[name], location),
       );
-      add(builder.size, stateValues, mark === true, location);
+      add(builder.size, stateValues, initialFlag === true, location);
     },
-    step(part, location) {
-      const { from, action, params, to } = stepFields(part, builder.size, location);
+    step(json, location) {
+      const { from, action, params, to } = stepFields(json, builder.size, location);
       const parameters = params.map((argument) => decodeParameter(argument, location));
       const label = builder.label(action, parameters);
       lines.cacheLabel(label);
@@ -102,13 +102,13 @@ interface StepFields {
   readonly to: number;
 }
 
-function stepFields(part: unknown, size: number, location: Place): StepFields {
+function stepFields(json: unknown, size: number, location: Place): StepFields {
   const {
     from,
     action = '',
     params = [],
     to,
-  } = fieldsOf(part, 'A transition', ['from', 'action', 'params', 'to'], location);
+  } = fieldsOf(json, 'A transition', ['from', 'action', 'params', 'to'], location);
   if (typeof action !== 'string') throw invalidGraph('"action" must be a string', location);
   if (!Array.isArray(params)) throw invalidGraph('"params" must be an array', location);
   for (const [field, state] of Object.entries({ from, to })) {
@@ -140,7 +140,7 @@ function toExportedGraph(header: GraphHeader, builder: GraphBuilder, kind: Graph
 
 type ValueDecoder = (json: unknown, location: Place) => TlaValue;
 
-/** The maximum nesting of a value. One level of a value may take two levels of JSON. */
+/** The maximum nesting of a value. One level of a TLA+ value may take two levels of JSON. */
 const maxDepth = 1000;
 
 /** Returns a decoder that interns values, including set elements. */
@@ -159,7 +159,7 @@ function createValueDecoder({ modelValues }: GraphHeader): ValueDecoder {
     return decodeCached(JSON.stringify(json));
   };
   return (json, location) => {
-    if (isDeeper(json, maxDepth))
+    if (isDeeperThan(json, maxDepth))
       throw invalidGraph(`A value is nested more than ${maxDepth} levels deep`, location);
     return read(json, location);
   };
@@ -174,7 +174,7 @@ function createFastPathParser({ modelValues }: GraphHeader): (text: string) => T
   return (text) => {
     try {
       const json: unknown = JSON.parse(text);
-      return isDeeper(json, maxFastPathDepth) ? undefined : decode(json, names, {});
+      return isDeeperThan(json, maxFastPathDepth) ? undefined : decode(json, names, {});
     } catch {
       return undefined;
     }
@@ -187,9 +187,9 @@ function elementsOf(json: unknown): readonly unknown[] | undefined {
   return Array.isArray(elements) && Object.keys(otherFields).length === 0 ? elements : undefined;
 }
 
-function isDeeper(json: unknown, levels: number): boolean {
+function isDeeperThan(json: unknown, levels: number): boolean {
   if (typeof json !== 'object' || json === null) return false;
-  return levels === 0 || Object.values(json).some((part) => isDeeper(part, levels - 1));
+  return levels === 0 || Object.values(json).some((part) => isDeeperThan(part, levels - 1));
 }
 
 export function isStateLine(json: unknown): json is Fields {

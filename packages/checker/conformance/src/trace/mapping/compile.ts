@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { didYouMean } from '../../did-you-mean.js';
 import { createPatternReader } from '../pattern/read.js';
 import { parseExactly } from '../read/exact-numbers.js';
-import { describeValue, fieldText, firstViolation } from '../read/field-errors.js';
+import { describeValue, firstViolation, formatFieldPath } from '../read/field-errors.js';
 import { readHeader } from '../read/parse-line.js';
 import type { TraceHeader } from '../trace.js';
 import { createFail, type Fail } from './errors.js';
@@ -59,7 +59,7 @@ export function readMapping(text: string, file: string): Mapping {
   const header = readHeader(headerLine, createPatternReader(), { file });
   const definedNames = new Set<string>();
   const allTables = Object.entries(tables).map(
-    ([name, table]) => [name, readTable(table, fieldText(['tables', name]), fail)] as const,
+    ([name, table]) => [name, readTable(table, formatFieldPath(['tables', name]), fail)] as const,
   );
   const timeZone = readTimeZoneField(mapping.timeZone, fail);
   const scope: Scope = { names: definedNames, tables: new Map(allTables), inEach: false, timeZone, fail };
@@ -211,7 +211,7 @@ const mappingFields = ['map', ...headerFields, ...conversionFields, 'comment', '
 function formatPath([first, second, ...rest]: readonly PropertyKey[]): string {
   if (first === undefined) return 'the mapping';
   if (first !== 'lines' || typeof second !== 'number') {
-    return fieldText(second === undefined ? [first] : [first, second, ...rest]);
+    return formatFieldPath(second === undefined ? [first] : [first, second, ...rest]);
   }
-  return rest.length === 0 ? `rule ${second + 1}` : `rule ${second + 1}: ${fieldText(rest)}`;
+  return rest.length === 0 ? `rule ${second + 1}` : `rule ${second + 1}: ${formatFieldPath(rest)}`;
 }

@@ -22,7 +22,7 @@ export function checkFields<T>(
   const message =
     issue.code === 'custom'
       ? issue.message
-      : `${fieldText(issue.path) || subject} ${issue.message}, but is ${actual}.`;
+      : `${formatFieldPath(issue.path) || subject} ${issue.message}, but is ${actual}.`;
   throw new InputError('trace-field', message, place);
 }
 
@@ -53,12 +53,12 @@ function unknownField(
 }
 
 /** Formats a path within a line: `state.maxBal`, `params[0]`, `clock["a 1"]`. */
-export function fieldText(path: readonly PropertyKey[]): string {
-  return path.reduce<string>(fieldStep, '');
+export function formatFieldPath(path: readonly PropertyKey[]): string {
+  return path.reduce<string>(appendToPath, '');
 }
 
 /** Appends a field name or index to a formatted path. */
-export function fieldStep(text: string, step: PropertyKey): string {
+export function appendToPath(text: string, step: PropertyKey): string {
   if (typeof step === 'number') return `${text}[${step}]`;
   const name = String(step);
   if (!/^[#\w]{1,60}$/.test(name)) return `${text}[${escapeControls(JSON.stringify(truncate(name)))}]`;

@@ -3,7 +3,7 @@ import { mergePatterns } from '../pattern/merge.js';
 import type { Pattern } from '../pattern/pattern.js';
 import { readCompleteValue } from '../pattern/read.js';
 import type { Observation, Trace, TraceHeader } from '../trace.js';
-import { fieldText, printable } from './field-errors.js';
+import { formatFieldPath, printable } from './field-errors.js';
 import { createSequenceChecker, type FindEvent } from './sequence-numbers.js';
 
 /**
@@ -87,7 +87,7 @@ function constantText({ constants, place }: TraceHeader, name: string): string {
   const value = constants.get(name);
   return value === undefined
     ? 'not set'
-    : key(asSets(readCompleteValue(value, fieldText(['constants', name]), place)));
+    : key(asSets(readCompleteValue(value, formatFieldPath(['constants', name]), place)));
 }
 
 /** In constants, an array may denote a set, whose elements may come in any order. */
@@ -121,5 +121,5 @@ function contradicts(a: Pattern | undefined, b: Pattern): boolean {
 }
 
 function disagreement(field: readonly string[], message: string, place: Place): InputError {
-  return new InputError('together', `${fieldText(field)}: ${message}.`, place);
+  return new InputError('together', `${formatFieldPath(field)}: ${message}.`, place);
 }

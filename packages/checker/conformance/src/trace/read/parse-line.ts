@@ -5,7 +5,7 @@ import type { Pattern } from '../pattern/pattern.js';
 import { type PatternReader, readCompleteValue } from '../pattern/read.js';
 import type { EventParameters, TraceEvent, TraceHeader } from '../trace.js';
 import { extractExactTimes } from './exact-numbers.js';
-import { checkFields, describeValue, fieldText } from './field-errors.js';
+import { checkFields, describeValue, formatFieldPath } from './field-errors.js';
 import { type EventLine, eventSchema, type HeaderLine, headerSchema } from './line-schema.js';
 
 // Valid lines are recognized without the zod schema, which is slow to load. All other lines go to the schema, which
@@ -87,7 +87,8 @@ export function readHeader(json: unknown, values: PatternReader, place: Place): 
     ? json
     : checkFields(json, headerSchema(zod(), uncheckedValues()), context);
   const constants = new Map(Object.entries(header.constants ?? {}) as [string, Json][]);
-  for (const [name, value] of constants) readCompleteValue(value, fieldText(['constants', name]), place);
+  for (const [name, value] of constants)
+    readCompleteValue(value, formatFieldPath(['constants', name]), place);
   return {
     format: 'synod',
     spec: header.spec,

@@ -1,5 +1,5 @@
 // The state machine builds a command's whole result on the heap of every member, and cannot pause. So a write that also returns
-// many keys is proposed without its reads, and the member that serves the call reads them from the history afterwards.
+// many keys is proposed without its reads, and the member that serves the call reads the keys from the revision history afterwards.
 import type { OperationV2 } from '../../store/commands-v2.js';
 import type { KeyInterval } from '../../store/keys.js';
 import { parseRange, type Range } from '../../store/parse-command.js';
@@ -37,7 +37,7 @@ export function withoutReads<Operation extends OperationV2>(operation: Operation
 }
 
 /**
- * Adds the omitted keys and values to the response to `withoutReads(operation)`.
+ * Takes the response to `withoutReads(operation)`, and adds the omitted keys and values.
  *
  * @param written collects the key ranges that the transaction has changed so far
  */

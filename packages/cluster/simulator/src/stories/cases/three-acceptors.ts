@@ -2,7 +2,7 @@ import type { NodeId } from '@synod/roles';
 import { crash, deliverRequests, deliverResponses, lose, prepare, propose, storyCluster } from '../script.js';
 import { claim, moves, type Part, prose, type Story } from '../story.js';
 
-/** A branch in which ballot 3 runs both phases with two acceptors, and the learner receives their votes. */
+/** One alternative continuation of the scenario, in which ballot 3 runs both phases with two acceptors, and the learner receives their votes. */
 function quorumBranch(quorum: readonly [NodeId, NodeId], val: string, explanation: string): Part {
   const [first, second] = quorum;
   return {

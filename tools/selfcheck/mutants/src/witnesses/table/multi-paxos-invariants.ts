@@ -5,7 +5,10 @@ import { invariantReason } from './reasons.js';
 const matchingProposalReason =
   'In every reachable state, each 2b message has a matching 2a message, and only 2b messages have both an acceptor and a slot.';
 
-/** Witnesses for mutants of the invariants of Log, MultiPaxos and MultiPaxosLeader. */
+/**
+ * Witnesses for mutants of the MultiPaxos invariants: unreachable states in which a mutant changes the result of `call`.
+ * `beneath` names a second mutant that must be applied first for the difference to show.
+ */
 export const multiPaxosInvariants: readonly StateWitness[] = [
   ...logWitnesses(invariantReason, [
     {

@@ -23,21 +23,21 @@ interface LogSimulationResult extends TimedOutcome<LogTally> {
 export function printLogResult(
   result: LogSimulationResult,
   options: Pick<SimulateOptions, 'json'>,
-  paint: Colours,
+  colours: Colours,
 ): 0 | 1 | 2 {
   const { outcome, failure } = result;
   const exitCode = failure !== undefined ? 1 : outcome.stopped ? 2 : 0;
-  console.log(options.json === true ? jsonText(result, exitCode) : plainText(result, paint));
+  console.log(options.json === true ? jsonText(result, exitCode) : plainText(result, colours));
   return exitCode;
 }
 
-function plainText(result: LogSimulationResult, paint: Colours): string {
+function plainText(result: LogSimulationResult, colours: Colours): string {
   const { plan, outcome, failure, seeds } = result;
-  const verdict = failure === undefined ? verdictText(paint) : `\n${failureText(failure, plan, paint)}`;
+  const verdict = failure === undefined ? verdictText(colours) : `\n${failureText(failure, plan, colours)}`;
   return [
     tallyText(plan, outcome.tally),
     timeText(result),
-    outcome.stopped ? stoppedText(outcome.tally, seeds, paint) : verdict,
+    outcome.stopped ? stoppedText(outcome.tally, seeds, colours) : verdict,
   ].join('\n');
 }
 
@@ -71,31 +71,32 @@ function tallyText(plan: LogPlan, tally: LogTally): string {
   ]);
 }
 
-function verdictText(paint: Colours): string {
+function verdictText(colours: Colours): string {
   return wrapToTerminal(
-    `${paint.green('conforms')}: every run is a behaviour of ReplicatedLog; all nodes executed the same log, and every client response was correct.`,
+    `${colours.green('conforms')}: every run is a behaviour of ReplicatedLog; all nodes executed the same log, and every client response was correct.`,
   );
 }
 
-function failureText(shrunk: LogFailure, plan: LogPlan, paint: Colours): string {
+function failureText(shrunk: LogFailure, plan: LogPlan, colours: Colours): string {
   const { seed, failure, run, file } = shrunk;
   const nodes = plan.cluster.acceptors.length;
   const options = `${nodes === 3 ? '' : ` --nodes ${nodes}`}${faultNamesText(plan) === 'all' ? '' : ` --faults ${plan.faults.join(',') || 'none'}`}`;
   const rerunHint = `To repeat the full run: synod simulate --log --seeds ${seed}${options}`;
-  const lines = outcomeLines(run, paint);
-  if (failure === 'progress') return [paint.bold(`seed ${seed} failed.`), ...lines, '', rerunHint].join('\n');
+  const lines = outcomeLines(run, colours);
+  if (failure === 'progress')
+    return [colours.bold(`seed ${seed} failed.`), ...lines, '', rerunHint].join('\n');
   return [
-    shrunkText(shrunk, lines, paint),
+    shrunkText(shrunk, lines, colours),
     '',
     `Saved the schedule to ${file}. To replay it: synod simulate --log --replay ${file}`,
     rerunHint,
   ].join('\n');
 }
 
-function outcomeLines(run: LogRun, paint: Colours): readonly string[] {
+function outcomeLines(run: LogRun, colours: Colours): readonly string[] {
   const { refused: rejectedStep } = checkLogRun(run);
   return [
-    ...violationLines(run.violations, paint),
+    ...violationLines(run.violations, colours),
     ...(rejectedStep === undefined ? [] : rejectedStepLines(rejectedStep)),
   ];
 }
@@ -111,7 +112,7 @@ export function printLogReplay(
   return printReplay(schedule, run, options, {
     failure,
     json: { log, answers: responses, violations, refused: rejectedStep },
-    lines: (paint) => outcomeLines(run, paint),
+    lines: (colours) => outcomeLines(run, colours),
     specification: 'ReplicatedLog',
   });
 }
