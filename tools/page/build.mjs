@@ -80,7 +80,7 @@ async function bundledFiles() {
     specs,
     actions: await actionTexts(workspace),
     exampleTrace: { name, text },
-    // Validated at build time, so that the first screen does not wait for the worker.
+    // Validated at build time, so that the initial render does not wait for the worker.
     exampleResult: await validateTraceFiles([{ name, bytes: Buffer.from(text) }], source),
     modelGroups: modelGroups(),
   };

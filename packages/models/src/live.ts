@@ -27,7 +27,7 @@ export interface LivenessModelEntry {
   readonly module: string;
 }
 
-/** For each module, builds the liveness claim from the explored model. */
+/** For each module, builds its liveness claim (the property and its assumptions) from the explored model. */
 const claims: {
   readonly [module: string]: (model: LivenessModel, exploration: Exploration<unknown>) => LivenessClaim;
 } = {
@@ -117,7 +117,7 @@ export function checkLivenessModel(
 }
 
 /**
- * Returns the model's cfg text with the constant `Dropped` set to one conjunct.
+ * Returns the model's cfg text with the constant `Dropped` set so that `LiveSpec` omits one conjunct.
  *
  * @param name the conjunct, or undefined to leave the text unchanged
  */

@@ -38,7 +38,9 @@ const views = {
 
 type ViewName = keyof typeof views | 'start';
 
-if (content.place !== undefined && location.hash === '') history.replaceState(null, '', `#${content.place}`);
+const { place: initialRoute, judged: embeddedResults } = content;
+
+if (initialRoute !== undefined && location.hash === '') history.replaceState(null, '', `#${initialRoute}`);
 
 /** The view to show first, which depends on the embedded content. */
 function firstView({ coverage, judged: results, specification }: PageContent): ViewName {
@@ -51,8 +53,8 @@ function firstView({ coverage, judged: results, specification }: PageContent): V
 const initialView = firstView(content);
 
 const initialTraces: TraceSelection =
-  content.judged !== undefined
-    ? { results: content.judged }
+  embeddedResults !== undefined
+    ? { results: embeddedResults }
     : { files: [bundled.exampleTrace], results: [bundled.exampleResult] };
 
 /** Parses a URL fragment into a view and the route within it. */
@@ -66,7 +68,7 @@ function parseRoute(hash: string): readonly [ViewName, readonly string[]] {
   }
 }
 
-/** The specification that a command has embedded, or else the one that the URL names. */
+/** The specification that a command has embedded, or else the one named in the URL. */
 function initialSpecification(view: ViewName, route: readonly string[]): SpecificationViewState {
   const [root = 'MCPaxosTiny', ...path] = view === 'specification' ? route : [];
   const { specification } = content;
@@ -158,7 +160,7 @@ function Page(): JSX.Element {
         <ErrorBoundary key={`${view} ${openCount}`}>
           {view === 'start' && <StartView result={bundled.exampleResult} />}
           {view === 'stories' && (
-            <StoriesView {...{ bundled, route, navigate, showCounterexample }} takeOver={openScenario} />
+            <StoriesView {...{ bundled, route, navigate, showCounterexample, openScenario }} />
           )}
           {view === 'cluster' && <ClusterView {...scenarios} showCounterexample={showCounterexample} />}
           {view === 'specification' && (
@@ -205,7 +207,7 @@ function useFileOpener({ openScenario, openSpecification, setTraces }: FileTarge
         location.hash = 'logs';
       } else if (mapping === undefined)
         openSpecification({ source: bundled.sourceForFiles(files), path: [] });
-      else throw new Error('Open the mapping together with the log that it describes.');
+      else throw new Error('Open the mapping file together with the log file that it applies to.');
       setOpenCount((count) => count + 1);
     } catch (error) {
       setOpenError(`${files.map(({ name }) => name).join(', ')}: ${(error as Error).message}`);

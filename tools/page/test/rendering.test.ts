@@ -275,7 +275,7 @@ describe('a counterexample', () => {
 it('the lessons start with one proposer, and end with two chosen values', () => {
   const show = (...route: string[]): string =>
     render(
-      h(StoriesView, { route, bundled, navigate: ignore, takeOver: ignore, showCounterexample: ignore }),
+      h(StoriesView, { route, bundled, navigate: ignore, openScenario: ignore, showCounterexample: ignore }),
     );
   expect(show().match(/class="node proposer/g)).toHaveLength(1);
   expect(show('two-proposers', '999')).not.toContain('Agreement is violated');

@@ -10,7 +10,7 @@ type Evaluate = (state: number, step: number) => boolean;
 
 /**
  * A compiled state or action predicate. Each value is cached in two bits: the low bit is the value, and the high bit marks it as known.
- * It is a class because V8 optimizes the search for one call target, and would deoptimize it for each new closure.
+ * This is a class so that calls to `holds` stay monomorphic. With closures, V8 would deoptimize the caller for each new predicate.
  */
 export class Predicate {
   /** Whether this is an action predicate, whose value can depend on the step as well as on its source state. */

@@ -6,7 +6,7 @@ import { type Core, send } from './state.js';
 
 /**
  * Handles the leader's announcement that all slots up to `chosen` (Raft's commit index) are chosen. If this member
- * voted for a slot in the leader's ballot, the batch of that vote was chosen. The other slots are fetched.
+ * voted for a slot in the leader's ballot, the batch that it voted for is the chosen one. Other slots are fetched.
  */
 export function advanceChosen(core: Core, from: NodeId, bal: number, chosen: number): void {
   const { state } = core;

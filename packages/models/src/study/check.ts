@@ -7,7 +7,7 @@ import type { Algorithm } from './algorithms.js';
 /**
  * The properties checked for each algorithm. `DecidesWhenNobodyFails` is termination without crashes, and
  * `DecidesAlthoughOneFails` is termination with one crash. `AlwaysPossible` means that a decision always stays reachable.
- * It cannot be expressed in TLA+; the other properties are defined in `Study.tla`.
+ * That property cannot be expressed in TLA+; the other properties are defined in `Study.tla`.
  */
 export const algorithmProperties = [
   'Agreement',
@@ -44,17 +44,18 @@ export interface CheckedAlgorithm {
   readonly stableLeaderFailures: CheckedAlgorithm['failures'] | undefined;
 }
 
-/** Explores an algorithm of the study and searches for counterexamples. */
+/** Model-checks one of the consensus algorithms that `synod study` compares, and collects its counterexamples. */
 export async function checkAlgorithm(algorithm: Algorithm): Promise<CheckedAlgorithm> {
-  const { file } = algorithm;
+  const { file, calm: startBallotAction } = algorithm;
   const openedEngine = await openEngine({ spec: file });
   const { graph, states } = stepGraphOf(openedEngine.engine);
   const paths = shortestPaths(graph);
   const predicate = (name: string): ((state: number) => boolean) => {
-    const { texts, numbers } = operatorColumn(openedEngine, states, name);
-    const holds = texts.map((text) => text !== 'FALSE' && text !== '{}');
-    return (state) => holds[numbers[state] as number] === true;
+    const { texts: distinctValues, numbers: valueIndexByState } = operatorColumn(openedEngine, states, name);
+    const holds = distinctValues.map((text) => text !== 'FALSE' && text !== '{}');
+    return (state) => holds[valueIndexByState[state] as number] === true;
   };
+  // `Answers` is the set of values returned to clients, so it is non-empty once a value is decided.
   const isDecided = predicate('Answers');
   const findViolation = (name: string): AlgorithmFailure | undefined => {
     const holds = predicate(name);
@@ -75,7 +76,7 @@ export async function checkAlgorithm(algorithm: Algorithm): Promise<CheckedAlgor
   return {
     ...checked,
     stableLeaderFailures:
-      algorithm.calm === undefined ? undefined : checkWithStableLeader(checked, isDecided),
+      startBallotAction === undefined ? undefined : checkWithStableLeader(checked, isDecided),
   };
 }
 
@@ -120,12 +121,12 @@ function findStuckRun(
 
 /** Searches for a fair behaviour that never reaches a decision. */
 function findUndecidedRun(
-  { fair = 'actions' }: Algorithm,
+  { fair: fairnessGranularity = 'actions' }: Algorithm,
   graph: StateGraph,
   isDecided: (state: number) => boolean,
   allowed: StepFilter,
 ): AlgorithmFailure | undefined {
-  const nameOf = ({ action, key: text }: Label): string => (fair === 'steps' ? text : action);
+  const nameOf = ({ action, key: text }: Label): string => (fairnessGranularity === 'steps' ? text : action);
   const names = new Set(graph.labels.filter((label) => !isCrash(label)).map(nameOf));
   const fairness = [...names].map((name) => weakFairness(graph, name, (label) => nameOf(label) === name));
   const verdict = findLasso({ graph, fairness, allowed, goal: { type: 'eventually', holds: isDecided } });
@@ -142,9 +143,10 @@ function checkWithStableLeader(
   isDecided: (state: number) => boolean,
 ): CheckedAlgorithm['failures'] {
   const { spec } = openedEngine;
+  const { calm: startBallotAction } = algorithm;
   const leader = key(spec.constants?.['Leader'] ?? '');
   const startsRivalBallot = ({ action, parameters }: Label): boolean =>
-    action === algorithm.calm && parameters.every((parameter) => key(parameter) !== leader);
+    action === startBallotAction && parameters.every((parameter) => key(parameter) !== leader);
   const fromAnyState = { ...graph, initial: Array.from({ length: graph.size }, (_, state) => state) };
   const checkWithCrashed = (crashed: string | undefined): AlgorithmFailure | undefined => {
     const isAllowed = (label: Label): boolean =>

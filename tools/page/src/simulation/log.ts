@@ -24,7 +24,7 @@ export interface SlotEntry {
   readonly isExecuted: boolean;
 }
 
-/** Each member's log, and the store that results from executing it. */
+/** Each member's log, and the key-value state that results from executing it. */
 export interface MemberLogs {
   readonly slots: readonly number[];
   readonly entries: ReadonlyMap<NodeId, ReadonlyMap<number, SlotEntry>>;
@@ -54,7 +54,7 @@ export function simulateLog({ cluster, timing, limits, moves }: LogScenario): Lo
   return { ...world, commands };
 }
 
-/** Appends moves, each followed by a sync of every disk that has pending writes. */
+/** Appends moves to the schedule. After each move, every disk with pending writes is synced. */
 export function appendLogMoves(scenario: LogScenario, ...newMoves: readonly LogMove[]): LogScenario {
   const world = simulateLog(scenario);
   const moves = [...scenario.moves];
@@ -69,7 +69,7 @@ export function appendLogMoves(scenario: LogScenario, ...newMoves: readonly LogM
   return { ...scenario, moves };
 }
 
-/** Advances the clock until a member sends a message, by at most 20 ticks. */
+/** Advances the clock until a member sends a message or 20 ticks have passed. */
 export function advanceTime(scenario: LogScenario): LogScenario {
   const { acceptors } = scenario.cluster;
   let next = scenario;

@@ -24,13 +24,13 @@ import { loadSpecification, type MutatedTree } from './tree.js';
 /** How a model killed a mutant: the first divergence between the mutated code and TLC's results. */
 export interface Kill {
   readonly model: string;
-  /** The kind of divergence, or `error` if the mutated code throws or violates a rule of TLA+. */
+  /** The kind of divergence, or `error` if loading or checking the mutated code throws. */
   readonly kind: Divergence['type'] | 'error';
   /** What diverges: an action with its parameters, an operator, an invariant or a refinement. For an error, the message. */
   readonly what: string;
   /** Set if only one side, TLC or the mutated code, produces the diverging transition or initial state. */
   readonly onlyIn?: 'TLC' | 'the code';
-  /** The distance from an initial state to `state`. Both are absent for an error. */
+  /** The distance from an initial state to `state`, where the divergence occurs. Neither field is set for an error. */
   readonly depth?: number;
   readonly state?: { readonly [variable: string]: string };
   /** The number of states or transitions that diverge in this way. */
@@ -83,16 +83,16 @@ async function assertLoadsUnmutated(model: HostedModel): Promise<void> {
 function firstDivergence(
   system: TransitionSystem,
   { name, expected }: HostedModel,
-  { definition, reach }: Mutant,
+  { definition, reach: impact }: Mutant,
 ): Divergence | undefined {
-  if (reach.what === 'operators') {
+  if (impact.what === 'operators') {
     const [mutatedModule = ''] = definition.split('!');
     const isExtended = mutationModels.some((model) => model.name === name && model.module === mutatedModule);
-    return firstOperatorDivergence(system, expected, reach, isExtended ? mutatedModule : system.name);
+    return firstOperatorDivergence(system, expected, impact, isExtended ? mutatedModule : system.name);
   }
   const withoutOperators = restricted(system, () => false);
   const verdict = check(withoutOperators, restrictedExport(expected, withoutOperators));
-  if (!verdict.conforms || reach.what === 'constants') return verdict.divergences[0];
+  if (!verdict.conforms || impact.what === 'constants') return verdict.divergences[0];
   return check(system, expected).divergences[0];
 }
 

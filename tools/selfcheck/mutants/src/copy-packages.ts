@@ -39,18 +39,19 @@ export async function copyPackages(
 }
 
 /**
- * In an installed `synod` package, symlinks the packages that were not copied. There, each package is a subdirectory
- * of `dist` that imports the others by relative path, and its manifest has no name and omits these dependencies.
+ * When running from an installed `synod` package, symlinks the workspace packages that were not copied. In that layout,
+ * each package is a subdirectory of `dist` and imports its siblings by relative path. Its package.json has no name and
+ * does not list the siblings as dependencies.
  */
 async function linkSiblings(copied: readonly string[], scope: string): Promise<void> {
-  const sample = packageFolder('tla');
-  const { name } = JSON.parse(await readFile(join(sample, 'package.json'), 'utf8')) as {
+  const tlaFolder = packageFolder('tla');
+  const { name } = JSON.parse(await readFile(join(tlaFolder, 'package.json'), 'utf8')) as {
     readonly name?: string;
   };
   if (name !== undefined) return;
-  for (const sibling of await readdir(dirname(sample))) {
+  for (const sibling of await readdir(dirname(tlaFolder))) {
     if (!copied.includes(sibling))
-      await symlink(join(dirname(sample), sibling), join(scope, sibling), 'junction');
+      await symlink(join(dirname(tlaFolder), sibling), join(scope, sibling), 'junction');
   }
 }
 

@@ -1,5 +1,5 @@
 import { InputError } from '@synod/tla';
-import { behaviourCode } from '../codegen/temporal.js';
+import { temporalFormulasCode } from '../codegen/temporal.js';
 import type { Engine } from '../engine.js';
 import { isNondeterministic, StaticAnalysis } from '../ir/analysis.js';
 import type { Definition, Formula } from '../ir/formula.js';
@@ -171,7 +171,7 @@ function engineCode(
     properties: arrayCode(properties.map((item) => propertyCode(w, item, isMemoized))),
     view: view && w.stateFunction((inner) => inner.concrete(view.body)),
     symmetry: symmetry && w.thunk(symmetry.body),
-    behaviour: behaviourCode(w, lowered),
+    behaviour: temporalFormulasCode(w, lowered),
     hasEffects,
   });
 }

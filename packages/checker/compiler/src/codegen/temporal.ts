@@ -13,7 +13,7 @@ import { arrayCode, type CodeWriter, objectCode } from './writer.js';
  * each property. The function's `atom` callback assigns an index to each atom (state or action predicate) in those
  * formulas.
  */
-export function behaviourCode(w: CodeWriter, { fairness, properties }: Lowered): string {
+export function temporalFormulasCode(w: CodeWriter, { fairness, properties }: Lowered): string {
   // Fairness is evaluated only for a liveness property.
   const isMemoized = w.memo && properties.some(({ temporal }) => temporal.length > 0);
   const scope: Scope = { wrap: (inner) => inner, constants: new Set(), isMemoized };
@@ -131,7 +131,7 @@ function expandQuantifier(
     isMemoized,
     constants: new Set([...constants, ...bounds.flatMap(({ locals }) => locals)]),
   };
-  // The last name varies fastest here.
+  // The bounds are reversed so that the last bound variable varies fastest, instead of the first.
   return writeElementArray(w, { op: 'map', bounds: sets.toReversed(), body, span }, (inner, part) =>
     temporalCode(inner, part, scope),
   );

@@ -30,31 +30,31 @@ export function lookUp(expression: Application, scope: Scope, isBare = false): R
   const implicit = scope.context.formals.map(({ name }) => name);
   let [currentScope, explicitCount] = [scope, 0];
   const resolution = (entity: Entity): Resolution => {
-    const needed = entity.type === 'definition' ? entity.ofInstances : 0;
-    if (needed === explicitCount) return { entity, call: expression };
+    const instanceParameterCount = entity.type === 'definition' ? entity.ofInstances : 0;
+    if (instanceParameterCount === explicitCount) return { entity, call: expression };
     const operands = implicit
-      .slice(0, Math.max(0, needed - explicitCount))
+      .slice(0, Math.max(0, instanceParameterCount - explicitCount))
       .map((name) => callOf(name, [], span));
     // An override from the cfg file does not take the parameters of the instance.
-    const explicit = expression.arguments.slice(Math.max(0, explicitCount - needed));
+    const explicit = expression.arguments.slice(Math.max(0, explicitCount - instanceParameterCount));
     return { entity, call: { ...expression, arguments: [...operands, ...explicit] } };
   };
-  for (const [index, step] of path.entries()) {
-    const entity = currentScope.names.get(step);
+  for (const [index, qualifier] of path.entries()) {
+    const entity = currentScope.names.get(qualifier);
     const next = path[index + 1] ?? expression.name;
     // A subexpression of an enclosing LET definition.
     if (entity === undefined && !/^[A-Za-z_]/.test(next))
       return resolution(unsupportedSubexpression(span.text));
-    if (entity === undefined) throw unknownName(step, span);
+    if (entity === undefined) throw unknownName(qualifier, span);
     if (entity.type === 'unsupported') return resolution(entity);
     if (entity.type === 'definition') {
       return resolution(subexpressionEntity(entity, [...path.slice(index + 1), expression.name]));
     }
-    if (entity.type !== 'instance') throw unknownName(`${step}!`, span);
+    if (entity.type !== 'instance') throw unknownName(`${qualifier}!`, span);
     const argumentCount = pathArguments[index] ?? 0;
     if (argumentCount !== entity.arity && !isBare) {
       const expectation = `expects ${counted(entity.arity, 'argument')}, got ${argumentCount}`;
-      throw errorAt(span, `\`${sourceName(step)}!\` ${expectation}`, 'tla-arity');
+      throw errorAt(span, `\`${sourceName(qualifier)}!\` ${expectation}`, 'tla-arity');
     }
     explicitCount += argumentCount;
     implicit.push(...entity.locals);

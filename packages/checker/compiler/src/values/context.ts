@@ -1,7 +1,7 @@
 import type { TlaValue } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
 
-/** The inputs and outputs of an evaluation other than its states and its result. */
+/** The ambient state for evaluating TLA+ expressions: output, warnings, and the values of `TLCGet` and `TLCSet`. */
 export interface EvaluationContext {
   /** Receives the output of `Print` and `PrintT`. */
   readonly print?: ((text: string) => void) | undefined;
@@ -35,7 +35,7 @@ export function warn({ file, line, column }: Span, message: () => string): void 
   if (warnings?.has(location) === false) warnings.set(location, `${file}, line ${line}: ${message()}`);
 }
 
-/** Runs a function in a search's evaluation context. Searches of other models may run between two calls. */
+/** Runs a function in the evaluation context of one model-checking run. Other runs may be interleaved between calls. */
 export type InContext = <Result>(work: () => Result) => Result;
 
 /**

@@ -28,7 +28,7 @@ export function legacyNumbering(graph: StateGraph, digest: string): Numbering | 
   return undefined;
 }
 
-/** Translates a tally from an earlier numbering to the current one. */
+/** Translates the coverage bit sets from an earlier numbering to the current one. */
 export function translateTally(tally: Tally, { states, steps }: Numbering): Tally {
   return {
     ...tally,

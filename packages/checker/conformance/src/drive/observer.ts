@@ -7,7 +7,7 @@ import { readPattern } from '../trace/pattern/read.js';
 import { Binder, type Check } from '../trace/search/bind.js';
 import type { StateSpace } from '../trace/space/state-space.js';
 
-/** The values that one call of `observe` returned. */
+/** The state of the system under test, as returned by one call of the adapter's `observe`. */
 export interface Observation {
   readonly json: JsonValues;
   readonly checks: readonly Check[];
@@ -27,7 +27,7 @@ export interface Observer {
   readonly uncompared: ReadonlySet<string>;
 }
 
-/** Parsed observations are cached, so that frequent ones are parsed only once. */
+/** The maximum number of cached observations. The cache avoids parsing frequent observations repeatedly. */
 const maxCacheSize = 10_000;
 
 export function createObserver(space: StateSpace): Observer {

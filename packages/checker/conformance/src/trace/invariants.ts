@@ -7,8 +7,8 @@ import { linearization, type MatchFailure, rematch, type Validation } from './va
 /** Options for checking invariants along a trace. */
 export interface InvariantOptions extends SearchOptions {
   /**
-   * `true`: a violated invariant makes the trace diverge, and one that cannot be decided makes it inconclusive.
-   * `false`: invariants are not evaluated. By default, both problems are warnings.
+   * `true`: the verdict is `diverges` if an invariant is violated, and inconclusive if one cannot be decided.
+   * `false`: invariants are not evaluated. By default, violated and undecided invariants are only warnings.
    */
   readonly invariants?: boolean | undefined;
 }
@@ -160,7 +160,7 @@ function evaluate({ name, holds }: StateInvariant, state: number): Failure | und
   }
 }
 
-/** The space without the states in which an invariant is false. */
+/** Restricts a state space to the states in which no invariant is false. */
 export function withoutViolations(space: StateSpace): StateSpace {
   const evaluator = new InvariantEvaluator(space.invariants ?? []);
   const allows = (state: number): boolean =>

@@ -1,5 +1,5 @@
 import { type Json, toJson } from '@synod/tla';
-import { functionOf } from './mapping/convert.js';
+import { toFunctionJson } from './mapping/convert.js';
 import type { Pattern } from './pattern/pattern.js';
 import { readExactPattern } from './pattern/read.js';
 import type { Observation, TraceEvent } from './trace.js';
@@ -26,7 +26,7 @@ export function isMap(value: unknown): value is ReadonlyMap<Json, Json> {
 export function encodeNative(value: unknown): unknown {
   if (typeof value === 'bigint') return toJson(value);
   if (typeof value !== 'object') return value;
-  if (isMap(value)) return value.size === 0 ? [] : functionOf([...value]);
+  if (isMap(value)) return value.size === 0 ? [] : toFunctionJson([...value]);
   return hasTag(value, 'Set') ? { '#set': [...(value as ReadonlySet<unknown>)] } : value;
 }
 

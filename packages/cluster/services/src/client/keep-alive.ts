@@ -24,7 +24,7 @@ export interface KeepAliveBatcher {
    * Limits how many sessions are opened concurrently, because a session's TTL counts from when its request is sent,
    * including time spent in queues.
    */
-  readonly limitOpens: ReturnType<typeof semaphore>;
+  readonly limitConcurrentOpens: ReturnType<typeof semaphore>;
 }
 
 const maxConcurrentOpens = 32;
@@ -94,6 +94,6 @@ function createKeepAliveBatcher(send: Send): KeepAliveBatcher {
     end() {
       for (const session of registered) session.onEnded(undefined);
     },
-    limitOpens: semaphore(maxConcurrentOpens),
+    limitConcurrentOpens: semaphore(maxConcurrentOpens),
   };
 }

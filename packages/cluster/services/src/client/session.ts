@@ -14,7 +14,7 @@ export interface SessionOptions {
   readonly timeout: number;
   /** Returns a sentence that explains why there is no leader, if the reason is known. */
   readonly why?: () => string | undefined;
-  /** Aborted when a new cluster has replaced the session's cluster, which ends the session. */
+  /** Aborted when the cluster has been replaced, for example by restoring a backup. This ends the session. */
   readonly over?: AbortSignal | undefined;
   /** Returns the member's size limit for log entries, if it is not the default. */
   readonly maxCommandBytes?: () => number | undefined;
@@ -68,11 +68,11 @@ async function openCommandSession(send: Send, options: SessionOptions): Promise<
     );
   let hasTimedOut = false;
   const shouldSend = (): boolean => !hasTimedOut;
-  const { limitOpens } = keepAliveBatcherFor(send);
+  const { limitConcurrentOpens } = keepAliveBatcherFor(send);
   const open = async (): Promise<CommandSession> => {
     for (let attempt = 0; shouldSend(); attempt += 1) {
       let sentAt = 0;
-      const outcome = await limitOpens<Outcome>(async () => {
+      const outcome = await limitConcurrentOpens<Outcome>(async () => {
         sentAt = performance.now();
         return shouldSend() ? send(encodeEntry({ type: 'open', ttl })) : { type: 'ended' };
       });
@@ -201,7 +201,7 @@ export function createReopeningSession(send: Send, options: SessionOptions): Reo
         throw error;
       });
       if (!opened.ended.aborted) return opened;
-      // The log may still execute commands of the old session, and a later command must not overtake them.
+      // The cluster may still execute commands of the old session, and a later command must not overtake them.
       await withTimeout(options.timeout, opened.settled(), earlierCommandsPendingError);
       if (session === attempted) session = undefined;
     }

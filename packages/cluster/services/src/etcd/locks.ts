@@ -65,11 +65,11 @@ export function lockHandlers(member: EtcdMember): LockHandlers {
   const { Lock, Unlock, Campaign, Proclaim, Resign } = handlers;
   return {
     ...handlers,
-    Lock: withoutErrorCode(Lock),
-    Unlock: withoutErrorCode(Unlock),
-    Campaign: withoutErrorCode(Campaign),
-    Proclaim: withoutErrorCode(Proclaim),
-    Resign: withoutErrorCode(Resign),
+    Lock: withUnknownErrorCode(Lock),
+    Unlock: withUnknownErrorCode(Unlock),
+    Campaign: withUnknownErrorCode(Campaign),
+    Proclaim: withUnknownErrorCode(Proclaim),
+    Resign: withUnknownErrorCode(Resign),
   };
 }
 
@@ -77,7 +77,7 @@ export function lockHandlers(member: EtcdMember): LockHandlers {
  * As in etcd's Lock and Election services, an error keeps its message but gets the gRPC code `Unknown`, unless the
  * client may retry the request on another member.
  */
-function withoutErrorCode<Request, Response>(
+function withUnknownErrorCode<Request, Response>(
   run: (request: Request, call: Call) => Promise<Response>,
 ): typeof run {
   return (request, call) =>
@@ -157,7 +157,7 @@ async function enqueueAndWait(
     await waitUntilFirst(member, queue, entry, call);
     return { ...entry, lease, enqueueRevision: revision };
   } catch (error) {
-    // If this member is stopping, the client retries on another one, and keeps its position.
+    // If this member is stopping, the client retries on another member, and keeps its position in the queue.
     if (call.hasEnded && !member.isStopping) await writeIfOwner(member, entry, { type: 'delete', key });
     throw error;
   }

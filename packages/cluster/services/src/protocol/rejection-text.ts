@@ -1,7 +1,7 @@
 /**
- * Members compare checksums of their results, so a rejection keeps its original wording in the replicated state (see
- * `executeCommand`). This table gives the wording that users see. Patterns match whole messages, so an application's
- * own messages are left unchanged.
+ * Members compare checksums of command results, so the error messages stored in the replicated state must never change
+ * (see `executeCommand`). This table maps each stored message to the one that users see. Patterns match whole messages,
+ * so an application's own messages are left unchanged.
  */
 const rewordings: readonly (readonly [stored: string, shown: string])[] = [
   ['* is no object.', '$1 must be an object.'],
@@ -17,7 +17,7 @@ const rewordings: readonly (readonly [stored: string, shown: string])[] = [
   ['type is no command of the store.', 'unknown command type.'],
   ['* is none of put, delete and range.', '$1 must be put, delete or range.'],
   ['* is none of put, delete, range and txn.', '$1 must be put, delete, range or txn.'],
-  // The etcd port recognizes this message by its first two words.
+  // The etcd-compatible API recognizes this message by its first two words.
   [
     'a request may have * bytes: send less at a time.',
     'a request is limited to $1 bytes. Split it into smaller requests.',
@@ -73,7 +73,7 @@ const rewordings: readonly (readonly [stored: string, shown: string])[] = [
 
 const unencodableResult = 'the command ran, but nobody can have its answer: ';
 
-/** Translates a stored rejection for the user. Other messages are returned unchanged. */
+/** Rewords the stored error message of a rejected command for the user. Other messages are returned unchanged. */
 export function rejectionText(stored: string): string {
   if (stored.startsWith(unencodableResult))
     return `the command was executed, but its result cannot be returned: ${rejectionText(stored.slice(unencodableResult.length))}`;

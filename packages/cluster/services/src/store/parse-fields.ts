@@ -1,13 +1,13 @@
-// The wording of rejected commands is frozen, because members compare checksums of their results. Clients see the
-// wording in `protocol/rejection-text.ts`.
+// The error messages in this file must not change, because members compare checksums of command results, including
+// errors. `protocol/rejection-text.ts` rewords the messages before clients see them.
 
 import { randomBytes } from 'node:crypto';
 import { CommandRejectedError } from '../protocol/errors.js';
 import { type KeyInterval, toBinaryString, toInterval } from './keys.js';
 
 /**
- * A part of a request as a client sent it, so its fields may be anything. In this file, `path` is its position in the
- * request, for error messages.
+ * An unvalidated object from a client request. In this file, `path` is the object's position in the request, for error
+ * messages.
  */
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -48,7 +48,7 @@ export function parseSigned(fields: Fields, name: string, path: string): number 
   throw badRequest(path + name, 'must be a whole number');
 }
 
-/** The id of a detached lease. Only the canonical spelling is accepted, so ids can be compared as strings. */
+/** The id of an etcd-style lease. Only the canonical decimal form is accepted, so ids can be compared as strings. */
 export function parseLeaseId(fields: Fields, name: string, path: string): string {
   const id = fields[name];
   if (typeof id === 'string' && /^-?[1-9]\d{0,18}$/.test(id) && BigInt.asIntN(64, BigInt(id)) === BigInt(id))
@@ -59,7 +59,7 @@ export function parseLeaseId(fields: Fields, name: string, path: string): string
   );
 }
 
-/** An id that is above all session ids, and that a JavaScript or JSON number represents exactly. */
+/** A random lease id that is greater than any session id, and is a safe integer in JavaScript and JSON. */
 export function randomLeaseId(): string {
   return String((randomBytes(8).readBigUInt64BE() >> 12n) | (1n << 52n));
 }

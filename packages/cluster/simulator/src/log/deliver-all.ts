@@ -8,11 +8,11 @@ type DeliveryOutcome = 'deliver' | 'drop' | 'hold';
 export interface DeliveryOptions {
   /** Decides what happens to each packet. By default all are delivered. Packets to a node that is down are dropped. */
   readonly outcome?: (packet: InFlightPacket) => DeliveryOutcome;
-  /** Whether a node's syncs complete. By default all do. */
+  /** Whether a node's disk syncs can complete. By default, they can on every node. */
   readonly canSync?: (node: NodeId) => boolean;
 }
 
-/** Delivers packets and completes syncs until the cluster is quiescent. No ticks occur. */
+/** Delivers packets and completes disk syncs until the cluster is quiescent. No ticks occur. */
 export function deliverAll(world: LogWorld, options: DeliveryOptions = {}): void {
   const { outcome = () => 'deliver', canSync = () => true } = options;
   for (let progressed = true; progressed; ) {

@@ -2,11 +2,11 @@ import type { LogEvent, Problem } from '@synod/multipaxos';
 import type { SegmentHeader } from './format.js';
 import { type Entry, type FilePosition, SegmentReader } from './reader.js';
 
-/** A violated condition, and the module that states it. */
+/** A violated condition, and the TLA+ module that states it. */
 export interface Violation {
   readonly module: 'ReplicatedLog' | 'Reads';
   readonly problem: Problem;
-  /** Set if the module has no line for the condition, because it does not model command contents or application state. */
+  /** Set if the condition is not in the TLA+ module, which does not model command contents or application state. */
   readonly isUnspecified?: true;
 }
 
@@ -14,10 +14,11 @@ export function falseGuard(module: Violation['module'], guard: string, because: 
   return { module, problem: { type: 'refused', guards: [{ guard, because }] } };
 }
 
-/** A restart, at which the member's own clock entry jumps. No peer's clock may refer to one of the skipped values. */
+/** A restart, at which the member's own vector clock component jumps. No peer's clock may refer to one of the skipped values. */
 export interface Restart extends FilePosition {
   readonly clockBefore: number;
   readonly header: SegmentHeader;
+  /** Whether events are missing from the trace before this restart. */
   isGap: boolean;
 }
 
@@ -27,34 +28,34 @@ export class MemberCursor {
   /** The member's index in vector clocks. */
   readonly index: number;
   readonly reader: SegmentReader = new SegmentReader();
-  /** The next entry, if it has been read. */
+  /** The next trace entry (an event or a segment header), if it has been read. */
   head: Entry | undefined;
   /** The most recently consumed entries, for the report. */
   readonly recent: Entry[] = [];
   consumedCount = 0;
-  /** The member's own clock entry in the last consumed entry. */
+  /** The member's own vector clock component, as of the last consumed entry. */
   ownClock = 0;
-  /** The clock of the last consumed event. */
+  /** The vector clock of the last consumed event. */
   clock: readonly number[] = [];
-  /** The first header, and the latest one. */
+  /** The headers of the first and the latest segment (trace file). */
   firstHeader: (FilePosition & { readonly header: SegmentHeader }) | undefined;
   header: SegmentHeader | undefined;
   /** The number of the segment that has the latest header. */
   segment = 0;
-  /** The latest checkpoint that follows missing events. */
+  /** The latest header whose checkpoint had to be trusted, because the events before it are missing. */
   trustedHeader: SegmentHeader | undefined;
   readonly restarts: Restart[] = [];
-  /** If the head is a restart: the remaining steps from the recorded state to the recovered one, in reverse. */
+  /** If `head` is a restart: the remaining steps from the recorded state to the recovered one, in reverse. */
   recoverySteps: LogEvent[] | undefined;
-  /** Why the head was rejected when it was last tried. */
+  /** Why `head` was rejected when it was last tried. */
   violation: Violation | undefined;
-  /** The time at which the head was first found blocked with no cursor able to advance. */
+  /** When `head` was first found to be blocked while no other cursor could advance either. */
   blockedSince: number | undefined;
   /** Set after a corrupt line, until the next header. */
   isCorrupt = false;
-  /** Why the validator stopped waiting for this member's events. Set only while the member is absent. */
+  /** Why the validator stopped waiting for this member's events. Cleared when its trace resumes. */
   absenceReason: string | undefined;
-  /** Set if a peer received a message without a clock, which this member sent after its clock entry was `after`. */
+  /** Set if this member sent a peer a message without tracing it, some time after its own clock reached `after`. */
   untracedMessage: (FilePosition & { readonly after: number }) | undefined;
 
   constructor(member: string, index: number) {

@@ -8,6 +8,7 @@ import (
 )
 
 // hold acquires a lock or leadership, calls work, and then releases it. If the release fails, closing the session releases it.
+// Both operations are recorded in the named Jepsen-style history.
 func (w *worker) hold(history string, acquire, release func(context.Context) error, work func()) {
 	if !w.call(history, "acquire", nil, "fail", func(ctx context.Context) (any, error) { return true, acquire(ctx) }) {
 		return
@@ -23,7 +24,7 @@ func (w *worker) mutex() {
 	})
 }
 
-// election has the winner proclaim a value and then query the leader, which must be itself.
+// election campaigns for leadership, proclaims a value, and then reads the leader's value, which must be the same.
 func (w *worker) election() {
 	w.withSession(func(session *concurrency.Session) {
 		election := concurrency.NewElection(session, "election")

@@ -71,9 +71,9 @@ interface ServerTable {
 /** The results of the measurements that have no etcd counterpart. */
 interface Extras {
   readonly goalResults: readonly GoalResult[];
-  /** Rows for the event table in docs/performance.md. */
+  /** Rows for the table of operational events, such as a leader crash, in docs/performance.md. */
   readonly events: readonly Cells[];
-  /** The Markdown tables that follow the event table. */
+  /** The Markdown tables that follow that table of events. */
   readonly tables: readonly string[];
   /** Extra fields for the JSON output. */
   readonly extraJson: object;
@@ -91,7 +91,7 @@ interface SynodSetup {
 /**
  * Runs all workloads and reports the results.
  *
- * @returns the exit code: 1 if a goal is missed
+ * @returns the exit code: 1 if a performance goal is missed
  */
 export async function benchServers(
   root: string,

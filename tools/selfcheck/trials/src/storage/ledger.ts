@@ -36,7 +36,7 @@ function isSame(left: LedgerEntry, right: LedgerEntry): boolean {
 const recordsBeforeRestart = 100;
 
 /** The WAL of a single-decree node. The workload appends and syncs one record at a time. */
-export const ledger: StorageUnderTest<WriteProgress> = {
+export const walStorage: StorageUnderTest<WriteProgress> = {
   name: '',
   folder,
   corruptionCodes: ['damaged-ledger'],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { entryAt, firstMismatch, ledger } from './ledger.js';
+import { entryAt, firstMismatch, walStorage } from './ledger.js';
 import { logStorage } from './log.js';
 import { storageText, testCorruption, testCrashes, testIoErrors } from './recovery.js';
 
@@ -11,22 +11,22 @@ test('log storage loses nothing after a crash at any byte, any I/O error or any 
   }
 });
 
-test('the ledger loses nothing after a crash or an I/O error, even while it is rewritten', async () => {
-  const crashed = await testCrashes(ledger, { records: 30 });
+test('the WAL loses nothing after a crash or an I/O error, even while it is rewritten', async () => {
+  const crashed = await testCrashes(walStorage, { records: 30 });
   expect(crashed).toMatchObject({ records: 30, refused: 0, wrong: 0, examples: [] });
   // Each byte is written once, and again when the node restarts.
   expect(crashed.tried).toBeGreaterThan(2 * crashed.bytes);
-  const failed = await testIoErrors(ledger, { records: 10 });
+  const failed = await testIoErrors(walStorage, { records: 10 });
   expect(failed).toMatchObject({ records: 10, refused: 0, wrong: 0, examples: [] });
   expect(failed.tried).toBeGreaterThan(20);
 });
 
 test('detects a storage that acknowledges writes before they are durable', async () => {
-  const acknowledgesEarly: typeof ledger = {
-    ...ledger,
+  const acknowledgesEarly: typeof walStorage = {
+    ...walStorage,
     async write(disk, records, written, rest) {
       written.acknowledged = records;
-      await ledger.write(disk, records, written, rest);
+      await walStorage.write(disk, records, written, rest);
     },
   };
   for (const runFaultTest of [testCrashes, testIoErrors]) {
@@ -38,8 +38,8 @@ test('detects a storage that acknowledges writes before they are durable', async
   }
 });
 
-test('a corrupt ledger byte is either reported or harmless', async () => {
-  const result = await testCorruption(ledger, { records: 3, everyValue: true });
+test('a corrupt WAL byte is either reported or harmless', async () => {
+  const result = await testCorruption(walStorage, { records: 3, everyValue: true });
   // A final line feed that became a zero is indistinguishable from a torn write.
   expect(result).toMatchObject({ kept: 1, wrong: 0, examples: [] });
   expect(result.tried).toBe(result.bytes * 255);

@@ -1,4 +1,4 @@
-import { ledger } from './ledger.js';
+import { walStorage } from './ledger.js';
 import { logStorage } from './log.js';
 import {
   type StorageOptions,
@@ -8,14 +8,14 @@ import {
   testIoErrors,
 } from './recovery.js';
 
-/** Runs `synod ledger --crash-test`: injects a crash, an I/O error and corruption at every position of a node's storage. */
+/** Runs `synod ledger --crash-test`: injects a crash or an I/O error at every disk operation, and corruption at every byte, of a node's storage. */
 export async function runStorageTests(
   options: Omit<StorageOptions, 'records'>,
 ): Promise<readonly StorageTestResult[]> {
   return [
-    await testCrashes(ledger, { ...options, records: 1000 }),
-    await testIoErrors(ledger, { ...options, records: 100 }),
-    await testCorruption(ledger, { ...options, records: 100 }),
+    await testCrashes(walStorage, { ...options, records: 1000 }),
+    await testIoErrors(walStorage, { ...options, records: 100 }),
+    await testCorruption(walStorage, { ...options, records: 100 }),
     await testCrashes(logStorage, { ...options, records: 20 }),
     await testIoErrors(logStorage, { ...options, records: 20 }),
     await testCorruption(logStorage, { ...options, records: 12 }),

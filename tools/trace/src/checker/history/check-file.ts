@@ -48,7 +48,7 @@ export function checkHistoryFile(
     if (verdict.type === 'not-linearizable' && initial === undefined && mayStartAtZero(model, history)) {
       // Many tests initialize the value to 0 without recording that write.
       const fromZero = modelFor(history.events, { name, initial: 0 });
-      // Both checks share the timeout. The second gets up to 2 s even if minimizing the counterexample used it all.
+      // Both checks share the timeout. The second gets up to 2 s even if minimizing the counterexample left no time.
       const remainingSeconds = Math.max((deadline - Date.now()) / 1000, Math.min(seconds, 2));
       const zeroVerdict = checkLinearizability(history.events, fromZero, {
         seconds: remainingSeconds,
@@ -118,9 +118,11 @@ export interface HistoryOptions {
   /** The object type: the name of a built-in model, or a file that exports one. */
   readonly object?: string;
   readonly initial?: string;
+  /** Treat values as `[key, value]` pairs and check each key separately, as in `jepsen.independent`. */
   readonly independent?: boolean;
   readonly timeout?: number;
   readonly maxConfigurations?: number;
+  /** The SVG file to which the counterexample is drawn. */
   readonly picture?: string;
   readonly json?: boolean;
   readonly color: boolean;

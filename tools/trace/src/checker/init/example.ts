@@ -128,7 +128,7 @@ test('the program conforms to Tickets.tla', () => assertConforms(spec, adapter))
 `;
 
 /** `run.mjs`: a sample scenario. It includes a late payment, which exposes the bug that users are invited to add. */
-export const run: string = String.raw`// Runs a sample scenario and records it in trace.ndjson, one event per line.
+export const runScript: string = String.raw`// Runs a sample scenario and records it in trace.ndjson, one event per line.
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Tickets } from './tickets.mjs';

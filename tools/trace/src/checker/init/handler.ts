@@ -1,7 +1,7 @@
 import { lstatSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { InputError } from '@synod/tla';
-import { config, program, run, specification, test, trace } from './example.js';
+import { config, program, runScript, specification, test, trace } from './example.js';
 import { findInstallSource, hasSynod, needsAllowGit, repositoryRoot, toPosixPath } from './repository.js';
 
 interface NewFile {
@@ -51,7 +51,7 @@ function exampleFiles(folder: string, source: string): readonly NewFile[] {
     file('Tickets.cfg', config, 'model: two buyers and two seats'),
     file('tickets.mjs', program, 'implementation'),
     file('tickets-test.mjs', test, 'model-based test of every transition'),
-    file('run.mjs', run, 'runs the program and writes trace.ndjson'),
+    file('run.mjs', runScript, 'runs the program and writes trace.ndjson'),
     file('trace.ndjson', trace, 'trace of that run'),
     {
       path: `.github/workflows/${basename(folder)}.yml`,

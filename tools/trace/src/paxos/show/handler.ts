@@ -10,7 +10,7 @@ import { stateJson } from '../../terminal/divergence-json.js';
 import { successJson } from '../../terminal/json-result.js';
 
 /**
- * Runs `synod show MODEL STATE`, which prints a state from TLC's export, its incoming and outgoing transitions, and the
+ * Runs `synod show MODEL STATE`, which prints a state from TLC's state graph, its incoming and outgoing transitions, and the
  * value of each definition. The state is selected by its number, as in `synod graph`, or by conjuncts in TLC's
  * notation, such as `maxBal = (a1 :> 0 @@ …)`. The first state that satisfies all conjuncts is shown.
  */

@@ -40,7 +40,7 @@ export function convert(json: Json, conversion: Conversion, zone?: TimeZone): Js
     case 'int':
       return toInt(json);
     case 'string':
-      return toText(json) ?? new Absent(`${describeValue(json)} ${notTextReason(json)}`);
+      return toText(json) ?? new Absent(`${describeValue(json)} ${notAStringReason(json)}`);
     case 'boolean':
       if (json === true || json === 'true') return true;
       return json === false || json === 'false'
@@ -56,7 +56,7 @@ export function convert(json: Json, conversion: Conversion, zone?: TimeZone): Js
         : new Absent(`expected an array for "contains", got ${describeValue(json)}`);
     case 'function':
       return isArray(json) && json.every(isPair)
-        ? functionOf(json)
+        ? toFunctionJson(json)
         : new Absent('a function needs an array of [argument, value] pairs, which "each" can build');
     case 'microseconds':
       return toTime(json, 6, zone);
@@ -72,7 +72,7 @@ export function toText(json: Json): string | undefined {
 }
 
 /** Explains why `toText` failed. */
-export function notTextReason(json: Json): string {
+export function notAStringReason(json: Json): string {
   return typeof json === 'number'
     ? 'exceeds 2^53 and is written with an exponent (the log must contain all of its digits)'
     : 'is not a string or number';
@@ -92,7 +92,7 @@ function integer(digits: string): Json {
 }
 
 /** Encodes pairs as a function: an object if all arguments are distinct plain strings, otherwise a `#map`. */
-export function functionOf(pairs: readonly (readonly [Json, Json])[]): Json {
+export function toFunctionJson(pairs: readonly (readonly [Json, Json])[]): Json {
   const hasPlainKeys = pairs.every(([argument]) => typeof argument === 'string' && !argument.startsWith('#'));
   if (!hasPlainKeys || pairs.length === 0) return { '#map': pairs };
   return new Set(pairs.map(([argument]) => argument)).size < pairs.length

@@ -8,7 +8,7 @@ import { type FieldPath, parsePath, valueAt, wildcardAdvice } from './path.js';
 import { maxRegexInputLength, readRegex } from './regex.js';
 import type { Template, TemplateContext } from './template.js';
 
-/** A rule of a mapping. */
+/** A rule in a mapping file: it converts each matching log line to a trace event, or ignores the line. */
 export interface Rule {
   /** The name in messages, such as `rule 3 (Vote)`. */
   readonly title: string;
@@ -17,11 +17,11 @@ export interface Rule {
   readonly ignore: boolean;
   /** The templates for the fields of the resulting event. */
   readonly fields: ReadonlyMap<string, Template>;
-  /** Whether `seq` is assigned automatically (`"seq": "count"`). */
+  /** Whether the event's sequence number is assigned automatically (`"seq": "count"`). */
   readonly counted: boolean;
 }
 
-/** The named groups of a rule's regular expressions. A group that did not participate is undefined. */
+/** The named capture groups of a rule's regular expressions. An unmatched group is undefined. */
 export type Groups = ReadonlyMap<string, string | undefined>;
 
 /** The result of matching a line against a rule. */
@@ -74,7 +74,7 @@ export interface Condition {
   readonly path: FieldPath;
   /** A short description, for messages. */
   readonly text: string;
-  /** The names of the groups of its regular expression. */
+  /** The capture group names, if the condition is a regular expression. */
   readonly names: readonly string[];
   holds(value: Json | undefined): ConditionResult;
 }

@@ -1,8 +1,16 @@
 import type { Json } from '@synod/tla';
 import { didYouMean } from '../../did-you-mean.js';
 import { longNumberText } from '../read/exact-numbers.js';
-import { describeValue, fieldStep } from '../read/field-errors.js';
-import { Absent, conversions, convert, functionOf, notTextReason, readConstant, toText } from './convert.js';
+import { appendToPath, describeValue } from '../read/field-errors.js';
+import {
+  Absent,
+  conversions,
+  convert,
+  notAStringReason,
+  readConstant,
+  toFunctionJson,
+  toText,
+} from './convert.js';
 import { type Fail } from './errors.js';
 import { describeMissing, parsePath, valueAt, wildcardAdvice } from './path.js';
 import { maxRegexInputLength, readRegex } from './regex.js';
@@ -10,14 +18,15 @@ import type { TimeZone } from './timestamp.js';
 
 /** The values that a template can refer to. */
 export interface TemplateContext {
+  /** The parsed log line that is being mapped to a trace event. */
   readonly line: Json;
   /** The current element of an `each`. */
   readonly element: Json;
-  /** The value of `$<name>`: a group of the rule's regular expressions, or a `let` binding. */
+  /** The value of `$<name>`: a capture group of the matching rule, or a `let` binding. */
   name(name: string): Json | Absent;
 }
 
-/** Computes a value from a line. */
+/** Computes a value from a log line. An `Absent` result is an error, unless it is optional (`allowed`). */
 export type Template = (context: TemplateContext) => Json | Absent;
 
 /** The names that a template may refer to, and the function that reports its errors. */
@@ -37,10 +46,10 @@ export type ValueTable = ReadonlyMap<string, Json>;
 const tags = ['#from', '#constant', '#set', '#contains', '#tup', '#map', '#bigint'] as const;
 
 /**
- * Compiles a template: trace JSON in which a path (`$.a.b`) or a name (`$<node>`) is replaced by the line's value, and
- * `{"#from": …}` by a value derived from it.
+ * Compiles a template: trace JSON in which a path (`$.a.b`) or a name (`$<node>`) is replaced by its value in the log
+ * line, and `{"#from": …}` is replaced by a transformed value.
  *
- * @param mappingPath the template's path in the mapping, for messages
+ * @param mappingPath the template's path in the mapping file, for error messages
  * @throws the error of `scope.fail`
  */
 export function compileTemplate(json: unknown, mappingPath: string, scope: Scope): Template {
@@ -138,7 +147,7 @@ function compileObject(
       if (!(value instanceof Absent) && !(argument instanceof Absent)) pairs.push([argument, value]);
       else if (value instanceof Absent && !value.allowed) return value;
     }
-    if (pairs.length > 0) return functionOf(pairs);
+    if (pairs.length > 0) return toFunctionJson(pairs);
     return fields.length === 0 ? {} : allOmitted;
   };
 }
@@ -248,14 +257,14 @@ function matchStep(json: unknown, mappingPath: string, scope: Scope): Step {
   return (value) => {
     const text = toText(value);
     if (text === undefined)
-      return new Absent(`${describeValue(value)} ${notTextReason(value)}, so it cannot be matched`);
+      return new Absent(`${describeValue(value)} ${notAStringReason(value)}, so it cannot be matched`);
     if (text.length > maxRegexInputLength)
       return new Absent(
         `cannot match a regular expression against a string longer than ${maxRegexInputLength} characters`,
       );
     const match = regex.expression.exec(text);
     if (match === null) return new Absent(`${describeValue(value)} does not match ${json}`);
-    // The first group or, without groups, the entire match.
+    // The first capture group, or the entire match if there is no group.
     return (
       (match.length > 1 ? match[1] : match[0]) ??
       new Absent(`the capture group of ${json} matches nothing in ${describeValue(value)}`)
@@ -292,7 +301,7 @@ function mapStep(json: unknown, mappingPath: string, scope: Scope): Step {
     const text = value === null ? 'null' : toText(value);
     if (text === undefined) {
       return new Absent(
-        `${describeValue(value)} ${notTextReason(value)}, so it cannot be mapped (use "each" to map elements)`,
+        `${describeValue(value)} ${notAStringReason(value)}, so it cannot be mapped (use "each" to map elements)`,
       );
     }
     const sampleKeys = [...table.keys()].slice(0, 12).join(', ');
@@ -314,7 +323,7 @@ export function readTable(json: unknown, mappingPath: string, fail: Fail): Value
   }
   const entries = Object.entries(json as { readonly [name: string]: unknown });
   return new Map(
-    entries.map(([old, value]) => [old, readConstant(value, fieldStep(mappingPath, old), fail)]),
+    entries.map(([old, value]) => [old, readConstant(value, appendToPath(mappingPath, old), fail)]),
   );
 }
 

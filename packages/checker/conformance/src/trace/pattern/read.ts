@@ -1,5 +1,5 @@
 import { fromJson, InputError, type Json, key, type Place, type TlaValue } from '@synod/tla';
-import { abbreviate, fieldStep, printable } from '../read/field-errors.js';
+import { abbreviate, appendToPath, printable } from '../read/field-errors.js';
 import { isArray } from '../read/scan-json.js';
 import type { Observation } from '../trace.js';
 import { countEmptyObjects, countIntegerKeyed, type Pattern, type PatternEntry } from './pattern.js';
@@ -27,7 +27,7 @@ function readPart(json: Json, field: string, place: Place): Pattern {
   const tag = names.find((name) => name.startsWith('#'));
   if (tag === undefined) {
     const entries = names.map((name) => {
-      const pattern = readPart(json[name] as Json, fieldStep(field, name), place);
+      const pattern = readPart(json[name] as Json, appendToPath(field, name), place);
       return entry(name, pattern);
     });
     return { type: 'at', json, entries };
@@ -35,7 +35,7 @@ function readPart(json: Json, field: string, place: Place): Pattern {
   const content = json[tag] as Json;
   if (tag !== '#contains' && tag !== '#map' && tag !== '#exact') return readExactPattern(json, field, place);
   if (names.length > 1) throw invalidValue(`an object with ${tag} must have no other fields`, field, place);
-  const inner = fieldStep(field, tag);
+  const inner = appendToPath(field, tag);
   // The JSON keeps the tag, so that the pattern has the same meaning when it is written back.
   if (tag === '#exact') return { ...readExactPattern(content, inner, place), json };
   if (!isArray(content)) throw invalidValue(`${tag} must be an array`, field, place);
@@ -142,7 +142,7 @@ export function createPatternReader(): PatternReader {
     const text = memoKey(json);
     const cached = text === undefined ? undefined : cache.get(text);
     if (cached !== undefined) return cached;
-    const read = readPattern(json, fieldStep(field, step), place);
+    const read = readPattern(json, appendToPath(field, step), place);
     if (text === undefined) return read;
     // Clear the whole cache when it is full: frequent values are soon cached again.
     if (cache.size >= maxCacheSize) cache.clear();

@@ -11,7 +11,7 @@ import { type Pattern, typedPattern } from '../pattern/pattern.js';
 import { readCompleteValue } from '../pattern/read.js';
 import type { Observation, Trace, TraceEvent, TraceHeader } from '../trace.js';
 import { parseExactly } from './exact-numbers.js';
-import { abbreviate, checkFields, fieldStep, printable } from './field-errors.js';
+import { abbreviate, appendToPath, checkFields, printable } from './field-errors.js';
 import { elements, linesOf, members } from './scan-json.js';
 
 /**
@@ -88,7 +88,7 @@ function observe(
         );
       }
       const json = state[name] as Json;
-      return [name, typedPattern(readCompleteValue(json, fieldStep(field, name), place), json)];
+      return [name, typedPattern(readCompleteValue(json, appendToPath(field, name), place), json)];
     }),
   );
 }
@@ -107,7 +107,7 @@ function constantsOf(
   return new Map(
     present.map((name) => {
       const json = first[name] as Json;
-      readCompleteValue(json, fieldStep('states[0]', name), place);
+      readCompleteValue(json, appendToPath('states[0]', name), place);
       return [name, json];
     }),
   );
@@ -223,7 +223,7 @@ function patterns(
   return new Map(
     Object.entries(values).map(([name, json]): [string, Pattern] => {
       // Reject JSON that cannot be a value, as the other readers do.
-      readCompleteValue(json, fieldStep(field, name), place);
+      readCompleteValue(json, appendToPath(field, name), place);
       return [name, { type: 'resembles', json }];
     }),
   );

@@ -8,7 +8,7 @@ import { TraceLineReader, type TraceSource } from './stream.js';
 
 /**
  * Parses a trace in Synod's format from chunks of bytes. It accepts the same input as {@link TraceLineReader}, but for
- * a total order it is several times faster and stores only a few bytes per event.
+ * a totally ordered trace it is several times faster and stores only a few bytes per event.
  */
 export class TraceParser {
   readonly #source: Pick<TraceSource, 'file' | 'part'>;
@@ -106,10 +106,10 @@ class EventColumns implements EventLog {
   readonly #file: string;
   readonly #payloadIds = new IntList();
   readonly #lines = new IntList();
-  /** The process and `seq` of each event. The arrays stay empty until an event has them. */
+  /** The process and `seq` of each event. The arrays stay empty until some event has these fields. */
   readonly #processes: (string | undefined)[] = [];
   readonly #seqs: number[] = [];
-  /** Events with a clock or times, which the columns cannot hold. */
+  /** Events with a vector clock or timestamps, which the columns cannot hold. */
   readonly #fullEvents = new Map<number, TraceEvent>();
   /** The events materialized so far. */
   readonly #materialized = new Map<number, TraceEvent>();

@@ -15,7 +15,7 @@ export {
 export {
   cutText,
   divergenceText,
-  // The mismatches after a prefix, with the first unmatched event's mismatch first.
+  // Why each candidate event fails to extend a matching prefix, starting with the first unmatched event.
   orderedMismatches as firstFirst,
   remediesText,
   shrunkTitle,

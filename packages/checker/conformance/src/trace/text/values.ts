@@ -17,15 +17,15 @@ import type { StateValues } from '../../state-values.js';
 import type { Difference } from '../pattern/pattern.js';
 import type { StateReport } from '../report.js';
 
-// A report is plain data with values as text, so that one parsed from `--json` output can be formatted like any other.
-// Values are therefore parsed here when a set has to be laid out or compared.
+// A report is plain data with values as text, so that reports read back from `--json` output can be formatted too.
+// Values are therefore parsed again here when a set has to be formatted or compared.
 
 /** Parses a value. Returns undefined if the text is invalid, for example because it is too long. */
 function readText(text: string): TlaValue | undefined {
   return tryRead(() => parseValue(text));
 }
 
-/** Decodes trace JSON, with model values as strings. Returns undefined for a partial value. */
+/** Decodes trace JSON, with model values as strings. Returns undefined for a pattern such as `#contains`. */
 function readJson(json: Json): TlaValue | undefined {
   return tryRead(() => fromJson(json));
 }
@@ -74,7 +74,7 @@ function valueDifferences(path: string, from: TlaValue, to: TlaValue): readonly 
       ...difference(from, to).keys.map((element) => `${path} lacks ${element}`),
     ];
   }
-  const [before, after] = [partsOf(from), partsOf(to)];
+  const [before, after] = [entriesOf(from), entriesOf(to)];
   const hasSameDomain =
     before.size === after.size && [...before.keys()].every((argument) => after.has(argument));
   if (before.size === 0 || !hasSameDomain) return [`${path} = ${key(to)}`];
@@ -84,7 +84,7 @@ function valueDifferences(path: string, from: TlaValue, to: TlaValue): readonly 
 }
 
 /** The entries of a function, tuple or record, keyed by argument text. Empty for other values. */
-function partsOf(value: TlaValue): ReadonlyMap<string, TlaValue> {
+function entriesOf(value: TlaValue): ReadonlyMap<string, TlaValue> {
   if (typeof value !== 'object' || value instanceof TlaSet) return new Map();
   if (value instanceof TlaFunction) {
     return new Map(value.domain.map((argument, i) => [key(argument), value.values[i] as TlaValue]));
@@ -163,7 +163,7 @@ export type SetDifference =
       readonly size: number;
     };
 
-/** Compares a set with a trace's pattern. Returns undefined if they are not parseable sets. */
+/** Compares a set with a trace's pattern. Returns undefined if either cannot be parsed as a set. */
 export function setDifference({ trace, specification }: Difference): SetDifference | undefined {
   const specValue = readText(specification ?? '');
   if (!(specValue instanceof TlaSet)) return undefined;
@@ -208,14 +208,14 @@ function missingElement(contains: readonly Json[], specValue: TlaSet): SetDiffer
 function countEqualFields(recorded: Json, value: TlaValue): number {
   const expected = readJson(recorded);
   if (expected === undefined) return 0;
-  const parts = partsOf(modelValuesToStrings(value));
-  return [...partsOf(expected)].filter(([argument, part]) => {
+  const parts = entriesOf(modelValuesToStrings(value));
+  return [...entriesOf(expected)].filter(([argument, part]) => {
     const actual = parts.get(argument);
     return actual !== undefined && key(actual) === key(part);
   }).length;
 }
 
-/** Formats a value as the trace gives it. */
+/** Formats a value from a trace as JSON, or describes it if it is a `#contains` pattern. */
 export function traceText(trace: Json): string {
   const contains = elementsOf(trace, '#contains');
   if (contains === undefined) return JSON.stringify(trace);

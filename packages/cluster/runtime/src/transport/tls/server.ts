@@ -6,8 +6,8 @@ import type { CurrentCredentials } from './credentials.js';
 
 export interface TlsServerOptions {
   /**
-   * Receives a connection. It is either a `TLSSocket`, whose certificate must still be checked, or a plain socket if
-   * the other side does not use TLS, so that it can be sent an error.
+   * Receives a connection. It is normally a `TLSSocket`, whose certificate must still be checked. If the client does
+   * not use TLS, it is a plain socket, so that the callback can send the client an error.
    */
   readonly accept: (socket: Socket) => void;
   /** Called with the reason when a TLS handshake fails. */
@@ -27,7 +27,7 @@ export function tlsServer(
     ...active.options,
     ...(protocols && { ALPNProtocols: [...protocols] }),
     requestCert: true,
-    // A client with an invalid certificate is sent the reason: see `clientCertificateProblem`.
+    // Accept an invalid certificate here, so that the client can be told why it is rejected: see `clientCertificateProblem`.
     rejectUnauthorized: false,
     handshakeTimeout: timeoutMs,
   });

@@ -1,6 +1,6 @@
 import type { Field, Fields, MessageType } from './message-types.js';
 
-/** Generates an encoded message in chunks, and returns the last chunk. It yields undefined for a step without output. */
+/** Encodes a protobuf message incrementally. Each step yields a chunk or undefined; the last chunk is the return value. */
 export type Chunks = Generator<Uint8Array | undefined, Uint8Array | undefined, undefined>;
 
 /** The maximum `encodingCost` of a page, the part of a message that is encoded in one step of a few milliseconds. */
@@ -22,7 +22,7 @@ export function encodingCost(value: unknown, max: number = maxPageCost): number 
   return cost;
 }
 
-/** Whether a message must be encoded page by page: it is too large for one step, or has a lazy list. */
+/** Whether a message must be encoded page by page: it is too large for one step, or contains a lazy iterable. */
 export function isLarge(message: object): boolean {
   return encodingCost(message) > maxPageCost;
 }
@@ -32,9 +32,11 @@ export type Page =
   | { readonly field: Field; readonly partial: object }
   | { readonly field: Field; readonly type: MessageType; readonly nested: object };
 
-/** Only repeated fields make a message unbounded. A message without any holds a few values at most, and is encoded whole. */
-function hasList({ fields }: MessageType): boolean {
-  return fields.some(({ isRepeated, message }) => isRepeated || (message !== undefined && hasList(message)));
+/** Only repeated fields make a message unbounded. A message that has none is small, so it is never split. */
+function hasRepeatedField({ fields }: MessageType): boolean {
+  return fields.some(
+    ({ isRepeated, message }) => isRepeated || (message !== undefined && hasRepeatedField(message)),
+  );
 }
 
 /** Splits a large message by field, and each repeated field into runs of elements. */
@@ -52,7 +54,7 @@ export function* splitMessage({ fields }: MessageType, message: object): Generat
     for (const element of field.isRepeated ? (value as Iterable<unknown>) : [value]) {
       const added = 8 + encodingCost(element);
       if (cost > 0 && cost + added > maxPageCost) yield flush();
-      if (added > maxPageCost && field.message !== undefined && hasList(field.message))
+      if (added > maxPageCost && field.message !== undefined && hasRepeatedField(field.message))
         yield { field, type: field.message, nested: element as object };
       else {
         elements.push(element);
