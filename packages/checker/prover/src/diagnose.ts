@@ -3,7 +3,7 @@ import type { Formula, Modules, Span } from '@synod/compiler';
 import type { Theory } from '@synod/compiler/internal';
 import { EvaluationError, key, type Place, parseConfig, SynodError, type TlaValue } from '@synod/tla';
 import { mixedEquality } from './encode/core.js';
-import { ownerOf } from './encode/encoding.js';
+import { symbolPrefixOf } from './encode/encoding.js';
 import { exploreModel, type VisitedState } from './explore.js';
 import type { Claim } from './proof/claim.js';
 import { actionName, type Conjunct, distinctConjuncts } from './proof/conjuncts.js';
@@ -60,7 +60,7 @@ const describeViolation = ({ subject: { name }, error: cause }: Violation): stri
 function overlapHint({ scenario, goal }: Obligation): string {
   let hint = '';
   walk([goal, ...scenario.path.guards, ...scenario.hypotheses], (term) => {
-    if (!is('apply', term) || ownerOf(term.symbol) !== mixedEquality || hint !== '') return;
+    if (!is('apply', term) || symbolPrefixOf(term.symbol) !== mixedEquality || hint !== '') return;
     const set = /^atom:in:(.+)/.exec(term.symbol.parameters[0] ?? '')?.[1];
     const [, other = false] = term.args;
     const text = is('literal', other)

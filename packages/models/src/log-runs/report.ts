@@ -10,8 +10,8 @@ export interface ModuleText {
 }
 
 /**
- * Reports a divergence in the same format as the other validation engines, but without states, because the window engine
- * keeps only a sliding window of slots and never has a complete state.
+ * Reports a divergence in the same format as the other validation engines, but without states: this engine keeps only
+ * a sliding window of log slots, so it never has a complete state.
  *
  * @param eventOffset the number of events in the files that precede the given file
  */
@@ -53,15 +53,15 @@ export function divergenceReport(
   };
 }
 
-/** A violated invariant is reported like a false guard. */
+/** The false guards that explain a problem. A violated invariant is reported as a false guard. */
 export function guardsOf(problem: Problem): readonly { readonly guard: string; readonly because: string }[] {
   if (problem.type === 'refused') return problem.guards;
   return problem.type === 'violated' ? [{ guard: problem.invariant, because: problem.because }] : [];
 }
 
 /**
- * The line of the module that contains an action's guard or defines an invariant. A guard that belongs to no action is part of
- * `Next`.
+ * The number of the line in the module text that contains an action's guard or defines an invariant. A guard that belongs
+ * to no action is looked up in `Next`.
  */
 export function guardLine(text: string, action: string, guard: string): number {
   const lines = text.split('\n');

@@ -188,11 +188,11 @@ function InFlightMessages({
     <div class="message-list">
       <h3>{network.flights.length === 0 ? 'No messages in flight' : 'Messages in flight'}</h3>
       {network.flights.slice(0, maxMessages).map((packet, index) => {
-        const name = network.nameOf(packet);
-        const { from, to, type, bal, slot } = name;
+        const messageId = network.nameOf(packet);
+        const { from, to, type, bal, slot } = messageId;
         const text = `${type}${bal === undefined ? '' : `, ballot ${bal}`}${slot === undefined ? '' : `, slot ${slot}`}`;
         const description = `${text} from ${from} to ${to}`;
-        const drop = (): void => applyMoves({ move: 'lose', ...name });
+        const drop = (): void => applyMoves({ move: 'lose', ...messageId });
         // Ignore the second click of a double click, because another message is under the pointer by then.
         return (
           <span
@@ -203,7 +203,7 @@ function InFlightMessages({
             <button
               type="button"
               disabled={partitioned.includes(from) || partitioned.includes(to)}
-              onClick={({ detail }) => detail < 2 && applyMoves({ move: 'deliver', ...name })}
+              onClick={({ detail }) => detail < 2 && applyMoves({ move: 'deliver', ...messageId })}
             >
               <small>
                 {from} to {to}
@@ -213,7 +213,7 @@ function InFlightMessages({
             <button
               type="button"
               aria-label={`duplicate ${description}`}
-              onClick={() => applyMoves({ move: 'duplicate', ...name })}
+              onClick={() => applyMoves({ move: 'duplicate', ...messageId })}
             >
               ×2
             </button>

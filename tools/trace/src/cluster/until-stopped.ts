@@ -3,21 +3,23 @@ import type { RunningNode } from '@synod/runtime';
 const exit = (): never => process.exit(0);
 
 /**
- * Waits for a node to start, which can take a long time for a member that is waiting to be added. A stop request
- * during that time exits the process immediately, because there is nothing to shut down yet.
+ * Waits for a node to start, which can take a long time if it is waiting to join a cluster. A stop request during
+ * that time exits the process immediately, because there is nothing to shut down yet.
+ *
+ * @param exitWithParent whether to exit when standard input closes, which means that the parent process has exited
  */
-export async function untilStarted<T>(start: Promise<T>, withParent: boolean): Promise<T> {
+export async function untilStarted<T>(start: Promise<T>, exitWithParent: boolean): Promise<T> {
   process.on('SIGTERM', exit).on('SIGINT', exit);
-  if (withParent) process.stdin.once('end', exit).once('error', exit).resume();
+  if (exitWithParent) process.stdin.once('end', exit).once('error', exit).resume();
   try {
     return await start;
   } catch (error) {
     // An open pipe would keep the process alive, and the parent would wait for it forever.
-    if (withParent) process.stdin.pause().unref();
+    if (exitWithParent) process.stdin.pause().unref();
     throw error;
   } finally {
     process.off('SIGTERM', exit).off('SIGINT', exit);
-    if (withParent) process.stdin.off('end', exit).off('error', exit);
+    if (exitWithParent) process.stdin.off('end', exit).off('error', exit);
   }
 }
 
@@ -29,7 +31,7 @@ export async function untilStarted<T>(start: Promise<T>, withParent: boolean): P
  */
 export async function untilStopped(
   node: Pick<RunningNode, 'stop' | 'stopped'>,
-  withParent: boolean,
+  exitWithParent: boolean,
 ): Promise<void> {
   let isStopping = false;
   const stop = (signal: NodeJS.Signals): void => {
@@ -41,11 +43,11 @@ export async function untilStopped(
   };
   process.on('SIGTERM', stop).on('SIGINT', stop);
   const onParentExit = (): void => void node.stop().catch(() => {});
-  if (withParent) process.stdin.once('end', onParentExit).once('error', onParentExit).resume();
+  if (exitWithParent) process.stdin.once('end', onParentExit).once('error', onParentExit).resume();
   try {
     await node.stopped;
   } finally {
     process.off('SIGTERM', stop).off('SIGINT', stop);
-    if (withParent) process.stdin.off('end', onParentExit).pause().unref();
+    if (exitWithParent) process.stdin.off('end', onParentExit).pause().unref();
   }
 }

@@ -14,7 +14,9 @@ const evaluatedConstants = new WeakMap<InternTable, WeakMap<CodeData, object>>()
 /**
  * Runs generated code.
  *
- * @param globals the names that the code refers to in addition to its source spans and constants
+ * @param functions the runtime library, which the code refers to as `R`. Its source spans are `S`, its constants `K`,
+ * and its cache of evaluated constant expressions `C`
+ * @param globals any other names that the code refers to, with their values
  */
 export function runCode(
   code: string,

@@ -41,7 +41,7 @@ export interface SpecificationNames extends Partial<Pick<Config, 'specification'
   readonly places?: ReadonlyMap<string, TextPlace> | undefined;
 }
 
-/** The parts of a specification as TLA+ text, for use in a module that extends its root. */
+/** The parts of a specification as TLA+ text, for use in a module that extends its root module. */
 export interface StepFormulas {
   /** The variables of the root module, in declaration order. */
   readonly variables: readonly string[];
@@ -49,7 +49,7 @@ export interface StepFormulas {
   readonly constants: readonly string[];
   readonly init: string;
   readonly next: string;
-  /** The name of Next in `actions`. Undefined if the next-state relation is an anonymous formula. */
+  /** The key under which `actions` lists Next. Undefined if the next-state relation is an anonymous formula. */
   readonly nextName?: string | undefined;
   /** The parameter names of each action of Next, and of Next itself. */
   readonly actions: ReadonlyMap<string, readonly string[]>;
@@ -149,7 +149,7 @@ export function actionFormals(
   return splitActions(modules, root, names, []).actions;
 }
 
-/** The names that a module extending the root can use: those of the root, of its instances, and of the language. */
+/** The names in scope in a module that extends the root module: the root's own, its instances', and the built-ins. */
 function rootPrintScope({ scope, variables, constants }: Linked, reserved: Iterable<string>) {
   const lowering = createLowering(new Map(), scope, lowerLeniently);
   const texts = new Map<Definition | string, string>(
@@ -172,8 +172,8 @@ function rootPrintScope({ scope, variables, constants }: Linked, reserved: Itera
 }
 
 /**
- * Tolerates unsupported constructs. They are harmless if only their name is printed: TLC may support them, or never
- * evaluate them.
+ * Lowers an expression to the IR, tolerating unsupported constructs. They are harmless if only their name is printed:
+ * TLC may support them, or never evaluate them.
  */
 function lowerLeniently(expression: Expression, env: Environment): Formula {
   const { type, span } = expression;
@@ -190,7 +190,7 @@ function lowerLeniently(expression: Expression, env: Environment): Formula {
   }
 }
 
-/** Prints an occurrence. The condition is placed next to the action, where the same names are in scope. */
+/** Prints an occurrence. The extra condition of `step` is conjoined to the action call, where its arguments are in scope. */
 function occurrenceOf({ call, rebuild }: ActionPath, names: PrintScope): Occurrence {
   const local = newLocal(names.lowering, '');
   const next = rebuild(localUse(local, call.span));

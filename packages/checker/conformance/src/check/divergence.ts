@@ -14,7 +14,7 @@ export interface Path {
 }
 
 /**
- * The source of a state graph: TLC's export (`expected`), the compiled TLA+ specification (`compiled`), or the
+ * The source of a state graph: the graph exported by TLC (`expected`), the compiled TLA+ specification (`compiled`), or the
  * TypeScript specification (`actual`).
  */
 export type Side = 'expected' | 'compiled' | 'actual';
@@ -28,7 +28,7 @@ export interface Sides {
 /** An initial state that not every side has. */
 export interface InitialDivergence {
   readonly type: 'initial';
-  /** The first side that has it, in the order expected, actual, compiled. */
+  /** The first side that has the state, in the order expected, actual, compiled. */
   readonly onlyIn: Side;
   /** Present only in a three-way comparison. */
   readonly sides?: Sides;
@@ -38,7 +38,7 @@ export interface InitialDivergence {
 /** A transition that not every side has, from a state that all sides have. */
 export interface StepDivergence {
   readonly type: 'step';
-  /** The first side that has it, in the order expected, actual, compiled. */
+  /** The first side that has the transition, in the order expected, actual, compiled. */
   readonly onlyIn: Side;
   /** Present only in a three-way comparison. */
   readonly sides?: Sides;
@@ -70,7 +70,7 @@ export interface OperatorDivergence {
 export interface InvariantDivergence {
   readonly type: 'invariant';
   readonly invariant: string;
-  /** The side that evaluated it. Default: the TypeScript specification. */
+  /** The side on which the invariant is violated. Default: the TypeScript specification. */
   readonly side?: Side;
   readonly path: Path;
   readonly count: number;

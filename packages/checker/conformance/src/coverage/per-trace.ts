@@ -43,9 +43,9 @@ export interface CoveredParts<T> {
 const noCoverage: GraphSubset = { steps: new Set(), states: new Set(), actions: new Set() };
 
 /**
- * Computes which parts of a graph a trace covers, and which it possibly covers. A trace does not record its hidden
- * steps, the exact transition of a partially observed event, or the order of concurrent events, so only the parts
- * common to all matching behaviours are certainly covered. Hidden steps after the last event never count.
+ * Computes which parts of a graph a trace covers, and which it possibly covers. A trace leaves open the hidden
+ * (unrecorded) steps, the exact transition of a partially observed event, and the order of concurrent events, so only
+ * the parts common to all matching behaviours are certainly covered. Hidden steps after the last event never count.
  *
  * @param validation the result of validating the trace against a state space with the same state IDs as the graph
  */
@@ -143,7 +143,8 @@ function stepsTo(allowed: EventSteps, kind: number, from: number, after: number)
 }
 
 /**
- * Finds the transitions, states and actions that occur in every behaviour of a lattice.
+ * Finds the transitions, states and actions that occur in every behaviour of a lattice (the graph of a trace's
+ * (cut, state) pairs).
  *
  * @param namedActions the actions named in the trace, which need no search
  * @returns undefined on timeout
@@ -204,7 +205,7 @@ interface Exclusion {
 /**
  * Returns a function that tests whether some behaviour of the lattice avoids a transition or state. It visits only the
  * nodes that become unreachable: propagation stops at a cut whose nodes all remain reachable, and the test fails if an
- * entire level becomes unreachable.
+ * entire level (all cuts with the same number of events) becomes unreachable.
  */
 function createAvoidanceTest(lattice: Lattice): (exclusion: Exclusion) => boolean {
   const { cuts, cutStarts, levels, levelSizes, outgoing, edges } = lattice;

@@ -40,7 +40,7 @@ export interface RunFailure {
 
 export interface RunOutcome {
   readonly failed?: RunFailure;
-  /** Whether the behaviour was abandoned before its end, which is not a failure. */
+  /** Whether the run ended early because nondeterminism led it off the planned behaviour. This is not a failure. */
   readonly abandoned: boolean;
   readonly steps: number;
   readonly rejections: number;
@@ -114,8 +114,8 @@ function describeThrow(
 /**
  * Drives an implementation through one behaviour.
  *
- * @param probed the states in which all disabled steps have been attempted; newly visited states are probed and added.
- * If undefined, no state is probed
+ * @param probed the states in which all disabled steps have been attempted. The run attempts them in each new state, and
+ * adds that state to the set. If undefined, no state is probed
  * @throws InputError if the adapter violates its contract
  */
 export async function runPlan(

@@ -14,7 +14,7 @@ export type ObservationMode = (typeof observationModes)[number];
 export interface TraceTextOptions {
   /** The name of the module. */
   readonly spec: string;
-  /** The name of the bundled model. */
+  /** The name of the model, if it is one that ships with Synod. */
   readonly model?: string | undefined;
   /** Which variables each event records. Default: `all`. */
   readonly observe?: ObservationMode | undefined;

@@ -11,6 +11,8 @@ import { append, canonical, isSame, unknownOperation } from '../values.js';
  * - `append`: appends a string to a string, or an element to a list
  * - `delete`
  *
+ * As in Jepsen, `f` is the name of an operation.
+ *
  * @param initial the initial value
  */
 export function register(initial: unknown = null): Model {
@@ -42,12 +44,13 @@ function isRead(f: string): boolean {
   return f === 'read' || f === 'get';
 }
 
-/** The maximum number of subsequent reads to search for a written value. */
+/** The maximum number of later reads in which a written value is looked for. */
 const maxReadsSearched = 30;
 
 /**
- * Ranks each write by the first read that contains its value, which shows when and in what order values were appended.
- * A history without appends is not ranked, because many of its writes have equal values.
+ * A search heuristic: operations with lower ranks are tried first. Each write is ranked by the first read that
+ * contains its value, because that read shows when and in what order values were appended. A history without appends is
+ * not ranked, because many of its writes have equal values.
  */
 function rankByReads(operations: readonly Operation[]): ReadonlyMap<Operation, number> {
   const ranks = new Map<Operation, number>();

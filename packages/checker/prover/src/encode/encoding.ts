@@ -63,7 +63,7 @@ export interface Condition {
   readonly span: Span | undefined;
 }
 
-/** A fact about auxiliary symbols. It is added to every query that mentions all of its `owners` (see `ownerOf`). */
+/** A fact about auxiliary symbols. It is added to every query that mentions all symbol prefixes in `owners`. */
 interface Axiom {
   readonly owners: readonly string[];
   readonly term: Term;
@@ -72,10 +72,10 @@ interface Axiom {
 }
 
 /**
- * The owner of a symbol: the name of the value that the symbol helps to represent. A symbol's name is its owner followed
- * by a path, so the owner of `msgs{0}.votes[]` is `msgs`.
+ * The prefix of a symbol: the name of the value that the symbol helps to represent. A symbol's name is its prefix followed
+ * by a path, so the prefix of `msgs{0}.votes[]` is `msgs`.
  */
-export const ownerOf = ({ name }: SmtSymbol): string => name.split(/[.|[{#]/, 1)[0] as string;
+export const symbolPrefixOf = ({ name }: SmtSymbol): string => name.split(/[.|[{#]/, 1)[0] as string;
 
 /** The symbols, axioms and well-definedness conditions that symbolic evaluation produces. */
 export class Encoding {
@@ -133,7 +133,7 @@ export class Encoding {
     );
   }
 
-  /** Allocates the prefix (see `ownerOf`) that names a group of auxiliary SMT symbols. The same key gives the same name. Without a key, the name is fresh. */
+  /** Allocates the prefix (see `symbolPrefixOf`) that names a group of auxiliary SMT symbols. The same key gives the same name. Without a key, the name is fresh. */
   allocateSymbolPrefix(
     prefix: string,
     key: string = `new ${this.#owners.size}`,
@@ -153,7 +153,7 @@ export class Encoding {
     const owners = new Set<string>();
     const included = new Map<Axiom, Term>();
     for (let added = terms; added.length > 0; ) {
-      walk(added, (term) => is('apply', term) && owners.add(ownerOf(term.symbol)));
+      walk(added, (term) => is('apply', term) && owners.add(symbolPrefixOf(term.symbol)));
       added = this.#axioms
         .filter((axiom) => !included.has(axiom) && axiom.owners.every((owner) => owners.has(owner)))
         .map((axiom) => {

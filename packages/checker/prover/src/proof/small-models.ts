@@ -1,5 +1,5 @@
 import { mixedEquality } from '../encode/core.js';
-import { ownerOf } from '../encode/encoding.js';
+import { symbolPrefixOf } from '../encode/encoding.js';
 import { sharedBoxSort } from '../encode/symbolic.js';
 import { isAtomSort } from '../encode/value.js';
 import { type Domains, findModel, type Model } from '../smt/finite-model.js';
@@ -18,9 +18,11 @@ import {
 } from '../smt/term.js';
 import type { Background } from './constants.js';
 
-/** The number of elements of each constant set, and the largest integer unless the formulas mention larger ones. */
+/** The bounds of a finite model. */
 export interface ModelSize {
+  /** The number of elements of each constant set. */
   readonly elements: number;
+  /** The largest integer, unless the formulas mention larger ones. */
   readonly maxInteger: number;
 }
 
@@ -68,6 +70,7 @@ function domainsFor(
     if (cached !== undefined) return cached;
     // Each scalar constant, such as None, needs an additional domain element.
     const constantCount = constants.filter((value) => value.kind === 'scalar' && value.sort === sort).length;
+    // A box sort represents compound values, such as sets. `atom:is:C` is the sort of a constant C that is not a set.
     const count = sort.startsWith(sharedBoxSort)
       ? 2 ** elements
       : sort.startsWith('atom:is:')
@@ -85,7 +88,10 @@ function domainsFor(
   };
 }
 
-/** The terms with the axioms that they need, for a model in which atoms are model values and sets are finite. */
+/**
+ * Adds the axioms that the terms need, and those of a finite model: every set is finite, and an atom (an uninterpreted
+ * value) behaves like a model value, so it never equals a value of another type.
+ */
 function withFiniteAxioms(
   { evaluator }: Background,
   terms: readonly Term[],
@@ -95,8 +101,8 @@ function withFiniteAxioms(
   const symbols = new Set<SmtSymbol>();
   walk(all, (term) => is('apply', term) && symbols.add(term.symbol));
   const finiteModelAxioms = [...symbols].flatMap((symbol) => {
-    const isFiniteness = symbol.name.endsWith('#finite') || ownerOf(symbol) === 'finite$';
-    if (!isFiniteness && ownerOf(symbol) !== mixedEquality) return [];
+    const isFiniteness = symbol.name.endsWith('#finite') || symbolPrefixOf(symbol) === 'finite$';
+    if (!isFiniteness && symbolPrefixOf(symbol) !== mixedEquality) return [];
     const variables = symbol.parameters.map((sort) => newVariable('x', sort));
     return [forall(variables, isFiniteness ? apply(symbol, variables) : not(apply(symbol, variables)))];
   });

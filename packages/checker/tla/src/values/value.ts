@@ -67,7 +67,7 @@ export function equal(left: TlaValue, right: TlaValue): boolean {
   return left === right || key(left) === key(right);
 }
 
-/** The canonical order of elements, fields and arguments: numbers first, numerically, then all other values by key. */
+/** The canonical order of elements, fields and arguments: numbers in ascending order, then other values by key. */
 export function compareByKey(left: TlaValue, leftKey: string, right: TlaValue, rightKey: string): number {
   const leftIsNumber = typeof left === 'number' || typeof left === 'bigint';
   const rightIsNumber = typeof right === 'number' || typeof right === 'bigint';

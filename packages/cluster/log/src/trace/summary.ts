@@ -3,7 +3,7 @@ import { batchId, type LogAction, type LogRecord } from '@synod/replica';
 /** Votes in consecutive slots, in one ballot, for batches first proposed in ballot `origin` (-1 for no-ops). */
 type VoteRun = [from: number, to: number, bal: number, origin: number];
 
-/** A member's part of the state of ReplicatedLog.tla, as the first line of a trace segment records it. */
+/** A member's part of the state of ReplicatedLog.tla, as recorded in the first line of each trace segment. */
 export interface Checkpoint {
   readonly maxBal: number;
   /** The last slot that the snapshot covers. */
@@ -25,9 +25,10 @@ export class TraceSummary {
   #base: number;
   #done: number;
   #proposed: Checkpoint['proposed'];
+  /** The ballot `b` and batch ID `v` of the last vote in each slot. */
   readonly #votes = new Map<number, { readonly b: number; readonly v: string }>();
 
-  /** @param records the state that the replica has recovered, on top of its snapshot of `base` slots */
+  /** @param records the WAL records that the replica recovered after its snapshot, which covers `base` slots */
   constructor(maxBal: number, base: number, records: readonly LogRecord[]) {
     this.#maxBal = maxBal;
     this.#base = base;

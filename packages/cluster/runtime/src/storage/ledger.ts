@@ -6,7 +6,7 @@ export interface LedgerEntry {
   readonly record: LedgerRecord;
 }
 
-/** A WAL's unique identity and its identity handshake records, with which peers detect a lost or rolled-back WAL. */
+/** A WAL's unique ID and the records of its handshakes with peers. Peers use both to detect a lost or rolled-back WAL. */
 export interface LedgerOrigin {
   readonly identity: string;
   /** The handshake records that the WAL contained when it was opened. */
@@ -37,8 +37,8 @@ export interface Ledger {
    */
   sync(): Promise<void>;
   /**
-   * Discards obsolete entries if the file has grown large. Call it when the actions of all synced entries are in the
-   * trace; later entries are kept.
+   * Discards obsolete entries if the file has grown large. Call it only after the trace events for all synced entries
+   * have been written. Entries that are not yet synced are kept.
    */
   compactIfLarge?(): Promise<void>;
   close(): Promise<void>;

@@ -3,7 +3,7 @@ import { withTimeout } from '../util/async.js';
 import { connectToMember } from './leader-discovery.js';
 import { type Dial, type MemberConnection, requestStatus } from './member-connection.js';
 
-/** Client-confirmed linearizable reads, for a client that issues one read at a time. */
+/** Linearizable reads in which the client itself confirms the leader. For clients that issue one read at a time. */
 export interface QuorumReader {
   /**
    * Sends the query to the leader and, concurrently, asks a second member to confirm the leadership. This takes one
@@ -76,7 +76,7 @@ export function createQuorumReader(dial: Dial): QuorumReader {
         backoffMs = minBackoffMs;
         return response;
       }
-      // Try the third member, which may be closer.
+      // At the maximum backoff, disconnect so that the next attempt uses the other follower, which may be closer.
       if (backoffMs === maxBackoffMs) void pair.follower.close();
       backOff();
       return leader.request('read', query);
@@ -129,7 +129,7 @@ async function dialSecondMember(
   { rotation, signal }: { readonly rotation: number; readonly signal: AbortSignal },
 ): Promise<MemberConnection | undefined> {
   const status = await requestStatus(leader);
-  // `glances` is the capability flag for client-confirmed reads. Earlier versions would not respond to the requests.
+  // `glances` is the capability flag for client-confirmed reads. Members without it would not respond to them.
   if (status?.glances !== true || status.identity === undefined) return undefined;
   const { member, identity, addresses } = status;
   const peerAddresses = Object.entries(addresses).flatMap(([id, address]) =>
@@ -151,7 +151,7 @@ async function dialSecondMember(
     void connection.close();
     return undefined;
   }
-  // Leadership has moved, possibly to this member.
+  // Disconnect when the leader changes, because this member may be the new leader.
   connection.onLeaderChange = () => void connection.close();
   return connection;
 }

@@ -28,7 +28,7 @@ export interface HealthServer extends Pick<ServiceMetrics, 'log' | 'instrument'>
 }
 
 /**
- * Serves health, readiness and metrics. It starts before the member, which may take a long time to read its data.
+ * Serves health, readiness and metrics. The server starts before the member, which can be slow to load its data.
  *
  * @throws RuntimeError if the address cannot be used
  */
@@ -87,8 +87,8 @@ async function serveReadiness(
 }
 
 /**
- * Returns the reason why this member is not ready, or undefined if it is ready. Its view of the leader may be stale, so
- * it must also complete a ReadIndex request.
+ * Returns the reason why this member is not ready, or undefined if it is ready. The member's view of the leader may
+ * be stale, so the check also performs a ReadIndex request.
  */
 async function checkReadiness({ status, readBarrier }: Service): Promise<string | undefined> {
   const problem = unavailableReason(status());
@@ -151,7 +151,7 @@ function createLimitedHttpServer(log: NodeLog, listener: RequestListener): Serve
     response.once('close', () => count(socket, -1));
     listener(request, response);
   });
-  // This port is unauthenticated, so its connections must not use up the clients' connection slots.
+  // This port is unauthenticated, so its connections use a separate pool and do not count against the clients' limit.
   connectionLimiter.guard(server, { name: 'metrics', log, maxSlots: 0 });
   return server.setTimeout(idleTimeoutMs);
 }

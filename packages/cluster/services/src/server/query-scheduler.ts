@@ -3,7 +3,8 @@ import type { ClientFlowControl } from '@synod/runtime';
 /**
  * Runs a query and sends its response, unless the response does not fit into the client's send buffer.
  *
- * @returns 0 if the query is done; otherwise the response size. The query runs again once that much space is free
+ * @returns 0 if the query is done; otherwise the response size. In that case, the query runs again once that much
+ * space is free
  */
 export type Query = () => number;
 
@@ -42,7 +43,7 @@ export function createQueryScheduler(
 ): (flow: QueuedConnection['flow']) => QueryQueue {
   const waiting = new Set<QueuedConnection>();
   let spentMs = 0;
-  let isResuming = false;
+  let isResumeScheduled = false;
   let poll: NodeJS.Timeout | undefined;
   const attempt = (connection: QueuedConnection, query: Query): boolean => {
     if (spentMs >= sliceMs || !connection.flow.canSend(connection.neededBytes)) return false;
@@ -66,15 +67,15 @@ export function createQueryScheduler(
     return madeProgress;
   };
   const schedule = (): void => {
-    if (isResuming) return;
+    if (isResumeScheduled) return;
     // The time slice is reset early, so that ordinary load never uses it up.
-    isResuming = spentMs >= sliceMs / 4;
-    if (isResuming) setImmediate(resume);
+    isResumeScheduled = spentMs >= sliceMs / 4;
+    if (isResumeScheduled) setImmediate(resume);
     else if (waiting.size > 0) poll ??= setTimeout(resume, pollMs).unref();
   };
   const resume = (): void => {
     clearTimeout(poll);
-    [poll, isResuming, spentMs] = [undefined, false, 0];
+    [poll, isResumeScheduled, spentMs] = [undefined, false, 0];
     // A connection that has used its quantum moves to the end of the set, where this loop visits it again.
     for (const connection of waiting) {
       if (spentMs >= sliceMs) break;

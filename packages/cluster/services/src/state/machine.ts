@@ -82,7 +82,7 @@ export function createStateMachine(application: StateMachine, observer: Observer
     snapshot: () => snapshotChunks(encodeSessions(state), application),
     async restore(chunks, index = 0) {
       state.index = undefined;
-      const { head: sessionTable, rest } = await splitSnapshot(chunks);
+      const { sessionTable, rest } = await splitSnapshot(chunks);
       decodeSessions(sessionTable, state);
       await application.restore(rest);
       state.index = index;

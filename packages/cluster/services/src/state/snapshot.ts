@@ -9,17 +9,21 @@ interface StoredSessions {
   readonly sessions: readonly (readonly [
     id: number,
     ttl: number,
-    activity: number,
+    lastActivityIndex: number,
     lastSequence: number,
     storedResults: readonly (readonly [number, Uint8Array])[],
   ])[];
-  readonly ended: readonly (readonly [number, number])[];
+  readonly ended: readonly (readonly [id: number, lastSequence: number])[];
+  /** The running checksum of all command results. */
   readonly digest: number;
   /** Whether low-disk mode is on (`SessionState.isLowDisk`). */
   readonly isShort?: true;
 }
 
-/** Format 2 has the same layout. It stops earlier versions from opening an upgraded state. */
+/**
+ * Both format versions have the same layout. Version 2 is written after a cluster upgrade, so that earlier releases
+ * refuse to open the state.
+ */
 const formats = { first: 1, upgraded: 2 };
 
 export function encodeSessions({ sessions, ended, digest, isLowDisk, isUpgraded }: SessionState): Uint8Array {
@@ -39,7 +43,7 @@ export function encodeSessions({ sessions, ended, digest, isLowDisk, isUpgraded 
   return encodeData(stored);
 }
 
-/** Replaces all sessions with the stored ones. @throws ServiceError if a later version wrote them */
+/** Replaces all sessions with the stored ones. @throws ServiceError if their format is too new */
 export function decodeSessions(bytes: Uint8Array, to: SessionState): void {
   const stored = decodeData(bytes) as Partial<StoredSessions>;
   if (stored.format !== formats.first && stored.format !== formats.upgraded)
@@ -85,7 +89,7 @@ export function snapshotChunks(
     try {
       yield length;
       yield sessionTable;
-      // Forward each chunk that the reader returns with `next(chunk)`, so that the application can reuse the buffer.
+      // The reader may hand a chunk back through `next(chunk)`. Pass it on, so that the application can reuse it.
       for (let next = await first; next.done !== true; ) {
         if (!isChunk(next.value)) throw new TypeError(badChunksMessage);
         next = await iterator.next(yield next.value);
@@ -112,7 +116,8 @@ function startSnapshot(
 }
 
 /**
- * Checked for JavaScript callers. A number, for example, would be written as zero bytes, and the state would be lost.
+ * Chunk types are checked at run time, for JavaScript callers. A number, for example, would otherwise be written as
+ * zero bytes, and the state would be lost.
  */
 const badChunksMessage = '"snapshot" must return an array or a generator of strings or Uint8Arrays.';
 
@@ -136,15 +141,15 @@ function snapshotError(error: unknown): ServiceError {
 /** Separates the session table from the application's chunks. */
 export async function splitSnapshot(
   chunks: AsyncIterable<Uint8Array>,
-): Promise<{ readonly head: Uint8Array; readonly rest: AsyncIterable<Uint8Array> }> {
+): Promise<{ readonly sessionTable: Uint8Array; readonly rest: AsyncIterable<Uint8Array> }> {
   const { read, rest } = createChunkReader(chunks, 'state');
-  return { head: await read((await read(4)).readUInt32BE()), rest: rest() };
+  return { sessionTable: await read((await read(4)).readUInt32BE()), rest: rest() };
 }
 
 /**
  * Reads exact lengths from arbitrarily split chunks.
  *
- * @param subject names the data in the error for truncated input
+ * @param subject what the data is called in the error message if the input is truncated
  */
 export function createChunkReader(
   chunks: AsyncIterable<Uint8Array>,

@@ -11,7 +11,7 @@ export interface LogFaultRates extends FaultRates {
   readonly limits: Partial<ReplicaLimits>;
   /** The mean tick interval while faults are injected. */
   readonly tickMs: number;
-  /** The number of client submissions. */
+  /** The number of times that clients submit commands. */
   readonly submissions: number;
   /** The number of snapshots to take. */
   readonly snapshots: number;
@@ -26,16 +26,17 @@ const messageTypes: readonly (LogMessage['type'] | 'state')[] = [
   '2b',
   'rejected',
   'heartbeat',
-  'alive',
-  'ask',
-  'consent',
+  'alive', // heartbeat response
+  'ask', // pre-vote request
+  'consent', // pre-vote response
   'fetch',
   'chosen',
   'request',
-  'answer',
-  'state',
+  'answer', // response to a forwarded request
+  'state', // snapshot transfer
 ];
 
+/** Draws the parameters of a run at random. Rates, including the arguments of `bernoulli`, are out of 1024. */
 export function drawLogFaultRates(random: Random, faults: Faults, nodes: number): LogFaultRates {
   const rates = drawFaultRates(random, faults, nodes, false, messageTypes);
   const { isChaotic, latencyMs, timerSlowdown } = rates;
@@ -51,17 +52,17 @@ export function drawLogFaultRates(random: Random, faults: Faults, nodes: number)
     tickMs,
     timing: {
       heartbeat: 1 + random.below(2),
-      patience: { least: minTimeout, most: minTimeout + 2 + random.below(6) },
+      patience: { least: minTimeout, most: minTimeout + 2 + random.below(6) }, // election timeout
       resend: 2 + random.below(3),
-      outcome: 20 + random.below(80),
+      outcome: 20 + random.below(80), // request timeout
     },
     limits: {
       inFlight: 1 << random.below(4),
       batchBytes: 4 << random.below(6),
       waitingBytes: random.bernoulli(128) ? 64 : 65_536,
-      kept: random.bernoulli(512) ? 0 : random.below(12),
+      kept: random.bernoulli(512) ? 0 : random.below(12), // batches retained after a snapshot
       keptBytes: random.bernoulli(256) ? 128 : 65_536,
-      behindBytes: random.bernoulli(256) ? 256 : 65_536,
+      behindBytes: random.bernoulli(256) ? 256 : 65_536, // backlog limit
     },
     faultsEndMs: faults.size === 0 ? 0 : tickMs * (20 + random.below(300)),
     submissions: 1 << random.below(7),

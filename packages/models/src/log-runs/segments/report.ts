@@ -14,20 +14,20 @@ import type { ConfigurationValidator } from './run.js';
 const contextEvents = 4;
 
 /**
- * The report for one configuration.
+ * Builds the trace validation report for one cluster configuration (one membership).
  *
  * @param incompleteReasons why the traces of some members are incomplete
- * @param module the module that the run violates, if it diverges
+ * @param module the TLA+ module that the traces violate, if they diverge
  */
 export function configurationReport(
-  run: ConfigurationValidator,
+  validator: ConfigurationValidator,
   incompleteReasons: readonly string[],
   module: ModuleText | undefined,
 ): Omit<TraceReport, 'seconds'> {
-  const { divergedCursor, events, cursors } = run;
-  const omitted = run.gapCount - run.gaps.length;
+  const { divergedCursor, events, cursors } = validator;
+  const omitted = validator.gapCount - validator.gaps.length;
   const gaps = [
-    ...run.gaps,
+    ...validator.gaps,
     ...(omitted > 0 ? [`There are ${omitted} more gaps.`] : []),
     ...incompleteReasons,
   ];
@@ -47,17 +47,18 @@ export function configurationReport(
       ...report,
       warnings: gaps,
       verdict: 'diverges',
-      divergence: divergenceOf(run, divergedCursor, module),
+      divergence: divergenceOf(validator, divergedCursor, module),
     };
-  const covered = coveredRange(run, gaps);
+  const covered = coveredRange(validator, gaps);
   if (gaps.length === 0) return { ...report, covered, verdict: 'conforms' };
   const more = gaps.length === 1 ? '' : ` There are ${gaps.length - 1} more problems of this kind.`;
   return { ...report, covered, verdict: 'could not tell', reason: `${gaps[0]}${more}` };
 }
 
-function coveredRange(run: ConfigurationValidator, gaps: readonly string[]): CoveredRange {
-  const { window, cursors, lastSlot: to, header } = run;
-  const from = Math.max(window.trustedThrough, run.lastAssumedSlot) + 1;
+/** Summarizes what was validated. `trusted` lists the members' initial checkpoints, which are assumed to be correct. */
+function coveredRange(validator: ConfigurationValidator, gaps: readonly string[]): CoveredRange {
+  const { window, cursors, lastSlot: to, header } = validator;
+  const from = Math.max(window.trustedThrough, validator.lastAssumedSlot) + 1;
   const isCovered = from <= to && cursors.every(({ firstHeader }) => firstHeader !== undefined);
   const trusted = cursors.flatMap(({ member, firstHeader }) => {
     if (firstHeader === undefined) return [];
@@ -71,12 +72,12 @@ function coveredRange(run: ConfigurationValidator, gaps: readonly string[]): Cov
     ...(isCovered && { slots: { from, to } }),
     trusted,
     checked: {
-      reads: run.reads.checkedCount,
-      resultDigests: run.executions.comparedCounts.results,
-      stateDigests: run.executions.comparedCounts.states,
-      snapshotInstalls: run.installCount,
+      reads: validator.reads.checkedCount,
+      resultDigests: validator.executions.comparedCounts.results,
+      stateDigests: validator.executions.comparedCounts.states,
+      snapshotInstalls: validator.installCount,
     },
-    assumedEvents: window.assumedCount + run.uncheckedCount + run.reads.assumedCount,
+    assumedEvents: window.assumedCount + validator.uncheckedCount + validator.reads.assumedCount,
     gaps,
   };
 }
@@ -134,7 +135,7 @@ function mismatchOf(
     // The only guard that a checkpoint can violate is the guard of Phase1b.
     line:
       name === 'Reads'
-        ? readsLineOf(module.text, guard)
+        ? guardLineInReads(module.text, guard)
         : guardLine(module.text, isCheckpoint ? 'Phase1b' : action, guard),
   }));
   return isCheckpoint
@@ -154,8 +155,11 @@ function mismatchOf(
       };
 }
 
-/** The `Look` and `Answer` actions of Reads.tla are recorded as one event, so a guard is looked up in the whole module. */
-function readsLineOf(text: string, guard: string): number {
+/**
+ * The line of a guard in Reads.tla. The whole module is searched, because the actions `Look` and `Answer` are recorded
+ * as one event.
+ */
+function guardLineInReads(text: string, guard: string): number {
   return text.split('\n').findIndex((line) => line.startsWith('   /\\ ') && line.includes(guard)) + 1;
 }
 

@@ -4,6 +4,7 @@ import { synodLog } from '../cluster/synod.js';
 import { type Goals, loadHeadings } from '../cluster/table.js';
 import { logMarkers } from '../output/performance-page.js';
 
+/** Each pair is a client count and the minimum throughput relative to etcd with at least that many clients. */
 export const logGoals: Goals = {
   loads: {
     put: [

@@ -11,7 +11,7 @@ export interface RunCommand {
 
 /** A command to measure. */
 export interface MeasuredCommand extends RunCommand {
-  /** The output must match this pattern, which ensures that all variants do the same work. */
+  /** The output must match this pattern, which ensures that the commands being compared do the same work. */
   readonly expectedOutput: RegExp;
   /** The expected exit code. Defaults to 0. */
   readonly exitCode?: number;
@@ -80,12 +80,14 @@ export async function run(request: RunCommand, { signal, timeout }: Limits): Pro
     peakBytes = highWaterMark(child.pid) ?? peakBytes;
   }, pollIntervalMs);
   try {
-    const ended = await new Promise<number>((resolve, reject) => {
+    const exitCode = await new Promise<number>((resolve, reject) => {
       child.once('error', reject);
-      child.once('close', (exit, killed) => resolve(exit ?? 128 + (killed ? constants.signals[killed] : 0)));
+      child.once('close', (code, killedBy) =>
+        resolve(code ?? 128 + (killedBy ? constants.signals[killedBy] : 0)),
+      );
     });
     const seconds = (performance.now() - start) / 1000;
-    return { code: child.killed ? undefined : ended, seconds, peakBytes, stdout, stderr };
+    return { code: child.killed ? undefined : exitCode, seconds, peakBytes, stdout, stderr };
   } finally {
     clearInterval(poll);
   }

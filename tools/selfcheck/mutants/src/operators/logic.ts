@@ -4,14 +4,19 @@ import { argumentsOf, callee, type Mutation, type MutationOperator } from './ope
 const identityElements: { readonly [operator: string]: string } = { '&&': 'true', '||': 'false' };
 
 /** Drops a conjunct or a disjunct. */
-const juncts: MutationOperator = {
+const dropOperand: MutationOperator = {
   name: 'a conjunct or disjunct dropped',
   *mutate({ node, parent, text }) {
     if (node.type !== 'LogicalExpression') return;
     const isNested = parent?.type === 'LogicalExpression' && parent.operator === node.operator;
     if (isNested && parent.left === node) return;
-    for (const junct of operandsOf(node)) {
-      yield { node: junct, text: identityElements[node.operator] ?? '', from: text(junct), to: 'dropped' };
+    for (const operand of operandsOf(node)) {
+      yield {
+        node: operand,
+        text: identityElements[node.operator] ?? '',
+        from: text(operand),
+        to: 'dropped',
+      };
     }
   },
 };
@@ -44,6 +49,7 @@ const guard: MutationOperator = {
   },
 };
 
+/** Removes a negation. */
 const negation: MutationOperator = {
   name: 'a negation dropped',
   *mutate({ node, text }) {
@@ -69,6 +75,7 @@ const quantifier: MutationOperator = {
   },
 };
 
+/** Replaces a conditional expression with one of its branches. */
 const conditional: MutationOperator = {
   name: 'one branch for both',
   *mutate({ node, text }) {
@@ -142,7 +149,7 @@ function isInGenerator(ancestors: readonly AnyNode[]): boolean {
 /** Mutation operators for logical formulas. */
 export const logicOperators: readonly MutationOperator[] = [
   guard,
-  juncts,
+  dropOperand,
   implication,
   negation,
   quantifier,

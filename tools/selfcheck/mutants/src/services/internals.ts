@@ -1,6 +1,6 @@
 import type { ClientSession, Send, SessionOptions, StateMachine, StoreClient } from '@synod/services';
 
-/** The compiled files of `@synod/services` that the checks need in addition to its index. */
+/** The compiled files of `@synod/services` that the checks need in addition to its entry point. */
 export const internalFiles = [
   'protocol/data.js',
   'protocol/entry.js',
@@ -53,7 +53,7 @@ export interface MemberConnection {
   close(): Promise<void>;
 }
 
-/** The replicated state of a service: its application and its clients' sessions. */
+/** A service's replicated state machine: the application's state and the client sessions. */
 export interface Machine {
   apply(index: number, entry: Uint8Array): void;
   query(query: unknown): unknown;

@@ -13,7 +13,7 @@ import type { ExplainedDivergence } from '@synod/conformance/text';
 import { type Model, type Project, transcriptionOf } from '@synod/models/internal';
 import { findModules } from '@synod/tla/node';
 
-/** Explains each divergence in a bundled model by finding the conjuncts responsible for it. */
+/** Explains each divergence in a model that ships with Synod, by finding the conjuncts that cause it. */
 export async function explainBundled(
   project: Project,
   { entry, transcription, constants }: Model,
@@ -45,7 +45,7 @@ function createEvaluator(modules: Modules, module: string, model: Pick<Model, 'c
   return evaluator(modules, module, Object.fromEntries(constants));
 }
 
-/** Returns a factory that takes constants and a state space, and creates a guard explainer for a bundled module. */
+/** Returns a factory for a bundled module's guard explainers, which find the false guards of a disabled step. */
 export async function guardExplainerFactory(
   project: Project,
   module: string,

@@ -104,7 +104,7 @@ function outlierHint(...groups: readonly (readonly Side[])[]): readonly string[]
     return ['  TLC and the TypeScript code agree, so this is probably a bug in the compiler'];
   if (outlier === 'expected')
     return [
-      '  the compiled specification and the TypeScript code agree, so the export is probably of a different specification',
+      '  the compiled specification and the TypeScript code agree, so the TLC state graph was probably exported from a different specification',
     ];
   return [];
 }
@@ -176,15 +176,20 @@ function propertySections(
 }
 
 function refinementSections(divergence: Extract<Divergence, { type: 'refinement' }>): Sections {
-  const { above, refinement, label, count, mappedFrom, mappedTo } = divergence;
+  const { above: abstractSpec, refinement, label, count, mappedFrom, mappedTo } = divergence;
   if (label === undefined || mappedTo === undefined) {
-    const title = `under the refinement mapping ${refinement}, an initial state is not an initial state of ${above}`;
-    return { title, path: divergence.path, details: [`  in ${above}:`, ...stateText(mappedFrom)] };
+    const title = `under the refinement mapping ${refinement}, an initial state is not an initial state of ${abstractSpec}`;
+    return { title, path: divergence.path, details: [`  in ${abstractSpec}:`, ...stateText(mappedFrom)] };
   }
   return {
-    title: `under the refinement mapping ${refinement}, ${label.key} is not a step of ${above} (${counted(count, 'such transition')})`,
+    title: `under the refinement mapping ${refinement}, ${label.key} is not a step of ${abstractSpec} (${counted(count, 'such transition')})`,
     path: divergence.path,
-    details: [`  in ${above}, from`, ...stateText(mappedFrom), '  to', ...changesText(mappedFrom, mappedTo)],
+    details: [
+      `  in ${abstractSpec}, from`,
+      ...stateText(mappedFrom),
+      '  to',
+      ...changesText(mappedFrom, mappedTo),
+    ],
   };
 }
 

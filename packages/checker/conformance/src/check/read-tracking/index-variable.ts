@@ -8,11 +8,15 @@ import {
   type Variable,
 } from './state-read.js';
 
-/** Indexes a variable, given its value in each state. */
+/**
+ * Prepares a variable for read tracking, given its value in each state. A read (`StateRead`) is one way to access the
+ * variable, such as a membership test, with a table of its results. A component is the variable or, if the variable is
+ * a function, one of its entries.
+ */
 export function indexVariable(valuesInStates: readonly TlaValue[]): Variable {
-  const { numbers, distinct } = intern(valuesInStates);
+  const { ids, distinct } = intern(valuesInStates);
   const identity = identityIds(distinct.length);
-  const component = createComponent(numbers, identity, distinct, undefined);
+  const component = createComponent(ids, identity, distinct, undefined);
   const entries: Component[] = [];
   return {
     ...component,
@@ -20,17 +24,20 @@ export function indexVariable(valuesInStates: readonly TlaValue[]): Variable {
     entryAt(index) {
       return (entries[index] ??= indexEntry(index));
     },
-    value: (state) => distinct[numbers[state] as number] as TlaValue,
+    value: (state) => distinct[ids[state] as number] as TlaValue,
   };
 
   function indexEntry(index: number): Component {
     const images = distinct.map((f) => (f as TlaFunction).values[index] as TlaValue);
     const image = intern(images);
-    return createComponent(numbers, image.numbers, image.distinct, component.fullRead);
+    return createComponent(ids, image.ids, image.distinct, component.fullRead);
   }
 }
 
-/** @param distinct the component's distinct values, which `results` indexes */
+/**
+ * @param values for each state, the ID of the variable's value
+ * @param results for each of those IDs, the index of the component's value in `distinct`
+ */
 function createComponent(
   values: Int32Array,
   results: Int32Array,
@@ -87,21 +94,21 @@ function haveSameDomain(values: readonly TlaValue[]): boolean {
 
 /** Interns values: returns the distinct ones in order of first occurrence, and the index of each input among them. */
 function intern(values: readonly TlaValue[]): {
-  readonly numbers: Int32Array;
+  readonly ids: Int32Array;
   readonly distinct: readonly TlaValue[];
 } {
   const objects = new Map<TlaValue, number>();
   const keys = new Map<string, number>();
   const distinct: TlaValue[] = [];
   let [last, lastId]: [TlaValue | undefined, number] = [undefined, 0];
-  const numbers = new Int32Array(values.length);
+  const ids = new Int32Array(values.length);
   for (let i = 0; i < values.length; i++) {
     const value = values[i] as TlaValue;
     // Consecutive states share most of their values.
     if (value !== last) [last, lastId] = [value, internValue(value)];
-    numbers[i] = lastId;
+    ids[i] = lastId;
   }
-  return { numbers, distinct };
+  return { ids, distinct };
 
   function internValue(value: TlaValue): number {
     const cached = objects.get(value);
@@ -136,16 +143,20 @@ function setReads(
   let elementIndex: ElementIndex | undefined;
   const getElementIndex = (): ElementIndex => (elementIndex ??= indexElements(sets));
 
-  /** Returns the read that tests which `selected` elements the set contains or, with `isAny`, whether it has any. */
-  const subsetRead = (selected: readonly number[], isAny: boolean, onCacheMiss?: () => void): StateRead => {
-    const text = `${isAny} ${selected.join()}`;
+  /** Returns the read that tests which `selected` elements the set contains, or only whether it contains any. */
+  const subsetRead = (
+    selected: readonly number[],
+    existenceOnly: boolean,
+    onCacheMiss?: () => void,
+  ): StateRead => {
+    const text = `${existenceOnly} ${selected.join()}`;
     let read = cache.get(text);
     if (read === undefined) {
       onCacheMiss?.();
-      const { numbers, count } = isAny
+      const { ids, count } = existenceOnly
         ? getElementIndex().classifyByOverlap(selected)
         : getElementIndex().classifyBySubset(selected);
-      const results = lookUpAll(numbers, fullRead.results);
+      const results = lookUpAll(ids, fullRead.results);
       read = {
         values: fullRead.values,
         valueCount: fullRead.valueCount,
@@ -176,11 +187,11 @@ function setReads(
       if (isSimple) simpleReads.push({ element, read });
       return read;
     },
-    predicateRead(condition, isAny) {
+    predicateRead(condition, existenceOnly) {
       if (sets.length > maxSets || getElementIndex().elements.length > maxElements) return fullRead;
       const { selected, isCertain } = selectElements(getElementIndex().elements, condition);
       if (selected.length === 0) return undefined;
-      return subsetRead(selected, isAny && isCertain, () => {
+      return subsetRead(selected, existenceOnly && isCertain, () => {
         // A stateful predicate selects different elements the second time.
         if (selectElements(getElementIndex().elements, condition).selected.join() !== selected.join())
           throw new NondeterministicOperatorError();
@@ -230,30 +241,30 @@ interface ElementIndex {
 
 /** IDs in the range `[0, count)`. */
 interface Classification {
-  readonly numbers: Int32Array;
+  readonly ids: Int32Array;
   readonly count: number;
 }
 
 function indexElements(sets: readonly TlaSet[]): ElementIndex {
   const elements: TlaValue[] = [];
-  const numbers = new Map<string, number>();
+  const ids = new Map<string, number>();
   /** For each element, the indices of the sets that contain it. */
   const containingSets: number[][] = [];
   for (let i = 0; i < sets.length; i++) {
     const { keys, elements: setElements } = sets[i] as TlaSet;
     for (let j = 0; j < keys.length; j++) {
-      let number = numbers.get(keys[j] as string);
-      if (number === undefined) {
-        number = elements.push(setElements[j] as TlaValue) - 1;
-        numbers.set(keys[j] as string, number);
+      let id = ids.get(keys[j] as string);
+      if (id === undefined) {
+        id = elements.push(setElements[j] as TlaValue) - 1;
+        ids.set(keys[j] as string, id);
         containingSets.push([]);
       }
-      containingSets[number]?.push(i);
+      containingSets[id]?.push(i);
     }
   }
   return {
     elements,
-    indexOf: (text) => numbers.get(text),
+    indexOf: (text) => ids.get(text),
     classifyBySubset(selected) {
       const classes = new Int32Array(sets.length);
       let count = 1;
@@ -266,12 +277,12 @@ function indexElements(sets: readonly TlaSet[]): ElementIndex {
           classes[set] = splitIds.get(oldClass) as number;
         }
       }
-      return { numbers: classes, count };
+      return { ids: classes, count };
     },
     classifyByOverlap(selected) {
       const overlaps = new Int32Array(sets.length);
       for (const element of selected) for (const set of containingSets[element] ?? []) overlaps[set] = 1;
-      return { numbers: overlaps, count: 2 };
+      return { ids: overlaps, count: 2 };
     },
   };
 }

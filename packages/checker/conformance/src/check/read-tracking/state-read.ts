@@ -35,7 +35,10 @@ export interface Component {
    *
    * @param existenceOnly whether only the existence of such an element matters
    */
-  predicateRead(condition: (element: TlaValue) => boolean | undefined, existenceOnly: boolean): StateRead | undefined;
+  predicateRead(
+    condition: (element: TlaValue) => boolean | undefined,
+    existenceOnly: boolean,
+  ): StateRead | undefined;
   /** The read that evaluates a Boolean operator on this component, or undefined if the application cannot be cached. */
   operatorRead(operator: PurePredicate, constants: unknown, args: readonly unknown[]): StateRead | undefined;
 }

@@ -31,7 +31,7 @@ function saturate(value: { toNumber(): number }): number {
   return Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number.MAX_SAFE_INTEGER, value.toNumber()));
 }
 
-/** protobufjs takes decimal strings, but would not omit '0' as the default. */
+/** protobufjs accepts 64-bit integers as decimal strings, but omits the default value only if it is the number 0. */
 const unquoteZero = (digits: string): string | 0 => (digits === '0' ? 0 : digits);
 
 const scalars: Readonly<Record<keyof Scalars, Conversion>> = {
@@ -45,7 +45,11 @@ const scalars: Readonly<Record<keyof Scalars, Conversion>> = {
   uint64String: { protoType: 'uint64', zero: '0', decode: String, encode: unquoteZero },
 };
 
-/** Builds the protobufjs type of each message in the schema. @param bytes replaces the conversion of bytes fields */
+/**
+ * Builds the protobufjs type of each message in the schema.
+ *
+ * @param bytes the conversion for fields of type `bytes`
+ */
 export function buildTypes(
   bytes: Conversion = scalars.bytes,
 ): Readonly<Record<keyof typeof messages, MessageType>> {
@@ -82,7 +86,8 @@ export function buildTypes(
 
 function addField({ proto, fields }: MessageType, field: Field): void {
   const { name, number, protoType, isRepeated, isOneof } = field;
-  // etcd writes JSON with the schema's names and also reads them in camel case. protobufjs writes `jsonName` and reads both.
+  // In JSON, etcd writes the schema's field names, and accepts their camel-case forms too. protobufjs matches this: it
+  // writes `jsonName`, and accepts both `jsonName` and `protoName`.
   const names = { jsonName: name, protoName: protobuf.util.jsonName(name) };
   const rule = isRepeated ? 'repeated' : 'optional';
   const added = protobuf.Field.fromJSON(name, { id: number, type: protoType, rule, ...names });
@@ -92,7 +97,7 @@ function addField({ proto, fields }: MessageType, field: Field): void {
   fields.push(field);
 }
 
-/** Converts a message that protobufjs has decoded to its `Incoming` type. @throws RangeError */
+/** Converts a message that protobufjs has decoded to the form that handlers receive. @throws RangeError */
 export function fromProto(type: MessageType, from: object): object {
   const decoded = from as Fields;
   // protobufjs treats a field with the wrong wire type as unknown. etcd rejects it, so that a put cannot lose its
@@ -118,7 +123,7 @@ function decodeValue({ name, message, decode }: Field, value: unknown): unknown 
   return decode === undefined ? value : decode(value as never, name);
 }
 
-/** Converts an `Outgoing` message without lazy lists to the form that protobufjs encodes. */
+/** Converts an outgoing message to the form that protobufjs encodes. Repeated fields must be arrays, not `LazyList`s. */
 export function toProto(type: MessageType, message: object): object {
   let copy: Record<string, unknown> | undefined;
   for (const field of type.fields) {
