@@ -95,7 +95,7 @@ export { type Numbering, numberStates } from './graph/numbering.js';
 export { type RecognisedGraph, readGraphAs, recogniseGraph } from './graph/read/any-format.js';
 export { readPrintedTraces } from './graph/read/error-traces.js';
 export {
-  exportSource,
+  openExportDirectory,
   type TlcExportSource,
 } from './graph/read/export-directory.js';
 export { getOrCreate } from './memoize.js';

@@ -2,7 +2,7 @@ import { hashOf } from '../search/seen-set.js';
 
 /** The memory of a shared table, which can be sent to other threads. */
 export interface SharedTableMemory {
-  /** The header, followed by the element list (see {@link SharedTable}). */
+  /** The header, followed by the element list (see `SharedTable`). */
   readonly memory: SharedArrayBuffer;
   readonly entries: SharedArrayBuffer;
   readonly offsets: SharedArrayBuffer;

@@ -14,7 +14,7 @@ import type { ExportedGraph, GraphKind, GraphSource, RunCounts } from '../graph/
 import { packGraph, unpackGraph } from '../graph/pack.js';
 import { readGraphAs, recogniseGraph } from '../graph/read/any-format.js';
 import { readPrintedTraces } from '../graph/read/error-traces.js';
-import { exportSource } from '../graph/read/export-directory.js';
+import { openExportDirectory } from '../graph/read/export-directory.js';
 import { assertNoAlias, isConstrained, modelValuesOf } from './config.js';
 import { graphBytes, readConfig, standardInput } from './files.js';
 import type { ResultCache } from './model.js';
@@ -86,7 +86,7 @@ async function openExport(
   options: OpenGraphOptions,
   config: Config | undefined,
 ): Promise<ExportedGraph> {
-  const source = await exportSource(dir);
+  const source = await openExportDirectory(dir);
   if (config !== undefined) assertExactExport(config);
   rejectOption('--tlc-output', options.log, "the export's manifest already has TLC's counts", path);
   const variables = options.variables ?? source.variables;

@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   certifyExport,
-  exportSource,
   type GraphCertificate,
+  openExportDirectory,
   readTlcExport,
   type TlcExport,
   type TlcExportSource,
@@ -113,7 +113,7 @@ async function openExportSource(
   manifest: Manifest,
   entry: ModelEntry,
 ): Promise<TlcExportSource> {
-  if (manifest.model === entry.name && manifest.module === entry.module) return exportSource(folder);
+  if (manifest.model === entry.name && manifest.module === entry.module) return openExportDirectory(folder);
   const message = `expected the export of ${entry.name}, but found the export of ${manifest.model} (a model of ${manifest.module}); replace it, or run "synod export ${entry.name}"`;
   throw new InputError('other-model', message, { file: join(folder, 'manifest.json') });
 }

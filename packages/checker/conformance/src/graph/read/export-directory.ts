@@ -21,7 +21,7 @@ export interface TlcExportSource {
 }
 
 /** Opens the files of an export directory, with the metadata from its manifest. */
-export async function exportSource(dir: string): Promise<TlcExportSource> {
+export async function openExportDirectory(dir: string): Promise<TlcExportSource> {
   const manifest = await readManifest(dir);
   const { module, variables, operators, counts } = manifest;
   const file = join(dir, 'manifest.json');
