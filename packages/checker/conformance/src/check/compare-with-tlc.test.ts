@@ -94,10 +94,10 @@ describe('check', () => {
   });
 
   it('reports a step that the abstract specification does not allow', () => {
-    const above = counter();
+    const correct = counter();
     const broken = {
-      ...above,
-      refinements: above.refinements.map((r) => ({
+      ...correct,
+      refinements: correct.refinements.map((r) => ({
         ...r,
         mapping: (_: unknown, s: unknown) => ({ on: (s as { n: number }).n === 2 }),
       })),

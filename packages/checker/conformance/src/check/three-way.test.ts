@@ -28,16 +28,17 @@ function asCompiled(change: Change): CompiledResult {
   return { graph, operators, expanded, broken: [] };
 }
 
+/** Compares three sides: TLC's export, the compiled TLA+ specification and the TypeScript code. */
 function compared({
   tlc = {},
-  text = {},
+  compiled = {},
   code = {},
 }: {
   tlc?: Change;
-  text?: Change;
+  compiled?: Change;
   code?: Change;
 } = {}): readonly Divergence[] {
-  return compareResults(system, explored(tlc), explored(code), asCompiled(text)).divergences;
+  return compareResults(system, explored(tlc), explored(code), asCompiled(compiled)).divergences;
 }
 
 const missingStep: Change = { add: (n, by, max) => (n + by < max ? [n + by] : []) };
@@ -49,17 +50,17 @@ it('three identical sides conform', () => {
 
 it.each<[string, Parameters<typeof compared>[0], object]>([
   [
-    'the code',
+    'the TypeScript code',
     { code: missingStep },
     { onlyIn: 'expected', sides: { has: ['expected', 'compiled'], lacks: ['actual'] } },
   ],
   [
-    'the text',
-    { text: missingStep },
+    'the compiled specification',
+    { compiled: missingStep },
     { onlyIn: 'expected', sides: { has: ['expected', 'actual'], lacks: ['compiled'] } },
   ],
   [
-    'the export',
+    'the TLC export',
     { tlc: missingStep },
     { onlyIn: 'actual', sides: { has: ['compiled', 'actual'], lacks: ['expected'] } },
   ],
@@ -74,7 +75,7 @@ it('transitions of one action that the same sides lack are reported once, with a
 
 it('a transition that only the compiled specification has is reported with the targets on all sides', () => {
   const wrapsAround: Change = { add: (n, by, max) => (n + by <= max ? [n + by] : n === max ? [0] : []) };
-  const [first] = compared({ text: wrapsAround });
+  const [first] = compared({ compiled: wrapsAround });
   expect(first).toMatchObject({
     onlyIn: 'compiled',
     sides: { has: ['compiled'], lacks: ['expected', 'actual'] },
@@ -85,7 +86,7 @@ it('a transition that only the compiled specification has is reported with the t
 });
 
 it('an initial state divergence lists the sides that have the state', () => {
-  expect(compared({ text: { start: [0, 1] } })[0]).toMatchObject({
+  expect(compared({ compiled: { start: [0, 1] } })[0]).toMatchObject({
     type: 'initial',
     onlyIn: 'compiled',
     sides: { has: ['compiled'], lacks: ['expected', 'actual'] },
@@ -94,7 +95,7 @@ it('an initial state divergence lists the sides that have the state', () => {
 
 it('a state that the export lacks is matched across the other two sides', () => {
   const extraInitial: Change = { start: [0, 7] };
-  const comparison = compared({ text: extraInitial, code: extraInitial });
+  const comparison = compared({ compiled: extraInitial, code: extraInitial });
   expect(comparison.filter(({ type }) => type === 'initial')).toMatchObject([
     { type: 'initial', sides: { has: ['compiled', 'actual'], lacks: ['expected'] }, state: { n: 7 } },
   ]);
@@ -108,20 +109,20 @@ it('an operator divergence reports all three values', () => {
   expect(values({ code: odd })).toMatchObject([
     { expected: 'TRUE', compiled: 'TRUE', actual: 'FALSE', count: 5 },
   ]);
-  expect(values({ text: odd })).toMatchObject([
+  expect(values({ compiled: odd })).toMatchObject([
     { expected: 'TRUE', compiled: 'FALSE', actual: 'TRUE', count: 5 },
   ]);
-  expect(values({ text: odd, code: odd })).toMatchObject([
+  expect(values({ compiled: odd, code: odd })).toMatchObject([
     { expected: 'TRUE', compiled: 'FALSE', actual: 'FALSE', count: 5 },
   ]);
-  expect(values({ text: odd, code: none })).toMatchObject([
+  expect(values({ compiled: odd, code: none })).toMatchObject([
     { expected: 'TRUE', compiled: 'FALSE', actual: '"none"', count: 5 },
   ]);
 });
 
 it('an operator that differs in two ways in different states is reported twice', () => {
   const oddUpTo = (last: number): Change => ({ even: (n) => (n % 2 === 0) !== n <= last });
-  const comparison = compared({ code: oddUpTo(1), text: oddUpTo(3) });
+  const comparison = compared({ code: oddUpTo(1), compiled: oddUpTo(3) });
   expect(comparison.filter(({ type }) => type === 'operator')).toMatchObject([
     { expected: 'TRUE', compiled: 'FALSE', actual: 'FALSE', count: 2 },
     { expected: 'TRUE', compiled: 'FALSE', actual: 'TRUE', count: 2 },
@@ -142,13 +143,13 @@ it('unexpanded states of a truncated side are not compared', () => {
 it('results give the same verdict after a structured clone', () => {
   const changes: readonly Change[] = [{}, missingStep, { small: (n) => n < 2 }, { start: [1] }];
   for (const change of changes) {
-    const [code, text] = [explored(change), asCompiled(change)];
-    const sent = compareResults(
+    const [code, compiled] = [explored(change), asCompiled(change)];
+    const afterClone = compareResults(
       system,
       unpackSideResult(structuredClone(packSideResult(explored({})))),
       unpackTypeScriptResult(structuredClone(packTypeScriptResult(code))),
-      unpackCompiledResult(structuredClone(packCompiledResult(text))),
+      unpackCompiledResult(structuredClone(packCompiledResult(compiled))),
     );
-    expect(sent).toEqual(compareResults(system, explored({}), code, text));
+    expect(afterClone).toEqual(compareResults(system, explored({}), code, compiled));
   }
 });

@@ -44,7 +44,7 @@ describe('bit sets', () => {
 
   it.each([
     ['wrong length', 'AAA='],
-    ['cut', 'AA'],
+    ['truncated', 'AA'],
     ['invalid character', 'A!=='],
     ['bit out of range', 'gA=='],
     ['non-canonical encoding', 'AR=='],

@@ -11,7 +11,7 @@ const formals = new Map(system.actions.map(({ name }) => [name, ['p']]));
 const { graph } = explore(system);
 const space = graphSpace(graph, { parameters: true, formals });
 
-/** Formats a transition as the positions of the hands and the label: `00 Tick(a)`. */
+/** Formats a transition as the positions of the clock hands in its source state, then its label: `00 Tick(a)`. */
 function stepText({ offsets, stepLabels, labels }: StateGraph, step: number): string {
   const from = offsets.findLastIndex((offset) => offset <= step);
   return `${stateText(from)} ${labels[stepLabels[step] as number]?.key}`.replaceAll('"', '');
@@ -72,7 +72,7 @@ describe('a trace', () => {
     });
   });
 
-  it('certainly covers no transition if an event may be a stuttering step', async () => {
+  it('covers no transition with certainty if an event may be a stuttering step', async () => {
     const { steps, perhaps, actions } = await covered([{ state: { hands: { a: 0 } } }]);
     expect(steps).toEqual([]);
     expect(perhaps).toHaveLength(5);
@@ -110,13 +110,13 @@ describe('a trace', () => {
       ],
       actions: { taken: ['Meet', 'Tick'], perhaps: [] },
     });
-    const one = await covered(events, { order: 'clock' }, 4);
-    expect(one).toMatchObject({
+    const limited = await covered(events, { order: 'clock' }, 4);
+    expect(limited).toMatchObject({
       exact: false,
       steps: [],
       actions: { taken: ['Meet', 'Tick'], perhaps: [] },
     });
-    expect(one.perhaps).toHaveLength(3);
+    expect(limited.perhaps).toHaveLength(3);
     expect((await covered(events, { order: 'clock' }, 5)).exact).toBe(true);
   });
 

@@ -39,7 +39,7 @@ function unordered({ traces, ...report }: CoverageReport) {
 }
 
 describe('a coverage report', () => {
-  it('counts covered and possibly covered parts separately', async () => {
+  it('counts covered and possibly covered items separately', async () => {
     const report = (await suiteWith({ twoTicks, ambiguous, strike, bad })).report();
     expect(report).toMatchObject({
       coverage: 1,
@@ -62,7 +62,7 @@ describe('a coverage report', () => {
     expect(report.sets).toMatchObject({ actionsTaken: ['Strike', 'Tick'], actionsPerhaps: ['Meet'] });
   });
 
-  it('counts a part once if one trace covers it and another possibly covers it', async () => {
+  it('counts an item once if one trace covers it and another possibly covers it', async () => {
     for (const runs of [
       { twoTicks, observationOnly },
       { observationOnly, twoTicks },
@@ -115,7 +115,7 @@ describe('a coverage report', () => {
     expect(all).toBe(graph.targets.length);
   });
 
-  it('gives a shortest behaviour to each missing action, preferring a certainly uncovered transition', async () => {
+  it('gives a shortest behaviour to an uncovered transition of each action, preferring one that is not even possibly covered', async () => {
     const begin = ['a', 'b'].flatMap((p) => [
       { action: 'Strike', params: { p } },
       { action: 'Meet', params: { p } },
@@ -202,7 +202,7 @@ describe('merging rejects a report that', () => {
   const other = explore(ticks(['a', 'b'], 2)).graph;
   const cases: [string, (report: CoverageReport) => unknown, string][] = [
     [
-      'is none',
+      'is an array',
       () => [],
       'not a coverage report; expected an object with "coverage": 1, as printed by synod coverage --json.',
     ],
@@ -257,7 +257,7 @@ describe('merging rejects a report that', () => {
       'steps.taken is 3, but its sets have 2. Measure coverage again.',
     ],
     [
-      'has another total',
+      'has a total that differs from the graph',
       (report) => ({ ...report, states: { ...report.states, total: 3 } }),
       'states.total is 3, but the graph has 9. Measure coverage again.',
     ],

@@ -20,7 +20,7 @@ describe('thresholds', () => {
     expect(missedThresholds(report(0, 10), { steps: 0, actions: undefined })).toEqual([]);
   });
 
-  it('ignore possibly covered parts', () => {
+  it('ignore items that are only possibly covered', () => {
     expect(missedThresholds(report(9, 10, 1), { steps: 100 })).toHaveLength(1);
   });
 
@@ -36,7 +36,7 @@ describe('thresholds', () => {
     [1, 2 ** 31, 4.6e-8, true],
     [99_999, 100_000, 99.9995, false],
     [10, 10, 100, true],
-  ])('%i of %i is compared exactly with %d %: %s', (taken, total, threshold, isEnough) => {
+  ])('are compared exactly: %i of %i meets %d percent: %s', (taken, total, threshold, isEnough) => {
     expect(missedThresholds(report(taken, total), { steps: threshold }).length === 0).toBe(isEnough);
   });
 

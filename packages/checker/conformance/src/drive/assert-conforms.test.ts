@@ -100,7 +100,7 @@ Next == Toss \/ Pick
 it.each([
   ['assertConforms', assertConforms],
   ['assertDriven', assertDriven],
-])('%s has its report once, and no cause that repeats it', async (_, assert) => {
+])('%s throws an error that contains the report once and has no cause', async (_, assert) => {
   const running = assert(model, { ...till(), step: () => true });
   const error = (await running.catch((thrown: unknown) => thrown)) as Error;
   expect(error.message.match(/^(?:after Pay|the implementation accepted)/gm)).toHaveLength(1);

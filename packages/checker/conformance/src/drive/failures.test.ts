@@ -142,8 +142,8 @@ describe('driving detects an implementation that', () => {
     });
   });
 
-  it('fails while several states match', async () => {
-    // It exposes only what a has taken, and loses message 3.
+  it('fails while several specification states match its observations', async () => {
+    // The implementation exposes only the last message that receiver "a" took, and loses message 3.
     const behaviours = singleBehaviour([
       'Send(1)',
       'Send(2)',

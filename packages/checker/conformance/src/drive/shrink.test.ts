@@ -7,7 +7,7 @@ import { driveBehaviours } from './drive.js';
 
 describe('a failing behaviour', () => {
   it('shrinks from 40 steps to the 3 that cause the failure and those that enable them', async () => {
-    // The bug: after a takes 3 and b takes any message, Clear is rejected.
+    // The bug: after receiver "a" takes message 3 and "b" takes any message, Clear is rejected.
     let armed = 0;
     const adapter = systemAdapter(system, {
       step: ({ last }, action, { r }, next) => {

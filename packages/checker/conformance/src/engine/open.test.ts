@@ -17,7 +17,7 @@ const keep: ResultCache = async <T>(
   return cache.get(inputs.join()) as T;
 };
 
-/** Returns a counter's constant and its number of states. */
+/** Writes and opens a Counter module. Returns the value of its constant N and its number of states. */
 async function counter(extended: string, max: string, cfg: string): Promise<readonly unknown[]> {
   const spec = join(dir, 'Counter.tla');
   const body = `CONSTANT N VARIABLE x Most == ${max} Init == x = 0 Next == x < N /\\ x' = x + 1`;

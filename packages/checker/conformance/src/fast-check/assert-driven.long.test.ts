@@ -89,7 +89,7 @@ describe('a diverging implementation', () => {
     expect(message).toContain('state mismatch');
   });
 
-  it('is replayed in isolation from the seed and path in the message', async () => {
+  it('is replayed, with no other runs, using the seed and path in the message', async () => {
     const message = await failure(assertDriven(model, lossyAdapter(), { seed: 4 }));
     const adapter = lossyAdapter();
     const [reset, step] = [vi.spyOn(adapter, 'reset'), vi.spyOn(adapter, 'step')];

@@ -32,7 +32,7 @@ describe.each(models)('behaviours of %s', (_, model) => {
   }
   const sample = fc.sample(behaviours(model), { seed: 7, numRuns: 100 });
 
-  it('start in an initial state and follow its transitions', () => {
+  it('start in an initial state and follow the transitions of the model', () => {
     const initial = graph.initial.map((state) => texts[state]);
     for (const behaviour of sample) {
       let before = JSON.stringify(behaviour.initial);
@@ -100,7 +100,7 @@ describe('the length of a behaviour', () => {
     expect(new Set(lengths({ minLength: 50 }))).toEqual(new Set([50]));
   });
 
-  it('follows size', () => {
+  it('respects the size option', () => {
     expect(Math.max(...lengths({ size: 'xsmall' }))).toBeLessThan(5);
   });
 

@@ -18,7 +18,7 @@ function endsIn(taken: readonly string[], required: readonly string[]): boolean 
   return required.every((label) => before.has(label));
 }
 
-/** Removes one label and those that it enabled. This is an oracle that shares no code with the shrinker. */
+/** Removes one step, and any later steps that become disabled. This is an oracle that shares no code with the shrinker. */
 function withoutLabel(space: StateSpace, taken: readonly string[], index: number): readonly string[] {
   const remaining: string[] = [];
   let states: readonly number[] = space.initial;
@@ -37,7 +37,7 @@ function withoutLabel(space: StateSpace, taken: readonly string[], index: number
 
 const cases: readonly [string, Model, readonly string[], readonly string[]][] = [
   [
-    'a graph of TLC',
+    'a TLC graph',
     paxos,
     ['Phase1b(a1)', 'Phase1b(a2)', 'Phase2a(1, v2)'],
     ['Phase1a(1)', 'Phase1b(a1)', 'Phase1b(a2)', 'Phase2a(1, v2)'],

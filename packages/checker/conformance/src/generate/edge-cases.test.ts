@@ -28,7 +28,7 @@ describe('generation on edge-case graphs', () => {
     expect(generated.bound).toEqual({ events: 1, behaviours: 2, exact: true });
   });
 
-  it('covers a cycle of the minimum-cost flow that no path touches', () => {
+  it('covers a cycle that is disconnected from the paths in the minimum-cost flow', () => {
     const edges: Edge[] = [
       [0, 'A', 1],
       [0, 'A', 2],

@@ -111,7 +111,7 @@ function dualBound(
       expect(potential(heads[arc] ?? -1)).toBeLessThanOrEqual(potential(tail) + (costs[arc] ?? 0));
     }
   });
-  return supply.reduce((sum, has, node) => sum + ((demand[node] ?? 0) - has) * potential(node), 0);
+  return supply.reduce((sum, supplied, node) => sum + ((demand[node] ?? 0) - supplied) * potential(node), 0);
 }
 
 describe('generated behaviours', () => {

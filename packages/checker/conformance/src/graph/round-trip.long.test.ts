@@ -59,7 +59,7 @@ describe('a state graph round-trips', () => {
     },
   );
 
-  it('finds the specimen files', () => {
+  it('finds the fixture files', () => {
     expect(fixtureNames.length).toBeGreaterThan(20);
   });
 
@@ -100,7 +100,7 @@ describe('a state graph round-trips', () => {
 
 describe('equal graphs are written identically', () => {
   /** Small values that TLC can print in more than one way. */
-  const small: readonly (readonly [text: string, again: string])[] = [
+  const small: readonly (readonly [firstForm: string, secondForm: string])[] = [
     ['0', '0'],
     ['{1, 2}', '1..2'],
     ['[a |-> 1, b |-> m]', '[b |-> m, a |-> 1]'],
@@ -152,8 +152,8 @@ describe('equal graphs are written identically', () => {
     ['Valdot-tlc174.dot', 'Valdot-tlchead.dot'],
     ['ConL-tlchead.dot', 'ConL-colorize.dot'],
     ['ConL-tlchead.dot', 'ConL-stuttering.dot'],
-  ])('%s and %s', async (firstForm, secondForm) => {
-    const [left, right] = [await readFixture(firstForm), await readFixture(secondForm)];
+  ])('%s and %s', async (leftFile, rightFile) => {
+    const [left, right] = [await readFixture(leftFile), await readFixture(rightFile)];
     const lines = (exported: ExportedGraph): string[] => ndjson(exported).split('\n').slice(1);
     expect(lines(right)).toEqual(lines(left));
   });

@@ -27,14 +27,14 @@ const graph = inExample('export');
 const spec = inExample('MCTwoPhase.tla');
 const cfg = inExample('MCTwoPhase.cfg');
 
-/** Copies the example, so that a test can modify it. */
+/** Copies the example, so that a test can modify it. Returns a function that resolves paths in the copy. */
 function copy(name: string): (file: string) => string {
-  const pathIn = join(dir, name);
-  cpSync(fileURLToPath(example), pathIn, {
+  const root = join(dir, name);
+  cpSync(fileURLToPath(example), root, {
     recursive: true,
     filter: (file) => !file.includes('node_modules'),
   });
-  return (file) => join(pathIn, file);
+  return (file) => join(root, file);
 }
 
 describe('openModel', () => {
@@ -59,7 +59,7 @@ describe('openModel', () => {
     expect(graphOnly.graph().size).toBe(texts.graph().size);
   });
 
-  it('has a vocabulary', async () => {
+  it('provides the actions and parameter values for type generation', async () => {
     const text = generateTypes(await openModel({ graph, spec }), 'TwoPhase');
     expect(text).toContain(
       "readonly Finish: { readonly p: 'p1' | 'p2' | 'p3'; readonly d: 'abort' | 'commit' };",
@@ -76,7 +76,7 @@ describe('openModel', () => {
       return readTrace({ file: 'run.ndjson', chunks: [fileOf(header, '{"action":"AskAll"}')] });
     };
     expect(model.admit?.(await trace('["p1","p2","p3"]'))).toEqual([]);
-    // For compatibility, other constants are only a warning unless the cfg file is named.
+    // For compatibility, mismatched constants cause only a warning unless the cfg file is passed explicitly.
     const other = await trace('["p1"]');
     expect(model.admit?.(other)).toEqual([expect.stringMatching(/the trace has \{p1\}, but .*export has/)]);
     const named = await openModel({ graph, spec, cfg });
@@ -122,10 +122,10 @@ describe('openModel', () => {
   });
 
   it.each<[string, (pathIn: (file: string) => string) => OpenModelOptions, RegExp]>([
-    ['is not there', (pathIn) => ({ graph: pathIn('nowhere') }), /nowhere: No such file/],
+    ['does not exist', (pathIn) => ({ graph: pathIn('nowhere') }), /nowhere: No such file/],
     ['is a directory without a manifest', (pathIn) => ({ graph: pathIn('src') }), /no export found/],
     [
-      'has other variables',
+      'has different variables than the module',
       (pathIn) => {
         writeFileSync(
           pathIn('Other.tla'),
@@ -141,7 +141,7 @@ describe('openModel', () => {
       /ending in \.tla/,
     ],
     [
-      'has no module',
+      'has a missing module file',
       (pathIn) => ({ graph: pathIn('export'), spec: pathIn('No.tla') }),
       /cannot read the module/,
     ],

@@ -73,7 +73,7 @@ describe('a model of a TypeScript specification', () => {
     expect(() => modelOf(counter(), constants, { limit: 4 }).graph()).toThrow('more than 4 states');
   });
 
-  it('rejects a trace with other constants', () => {
+  it('rejects a trace with different constants', () => {
     const model = modelOf(counter(), { Max: 4, By: set([modelValue('a')]) });
     const header = {
       format: 'synod',

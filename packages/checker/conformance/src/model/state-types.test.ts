@@ -13,7 +13,7 @@ it.each<readonly [string, readonly Json[], string]>([
   ['a long sequence', [times(50, (i) => i % 2)], 'ReadonlyArray<0 | 1>'],
   ['a sequence that stays empty', [[]], 'ReadonlyArray<unknown>'],
   [
-    'a function with many domains',
+    'a function whose domain varies widely',
     times(100, (i) => ({ first: true, [`key${i}`]: true })),
     'Readonly<Partial<Record<string, true>>>',
   ],

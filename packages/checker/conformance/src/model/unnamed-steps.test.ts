@@ -58,7 +58,7 @@ const shut = { action: 'Shut', state: { open: 0 } };
 describe('a graph with unlabelled transitions', () => {
   it.each([
     ['with its module', { graph: nameless, spec }],
-    ['alone', { graph: nameless }],
+    ['without its module', { graph: nameless }],
   ])('%s is inconclusive for a trace that names actions, valid or not', async (_, options) => {
     const model = await openModel(options);
     for (const events of [[turn, shut], [{ ...turn, state: { open: 0 } }]])
@@ -82,7 +82,7 @@ describe('a graph in which TLC labelled some transitions Next', () => {
     );
   });
 
-  it('gives a verdict that does not depend on those transitions', async () => {
+  it('gives a verdict if the result does not depend on the transitions labelled Next', async () => {
     const model = await openModel({ graph: coarse, spec });
     expect(await verdict(model, { state: { open: 2 } }, shut)).toBe('conforms');
     expect(await verdict(model, turn, { ...shut, state: { open: 3 } })).toBe('diverges');

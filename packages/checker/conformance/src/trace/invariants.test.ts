@@ -33,7 +33,7 @@ it('is inconclusive if an enforced invariant cannot be evaluated', async () => {
   });
 });
 
-it('is inconclusive if enforced invariants are not known', () => {
+it('is inconclusive if invariants are enforced but the model does not provide them', () => {
   const bare = { ...model, searched: undefined, space: { ...model.space, invariants: undefined } };
   expect(reportTrace(traceOfLines(header, [overdraw]), bare, ['run'], { invariants: true }).verdict).toBe(
     'could not tell',

@@ -56,7 +56,7 @@ describe('a certificate', () => {
     expect(certificateDifference(certifyGraph(graphOf()), certifyGraph(graphOf(change)))).toMatch(message);
   });
 
-  it('of an export equals that of the graph, counting a duplicated transition once', async () => {
+  it('is the same for a TLC export and for the graph, counting a duplicated transition once', async () => {
     const line = (from: number, to: number, by: number) =>
       `${from} -> ${to} [label="Add_${by}",color="black",fontcolor="black"];\n`;
     const nodes = [0, 1, 2, 3, 4].map(

@@ -36,7 +36,7 @@ describe('transition deduplication', () => {
     );
   });
 
-  it('emits each transition once after enough passes that retain the reopened states', () => {
+  it('emits each transition once if the input is reread with the reopened states kept open', () => {
     fc.assert(
       fc.property(anyLines, anyWindow, (lines, window) => {
         const scattered = new Set<number>();
@@ -53,7 +53,7 @@ describe('transition deduplication', () => {
     );
   });
 
-  it('closes a state after a window of lines for other states', () => {
+  it('closes a state after a full window of transitions from other states', () => {
     const otherSteps = (count: number): readonly Step[] =>
       Array.from({ length: count }, (_, i) => [1 + i, 0, 0]);
     expect(deduplicate([[0, 0, 0], ...otherSteps(7), [0, 0, 0]], 4).reopened).toEqual(new Set([0]));

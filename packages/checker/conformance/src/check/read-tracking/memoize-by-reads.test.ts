@@ -30,11 +30,11 @@ function apply<T extends string | number | boolean>(
 }
 
 it.each<[string, number, (state: State) => string | number]>([
-  ['one variable', 4, ({ x }) => x * 2],
-  ['the other', 500, (state) => state.y % 7],
+  ['only x', 4, ({ x }) => x * 2],
+  ['only y', 500, (state) => state.y % 7],
   ['nothing', 1, () => 'always'],
   // Once for each nonzero x, and once for each y where x = 0.
-  ['the other in some states only', 503, (state) => String(state.x > 0 || state.y % 3 === 0)],
+  ['x, and y in some states only,', 503, (state) => String(state.x > 0 || state.y % 3 === 0)],
 ])(
   'a function that reads %s is called %i times and has the right value in every state',
   (_, times, evaluate) => {

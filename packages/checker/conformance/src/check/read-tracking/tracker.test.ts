@@ -75,18 +75,22 @@ it.each<[string, number, (state: State) => string | number | boolean]>([
     ({ votes }) => at(votes, 'a1').has([0, 'v']) && at(votes, 'a1').has([0, 'v']),
   ],
   [
-    'two elements, the second in some states only',
+    'two set memberships (the second in some states only)',
     3,
     ({ votes }) => at(votes, 'a1').has([0, 'v']) && at(votes, 'a2').has([1, 'v']),
   ],
-  ['an element of a set that is a variable', 2, ({ sent }) => sent.has(1)],
-  ['an element that is in no state', 1, ({ sent }) => sent.has(3)],
-  ['the elements of one set', 2, ({ votes }) => exists(at(votes, 'a2'), (vote) => equal(vote, [1, 'v']))],
-  ['all elements but one', 1, ({ votes }) => forAll(at(votes, 'a2'), (vote) => !equal(vote, [2, 'v']))],
-  ['its size', 4, ({ votes }) => at(votes, 'a2').size],
-  ['its elements in order', 4, ({ votes }) => [...at(votes, 'a2')].length],
-  ['its key', 4, ({ votes }) => key(at(votes, 'a2'))],
-  ['its hash', 4, ({ votes }) => at(votes, 'a2').hash],
+  ['membership in a set-valued variable', 2, ({ sent }) => sent.has(1)],
+  ['a membership that is false in every state', 1, ({ sent }) => sent.has(3)],
+  ['a set with exists', 2, ({ votes }) => exists(at(votes, 'a2'), (vote) => equal(vote, [1, 'v']))],
+  [
+    'a set with an always-true forAll',
+    1,
+    ({ votes }) => forAll(at(votes, 'a2'), (vote) => !equal(vote, [2, 'v'])),
+  ],
+  ['the size of a set', 4, ({ votes }) => at(votes, 'a2').size],
+  ['a set by iteration', 4, ({ votes }) => [...at(votes, 'a2')].length],
+  ['the key of a set', 4, ({ votes }) => key(at(votes, 'a2'))],
+  ['the hash of a set', 4, ({ votes }) => at(votes, 'a2').hash],
   ['a filtered set', 2, ({ sent }) => filter(sent, (n) => n > 1).size],
   [
     'a set filtered twice',
@@ -97,27 +101,39 @@ it.each<[string, number, (state: State) => string | number | boolean]>([
         (n) => n > 1,
       ).size,
   ],
-  ['the elements and a variable', 3, ({ sent, turn }) => forAll(sent, (n) => n > 1 || n > turn)],
-  ['pairs of its elements', 3, ({ sent }) => exists(sent, (n) => exists(sent, (m) => m > n))],
-  ['a set through a bounded predicate', 3, ({ sent }) => sent.has(2) || exists(sent, throwsForTwo)],
-  ['an image', 4, ({ sent }) => key(map(sent, (n) => n * 2))],
-  ['whether it is a subset', 4, ({ sent }) => isSubset(sent, set([1]))],
-  ['whether it is a superset', 3, ({ sent }) => isSubset(set([1, 2]), sent)],
+  [
+    'a set with a predicate that reads another variable',
+    3,
+    ({ sent, turn }) => forAll(sent, (n) => n > 1 || n > turn),
+  ],
+  ['a set with nested quantifiers', 3, ({ sent }) => exists(sent, (n) => exists(sent, (m) => m > n))],
+  [
+    'a set with a guarded predicate that can throw',
+    3,
+    ({ sent }) => sent.has(2) || exists(sent, throwsForTwo),
+  ],
+  ['a mapped set', 4, ({ sent }) => key(map(sent, (n) => n * 2))],
+  ['whether a set is a subset', 4, ({ sent }) => isSubset(sent, set([1]))],
+  ['whether a set is a superset', 3, ({ sent }) => isSubset(set([1, 2]), sent)],
   ['whether two sets are equal', 16, ({ votes }) => equal(at(votes, 'a1'), at(votes, 'a2'))],
   ['a set as an element of another', 4, ({ sent }) => set<TlaValue>([set([1])]).has(sent)],
   ['one value of a function', 2, ({ maxBal }) => at(maxBal, 'a1') > 0],
-  ['both, in some states', 3, ({ maxBal }) => at(maxBal, 'a1') > 0 || at(maxBal, 'a2') > 0],
+  [
+    'two values of a function (the second in some states only)',
+    3,
+    ({ maxBal }) => at(maxBal, 'a1') > 0 || at(maxBal, 'a2') > 0,
+  ],
   [
     "a function's values up to the first failure",
     3,
     ({ maxBal }) => isFunctionOn(maxBal, acceptors, (n) => n < 1),
   ],
-  ['only its domain', 1, ({ maxBal }) => maxBal.domain.length],
-  ['its key', 4, ({ maxBal }) => key(maxBal)],
-  ['the result of EXCEPT on it', 4, ({ maxBal }) => at(except(maxBal, 'a1', 5), 'a2')],
-  ['a tuple that contains it', 4, ({ maxBal }) => key([0, maxBal])],
+  ['only the domain of a function', 1, ({ maxBal }) => maxBal.domain.length],
+  ['the key of a function', 4, ({ maxBal }) => key(maxBal)],
+  ['the result of EXCEPT on a function', 4, ({ maxBal }) => at(except(maxBal, 'a1', 5), 'a2')],
+  ['a tuple that contains a function', 4, ({ maxBal }) => key([0, maxBal])],
   [
-    'a function built from it',
+    'a function built from another function',
     4,
     ({ maxBal }) =>
       at(
@@ -132,12 +148,12 @@ it.each<[string, number, (state: State) => string | number | boolean]>([
   ],
   ['a copy of the state', 8, (state) => key({ ...state, turn: 1 }.maxBal)],
   [
-    'a value in only one state',
+    'different values depending on the state',
     6,
     ({ turn, sent, maxBal }) =>
       turn === 1 ? at(maxBal, 'a2') : sent.has(2) && sent.has(1) ? key(at(maxBal, 'a1')) : 'no',
   ],
-])('a function that reads %s has %i outcomes, and the right one in every state', (_, count, evaluate) => {
+])('an expression that reads %s has %i outcomes and is correct in every state', (_, count, evaluate) => {
   const { outcomeIds, outcomes } = forAllStates(evaluate);
   expect(Array.from(outcomeIds, (id) => outcomes[id])).toEqual(states.map(evaluate));
   expect(outcomes).toHaveLength(count);

@@ -65,9 +65,9 @@ describe('readTlcExport', () => {
   it.each([
     ['a label that is not in the manifest', { dot: dot.replace('Stay', 'Leave') }, /steps\.dot|Leave/],
     ['a step with an unknown state', { dot: dot.replace('22 [label="n = 1"];\n', '') }, /22/],
-    ['a graph of fewer states than TLC counted', { distinct: 3 }, /3/],
+    ['a graph with fewer states than TLC counted', { distinct: 3 }, /3/],
     [
-      'a state without its operators',
+      'a state without operator values',
       { states: states.slice(0, states.indexOf('\n') + 1) },
       /1 states, but the graph has 2/,
     ],
@@ -76,7 +76,7 @@ describe('readTlcExport', () => {
       { states: `${states}<<"S", <<7>>, TRUE, {}>>\n` },
       /is not in the graph/,
     ],
-    ['a line of another kind', { states: states.replace('"S"', '"T"') }, /does not have the form <<"S"/],
+    ['a line with the wrong tag', { states: states.replace('"S"', '"T"') }, /does not have the form <<"S"/],
     ['an unparsable value', { states: states.replace('FALSE', 'FAL?E') }, /Expected/],
     ['a line with a missing operator', { states: states.replace(', {<<1>>}', '') }, /2 values/],
   ])('rejects %s', async (_, change, message) => {

@@ -8,7 +8,7 @@ const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 /** Reads blocks of lines, and returns the value texts of each line. */
 function readLines(blocks: readonly (readonly string[])[], variables = 2, operators = 2): unknown[] {
   const texts: string[] = [];
-  const number: ValueInterner = (text, place) => {
+  const intern: ValueInterner = (text, place) => {
     parseValue(text, place);
     const known = texts.indexOf(text);
     return known < 0 ? texts.push(text) - 1 : known;
@@ -27,8 +27,8 @@ function readLines(blocks: readonly (readonly string[])[], variables = 2, operat
   const repeat = <T>(length: number, item: T): T[] => Array.from({ length }, () => item);
   const lines = new StateLineParser(
     states,
-    repeat(variables, number),
-    repeat(operators, number),
+    repeat(variables, intern),
+    repeat(operators, intern),
     'states.txt',
   );
   const read: unknown[] = [];
@@ -78,16 +78,16 @@ describe('StateLineParser', () => {
   it('either rejects a line that lost a byte or reads it differently', () => {
     const intact = JSON.stringify(readLines([[good, good, good]]));
     for (let i = 0; i < good.length; i++) {
-      const lost = good.slice(0, i) + good.slice(i + 1);
-      const result = resultOrError(() => readLines([[good, lost, good]]));
+      const corrupted = good.slice(0, i) + good.slice(i + 1);
+      const result = resultOrError(() => readLines([[good, corrupted, good]]));
       const isRejected = result instanceof InputError && result.place?.file === 'states.txt';
       const isDifferent = Array.isArray(result) && JSON.stringify(result) !== intact;
-      expect(isRejected || isDifferent, lost).toBe(true);
+      expect(isRejected || isDifferent, corrupted).toBe(true);
     }
   });
 
   it.each([
-    ['another head', good.replace('"S"', '"T"'), 'does not have the form <<"S", state, 2 values>>'],
+    ['the wrong tag', good.replace('"S"', '"T"'), 'does not have the form <<"S", state, 2 values>>'],
     ['a missing value', good.replace(', TRUE', ''), 'does not have the form <<"S", state, 2 values>>'],
     ['an extra value', good.replace('TRUE', 'TRUE, 1'), 'does not have the form <<"S", state, 2 values>>'],
     [
@@ -98,7 +98,7 @@ describe('StateLineParser', () => {
     ['trailing text', `${good} `, 'does not have the form <<"S", state, 2 values>>'],
     ['a missing closing bracket', good.slice(0, -1), 'does not have the form <<"S", state, 2 values>>'],
     ['an unknown state', good.replace('{1, 2}', '"none"'), 'has a state that is not in the graph'],
-  ])('rejects a line with %s and reports its number', (_, other, message) => {
+  ])('rejects a line with %s and reports the line number', (_, other, message) => {
     for (const blocks of [[[other]], [[good, other]], [[good], [other]]]) {
       const result = resultOrError(() => readLines(blocks));
       expect(result).toBeInstanceOf(InputError);

@@ -118,8 +118,18 @@ describe('parts that were not compared', () => {
   });
 
   it.each<[string, SeededBug, TranscriptionOptions, RegExp]>([
-    ['another module', { specification: { name: 'Loan' } }, {}, /is named Loan, but this module is Loans/],
-    ['other variables', { specification: { variables: ['lent'] } }, {}, /declares the variables asked, lent/],
+    [
+      'a different module name',
+      { specification: { name: 'Loan' } },
+      {},
+      /is named Loan, but this module is Loans/,
+    ],
+    [
+      'different variables',
+      { specification: { variables: ['lent'] } },
+      {},
+      /declares the variables asked, lent/,
+    ],
     ['an extra constant', { specification: { constantNames: ['Readers'] } }, {}, /did you mean Reader\?/],
     ['more states than the limit', {}, { limit: 10 }, /more than 10 states/],
     ['no cfg file', {}, { cfg: 'nowhere.cfg' }, /nowhere\.cfg: No such file/],

@@ -117,7 +117,7 @@ describe('a DOT graph', () => {
     );
   });
 
-  it('keeps a label that cannot be parsed as an action name', async () => {
+  it('treats an unparsable label as an action name', async () => {
     const exported = await read(dotFile([dotState(1, 'x = 0', true), dotStep(1, 'A[1', 1)]));
     expect(steps(exported)).toEqual(['x=0 A[1 x=0']);
     expect(exported.warnings).toEqual([
@@ -153,7 +153,7 @@ describe('a plain dump', () => {
   });
 });
 
-describe('printed states and transitions', () => {
+describe('states and transitions printed by TLC', () => {
   const text = fixtureText('ConST-tlc173.out');
 
   it('list every action that explains a transition', async () => {
@@ -187,7 +187,7 @@ describe('printed states and transitions', () => {
     await expect(read(text, { counts })).rejects.toThrow(message);
   });
 
-  it('must have as many variables as are named', async () => {
+  it('are rejected if the number of variable names does not match', async () => {
     await expect(read(text, { variables: ['x'] })).rejects.toThrow(/2 variables, but 1 names/);
   });
 });

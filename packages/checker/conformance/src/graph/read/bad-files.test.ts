@@ -26,8 +26,8 @@ async function errorFor(text: string): Promise<string> {
 describe('a file that is not a complete graph is rejected', () => {
   const state = dotState(1, 'x = 0', true);
   it.each([
-    ['nothing', '', /^-: The file is empty/],
-    ['blanks', ' \n\n', /^-: The file is empty/],
+    ['an empty file', '', /^-: The file is empty/],
+    ['only whitespace', ' \n\n', /^-: The file is empty/],
     ['prose', 'Dear reader,\n', /^-: This is not a state graph or an error trace/],
     ['DOT from another tool', 'digraph G { a -> b }\n', /^-: This DOT graph was not written by TLC/],
     ['truncated DOT', fixtureText('ConL-tlc174.dot').slice(0, 500), /^\d+: /],
@@ -36,7 +36,7 @@ describe('a file that is not a complete graph is rejected', () => {
       dotFile([state, dotStep(1, 'A', 2)]),
       /^6: A transition refers to state 2, which is not in the graph/,
     ],
-    ['the option strict', fixtureText('ConL-strict.dot'), /^-: .*"strict"/],
+    ['DOT dumped with the "strict" option', fixtureText('ConL-strict.dot'), /^-: .*"strict"/],
     [
       'one state with two IDs',
       dotFile([state, dotState(2, 'x = 0')]),
@@ -48,8 +48,8 @@ describe('a file that is not a complete graph is rejected', () => {
       fixtureText('Val-tlc174.dump').slice(0, 200),
       /^\d+: The dump ends in the middle of state/,
     ],
-    ['no S or T', '<<"X", <<1>>>>\n', /^1: Expected a state, <<"S"/],
-    ['another JSON', '{"a": 1}', /^-: This JSON is neither/],
+    ['a tuple tagged neither "S" nor "T"', '<<"X", <<1>>>>\n', /^1: Expected a state, <<"S"/],
+    ['unrelated JSON', '{"a": 1}', /^-: This JSON is neither/],
     ['truncated JSON', fixtureText('BadL.json').slice(0, 300), /^-: This is not JSON, or it is truncated/],
     [
       'ITF',
@@ -71,13 +71,13 @@ describe('an invalid state graph is rejected with its line and field', async () 
   const [header = '', first = '', second = ''] = valid.split('\n');
   const change = (from: string | RegExp, to: string): string => {
     const text = valid.replace(from, to);
-    if (text === valid) throw new Error(`nothing is ${String(from)}`);
+    if (text === valid) throw new Error(`no match for ${String(from)}`);
     return text;
   };
 
   it.each([
     [
-      'another version',
+      'an unsupported version',
       change('"graph":1', '"graph":2'),
       /^1: The header has "graph": 2, but only version 1/,
     ],
@@ -97,7 +97,7 @@ describe('an invalid state graph is rejected with its line and field', async () 
       /^1: The header's "variables" must be an array of distinct/,
     ],
     ['an invalid count', change('"states":6', '"states":-6'), /^1: The header's "states" must be/],
-    ['no count', change('"initial":1,"steps"', '"steps"'), /^1: The header's "initial" must be/],
+    ['a missing count', change('"initial":1,"steps"', '"steps"'), /^1: The header's "initial" must be/],
     [
       'a non-Boolean flag',
       change('"exact":true', '"exact":1'),
@@ -105,7 +105,11 @@ describe('an invalid state graph is rejected with its line and field', async () 
     ],
     ['model values that are not names', change('["p1","p2"]', '[1]'), /^1: The header's "modelValues"/],
     ['invalid formals', change('"graph":1', '"graph":1,"formals":{"A":[1]}'), /^1: The header's "formals"/],
-    ['an empty behaviour', change('"graph":1', '"graph":1,"behaviours":[{"states":[9]}]'), /"behaviours"/],
+    [
+      'a behaviour with an unknown state',
+      change('"graph":1', '"graph":1,"behaviours":[{"states":[9]}]'),
+      /"behaviours"/,
+    ],
     [
       'a loop index out of range',
       change('"graph":1', '"graph":1,"behaviours":[{"states":[0],"loop":1}]'),
@@ -164,9 +168,9 @@ describe('an invalid state graph is rejected with its line and field', async () 
       valid.split('\n').slice(0, -3).join('\n'),
       /^-: Found 11 transitions, but the header declares 13/,
     ],
-    ['an array', `${header}\n[]\n`, /^2: A transition must be an object/],
+    ['a line that is an array', `${header}\n[]\n`, /^2: A transition must be an object/],
     [
-      'too many initial states',
+      'fewer initial states than declared',
       change('"initial":1,', '"initial":2,'),
       /^-: Found 1 initial states, but the header declares 2/,
     ],
@@ -178,7 +182,7 @@ describe('an invalid state graph is rejected with its line and field', async () 
     ['no states', '"states":[', '"stats":[', /A state graph has an unknown field "stats"/],
     ['no list of steps', '"steps":[', '"steps":1,"x":[', /A state graph has an unknown field "x"/],
     ['an invalid header', '{"header":{', '{"header":1,"x":{', /A state graph has an unknown field "x"/],
-    ['another version', '"graph":1', '"graph":"1"', /"graph": "1", but only version 1/],
+    ['an unsupported version', '"graph":1', '"graph":"1"', /"graph": "1", but only version 1/],
   ])('as one JSON document: %s', async (_, from, to, message) => {
     const document = json(await readFixture('ConL-tlchead.dot'));
     expect(document).toContain(from);

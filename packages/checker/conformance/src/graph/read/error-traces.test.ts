@@ -40,7 +40,7 @@ describe("error traces in TLC's console output", () => {
     expect(rest.at(-1)).toBe(last);
   });
 
-  it('may be several if TLC continued after an error', () => {
+  it('are all read if TLC continued after an error', () => {
     const other = '1: <Initial predicate>\n/\\ x = 1\n/\\ o = {}';
     const [header = ''] = lines([start, added, start, added, other]);
     expect(JSON.parse(header)).toMatchObject({

@@ -37,7 +37,7 @@ async function outcome(lines: readonly string[]): Promise<unknown> {
 }
 
 /** Indents the lines, which disables the fast path and forces a full parse. */
-const parsed = (lines: readonly string[]): readonly string[] => lines.map((line) => ` ${line}`);
+const indented = (lines: readonly string[]): readonly string[] => lines.map((line) => ` ${line}`);
 
 const fragments = [
   '"',
@@ -77,7 +77,7 @@ describe('the fast path for graph lines', () => {
   it('agrees with the full parser', async () => {
     const result = await outcome(file);
     expect(result).toHaveLength(file.length);
-    expect(await outcome(parsed(file))).toEqual(result);
+    expect(await outcome(indented(file))).toEqual(result);
   });
 
   it('gives the same result or error as the full parser on corrupted lines', async () => {
@@ -88,7 +88,7 @@ describe('the fast path for graph lines', () => {
           const text = lines[line] as string;
           lines[line] = text.slice(0, at) + insert + text.slice(at + cut);
         }
-        expect(await outcome(lines)).toEqual(await outcome(parsed(lines)));
+        expect(await outcome(lines)).toEqual(await outcome(indented(lines)));
       }),
     );
   });
@@ -108,6 +108,6 @@ describe('the fast path for graph lines', () => {
     ],
   ])('defers to the full parser for %s', async (_, line) => {
     const lines = [...file, line];
-    expect(await outcome(lines)).toEqual(await outcome(parsed(lines)));
+    expect(await outcome(lines)).toEqual(await outcome(indented(lines)));
   });
 });

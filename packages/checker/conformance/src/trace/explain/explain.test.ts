@@ -92,7 +92,7 @@ describe('explaining a mismatch', () => {
   });
 });
 
-describe('a partial order', () => {
+describe('a partially ordered trace', () => {
   const log = (process: string, seq: number, event: object) => ({
     process,
     seq,
@@ -100,7 +100,7 @@ describe('a partial order', () => {
     ...event,
   });
 
-  it('is explained after every longest prefix', async () => {
+  it('gets an explanation for each longest matching prefix', async () => {
     const events = [log('p', 0, tick('a', 1)), log('q', 0, tick('a', 1))];
     const { prefixes, prefixCount, first, lanes } = explainTrace(await validate(events, { order: 'clock' }));
     expect(prefixCount).toBe(2);
@@ -135,7 +135,7 @@ describe('a partial order', () => {
 });
 
 describe('an unrecorded step', () => {
-  it('is suggested if it lets the trace continue, furthest first', async () => {
+  it('is suggested if it lets more events match, longest match first', async () => {
     const suggestion = suggestHidden(await validate([tick('a'), meet('a'), strike('b')]));
     expect(suggestion).toMatchObject([
       { type: 'hidden', step: 'Tick', matched: 3, conforms: true },

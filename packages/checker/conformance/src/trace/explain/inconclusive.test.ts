@@ -37,7 +37,7 @@ describe('a diverging trace', () => {
     expect(await reasonFor([tick('a', 1), tick('a', 1)])).toBeUndefined();
   });
 
-  it('of several processes is checked on all events that do not follow an out-of-bounds one', async () => {
+  it('with several processes is validated on all events that are not causally after an out-of-bounds event', async () => {
     const outOfBounds = logged('p', 0, {}, tick('z'));
     const follower = logged('q', 1, { p: 1 }, tick('a', 2));
     const order = { order: 'clock' };

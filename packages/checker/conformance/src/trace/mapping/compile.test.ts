@@ -39,23 +39,27 @@ describe('a mapping file', () => {
   });
 
   it.each([
-    ['no JSON', '{"map": 1', 'Invalid or truncated JSON'],
-    ['nothing', '', 'm.json: The file is empty'],
+    ['invalid JSON', '{"map": 1', 'Invalid or truncated JSON'],
+    ['empty', '', 'm.json: The file is empty'],
     ['an array', '[]', 'm.json: the mapping: expected an object with "map": 1, "spec" and "lines"'],
     ['a trace', '{"trace":1,"spec":"S"}', 'm.json: the mapping: expected an object with "map": 1'],
-    ['another version', '{"map":2,"spec":"S","lines":[{}]}', 'm.json:1: map: must be 1, but is 2.'],
+    ['in an unsupported version', '{"map":2,"spec":"S","lines":[{}]}', 'm.json:1: map: must be 1, but is 2.'],
     [
       'nested too deeply',
       `{"map":1,"spec":"S","lines":[{"state":${nested(100_000)}}]}`,
       'nested more than 200',
     ],
-    ['no rules', '{"map":1,"spec":"S","lines":[]}', 'lines: must have at least one rule, but is an array.'],
     [
-      'a mistyped field',
+      'without rules',
+      '{"map":1,"spec":"S","lines":[]}',
+      'lines: must have at least one rule, but is an array.',
+    ],
+    [
+      'using a misspelled field',
       '{"map":1,"spec":"S","line":[]}',
       'm.json:1: line: unknown field (did you mean lines?)',
     ],
-    ['rules that are none', '{"map":1,"spec":"S","lines":[[]]}', 'm.json:1: rule 1: '],
+    ['using an array as a rule', '{"map":1,"spec":"S","lines":[[]]}', 'm.json:1: rule 1: '],
   ])('that is %s is rejected', async (_, text, message) => {
     expect(await rejectionOf(() => readMapping(text, 'm.json'))).toContain(message);
   });
@@ -73,17 +77,17 @@ describe('a mapping file', () => {
       'rule 2: acton: unknown field (did you mean action?)',
     ],
     [
-      'an unknown field in every',
+      'an unknown field in "every"',
       { every: { proces: 'a' } },
       'every.proces: unknown field (did you mean process?)',
     ],
-    ['an action in every', { every: { action: 'a' } }, 'every.action: unknown field'],
+    ['an action in "every"', { every: { action: 'a' } }, 'every.action: unknown field'],
     ['a non-string spec name', { spec: 3 }, 'spec: must be a string, but is 3.'],
     ['an empty spec name', { spec: '' }, 'spec must not be empty'],
     ['invalid constants', { constants: { N: null } }, 'constants.N: '],
     ['an invalid initial state', { init: { x: 0.5 } }, 'init.x: '],
     [
-      'another order',
+      'an unknown order',
       { order: 'partial' },
       'order: must be "total", "clock" or "interval", but is "partial".',
     ],
@@ -112,15 +116,15 @@ describe('a mapping file', () => {
   });
 
   it.each([
-    ['nothing', {}, 'rule 2: needs at least one of "action", "state", "derived" and "ignore".'],
+    ['no output fields', {}, 'rule 2: needs at least one of "action", "state", "derived" and "ignore".'],
     ['only a process', { process: 'a' }, 'rule 2: needs at least one of'],
     [
-      'ignore and an action',
+      'both "ignore" and an action',
       { ignore: true, action: 'A' },
       'rule 2: "ignore" cannot be combined with action: an ignored line produces no event.',
     ],
-    ['ignore that is not true', { ignore: false }, 'rule 2: ignore: must be true, but is false.'],
-    ['null', { state: { x: null } }, 'rule 2: state.x: null is not a TLA+ value; omit the field.'],
+    ['an "ignore" value other than true', { ignore: false }, 'rule 2: ignore: must be true, but is false.'],
+    ['a null value', { state: { x: null } }, 'rule 2: state.x: null is not a TLA+ value; omit the field.'],
     [
       'an invalid path',
       { action: '$.a..b' },
@@ -143,7 +147,7 @@ describe('a mapping file', () => {
       'rule 2: state.x: #set must be an array.',
     ],
     [
-      'an unknown step',
+      'an unknown field next to #from',
       { action: { '#from': '$.a', maps: {} } },
       'rule 2: action: unknown field "maps" next to #from (did you mean map?); expected one of match, each, map, as, else, optional.',
     ],
@@ -163,12 +167,12 @@ describe('a mapping file', () => {
       'rule 2: action.as: expected one of int, string',
     ],
     [
-      'else and optional',
+      'both "else" and "optional"',
       { action: { '#from': '$.a', else: 1, optional: true } },
       'rule 2: action: "else" and "optional" are mutually exclusive.',
     ],
     [
-      'optional that is not true',
+      'an "optional" value other than true',
       { action: { '#from': '$.a', optional: 'yes' } },
       'rule 2: action.optional: must be true, but is "yes".',
     ],
@@ -178,7 +182,7 @@ describe('a mapping file', () => {
       'rule 2: action.match: invalid regular expression: ',
     ],
     [
-      'no expression',
+      'a non-string "match"',
       { action: { '#from': '$.a', match: 1 } },
       'rule 2: action.match: must be a regular expression, but is 1.',
     ],
@@ -188,7 +192,7 @@ describe('a mapping file', () => {
       'rule 2: action: $<ode> is not defined earlier in "let" or by a capture group (?<ode>…) of the rule; the defined names are id.',
     ],
     [
-      'an element outside of each',
+      'an invalid element path in "each"',
       { action: { '#from': '@.a' }, state: { x: { '#from': '$.a', each: '@..' } } },
       'rule 2: state.x.each: @.. is not a valid path',
     ],
@@ -203,41 +207,41 @@ describe('a mapping file', () => {
 
   it.each([
     [
-      'a name that is not a path',
+      'a key that is not a path',
       { 'msg.id': 1 },
       'when["msg.id"]: the key of a condition must be a path: write "$.msg.id".',
     ],
     [
-      'a name with a space',
+      'a key with a space',
       { 'msg id': 1 },
       'when["msg id"]: the key of a condition must be a path like $.a.b[0] or $["a.b"].',
     ],
-    ['an element', { '@.a': 1 }, 'when["@.a"]: the key of a condition must be a path'],
+    ['an element path (@) as its key', { '@.a': 1 }, 'when["@.a"]: the key of a condition must be a path'],
     [
       'no alternatives',
       { '$.a': [] },
       'when["$.a"]: an array of alternatives must be non-empty and contain only scalars.',
     ],
-    ['an array', { '$.a': [[1]] }, 'when["$.a"]: an array of alternatives must'],
+    ['a nested array', { '$.a': [[1]] }, 'when["$.a"]: an array of alternatives must'],
     [
       'an invalid regular expression',
       { '$.a': { match: 'a\n(' } },
       'when["$.a"]: invalid regular expression: ',
     ],
     ['an invalid escape', { '$.a': { match: '\\-' } }, 'invalid regular expression: '],
-    ['no expression', { '$.a': { match: 1 } }, '"match" must be a regular expression, but is 1.'],
+    ['a non-string "match"', { '$.a': { match: 1 } }, '"match" must be a regular expression, but is 1.'],
     [
       'an invalid existence test',
       { '$.a': { exists: 'yes' } },
       '"exists" must be true or false, but is "yes".',
     ],
     [
-      'something unknown',
+      'an unknown operator',
       { '$.a': { matches: 'a' } },
       'a condition must be a constant, an array of constants, {"match": …} or {"exists": …} (did you mean match?).',
     ],
-    ['two things', { '$.a': { match: 'a', exists: true } }, 'a condition must be a constant'],
-    ['nothing', { '$.a': {} }, 'a condition must be a constant'],
+    ['two operators', { '$.a': { match: 'a', exists: true } }, 'a condition must be a constant'],
+    ['no operator', { '$.a': {} }, 'a condition must be a constant'],
   ])('with a condition that has %s is rejected', async (_, when, message) => {
     expect(await rejectionOf(() => mapping({ lines: [rule, { ...rule, when }] }))).toContain(
       `m.json:1: rule 2: `,
