@@ -26,43 +26,43 @@ function successors(
   return next === undefined ? [] : [next];
 }
 
-/** A seeded random number generator (mulberry32). */
-export function seededRandom(seed: number): (below: number) => number {
+/** A seeded random number generator (mulberry32). It returns integers from 0 to `limit - 1`. */
+export function seededRandom(seed: number): (limit: number) => number {
   let state = seed;
-  return (below) => {
+  return (limit) => {
     state = (state + 0x6d2b79f5) | 0;
     let mixed = Math.imul(state ^ (state >>> 15), state | 1);
     mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
-    return ((mixed ^ (mixed >>> 14)) >>> 0) % below;
+    return ((mixed ^ (mixed >>> 14)) >>> 0) % limit;
   };
 }
 
-function key(below: (limit: number) => number): string {
-  return below(2) === 0 ? 'a' : 'b';
+function randomKey(randomInt: (limit: number) => number): string {
+  return randomInt(2) === 0 ? 'a' : 'b';
 }
 
 /** The arguments and result of each kind of operation. The result is random, so it may be wrong. */
 const generators = {
-  read: (below) => [null, below(3)],
-  write: (below) => [below(3), null],
-  cas: (below) => [[below(3), below(3)], below(4) > 0],
+  read: (randomInt) => [null, randomInt(3)],
+  write: (randomInt) => [randomInt(3), null],
+  cas: (randomInt) => [[randomInt(3), randomInt(3)], randomInt(4) > 0],
   acquire: () => [null, null],
-  token: (below) => [null, below(6)],
-  release: (below) => [null, below(2) === 0 ? null : false],
-  enqueue: (below) => [below(3), null],
-  dequeue: (below) => [null, below(4) === 0 ? null : below(3)],
-  get: (below) => [key(below), below(3) === 0 ? null : below(2)],
-  put: (below) => [[key(below), below(2)], null],
-  delete: (below) => [key(below), below(3) > 0],
-  txn: (below) => {
-    const [one, two, value] = [key(below), key(below), below(2)];
+  token: (randomInt) => [null, randomInt(6)],
+  release: (randomInt) => [null, randomInt(2) === 0 ? null : false],
+  enqueue: (randomInt) => [randomInt(3), null],
+  dequeue: (randomInt) => [null, randomInt(4) === 0 ? null : randomInt(3)],
+  get: (randomInt) => [randomKey(randomInt), randomInt(3) === 0 ? null : randomInt(2)],
+  put: (randomInt) => [[randomKey(randomInt), randomInt(2)], null],
+  delete: (randomInt) => [randomKey(randomInt), randomInt(3) > 0],
+  txn: (randomInt) => {
+    const [one, two, value] = [randomKey(randomInt), randomKey(randomInt), randomInt(2)];
     const read = (result: unknown): unknown => [
       ['get', one, result],
       ['put', two, value],
     ];
-    return [read(null), read(below(2) === 0 ? null : below(2))];
+    return [read(null), read(randomInt(2) === 0 ? null : randomInt(2))];
   },
-} satisfies Record<string, (below: (limit: number) => number) => readonly [unknown, unknown]>;
+} satisfies Record<string, (randomInt: (limit: number) => number) => readonly [unknown, unknown]>;
 
 /**
  * A history of four processes and about seven operations, including unknown outcomes and operations that never
@@ -72,21 +72,21 @@ export function randomHistory(
   seed: number,
   operations: readonly (keyof typeof generators)[],
 ): HistoryEvent[] {
-  const below = seededRandom(seed);
+  const randomInt = seededRandom(seed);
   const events: HistoryEvent[] = [];
   const open = new Map<number, HistoryEvent>();
   for (let step = 0; step < 14; step++) {
-    const process = below(4);
+    const process = randomInt(4);
     const call = open.get(process);
-    const kind = operations[below(operations.length)] as keyof typeof generators;
-    const [value, result] = generators[kind](below);
+    const kind = operations[randomInt(operations.length)] as keyof typeof generators;
+    const [value, result] = generators[kind](randomInt);
     if (call === undefined) {
       const event = { process, type: 'invoke', f: kind === 'token' ? 'acquire' : kind, value } as const;
       events.push(event);
       open.set(process, { ...event, value: result });
     } else {
       open.delete(process);
-      const type = (['ok', 'ok', 'ok', 'ok', 'info', 'fail'] as const)[below(6)] ?? 'ok';
+      const type = (['ok', 'ok', 'ok', 'ok', 'info', 'fail'] as const)[randomInt(6)] ?? 'ok';
       events.push({ ...call, type });
     }
   }

@@ -18,28 +18,33 @@ export interface SimulationOptions {
 interface Call {
   readonly event: HistoryEvent;
   readonly keys: readonly number[];
-  readonly outcome: 'answered' | 'done' | 'lost';
-  answer?: unknown;
+  readonly outcome: 'acknowledged' | 'ackLost' | 'requestLost';
+  result?: unknown;
 }
 
 /** The history of a store whose operations take effect atomically, between invocation and completion. */
 export function simulateHistory(options: SimulationOptions): HistoryEvent[] {
   const { seed, operations, keys, clients, lostOneIn, revisions = false, wrongOneIn = 0 } = options;
-  const below = seededRandom(seed);
+  const randomInt = seededRandom(seed);
   const events: HistoryEvent[] = [];
   const open = new Map<number, Call>();
   const values = new Map<number, number>();
-  const names = Array.from({ length: clients }, (_, index) => index);
+  const processIds = Array.from({ length: clients }, (_, index) => index);
   let revision = 0;
   let nextValue = 0;
   const call = (process: number): void => {
-    const f = (['get', 'put', revisions ? 'txn' : 'put'] as const)[below(3)] ?? 'get';
-    const [one, other, value] = [below(keys), below(keys), nextValue++];
+    const f = (['get', 'put', revisions ? 'txn' : 'put'] as const)[randomInt(3)] ?? 'get';
+    const [one, other, value] = [randomInt(keys), randomInt(keys), nextValue++];
     const actions = [
       ['get', one],
       ['put', other, value],
     ];
-    const outcome = f === 'get' || below(lostOneIn) > 0 ? 'answered' : below(2) === 0 ? 'done' : 'lost';
+    const outcome =
+      f === 'get' || randomInt(lostOneIn) > 0
+        ? 'acknowledged'
+        : randomInt(2) === 0
+          ? 'ackLost'
+          : 'requestLost';
     const event: HistoryEvent = {
       process,
       type: 'invoke',
@@ -58,8 +63,9 @@ export function simulateHistory(options: SimulationOptions): HistoryEvent[] {
         f === 'put' ? (value as number) : ((value as number[][])[1]?.[2] ?? 0),
       );
     }
-    const reportedValue = wrongOneIn > 0 && below(wrongOneIn) === 0 ? below(nextValue) : read;
-    const reportedRevision = wrongOneIn > 0 && below(wrongOneIn) === 0 ? below(revision + 1) : revision;
+    const reportedValue = wrongOneIn > 0 && randomInt(wrongOneIn) === 0 ? randomInt(nextValue) : read;
+    const reportedRevision =
+      wrongOneIn > 0 && randomInt(wrongOneIn) === 0 ? randomInt(revision + 1) : revision;
     if (!revisions) return f === 'get' ? reportedValue : null;
     if (f === 'txn') return { revision: reportedRevision, responses: [reportedValue, null] };
     return f === 'get'
@@ -68,22 +74,23 @@ export function simulateHistory(options: SimulationOptions): HistoryEvent[] {
   };
   for (;;) {
     if (nextValue === operations && open.size === 0) return events;
-    const client = below(clients);
-    const process = names[client] ?? 0;
+    const client = randomInt(clients);
+    const process = processIds[client] ?? 0;
     const pending = open.get(process);
     if (pending === undefined) {
       if (nextValue < operations) call(process);
-    } else if (pending.answer === undefined && pending.outcome !== 'lost') pending.answer = execute(pending);
+    } else if (pending.result === undefined && pending.outcome !== 'requestLost')
+      pending.result = execute(pending);
     else {
-      const type = pending.outcome === 'answered' ? 'ok' : 'info';
-      events.push({ ...pending.event, type, value: type === 'ok' ? pending.answer : null });
+      const type = pending.outcome === 'acknowledged' ? 'ok' : 'info';
+      events.push({ ...pending.event, type, value: type === 'ok' ? pending.result : null });
       open.delete(process);
-      if (type === 'info') names[client] = process + clients;
+      if (type === 'info') processIds[client] = process + clients;
     }
   }
 }
 
-/** A model in which each change has a higher revision than all before it. */
+/** Wraps a model so that each write must have a higher revision than all earlier writes. */
 export function withIncreasingRevisions(model: Model): Model<readonly [revision: number, state: unknown]> {
   const isChange = (a: unknown, b: unknown): boolean => model.key?.(a) !== model.key?.(b);
   return {

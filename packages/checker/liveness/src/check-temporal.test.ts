@@ -33,18 +33,13 @@ describe('temporalChecker', () => {
   it.each<[string, Temporal, readonly Temporal[], readonly [number, number] | 'holds']>([
     ['<>Q', eventually(Q), [], [0, 0]],
     ['<>Q, with WF(A)', eventually(Q), [fair('weak', A)], [0, 2]],
-    ['<>Q, with SF(B) too', eventually(Q), [fair('weak', A), fair('strong', B)], 'holds'],
+    ['<>Q, with WF(A) and SF(B)', eventually(Q), [fair('weak', A), fair('strong', B)], 'holds'],
     ['P ~> Q', always(or(not(P), eventually(Q))), [fair('weak', A)], [0, 2]],
     ['[]<>P, with WF(A)', always(eventually(P)), [fair('weak', A)], [2, 0]],
     ['SF(B)', fair('strong', B), [fair('weak', A)], [0, 2]],
     ['SF(B) => <>Q, with WF(A)', or(not(fair('strong', B)), eventually(Q)), [fair('weak', A)], 'holds'],
     ['<>[]Q \\/ []<>P', or(eventually(always(Q)), always(eventually(P))), [], [0, 0]],
-    [
-      '[](P => <>(Q /\\ []Q)), with both',
-      always(or(not(P), eventually(always(Q)))),
-      [fair('strong', B)],
-      [2, 0],
-    ],
+    ['[](P => <>[]Q), with SF(B)', always(or(not(P), eventually(always(Q)))), [fair('strong', B)], [2, 0]],
   ])('%s', (_, property, given, expected) => {
     const verdict = temporalChecker(ring, ringAtoms)({ property, given });
     expect(verdict.holds ? 'holds' : [verdict.lasso.prefix.length, verdict.lasso.cycle.length]).toEqual(

@@ -3,7 +3,7 @@ import { smallConsensus, smallPaxos } from '../test/models.js';
 import { checkLiveness, type LivenessClaim, type LivenessRow } from './claims.js';
 import { unroll } from './lasso.js';
 
-/** For each row: the dropped premise, followed by the labels of the lasso's steps or by "holds". */
+/** Summarizes each result as the name of the dropped premise, followed by the labels of the lasso's steps or by "holds". */
 function summarize({ graph }: LivenessClaim, rows: readonly LivenessRow[]) {
   return rows.map(({ dropped, verdict, expected }) => {
     expect(expected).toBe(true);
@@ -54,7 +54,7 @@ describe('checkLiveness', () => {
     ]);
   });
 
-  it('needs no fairness of acceptors outside Q', () => {
+  it('requires no fairness for acceptors outside LiveQuorum', () => {
     expect(smallPaxos().premises.flatMap(({ fairness }) => fairness.map(({ name }) => name))).toEqual([
       'WF_vars(Phase1a(0))',
       'WF_vars(Phase1b(a1))',

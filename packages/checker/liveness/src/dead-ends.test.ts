@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { parseGraph } from '../test/graphs.js';
 import { findDeadEnd } from './dead-ends.js';
 
-/** The state in which `at` has the given value. */
+/** The state in which the graph's only variable has the given value. */
 const at = (graph: StateGraph, value: number): number => graph.find([value]);
 
 it('finds a shortest path to a state from which the goal is unreachable', () => {

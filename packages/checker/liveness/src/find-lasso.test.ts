@@ -99,7 +99,7 @@ describe('findLasso', () => {
     expect(findLasso(problem(3, steps, 2, { weak: ['B'], strong: ['A'] })).holds).toBe(true);
   });
 
-  it('removes the states that enable an untaken strongly fair action, and decomposes the rest again', () => {
+  it('removes the states that enable an untaken strongly fair action, and recomputes the SCCs of the rest', () => {
     // 1 and 2 form a cycle without A. 0 is in the same SCC, and enables A.
     const steps: readonly Triple[] = [
       [0, 'B', 1],
@@ -145,7 +145,7 @@ describe('findLasso', () => {
     expect(findLasso({ graph, fairness, goal })).toMatchObject({ holds: false, states: 2 });
   });
 
-  it('does not satisfy fairness with a forbidden step', () => {
+  it('does not let a forbidden step satisfy a fairness condition', () => {
     // B cycles in one direction. A cycles in the other, and is always enabled but forbidden.
     const ring: readonly Triple[] = [0, 1, 2].flatMap((x): Triple[] => [
       [x, 'B', (x + 1) % 3],
@@ -156,7 +156,7 @@ describe('findLasso', () => {
     expect(findLasso({ ...cyclic, allowed: never(cyclic.graph, is('A')) }).holds).toBe(true);
   });
 
-  it('requires the Q of P ~> Q only after P', () => {
+  it('for P ~> Q, requires Q only once P has held', () => {
     const graph = graphOf(
       4,
       [0],

@@ -46,7 +46,7 @@ describe('isFairLasso', () => {
       lasso,
     ],
     [
-      'a P without Q in the cycle',
+      'P ~> Q where P holds in the cycle and Q never holds',
       {
         ...problem,
         goal: { type: 'leadsTo', from: (s: number) => s === 2, to: (s: number) => s === 3 } as const,
@@ -54,7 +54,7 @@ describe('isFairLasso', () => {
       lasso,
     ],
     [
-      'repeated P without Q',
+      'P ~> Q where P holds repeatedly and Q never holds',
       { ...problem, goal: { type: 'leadsTo', from: (s: number) => s < 2, to: () => false } as const },
       lasso,
     ],
@@ -63,13 +63,13 @@ describe('isFairLasso', () => {
   });
 
   it.each([
-    ['a start that is not initial', problem, { start: 1, prefix: [], cycle: [forward, backward] }],
+    ['a start state that is not initial', problem, { start: 1, prefix: [], cycle: [forward, backward] }],
     ['a step from a different state', problem, { start: 0, prefix: [forward], cycle: [backward, forward] }],
     ['a cycle that is not closed', problem, { ...lasso, cycle: [forward] }],
     ['a step that does not exist', problem, { ...lasso, cycle: [forward, 99] }],
     ['a forbidden step', { ...problem, allowed: (step: number) => step !== backward }, lasso],
     [
-      'reaching the goal',
+      'a lasso that reaches the goal',
       { ...problem, goal: { type: 'eventually', holds: (s: number) => s === 0 } as const },
       lasso,
     ],
@@ -85,12 +85,12 @@ describe('isFairLasso', () => {
       lasso,
     ],
     [
-      'a P that never holds',
+      'P ~> Q where P never holds',
       { ...problem, goal: { type: 'leadsTo', from: (s: number) => s === 3, to: () => false } as const },
       lasso,
     ],
     [
-      'a P that Q follows',
+      'P ~> Q where Q follows P',
       {
         ...problem,
         goal: { type: 'leadsTo', from: (s: number) => s === 0, to: (s: number) => s === 1 } as const,
@@ -98,7 +98,7 @@ describe('isFairLasso', () => {
       { start: 0, prefix: [toRing, forward], cycle: [backward, forward] },
     ],
     [
-      'a P that Q follows on every pass through the cycle',
+      'P ~> Q where Q follows P on every pass through the cycle',
       {
         ...problem,
         goal: { type: 'leadsTo', from: (s: number) => s === 1, to: (s: number) => s === 2 } as const,
@@ -106,7 +106,7 @@ describe('isFairLasso', () => {
       lasso,
     ],
     [
-      'a P that Q follows before the cycle',
+      'P ~> Q where Q follows P before the cycle',
       {
         ...problem,
         fairness: [],

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { parseGraph } from '../test/graphs.js';
 import { valenceOf } from './valence.js';
 
-/** Computes valence, given the decision bits for each value of `at`. */
+/** Computes valence. `decided` maps each value of the graph's only variable to a bitmask of the decided values. */
 function valenceWith(graph: StateGraph, decided: { readonly [value: number]: number }) {
   const isCrash = ({ action }: { readonly action: string }): boolean => action === 'crash';
   const valence = valenceOf({

@@ -44,7 +44,7 @@ export interface SmallClaim {
   readonly property: Temporal;
 }
 
-/** Claims about graphs of at most four states. A failure prints the data that they were built from. */
+/** Claims about graphs of at most four states. A failing test prints the generated input. */
 export const smallClaims: fc.Arbitrary<SmallClaim> = fc.integer({ min: 1, max: 4 }).chain((size) => {
   const node = fc.nat({ max: size - 1 });
   const steps = fc.array(fc.tuple(node, fc.constantFrom('A', 'B', 'C'), node), {

@@ -29,7 +29,7 @@ export function parseGraph(...steps: readonly string[]): StateGraph {
 const labels = ['A', 'B', 'C'] as const;
 const label = fc.constantFrom(...labels);
 
-/** Problems on at most six states. A failure prints the data that they were built from. */
+/** Liveness problems with at most six states. A failing test prints the generated input. */
 export const smallProblems: fc.Arbitrary<LivenessProblem> = fc
   .integer({ min: 1, max: 6 })
   .chain((size) => {

@@ -1,9 +1,9 @@
 import type { LivenessProblem } from '../src/problem.js';
 
 /**
- * The length of the shortest prefix of a fair lasso that never reaches the goal. It tries all walks from each state
- * back to itself, tracking what each has seen. It shares no code with the search, and suits only a few states and
- * conditions.
+ * The length of the shortest prefix of a fair lasso that never reaches the goal. This oracle tries all closed walks
+ * from each state, and tracks which fairness conditions each walk satisfies. It shares no code with `findLasso`, and
+ * is practical only for a few states and conditions.
  *
  * @returns -1 if there is no such lasso
  */

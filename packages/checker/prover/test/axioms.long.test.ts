@@ -1,5 +1,5 @@
-// CHOOSE, cardinalities and boxes have no exact translation, so `interpret` cannot evaluate them. Instead, Z3 must not
-// be able to derive a wrong value.
+// CHOOSE, cardinalities and boxes (first-order handles for sets and functions) have no exact translation, so
+// `interpret` cannot evaluate them. Instead, this test checks that Z3 cannot derive a wrong value from their axioms.
 import { key } from '@synod/tla';
 import { expect, test } from 'vitest';
 import type { Model } from '../dist/smt/finite-model.js';
@@ -25,7 +25,7 @@ import { modelOf } from './finite-state.js';
 import { axiomatized, generate, generateState, integers } from './generate.js';
 import { createPicker, runs } from './support.js';
 
-/** Asserts that the state symbols have exactly the cells of a model. */
+/** Returns SMT assertions that fix the state symbols to their interpretation in a finite model. */
 function describeModel({ cells }: Model, terms: readonly Term[]): readonly Term[] {
   const relations = new Set<SmtSymbol>();
   walk(terms, (term) => {

@@ -6,7 +6,7 @@ import { modelOf } from './finite-state.js';
 import { exact, generate, generateState, integers } from './generate.js';
 import { createPicker, runs } from './support.js';
 
-test('a generated formula that the encoding finds well defined has the value that the explicit evaluator computes', async () => {
+test('the SMT encoding agrees with the explicit evaluator on well-defined generated formulas', async () => {
   const [translate, pick] = [await createTranslator(), createPicker()];
   const seen = { true: 0, false: 0, undefined: 0, stricter: 0 };
   for (let run = 0; run < runs(250); run++) {
@@ -16,7 +16,7 @@ test('a generated formula that the encoding finds well defined has the value tha
       const model = modelOf(state, values, integers);
       const expected = explicit(values);
       if (interpret(isDefined, model) === false) {
-        // The evaluator stops at the first element that decides a quantifier, but the conditions cover all elements.
+        // The evaluator short-circuits quantifiers, but the well-definedness conditions cover all elements.
         seen[expected === undefined ? 'undefined' : 'stricter'] += 1;
         continue;
       }

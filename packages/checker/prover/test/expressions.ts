@@ -13,7 +13,7 @@ import { moduleFile, sourceOf } from './support.js';
 /** A generated formula, translated for an arbitrary state that satisfies TypeOK. */
 export interface Translation {
   readonly encoding: Encoding;
-  /** The variables, followed by the constant. */
+  /** The variables, followed by the constant `Node`. */
   readonly state: State;
   readonly term: Term;
   readonly isDefined: Term;

@@ -79,13 +79,13 @@ function entriesOf(value: TlaValue): readonly (readonly [TlaValue, TlaValue])[] 
     : Object.entries(value as Record<string, TlaValue>);
 }
 
-/** Whether a value has the strings that the fields of a generic record are fixed to. */
-function hasTags(generic: Value, item: TlaValue): boolean {
-  if (generic.kind === 'scalar') return !is('literal', generic.term) || generic.term.text === item;
+/** Whether a concrete value matches the literal fields (tags) of a symbolic value, such as `type |-> "request"`. */
+function hasTags(symbolic: Value, item: TlaValue): boolean {
+  if (symbolic.kind === 'scalar') return !is('literal', symbolic.term) || symbolic.term.text === item;
   return (
-    generic.kind !== 'record' ||
+    symbolic.kind !== 'record' ||
     entriesOf(item).every(([key, field]) => {
-      const part = generic.fields.get(`${key as string | number}`);
+      const part = symbolic.fields.get(`${key as string | number}`);
       return part !== undefined && hasTags(part, field);
     })
   );

@@ -38,7 +38,7 @@ export const toTotal = (expression: string): string => expression.replaceAll('Pa
 /** Contains every index and every element of an interval that an expression can mention. */
 export const integers: readonly number[] = [-1, 0, 1, 2, 3, 4];
 
-/** In a production, `$type` is a subexpression, and `@type` binds a variable, which `$type` can then be. */
+/** In a production, `$type` is a subexpression, and `@type` binds a variable that subexpressions may use. */
 type Grammar = Readonly<Record<string, readonly string[]>>;
 
 const lines = (text: string): readonly string[] => text.trim().split(/\s*(?:\n|;)\s*/);
@@ -57,7 +57,7 @@ const leaves: Grammar = {
   msgs: ['msgs'],
 };
 
-/** These have exact translations, whose value follows from the state alone. */
+/** Expressions with an exact SMT translation, whose value depends only on the state. */
 export const exact: Grammar = {
   bool: lines(String.raw`
     ~$bool; $bool /\ $bool; $bool \/ $bool; $bool => $bool; $bool <=> $bool; $bool = $bool
@@ -95,7 +95,7 @@ export const exact: Grammar = {
   ),
 };
 
-/** These also need axioms or boxes. The weights favour them. */
+/** Adds and favours expressions that need axioms or boxes (first-order handles for sets and functions). */
 export const axiomatized: Grammar = {
   ...exact,
   bool: [
@@ -110,7 +110,7 @@ export const axiomatized: Grammar = {
     PartialAt($fn, $int); IF $bool THEN $int ELSE $int`),
 };
 
-/** A random expression of a type. */
+/** A random expression of the given type. */
 export function generate(grammar: Grammar, type: string, depth: number, pick: Pick): string {
   let count = 0;
   type Bound = readonly (readonly [type: string, name: string])[];
@@ -134,7 +134,7 @@ export function generate(grammar: Grammar, type: string, depth: number, pick: Pi
   return expand(type, depth, []);
 }
 
-/** Random values for the variables, followed by the constant. */
+/** Random values for the variables, followed by the constant `Node`. */
 export function generateState(pick: Pick): readonly TlaValue[] {
   const nodes = ['n1', 'n2', 'n3'].slice(0, pick([1, 2, 3])).map((name) => modelValue(name));
   const number = (): number => pick([0, 1, 2, 3]);

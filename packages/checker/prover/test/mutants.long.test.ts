@@ -1,5 +1,5 @@
-// No mutant of the bundled modules that model checking refutes may be proved. SYNOD_PROOF_MUTANTS=all tests every
-// mutant instead of a sample, and a number tests that many refuted mutants of each module.
+// Mutates the bundled modules. If model checking refutes a mutant, the prover must not prove it.
+// SYNOD_PROOF_MUTANTS=all tests every mutant instead of a sample; SYNOD_PROOF_MUTANTS=N tests N refuted mutants per module.
 import { compileModel, exploreEngine } from '@synod/compiler';
 import { InputError, parseConfig } from '@synod/tla';
 import { describe, expect, test } from 'vitest';
@@ -63,7 +63,7 @@ async function refutedTheorems(module: string, { text }: Mutant): Promise<readon
       `CONSTANTS ${constants} SPECIFICATION Spec INVARIANTS ${names.join(' ')} PROPERTY CheckImplementation CHECK_DEADLOCK FALSE`,
     );
     const { ending } = await exploreEngine(compileModel({ modules, root, config }).engine, { limit: 20_000 });
-    // The prover is slow to fail on a variable that a step leaves unassigned, so the default sample has none.
+    // The prover is slow to fail on a variable that a step leaves unassigned, so the default sample skips such mutants.
     if (ending.type === 'error' && mutantsSetting !== undefined)
       return [...Object.keys(invariants).slice(0, 1), ...(refines ? ['Implementation'] : [])];
     if (ending.type !== 'assumption' && 'name' in ending) return [ending.name.replace('Check', '')];

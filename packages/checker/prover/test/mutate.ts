@@ -21,7 +21,7 @@ const replacements: Readonly<Record<string, readonly string[]>> = {
   '\\cap': ['\\cup'],
 };
 
-/** Every single mutation of a module's assumptions, definitions and theorems, except the temporal ones. */
+/** All first-order mutants (one change each) of a module's assumptions, definitions and theorems, except the temporal ones. */
 export async function mutantsOf(module: string, text: string): Promise<readonly Mutant[]> {
   const { units } = await parseModule(text, `${module}.tla`);
   const starts = [0, ...[...text.matchAll(/\n/g)].map(({ index }) => index + 1)];

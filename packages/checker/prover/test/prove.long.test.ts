@@ -50,7 +50,7 @@ THEOREM x \in Nat /\ x < 0 /\ [][x' = x]_x => [](x = 7)`,
   });
 });
 
-test('the assumptions of a refined module are proved, and the proof fails if one of them does', async () => {
+test('a refinement proof checks the assumptions of the abstract module, and fails if one is false', async () => {
   const { theorems, verdict } = await proveFiles({
     ...moduleFile(
       'Concrete',
@@ -162,7 +162,7 @@ describe('infer', () => {
   });
 });
 
-test('recorded strategies are written next to the module, and wrong ones change no result', async () => {
+test('solver strategies are recorded next to the module, and wrong ones do not affect the results', async () => {
   const files = moduleFile(
     'M',
     String.raw`

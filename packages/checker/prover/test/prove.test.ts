@@ -1,4 +1,4 @@
-// The results that do not depend on the solver's answer.
+// Tests of `prove` whose results do not depend on the solver's answer.
 import { describe, expect, test } from 'vitest';
 import { type ProveOptions, prove } from '../dist/index.js';
 import { parseSolverResult } from '../src/smt/solver.js';
@@ -9,7 +9,7 @@ Next == x' = x + 1
 Spec == x = 0 /\ [][Next]_x
 Inv == x >= 0`;
 
-describe('is not proved', () => {
+describe('does not prove', () => {
   test.for([
     ['ENABLED', 'ENABLED Next', 9],
     ['recursive', 'LET f[n \\in Nat] == IF n = 0 THEN 0 ELSE f[n - 1] IN f[1] = 0', 50],
@@ -17,16 +17,19 @@ describe('is not proved', () => {
     ['premise', '[]Inv => []Inv', 9],
     ['quantifier around a specification', '\\A n \\in Nat : Spec => [](x >= n)', 9],
     ['ASSUME', 'ASSUME Spec PROVE []Inv', 1],
-  ] as const)('and is reported with its place: %s', async ([construct, formula, column]) => {
-    const { verdict, theorems } = await proveFiles(moduleFile('M', `${counter}\nTHEOREM ${formula}`));
-    expect(verdict).toBe('unknown');
-    expect(theorems).toMatchObject([
-      {
-        reason: expect.stringContaining(construct),
-        at: { file: expect.stringMatching(/M\.tla$/), line: 7, column },
-      },
-    ]);
-  });
+  ] as const)(
+    'an unsupported construct, and reports its location: %s',
+    async ([construct, formula, column]) => {
+      const { verdict, theorems } = await proveFiles(moduleFile('M', `${counter}\nTHEOREM ${formula}`));
+      expect(verdict).toBe('unknown');
+      expect(theorems).toMatchObject([
+        {
+          reason: expect.stringContaining(construct),
+          at: { file: expect.stringMatching(/M\.tla$/), line: 7, column },
+        },
+      ]);
+    },
+  );
 
   test('a module that has only liveness theorems, or none', async () => {
     const live = await proveFiles(moduleFile('M', `${counter}\nTHEOREM Spec => (x = 0 ~> x = 1)`));
@@ -72,7 +75,7 @@ describe('rejects', () => {
     [{ theorems: ['Missing'] }, 'tla-unknown-name'],
     [{ invariants: ['Next'] }, 'tla-level'],
     [{ invariants: ['Inv'], infer: true }, 'no-file'],
-  ] as const)('the options %j with %s', async ([options, code]) => {
+  ] as const)('the options %j with error code %s', async ([options, code]) => {
     await expect(proveFiles(moduleFile('M', counter), options as ProveOptions)).rejects.toMatchObject({
       code,
     });
@@ -82,7 +85,7 @@ describe('rejects', () => {
     await expect(prove(file)).rejects.toMatchObject({ code: 'no-file' });
   });
 
-  test.for(['{', '{}', 'null'])('the recorded strategies %s', async (text) => {
+  test.for(['{', '{}', 'null'])('the malformed solver strategy file %s', async (text) => {
     const files = { ...moduleFile('M', counter), 'M.proof.json': text };
     await expect(proveFiles(files)).rejects.toMatchObject({ code: 'proof-hints' });
   });

@@ -51,7 +51,10 @@ function encodedSuccessors(paths: readonly Path[], end: 'now' | 'next', model: M
   });
 }
 
-/** The final states of random behaviours, and mixtures of them, which are well typed but often violate the invariant. */
+/**
+ * The final states of random behaviours, plus states that take each variable from a random one of those. The mixed
+ * states are well typed but often violate the invariant.
+ */
 function sampleStates(engine: Engine, count: number, pick: Pick): readonly Values[] {
   const walk = (steps: number): Values => {
     const state = steps === 0 ? undefined : walk(steps - 1);

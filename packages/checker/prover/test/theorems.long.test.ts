@@ -1,4 +1,4 @@
-// Formulas that a naive encoding would prove, next to true ones that show that the construct itself is supported.
+// Soundness tests: invalid formulas that a naive encoding would prove, and valid ones that use the same constructs.
 // Starting Z3 takes a second, so each table is one module.
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { ProofResult, TheoremResult } from '../dist/index.js';
@@ -54,7 +54,7 @@ Twice(G(_), v) == G(G(v))`,
   proved   | application inside the domain | \A n \in Nat : n \in 1..3 => [i \in 1..3 |-> 0][n] = 0
   error    | a guard that comes too late | \A n \in Nat : [i \in 1..3 |-> 0][n] = 0 \/ n \notin 1..3
   error    | a missing field | \A r \in {[a |-> 1], [b |-> 1]} : r.a = 1
-  proved   | a field after a test of the tag | \A r \in {[t |-> "a", a |-> 1], [t |-> "b"]} : r.t = "a" => r.a = 1
+  proved   | a field access guarded by a tag check | \A r \in {[t |-> "a", a |-> 1], [t |-> "b"]} : r.t = "a" => r.a = 1
   error    | division by zero | \A n \in Nat : 0 \div n = 0
   proved   | division rounds down | (-7) \div 2 = -4 /\ (-7) % 2 = 1 /\ \A n \in Nat : n > 0 => 0 \div n = 0
   error    | a comparison of a number with a string | 1 # "a"
@@ -129,10 +129,10 @@ Shift == Start(0) /\ [][x' = y /\ y' = IF y = 0 THEN 0 ELSE 1]_vars`,
   error     | a type with an undefined part | x \in {"s"} \cup Bad => x = "s"
   state     | an action formula | x \in Nat /\ Only(x' = x - 1) => x' \in Nat
   proved    | a true action formula | x \in Nat /\ Only(x' = x + 1) => x' \in Nat
-  reachable | a step out of the type | Down => [](x \in Nat)
-  error     | a step to another shape | Start(0) /\ [][Only(x' = "a")]_vars => [](x \in Nat)
+  reachable | a step that violates the type invariant | Down => [](x \in Nat)
+  error     | a step that changes the type of a variable | Start(0) /\ [][Only(x' = "a")]_vars => [](x \in Nat)
   reachable | a step to a record with other fields | OtherFields => [](x \subseteq [a : Nat])
-  reachable | a step to another domain | Longer => [](x \in [{1} -> Nat])
+  reachable | a step that changes the domain of a function | Longer => [](x \in [{1} -> Nat])
   rejected  | a variable that a step leaves unassigned | Start(0) /\ [][x' = x]_vars => [](y = 0)
   reachable | a variable that Init leaves unassigned | x = 0 /\ [][UNCHANGED <<x, y>>]_<<x, y>> => [](y = 0)
   rejected  | a subscript that lacks a variable | x = 0 /\ y = 0 /\ [][Only(x' = 1)]_x => [](y = 0)

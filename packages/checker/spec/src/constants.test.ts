@@ -48,7 +48,7 @@ describe('shapes', () => {
   });
 });
 
-it('assume throws with the advice if the assumption is false', () => {
+it('assume throws an error that includes the hint if the assumption is false', () => {
   expect(rejection(() => assume('M', 'Some', true, 'do this'))).toBe('accepted');
   expect(rejection(() => assume('M', 'Some', false, 'do this'))).toBe(
     'assumption: the constants violate Some of M: do this',

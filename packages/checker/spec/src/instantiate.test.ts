@@ -40,7 +40,7 @@ describe('instantiate', () => {
     expect(lift.decode({ open: true, floor: 2 })).toEqual([2, true]);
   });
 
-  it('enumerates type-correct states if the specification can', () => {
+  it('enumerates type-correct states if the specification defines typeCorrect', () => {
     expect([...(lift.typeCorrect?.() ?? [])]).toHaveLength(6);
     expect(lift.refinements[0]?.above.typeCorrect).toBeUndefined();
   });

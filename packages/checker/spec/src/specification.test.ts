@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { steps, UNCHANGED } from './specification.js';
 
-it('steps labels each state that an action yields', () => {
+it('steps() labels each state that an action yields', () => {
   expect([...steps('Go', [1], [{ x: 1 }, { x: 2 }])]).toEqual([
     { action: 'Go', parameters: [1], state: { x: 1 } },
     { action: 'Go', parameters: [1], state: { x: 2 } },

@@ -19,7 +19,7 @@ describe('isOutOfMemory', () => {
     ['an array would be too long', () => (Array.from<number>({ length: 1 }).length = 2 ** 33)],
     ['an array cannot be allocated', () => new Float64Array(2 ** 40)],
     ['a buffer is too large for a string', () => Buffer.alloc(2 ** 29 + 2 ** 20).toString('latin1')],
-  ])('%s', (_, act) => {
+  ])('is true if %s', (_, act) => {
     expect(isOutOfMemory(thrownBy(act))).toBe(true);
   });
 
@@ -44,7 +44,7 @@ test.each([
   ['.', 'it is a directory'],
   ['index.ts/none.tla', 'no such file'],
   ['index.ts', 'it can be read'],
-])('%s: %s', (name, reason) => {
+])('describes an attempt to read %s: %s', (name, reason) => {
   expect(readFailure(join(import.meta.dirname, name))).toBe(reason);
 });
 

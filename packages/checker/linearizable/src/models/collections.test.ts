@@ -3,7 +3,7 @@ import { checkLinearizability } from '../check.js';
 import type { HistoryEvent } from '../history.js';
 import { queue, valueSet } from './collections.js';
 
-/** In each round, three clients enqueue concurrently, and the value that was invoked last is dequeued first. */
+/** In each round, three clients enqueue concurrently, and their values are dequeued in reverse invocation order. */
 function rounds(count: number): HistoryEvent[] {
   const events: HistoryEvent[] = [];
   for (let round = 0; round < count; round++) {
@@ -27,7 +27,7 @@ it('infers the enqueue order of a long queue from the dequeues', () => {
   expect(checkLinearizability(wrong, queue()).type).toBe('not-linearizable');
 });
 
-it('does not mistake a counter for a set', () => {
+it('rejects a read of a set that returns a number', () => {
   const history: readonly HistoryEvent[] = [
     { process: 1, type: 'invoke', f: 'read' },
     { process: 1, type: 'ok', f: 'read', value: 0 },

@@ -22,11 +22,11 @@ it('a token that no result reported must belong to an acquire of unknown outcome
   expect(verdictOf(`${held}${holds}`)).toBe('not-linearizable');
   const lost = `${held}3 :invoke :acquire nil\n3 :info :acquire nil\n`;
   expect(verdictOf(`${lost}${holds}`)).toBe('linearizable');
-  // After that, no lower token can hold the lock.
+  // Once token 7 has held the lock, no lower token can hold it.
   expect(verdictOf(`${lost}${holds}1 :invoke :holds 5\n1 :ok :holds true`)).toBe('not-linearizable');
 });
 
-it('a token is the same as a string and as a number', () => {
+it('treats the string and number forms of a token as equal', () => {
   const text = '1 :invoke :acquire nil\n1 :ok :acquire "5"\n1 :invoke :holds 5\n1 :ok :holds true';
   expect(verdictOf(text)).toBe('linearizable');
 });

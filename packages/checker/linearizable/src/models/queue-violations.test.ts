@@ -19,30 +19,30 @@ interface Call {
  * @param unknownOneIn one in this many outcomes is unknown; 0 for none
  */
 function randomQueueHistory(seed: number, wrongOneIn: number, unknownOneIn: number): HistoryEvent[] {
-  const below = seededRandom(seed);
+  const randomInt = seededRandom(seed);
   const events: HistoryEvent[] = [];
   const open = new Map<number, Call>();
   let values: number[] = [];
   let count = 0;
   for (let step = 0; step < 22; step++) {
-    const process = below(3);
+    const process = randomInt(3);
     const call = open.get(process);
     if (call === undefined) {
       const f =
-        (['enqueue', 'enqueue', 'dequeue', 'dequeue', 'dequeue', 'drain'] as const)[below(6)] ?? 'drain';
+        (['enqueue', 'enqueue', 'dequeue', 'dequeue', 'dequeue', 'drain'] as const)[randomInt(6)] ?? 'drain';
       const event: HistoryEvent = { process, type: 'invoke', f, value: f === 'enqueue' ? count++ : null };
       events.push(event);
       open.set(process, { event });
-    } else if (call.result === undefined && below(8) > 0) {
+    } else if (call.result === undefined && randomInt(8) > 0) {
       const { f, value } = call.event;
       if (f === 'enqueue') values.push(value as number);
       call.result = f === 'enqueue' ? value : f === 'drain' ? values : (values.shift() ?? null);
       if (f === 'drain') values = [];
-      if (f === 'dequeue' && below(wrongOneIn) === 0)
-        call.result = [null, ...Array(count).keys()][below(count + 1)];
+      if (f === 'dequeue' && randomInt(wrongOneIn) === 0)
+        call.result = [null, ...Array(count).keys()][randomInt(count + 1)];
     } else {
-      const isLost = call.result === undefined || (unknownOneIn > 0 && below(unknownOneIn) === 0);
-      events.push({ ...call.event, type: isLost ? 'info' : 'ok', value: isLost ? null : call.result });
+      const isUnknown = call.result === undefined || (unknownOneIn > 0 && randomInt(unknownOneIn) === 0);
+      events.push({ ...call.event, type: isUnknown ? 'info' : 'ok', value: isUnknown ? null : call.result });
       open.delete(process);
     }
   }
@@ -54,24 +54,24 @@ it.each([
   ['often unknown', 4],
 ])('reports a queue violation only if no linearization exists: outcomes are %s', (_, unknownOneIn) => {
   const falsePositives: string[] = [];
-  const counts = { right: 0, wrong: 0, proved: 0 };
+  const counts = { linearizable: 0, nonLinearizable: 0, detected: 0 };
   for (let seed = 1; seed <= 150; seed++) {
     const history = randomQueueHistory(seed, 2, unknownOneIn);
     const operations = operationsOf(history);
     const isLinearizable = isLinearizableByBruteForce(operations, queue());
-    counts[isLinearizable ? 'right' : 'wrong']++;
+    counts[isLinearizable ? 'linearizable' : 'nonLinearizable']++;
     const violation = findQueueViolation(operations);
     if (violation === undefined) continue;
-    counts.proved++;
+    counts.detected++;
     // The counterexample must be non-linearizable by itself.
     if (isLinearizable || isLinearizableByBruteForce(violation.part, queue()))
       falsePositives.push(`seed ${seed}: ${canonical(history)}`);
   }
   expect(falsePositives).toEqual([]);
-  expect(counts.right).toBeGreaterThan(50);
+  expect(counts.linearizable).toBeGreaterThan(50);
   // An operation of unknown outcome can hide a violation from this check, but rarely does.
-  expect(counts.proved).toBeGreaterThan(counts.wrong * 0.9);
-  expect(counts.wrong).toBeGreaterThan(15);
+  expect(counts.detected).toBeGreaterThan(counts.nonLinearizable * 0.9);
+  expect(counts.nonLinearizable).toBeGreaterThan(15);
 });
 
 it.each<[description: string, change: (values: unknown[]) => void, wrong: unknown, part: readonly string[]]>([
@@ -89,7 +89,7 @@ it.each<[description: string, change: (values: unknown[]) => void, wrong: unknow
     null,
     ['enqueue 39', 'dequeue null', 'dequeue 39'],
   ],
-])('finds a violation in a queue of 40 values without trying their orders: %s', (_, change, wrong, part) => {
+])('finds a violation in a queue of 40 values without an exhaustive search: %s', (_, change, wrong, part) => {
   const events: HistoryEvent[] = [];
   for (let value = 0; value < 40; value += 2) {
     const calls = [0, 1].map((process) => ({ process, f: 'enqueue', value: value + process }));
@@ -110,7 +110,7 @@ it.each<[description: string, change: (values: unknown[]) => void, wrong: unknow
   expect(shown.map(({ f, answer: result }) => `${f} ${String(result)}`)).toEqual(part);
 });
 
-it('leaves a model that is derived from the queue to the search', () => {
+it('uses the general search for a model derived from the queue model', () => {
   const history: HistoryEvent[] = [
     { process: 0, type: 'invoke', f: 'dequeue' },
     { process: 0, type: 'ok', f: 'dequeue', value: 7 },

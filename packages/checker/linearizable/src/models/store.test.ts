@@ -4,7 +4,7 @@ import type { HistoryEvent } from '../history.js';
 import type { Model } from '../model.js';
 import { store } from './store.js';
 
-it('changes of unknown outcome may precede a result about another key', () => {
+it('a write of unknown outcome may be linearized before a read of another key', () => {
   const both = ['a', 'b'].map((key) => ['get', key, null]);
   const events: readonly HistoryEvent[] = [
     { process: 1, type: 'invoke', f: 'txn', value: both },
@@ -25,7 +25,7 @@ it('changes of unknown outcome may precede a result about another key', () => {
 it.each([
   [2, 'linearizable'],
   [3, 'not-linearizable'],
-])('a result at revision 2 cannot observe a change at revision %i', (modRevision, type) => {
+])('a read at revision 2 that returns mod revision %i is %s', (modRevision, type) => {
   const events: readonly HistoryEvent[] = [
     { process: 1, type: 'invoke', f: 'put', value: ['a', 1] },
     { process: 2, type: 'invoke', f: 'get', value: 'a' },

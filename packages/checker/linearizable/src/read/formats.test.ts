@@ -30,33 +30,35 @@ describe('every format gives the same history', () => {
     ['multi-line objects', expected.map((event) => JSON.stringify(event, null, 2)).join('\n')],
     ['an array with a trailing comma', `[\n${json.join(',\n')},\n]`],
     ['an array with comments and CR line endings', `// two clients\r[\r${json.join(',\r# then\r')}]`],
-    ['an object with the history', JSON.stringify({ name: ['x'], history: expected })],
+    ['an object with a history field', JSON.stringify({ name: ['x'], history: expected })],
     ['a Markdown code block', `\`\`\`json\n${json.join('\n')}\n\`\`\`\n`],
     ['EDN, one per line', edn.join('\n')],
     ['an EDN vector', `; the swap\n[${edn.join('\n ; and\n #_{:left out}')}]`],
-    ['a whole test', `{:name "x", :history (${edn.join()})}`],
+    ['a Jepsen test map', `{:name "x", :history (${edn.join()})}`],
     ['tuples', '[[1 :invoke :cas [3 4]] [2 :invoke :write 5] [1 :ok :cas [3 4]] [2 :info :write nil]]'],
     ['history.txt', log.join('\n')],
     ['history.txt with a comment', `# from the second run\n${log.join('\r')}`],
-    ['an old log', log.map((line) => `INFO  jepsen.util - ${line}`).join('\n')],
+    ['a Jepsen log without timestamps', log.map((line) => `INFO  jepsen.util - ${line}`).join('\n')],
     [
-      'a log',
+      'a Jepsen log with timestamps and unrelated lines',
       `Starting\n${log.map((line) => `INFO [2019-04-01 11:25:23,791] jepsen worker 1 - jepsen.util ${line}`).join('\nnoise\n')}`,
     ],
     [
-      'a newer log',
+      'a Jepsen log with tab-separated fields',
       log
         .map((line) => `2021-02-26 23:39:01,300{GMT}\tINFO\t[jepsen worker 1] jepsen.util: ${line}`)
         .join('\r\n'),
     ],
-    ['a log in brackets', log.map((line) => `[2019-04-01 11:25:23] ${line}`).join('\n')],
+    ['a log with bracketed timestamps', log.map((line) => `[2019-04-01 11:25:23] ${line}`).join('\n')],
   ])('%s', (_, text) => {
-    const known = operationsOf(readHistory(text).events).map(({ line: _line, times: _times, ...one }) => one);
-    expect(known).toEqual(operationsOf(expected));
+    const actual = operationsOf(readHistory(text).events).map(
+      ({ line: _line, times: _times, ...one }) => one,
+    );
+    expect(actual).toEqual(operationsOf(expected));
   });
 });
 
-it('extracts the keys from the values of independent objects', () => {
+it('splits jepsen.independent tuples into key and value', () => {
   const text = '0 :invoke :read [7 nil]\n0 :ok :read [7 1]\n0 :invoke :cas [8 1 2]\n0 :invoke :cas [8 [1 2]]';
   expect(readHistory(text).events.map(({ key, value }) => [key, value])).toEqual([
     [7, null],

@@ -10,7 +10,7 @@ import { canonical } from '../values.js';
 it('agrees with a brute-force check on transactions with revisions', () => {
   const mismatches: string[] = [];
   const counts = { true: 0, false: 0 };
-  // With the last seed, changes of two keys compete for the same revision.
+  // With the last seed, writes to two keys compete for the same revision.
   for (const seed of [...Array.from({ length: 39 }, (_, index) => index + 1), 545]) {
     const history = simulateHistory({
       seed,
@@ -42,7 +42,7 @@ it('checks 10,000 operations on 100 keys with five unknown outcomes per key in l
   expect(verdict).toMatchObject({ type: 'linearizable', operations: 10_000, unknown: 471, objects: 100 });
 });
 
-it('places multi-key transactions of unknown outcome', () => {
+it('linearizes multi-key transactions of unknown outcome', () => {
   const shape = { operations: 500, keys: 20, clients: 8, lostOneIn: 14, revisions: true };
   const verdict = checkLinearizability(simulateHistory({ seed: 1, ...shape }), store(), {
     configurations: 20_000,
@@ -50,13 +50,13 @@ it('places multi-key transactions of unknown outcome', () => {
   expect(verdict).toMatchObject({ type: 'linearizable', objects: 1 });
 });
 
-it.each<[verdict: string, revision: number, lost: 'before' | 'after']>([
+it.each<[verdict: string, revision: number, order: 'before' | 'after']>([
   ['linearizable', 3, 'before'],
   ['not-linearizable', 2, 'before'],
   ['not-linearizable', 3, 'after'],
 ])(
-  'gives each change a distinct revision: %s if revision %i is known and the others are invoked %s',
-  (type, revision, lost) => {
+  'gives each write a distinct revision: %s if a put returns revision %i and two pending puts are invoked %s it',
+  (type, revision, order) => {
     const call = (process: number, f: string, value: unknown): HistoryEvent => ({
       process,
       type: 'invoke',
@@ -70,7 +70,7 @@ it.each<[verdict: string, revision: number, lost: 'before' | 'after']>([
     const puts = [call(1, 'put', ['a', 1]), call(2, 'put', ['b', 1])];
     const known = done(3, 'put', ['c', 1], { revision });
     const reads = ['a', 'b'].flatMap((key) => done(3, 'get', key, { revision, value: 1 }));
-    const history = lost === 'before' ? [...puts, ...known, ...reads] : [...known, ...puts, ...reads];
+    const history = order === 'before' ? [...puts, ...known, ...reads] : [...known, ...puts, ...reads];
     expect(checkLinearizability(history, store()).type).toBe(type);
   },
 );

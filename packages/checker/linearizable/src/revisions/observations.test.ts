@@ -17,7 +17,7 @@ const kv = (createRevision: number, modRevision: number, version: number): objec
 const none = { kvs: [] };
 const get = 'x';
 
-/** The verdict on sequential results, while other operations of unknown outcome write the key. */
+/** Checks sequential operations with these results, concurrent with four puts of unknown outcome to the same key. */
 function verdictOf(...results: readonly (readonly [args: unknown, result: object])[]): string {
   const calls = results.flatMap(([value, result]): HistoryEvent[] => {
     const f = typeof value === 'string' ? 'get' : 'txn';
@@ -48,7 +48,7 @@ it('all results must agree on a state that operations of unknown outcome created
   );
 });
 
-it('a condition reveals the state of a key', () => {
+it('the comparison in a transaction reveals the state of a key', () => {
   const ifNew = { compare: [{ key: 'x', target: 'create', value: 0 }], success: [] };
   const later = [get, { revision: 3, ...kv(1, 1, 1) }] as const;
   expect(verdictOf([ifNew, { revision: 2, succeeded: false, responses: [] }], later)).toBe('linearizable');

@@ -19,7 +19,7 @@ function rounds(count: number, writers: number): HistoryEvent[] {
   return events;
 }
 
-it('linearizes early only the writes whose values are read', () => {
+it('linearizes a pending write early only if its value is read', () => {
   // If other writes took effect early too, later reads could not see them, and the search would need 100 times as many
   // configurations.
   expect(checkLinearizability(rounds(20, 24), register(), { configurations: 5000 }).type).toBe(

@@ -96,7 +96,7 @@ describe('parseConfig', () => {
     expect(parseConfig(text)).toMatchObject({ constants: { X: 2147483647 }, specification: 'Spec' });
   });
 
-  test.each(['ConL', 'ConS', 'ConV', 'Lab', 'Val'])('%s.cfg', (name) => {
+  test.each(['ConL', 'ConS', 'ConV', 'Lab', 'Val'])('parses %s.cfg', (name) => {
     const config = parseConfig(fixture(`${name}.cfg`), `${name}.cfg`);
     expect(config).toMatchObject({ specification: 'Spec', checkDeadlock: false });
     expect(constants(config)['P']).toBe('{p1, p2}');
@@ -126,7 +126,7 @@ describe('parseConfig', () => {
     ['(* a (* b *) *) X \\* c\r = (* d *) 1', '1'],
     ['X <- FALSE', 'FALSE'],
     ['X = 1 CONSTANTS CONSTANT X = 1', '1'],
-    // TLC silently ignores everything after these spaces.
+    // TLC silently ignores everything after these whitespace characters.
     ['\u00a0X\u00a0=\u202f1\f', '1'],
   ])('parses the value in %j', (text, value) => {
     expect(constants(parseConfig(`CONSTANT ${text}\nINIT Init`))).toEqual({ X: value });

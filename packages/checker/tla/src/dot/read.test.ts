@@ -203,8 +203,13 @@ describe('readDot rejects', () => {
     ['a file without the last brace', (head + one + footer).slice(0, -1), 'dot-incomplete', 7],
     ['an edge to an undeclared node', head + one + step(1, 2) + footer, 'dot-missing-node', 6],
     ['an edge from an undeclared node', head + one + step(3, 1) + footer, 'dot-missing-node', 6],
-    ['a state with two values', `${head + one + two}2 [label="x = 3"];\n${footer}`, 'dot-conflict', 7],
-    ['no state', head + footer, 'dot-empty', undefined],
+    [
+      'two different states with the same node id',
+      `${head + one + two}2 [label="x = 3"];\n${footer}`,
+      'dot-conflict',
+      7,
+    ],
+    ['a graph without states', head + footer, 'dot-empty', undefined],
     ['text after the end', `${head + one + footer}\n}`, 'dot-syntax', 9],
     ['an unknown escape', `${head}1 [label="x = \\t",style = filled]\n${footer}`, 'dot-syntax', 5],
     [

@@ -39,7 +39,7 @@ it('outcomeReader never throws on corrupted TLC output', () => {
 it('parseManifest either accepts a corrupted manifest or throws an InputError', () => {
   const file = new URL('../../../../../../traces/tlc/MCPaxosOne/manifest.json', import.meta.url);
   const text = readFileSync(file, 'utf8');
-  const results = { read: 0, refused: 0 };
+  const results = { accepted: 0, rejected: 0 };
   const offsets = fc.nat(text.length);
   fc.assert(
     fc.property(
@@ -50,13 +50,13 @@ it('parseManifest either accepts a corrupted manifest or throws an InputError', 
         const corrupted = text.slice(0, offset) + inserted + text.slice(offset + length);
         try {
           expect(parseManifest(corrupted, 'manifest.json').format).toBe(1);
-          results.read++;
+          results.accepted++;
         } catch (error) {
           if (!(error instanceof InputError)) throw error;
-          results.refused++;
+          results.rejected++;
         }
       },
     ),
   );
-  expect(Math.min(results.read, results.refused)).toBeGreaterThan(5);
+  expect(Math.min(results.accepted, results.rejected)).toBeGreaterThan(5);
 });
