@@ -8,7 +8,7 @@ export const steps = 'strict digraph DiskGraph {\n}\n'.repeat(100);
 export const states = '<<"S", <<1>>>>\n';
 const moduleText = '---- MODULE M ----\n====\n';
 
-/** The manifest of {@link writeExport}. */
+/** The manifest that {@link writeExport} writes. */
 export const manifest: Manifest = {
   format: 1,
   model: 'M',

@@ -47,7 +47,7 @@ describe('Java', () => {
     expect(error.message).toContain('install Java 11 or later, or set JAVA_HOME');
   });
 
-  it('comes from JAVA_HOME if that one runs, and otherwise from PATH', async () => {
+  it('comes from JAVA_HOME if its executable runs, and otherwise from PATH', async () => {
     const { dir, environment } = machine();
     const home = join(dir, 'home');
     const jar = join(dir, 'a.jar');

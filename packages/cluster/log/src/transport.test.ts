@@ -7,10 +7,10 @@ afterEach(() => void vi.useRealTimers());
 
 it('logs a configuration mismatch only if no membership change explains it soon', () => {
   const lines: string[] = [];
-  let isFirst = true;
+  let isFirstConfiguration = true;
   const log = suppressExpectedMismatches(
     ({ event }) => lines.push(event),
-    () => isFirst,
+    () => isFirstConfiguration,
   );
   const line = (event: string, reason: string): NodeLogLine => ({ level: 'warn', event, fields: { reason } });
   log(line('a slow node', 'slow'));
@@ -19,7 +19,7 @@ it('logs a configuration mismatch only if no membership change explains it soon'
   vi.runAllTimers();
   expect(lines).toEqual(['a slow node', 'another file on one machine']);
   log(line('a node that is waiting to be added', 'other-configuration'));
-  isFirst = false;
+  isFirstConfiguration = false;
   vi.runAllTimers();
   expect(lines).toHaveLength(2);
 });

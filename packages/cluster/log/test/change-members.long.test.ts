@@ -17,13 +17,13 @@ interface TestCluster {
   readonly folder: string;
   readonly members: Readonly<Record<string, string>>;
   start(id: string, overrides?: Partial<LogOptions>): Promise<ReplicatedLog>;
-  /** Starts a node that the cluster may not know. Resolves when it logs that it is waiting to join. */
-  wait(id: string): Promise<string>;
+  /** Starts a node that is not a member yet, or has lost its disk. Resolves when it logs that it is waiting to join. */
+  startJoining(id: string): Promise<string>;
   loseDisk(id: string): void;
   /** Sends a membership change to the current leader, and returns the new configuration number. */
   change(change: MemberChange): Promise<number>;
   /** Resolves when a member's state equals this string. */
-  has(id: string, text: string): Promise<void>;
+  waitForState(id: string, text: string): Promise<void>;
 }
 
 async function createCluster(count: number): Promise<TestCluster> {
@@ -65,7 +65,7 @@ async function createCluster(count: number): Promise<TestCluster> {
       }).catch(() => {});
       return log;
     },
-    wait: (id) =>
+    startJoining: (id) =>
       new Promise((resolve, reject) => {
         const log: LogOptions['log'] = ({ event, message = '' }) => {
           if (event === 'joining') resolve(message);
@@ -95,7 +95,7 @@ async function createCluster(count: number): Promise<TestCluster> {
         }
       }
     },
-    async has(id, text) {
+    async waitForState(id, text) {
       while (texts.get(id) !== text) await new Promise((resolve) => setTimeout(resolve, 20));
     },
   };
@@ -122,10 +122,10 @@ test('a lost disk is replaced with an empty one; then a majority is lost, and on
   await a1.propose('x');
   await a3.stop();
   cluster.loseDisk('a3');
-  expect(await cluster.wait('a3')).toContain('synod member replace a3');
+  expect(await cluster.startJoining('a3')).toContain('synod member replace a3');
   expect(await cluster.change({ type: 'replace', id: 'a3' })).toBe(2);
   await a2.propose('y');
-  await cluster.has('a3', 'xy');
+  await cluster.waitForState('a3', 'xy');
 
   await Promise.all([a1.stop(), a2.stop()]);
   const survivor = {
@@ -139,7 +139,7 @@ test('a lost disk is replaced with an empty one; then a majority is lost, and on
   await forceNewCluster(survivor);
   const soleMember = await cluster.start('a1');
   await soleMember.propose('z');
-  await cluster.has('a1', 'xyz');
+  await cluster.waitForState('a1', 'xyz');
   expect(Object.keys(soleMember.status().members ?? {})).toEqual(['a1']);
 });
 
@@ -149,14 +149,14 @@ test('a node that started with an empty directory while no peer was up also wait
   await first[0].propose('x');
   for (const log of first) await log.stop();
   cluster.loseDisk('a3');
-  const waiting = cluster.wait('a3');
+  const waiting = cluster.startJoining('a3');
   await Promise.all([cluster.start('a1'), cluster.start('a2')]);
   expect(await waiting).toContain('synod member replace a3');
   expect(await cluster.change({ type: 'replace', id: 'a3' })).toBe(2);
-  await cluster.has('a3', 'x');
+  await cluster.waitForState('a3', 'x');
 });
 
-test('a node that waits to be added while no member is up leaves no trace of the first configuration', async () => {
+test('a node that waits to be added while no member is up writes no trace file for the first configuration', async () => {
   const cluster = await createCluster(2);
   const { a1: first = '', a2: address = '' } = cluster.members;
   const directory = join(cluster.folder, 'traces');
@@ -166,14 +166,14 @@ test('a node that waits to be added while no member is up leaves no trace of the
   await a1.propose('x');
   while (early.status().joining === undefined) await new Promise((resolve) => setTimeout(resolve, 20));
   await cluster.change({ type: 'add', id: 'a2', address });
-  await cluster.has('a2', 'x');
+  await cluster.waitForState('a2', 'x');
   const files = readdirSync(directory).toSorted();
   expect(files).toEqual(['a1.c1.000001.ndjson', 'a1.c2.000001.ndjson', 'a2.c2.000001.ndjson']);
   for (const file of files)
     expect(readFileSync(join(directory, file), 'utf8')).toContain(`"identity":"${a1.status().identity}"`);
 });
 
-test('a member that was down during two changes finds its peers and catches up', async () => {
+test('a member that was down during two membership changes finds its peers and catches up', async () => {
   const cluster = await createCluster(5);
   const [a1, , , , a5] = await Promise.all(Object.keys(cluster.members).map((id) => cluster.start(id)));
   await a1?.propose('x');
@@ -184,7 +184,7 @@ test('a member that was down during two changes finds its peers and catches up',
   // The operator has updated the options in the meantime.
   const { a3: _, a4: __, ...members } = cluster.members;
   const restarted = await cluster.start('a5', { members });
-  await cluster.has('a5', 'xy');
+  await cluster.waitForState('a5', 'xy');
   expect(Object.keys(restarted.status().members ?? {})).toEqual(['a1', 'a2', 'a5']);
 });
 
@@ -193,11 +193,11 @@ test('a member that has just joined accepts messages above 1 MiB', async () => {
   const { a1: first = '', a2: address = '' } = cluster.members;
   const a1 = await cluster.start('a1', { members: { a1: first } });
   await a1.propose('x');
-  await cluster.wait('a2');
+  await cluster.startJoining('a2');
   await cluster.change({ type: 'add', id: 'a2', address });
-  await cluster.has('a2', 'x');
+  await cluster.waitForState('a2', 'x');
   const large = 'y'.repeat(2_000_000);
   await a1.propose(large);
-  await cluster.has('a2', `x${large}`);
+  await cluster.waitForState('a2', `x${large}`);
   expect(a1.status().index).toBeGreaterThanOrEqual(2);
 });

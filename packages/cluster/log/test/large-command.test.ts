@@ -26,7 +26,7 @@ test('the largest command fits into a record on disk, and a larger one is reject
   }
 });
 
-test('the limit cannot be raised beyond that', async () => {
+test('maxCommandBytes cannot be raised above 15 MiB', async () => {
   await expect(openLog({ ...options(), maxCommandBytes: maxCommandBytes + 1 })).rejects.toMatchObject({
     code: 'bad-option',
   });

@@ -14,7 +14,7 @@ export interface TestMember {
   readonly commands: readonly string[];
   /** The indexes of the snapshots that it restored. */
   readonly snapshots: readonly number[];
-  /** The error that ended its entries, if any. */
+  /** Resolves when iteration over the log entries ends, with the error if there was one. */
   readonly ended: Promise<unknown>;
 }
 

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 const commandBytes = 1000;
 const logAllowanceBytes = 10_000;
 
-test('writes wait for a slow snapshot, advance with it, and all succeed', async () => {
+test('writes are throttled to the pace of a slow snapshot, and all succeed', async () => {
   // The snapshot produces a chunk only when the test grants one.
   let granted = 0;
   let isStarted = false;

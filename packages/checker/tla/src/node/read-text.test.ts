@@ -12,15 +12,15 @@ afterAll(() => rmSync(dir, { recursive: true }));
 
 const text = '{"city": "Zürich"}\r\n{"sign": "∀ 𝔸"}\n';
 const littleEndian = Buffer.from(text, 'utf16le');
-const big = Buffer.from(littleEndian).swap16();
+const bigEndian = Buffer.from(littleEndian).swap16();
 
-const written: Record<string, Buffer> = {
+const encodings: Record<string, Buffer> = {
   'UTF-8': Buffer.from(text),
   'UTF-8 with a BOM': Buffer.from(`\ufeff${text}`),
   'UTF-16LE with a BOM': Buffer.concat([Buffer.from([0xff, 0xfe]), littleEndian]),
-  'UTF-16BE with a BOM': Buffer.concat([Buffer.from([0xfe, 0xff]), big]),
+  'UTF-16BE with a BOM': Buffer.concat([Buffer.from([0xfe, 0xff]), bigEndian]),
   'UTF-16LE': littleEndian,
-  'UTF-16BE': big,
+  'UTF-16BE': bigEndian,
 };
 
 async function joined(chunks: AsyncIterable<Uint8Array>): Promise<string> {
@@ -33,7 +33,7 @@ async function* toChunks(bytes: Uint8Array, length: number): AsyncGenerator<Uint
   for (let offset = 0; offset < bytes.length; offset += length) yield bytes.subarray(offset, offset + length);
 }
 
-describe.each(Object.entries(written))('%s', (name, bytes) => {
+describe.each(Object.entries(encodings))('%s', (name, bytes) => {
   const path = join(dir, name);
   writeFileSync(path, bytes);
 

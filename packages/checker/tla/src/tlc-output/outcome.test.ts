@@ -148,11 +148,11 @@ describe('outcomeReader', () => {
 describe('isComplete', () => {
   const good = read(output('Dup.tool'));
   it.each([
-    ['a good run', good, 0, true],
-    ['another exit code', good, 143, false],
-    ['states left', { ...good, counts: { generated: 6, distinct: 4, left: 1 } }, 0, false],
+    ['a successful run', good, 0, true],
+    ['a non-zero exit code', good, 143, false],
+    ['states left on the queue', { ...good, counts: { generated: 6, distinct: 4, left: 1 } }, 0, false],
     ['no statistics', { ...good, counts: undefined }, 0, false],
-    ['no success', { ...good, success: false }, 0, false],
+    ['no success message', { ...good, success: false }, 0, false],
     ['an error', { ...good, errors: ['Deadlock reached.'] }, 0, false],
   ])('%s', (_, outcome, exitCode, expected) => {
     expect(isComplete(outcome, exitCode)).toBe(expected);

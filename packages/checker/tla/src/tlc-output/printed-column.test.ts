@@ -5,7 +5,7 @@ import { PrintedColumn, skipValue } from './printed-column.js';
 
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** Reads values that are each followed by `>>`, and numbers the parsed texts. */
+/** A column reader. `read` appends `>>` to a value's text, and returns the text's index in `parsed`. */
 function reader(): { readonly parsed: string[]; readonly read: (text: string) => number } {
   const parsed: string[] = [];
   const column = new PrintedColumn((text) => parsed.push(text) - 1, 'x.out');
@@ -30,7 +30,7 @@ describe('PrintedColumn', () => {
   it('distinguishes values that share a prefix or differ in one byte', () => {
     const { parsed, read } = reader();
     const texts = ['1', '12', '{<<1, 2>>}', '{<<1, 3>>}', '{<<1, 2>>, <<1, 3>>}', '(a :> {})', '(b :> {})'];
-    // Read every ordered pair, to exercise every possible prediction.
+    // The column predicts each value from the previous one, so read every ordered pair.
     for (const first of texts) for (const second of texts) [first, second].map(read);
     expect(parsed.toSorted()).toEqual(texts.toSorted());
     for (const text of texts) expect(parsed[read(text)]).toBe(text);

@@ -13,7 +13,7 @@ import {
 const keys = (entries: readonly ValueEntry[]): string => entries.map((entry) => entry.key).join(' & ');
 
 describe('readTransitions', () => {
-  test('reports states with their operators, and transitions with their actions', async () => {
+  test('reports states with their operator values, and transitions with their actions', async () => {
     const states: string[] = [];
     const steps: string[] = [];
     const counts = await readTransitions(fixtureChunks('ConST-tlc173.out', 10), {

@@ -28,7 +28,7 @@ function eraseModelValues(v: TlaValue): TlaValue {
   return v;
 }
 
-/** Whether the value contains a function with two arguments that are equal in JSON. */
+/** Whether the value contains a function in which two domain elements have the same JSON encoding. */
 function collides(v: TlaValue): boolean {
   if (v instanceof TlaSet) return v.elements.some(collides);
   if (v instanceof TlaFunction) {
@@ -92,14 +92,14 @@ describe('toJson and fromJson', () => {
     fc.assert(
       fc.property(value, (v) => {
         fc.pre(!collides(v));
-        // Avoid JSON.parse: under Node 24 it once returned a field named " under the name \\.
+        // Avoid JSON.parse: under Node 24 it once misread an object key, returning a backslash for a double quote.
         const json: unknown = structuredClone(toJson(v));
         expect(key(fromJson(json))).toBe(key(eraseModelValues(v)));
       }),
     );
   });
 
-  test('model values round-trip if they are listed', () => {
+  test('model values round-trip if they are listed in the modelValues option', () => {
     const v = mapping<TlaValue, TlaValue>([[modelValue('a1'), set([modelValue('v1'), 'v2'])]]);
     expect(key(fromJson(toJson(v), { modelValues: new Set(['a1', 'v1']) }))).toBe(key(v));
   });

@@ -14,7 +14,7 @@ function fail(): never {
 describe('compressFile', () => {
   it.each([
     ['with a final newline', '\n'],
-    ['without', ''],
+    ['without a final newline', ''],
   ])('reports every line across chunk boundaries: %s', async (_, end) => {
     const dir = temporaryDir();
     const file = join(dir, 'in');

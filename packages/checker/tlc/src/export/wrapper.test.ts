@@ -25,7 +25,7 @@ function wrapped(cfg: string, overrides: Partial<ExportPlan> = {}): ReturnType<t
 }
 
 describe('exportWrapper', () => {
-  it("uses the plan's formulas unless the cfg names one", () => {
+  it("uses the plan's Init and Next formulas unless the cfg specifies its own", () => {
     const formula = '(\\E c \\in C : ((c = 1) /\\ Go(c)))';
     const instances = [{ action: 'Go', parameters: ['1'], formula }];
     const formulas = { init: 'x = "0" /\\ y = 0', next: 'Go(1) \\/ Halt' };

@@ -55,7 +55,7 @@ async function read(stream: ApplyStream, count: number, after?: number): Promise
   return texts;
 }
 
-test('commands are delivered once and in order, also across consecutive loops', async () => {
+test('commands are delivered once and in order, even across successive iterators', async () => {
   const { stream } = setup(['ab', '', 'cd']);
   expect(await read(stream, 1)).toEqual(['1a']);
   expect(await read(stream, 3)).toEqual(['2b', '3c', '4d']);
@@ -108,7 +108,7 @@ test('in the next configuration, slots start over and a snapshot is requested', 
   ]);
 });
 
-test('late commands of a sealed log are ignored after a snapshot of the next one', async () => {
+test('late commands of a sealed log are ignored after a snapshot of the next configuration is restored', async () => {
   const { stream, source } = setup(['ab']);
   const nextSource = { ...source };
   stream.restore({ slot: 3, index: 5 }, nextSource);
@@ -118,18 +118,18 @@ test('late commands of a sealed log are ignored after a snapshot of the next one
   expect(await read(stream, 2)).toEqual(['5:', '6f']);
 });
 
-test('a log cannot continue if earlier commands are missing', () => {
+test('switching to the next log throws if earlier commands are missing', () => {
   const { stream, source } = setup(['ab']);
   expect(() => stream.begin({ ...source }, 3)).toThrow('after 3 commands, but only 2 of them');
 });
 
-test('an application with durable state resumes after it, and is not snapshotted while it is ahead', async () => {
+test('an application with durable state resumes after its applied index, and is not snapshotted while ahead of the log', async () => {
   const { stream, boundaries } = setup(['ab', 'cd']);
   expect(await read(stream, 1, 3)).toEqual(['4d']);
   expect(boundaries).toEqual([]);
 });
 
-test('it reports a backlog over the limit until half of it is read', async () => {
+test('isBehind is set when the backlog exceeds the limit, and clears when it falls to half the limit', async () => {
   const { stream } = setup(['a', 'b', 'c', 'd'], { unread: 400 });
   expect(stream.isBehind).toBe(true);
   await read(stream, 2);

@@ -23,14 +23,14 @@ function leaderless(): ReconfigurationState {
   } as unknown as ReconfigurationState;
 }
 
-/** The next configuration excludes it, and has executed `slot` slots. */
+/** A probe that reports a newer configuration, which excludes a3 and has executed `slot` slots. */
 function removedAt(slot: number): typeof probeLatestConfiguration {
   const { a3: _, ...members } = all;
   const latest = { number: 3, identity: 'cluster', members, reportedBy: { slot } };
   return async () => latest as unknown as Awaited<ReturnType<typeof probeLatestConfiguration>>;
 }
 
-it('a removed member stays until the new configuration has chosen something, because it may hold the only state', async () => {
+it('a removed member stays until the new configuration has committed a slot, because it may hold the only copy of the state', async () => {
   await reconfigurationTick(leaderless(), removedAt(0));
   await expect(reconfigurationTick(leaderless(), removedAt(1))).rejects.toMatchObject({ code: 'removed' });
 });
@@ -61,11 +61,11 @@ it('a node with a new disk joins the configuration that added it, even if it sta
   const members = { ...all, a3: { address: 'a3:1', disk } };
   const latest = { number: 2, identity: 'cluster', members, reportedBy: { slot: 1 } };
   const probe = (async () => latest) as unknown as typeof probeLatestConfiguration;
-  // It gets as far as switching the transport, which this fake does not support.
+  // The tick gets as far as switching the transport, which this fake does not support.
   await expect(reconfigurationTick(waiting, probe)).rejects.toMatchObject({ code: 'transport' });
 });
 
-it('stopping a node can wait for the removal of old logs, and makes that removal urgent', async () => {
+it('the deletion of old logs can be awaited, and is no longer throttled once the node is stopping', async () => {
   const state = leaderless();
   let finish = (): void => {};
   let isUrgent: (() => boolean) | undefined;

@@ -8,7 +8,8 @@ const membersOf = (ids: string): Configuration['members'] =>
 /**
  * The members after a change, or the reason why it is rejected.
  *
- * @param live the reachable members
+ * @param ids the current members, one digit each: '12' means a1 and a2
+ * @param live the reachable members, in the same notation
  */
 function resultOf(
   ids: string,
@@ -40,7 +41,7 @@ const joining = (member: string): Partial<ChangeContext> => ({
   node: { member, disk: 'new', isWaitingToJoin: true },
 });
 
-test('members change one at a time, and only to nodes that are waiting to join', () => {
+test('one member can be removed or moved, and a node that is waiting to join can be added or replace a member', () => {
   expect(resultOf('123', '123', add, joining('a4'))).toBe('a1 h1 d1, a2 h2 d2, a3 h3 d3, a4 h4 new');
   expect(resultOf('123', '12', replace, joining('a3'))).toBe('a1 h1 d1, a2 h2 d2, a3 h3 new');
   expect(resultOf('123', '123', { type: 'remove', id: 'a1' })).toBe('a2 h2 d2, a3 h3 d3');
@@ -51,24 +52,24 @@ test('members change one at a time, and only to nodes that are waiting to join',
 });
 
 test.each([
-  ['too few would have the state', resultOf('123', '12', add, joining('a4')), 'Start or remove a3 first'],
-  ['too few would remain', resultOf('123', '12', { type: 'remove', id: 'a2' }), 'only 1 of 2 members'],
-  ['it is the last member', resultOf('1', '1', { type: 'remove', id: 'a1' }), 'a1 is the only member'],
+  ['no quorum would have the state', resultOf('123', '12', add, joining('a4')), 'Start or remove a3 first'],
+  ['no live quorum would remain', resultOf('123', '12', { type: 'remove', id: 'a2' }), 'only 1 of 2 members'],
+  ['the node is the last member', resultOf('1', '1', { type: 'remove', id: 'a1' }), 'a1 is the only member'],
   ['the node is unreachable', resultOf('123', '123', add), 'h4 is unreachable. Start a4 there first'],
   ['another node has that address', resultOf('123', '123', add, joining('a7')), 'h4 is a7, not a4'],
-  ['it is already a member', resultOf('1234', '1234', add, joining('a4')), /synod member replace a4$/],
+  ['the node is already a member', resultOf('1234', '1234', add, joining('a4')), /synod member replace a4$/],
   [
-    'it is a member at another address',
+    'the node is a member at another address',
     resultOf('1234', '1234', { ...add, address: 'h9' }, joining('a4')),
     'synod member replace a4 h9',
   ],
   [
-    'it is not a member',
+    'the node is not a member',
     resultOf('12', '12', replace, joining('a3')),
     'a3 is not a member. The members are a1, a2',
   ],
   [
-    'its disk is intact',
+    'the member to replace still has its disk',
     resultOf('123', '123', replace, { node: { member: 'a3', disk: 'd3', isWaitingToJoin: false } }),
     'with its original disk',
   ],

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createDiskSpaceMonitor } from './disk-space.js';
 
-it('a full member is paused while the others form a quorum with free space, and otherwise uses its reserve', async () => {
+it('a member with a full disk pauses if a quorum of peers has free space, and otherwise uses its reserved space', async () => {
   let free = 1000;
   const peers = new Map([
     ['a2', false],

@@ -17,13 +17,13 @@ test('new features stay disabled while a member that never reported its version 
   expect(versions.commonRecordVersion(members, 1)).toBe(2);
 });
 
-test('an absent member holds back version 3 in any configuration, also on a follower', () => {
+test('an unreachable member blocks record version 3 in any configuration, even on a follower', () => {
   const versions = createVersionTracker(['a2', 'a3'], () => {});
   versions.receive('a2', { type: 'versions', wire: 2, ledger: 3, isFull: false });
   expect([1, 2].map((configuration) => versions.commonRecordVersion([], configuration))).toEqual([1, 2]);
   versions.receive('a3', { type: 'versions', wire: 2, ledger: 3, isFull: false });
   expect(versions.commonRecordVersion([], 2)).toBe(3);
-  // It may return with an older release, whatever it reported before.
+  // An unreachable member may restart on an older release, whatever it reported before.
   expect(versions.commonRecordVersion([{ id: 'a3', isReachable: false }], 2)).toBe(2);
   for (let tick = 0; tick < 100; tick += 1) versions.tick(false);
   versions.receive('a2', { type: 'versions', wire: 2, ledger: 3, isFull: false });

@@ -9,7 +9,7 @@ const messages: readonly PeerMessage[] = [
   { type: 'piece', slot: 7, from: 262_144, bytes: Buffer.from('state') },
 ];
 
-test.each(messages)('a message round-trips with and without a clock: %j', (message) => {
+test.each(messages)('a message round-trips with and without a vector clock: %j', (message) => {
   for (const clock of [undefined, { a1: 1, a2: 0, a3: 2 ** 40 }]) {
     const bytes = encodePeerMessage(message, members, 70_000, clock);
     // Frames are views into larger buffers.
@@ -18,7 +18,7 @@ test.each(messages)('a message round-trips with and without a clock: %j', (messa
   }
 });
 
-test('an unknown kind from a newer version is ignored, and truncated input is an error', () => {
+test('an unknown message type from a newer version is ignored, and truncated input is an error', () => {
   expect(decodePeerMessage(Uint8Array.of(99, 0, 0, 0, 0, 0, 0, 7, 1, 2), members)).toBeUndefined();
   expect(() => decodePeerMessage(Uint8Array.of(2, 3, 0), members)).toThrow(RangeError);
   expect(() => decodePeerMessage(Uint8Array.of(1), members)).toThrow(RangeError);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { throttleChunks } from './chunks.js';
 
-/** Reuses the buffer of the previous chunk if it is handed back. */
+/** Yields three chunks. Reuses the previous chunk's buffer if the consumer passes it to `next()`. */
 async function* chunks(): AsyncGenerator<Uint8Array, void, unknown> {
   let buffer = new Uint8Array(1);
   for (let value = 1; value <= 3; value += 1) {

@@ -87,14 +87,14 @@ test('the application gets each chunk back once it is copied, to reuse its memor
   expect(returned.map((chunk) => parts.indexOf(chunk))).toEqual([0, 1]);
 });
 
-test('the next snapshot starts when the log has reached a third of the last one', async () => {
+test('the next snapshot starts when the log has reached a third of the size of the last snapshot', async () => {
   const { manager } = setup(() => ['x'.repeat(3000)], { isConcurrent: false });
   expect(await manager.maybeSnapshot({ slot: 1, index: 1 }, 10)).toBe(true);
   expect(await manager.maybeSnapshot({ slot: 2, index: 2 }, 999)).toBe(false);
   expect(await manager.maybeSnapshot({ slot: 3, index: 3 }, 1000)).toBe(true);
 });
 
-test('disk space is reserved for the last snapshot and for the commands since', async () => {
+test('the size estimate for the next snapshot is the last snapshot plus the commands executed since', async () => {
   const { manager } = setup(() => ['x'.repeat(3000)], { isConcurrent: false });
   const batch = { bal: 1, slot: 1, commands: [new Uint8Array(500)] };
   manager.onExecute(batch);

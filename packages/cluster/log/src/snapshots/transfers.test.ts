@@ -9,7 +9,11 @@ type Transfer = Exclude<PeerMessage, { readonly type: 'log' }>;
 /** Three chunks, the last of them short. */
 const state = Buffer.alloc(600_000, 'state ');
 
-async function store(slot: number, bytes: Uint8Array, target = memoryLogDisk().open()): Promise<LogStore> {
+async function storeWithSnapshot(
+  slot: number,
+  bytes: Uint8Array,
+  target = memoryLogDisk().open(),
+): Promise<LogStore> {
   const writer = await target.writeSnapshot({ slot, index: slot * 2 });
   await writer.write(bytes);
   await writer.commit();
@@ -25,7 +29,7 @@ async function pair(shouldDrop: (message: Transfer, count: number) => boolean): 
   readonly installed: { readonly meta: SnapshotMeta; readonly isIntact: boolean }[];
   readonly maxChunkBytes: () => number;
 }> {
-  const from = await store(7, state);
+  const from = await storeWithSnapshot(7, state);
   const to = memoryLogDisk().open();
   const installed: { readonly meta: SnapshotMeta; readonly isIntact: boolean }[] = [];
   let count = 0;
@@ -81,7 +85,7 @@ test('a snapshot arrives intact, in small chunks, despite message loss', async (
 test('a transfer completes even if a newer snapshot replaces its source', async () => {
   let newer: Promise<unknown> | undefined;
   const { a1, from, installed } = await pair((message) => {
-    if (message.type === 'piece') newer ??= store(9, Buffer.from('newer'), from);
+    if (message.type === 'piece') newer ??= storeWithSnapshot(9, Buffer.from('newer'), from);
     return false;
   });
   a1.offer('a2');
@@ -103,7 +107,7 @@ test('a snapshot that is not ahead of the receiver is not requested', async () =
 });
 
 test('files that are opened during shutdown are closed, and nothing is sent', async () => {
-  const target = await store(7, state);
+  const target = await storeWithSnapshot(7, state);
   const open = new Set<string>();
   const sent: string[] = [];
   const subject = createTransfers({

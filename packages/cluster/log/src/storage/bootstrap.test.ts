@@ -18,7 +18,7 @@ const vote = (slot: number, chosen: number, next?: Uint8Array): LogRecord => {
   };
 };
 const members = { a1: { address: 'h:1', disk: 'd1' }, a2: { address: 'h:2', disk: 'd2' } };
-const stop = encodeConfiguration({ number: 2, identity: 'one', members });
+const stopCommand = encodeConfiguration({ number: 2, identity: 'one', members });
 
 /** Forces a new cluster from a member that has these records. */
 async function forceFrom(...records: readonly LogRecord[]): Promise<ForcedRecovery> {
@@ -32,14 +32,14 @@ async function forceFrom(...records: readonly LogRecord[]): Promise<ForcedRecove
 
 it('a survivor forms a single-member cluster, and ignores a stop command that may not have been chosen', async () => {
   const singleMember = { configuration: { number: 2, members: { a1: {} } }, known: 1, voted: 1 };
-  expect(await forceFrom(vote(1, 0), vote(2, 1), vote(3, 1, stop))).toMatchObject(singleMember);
-  const learned = { ...vote(3, 2, stop), type: 'learned' } as LogRecord;
-  await expect(forceFrom(vote(1, 0), vote(2, 1), vote(3, 1, stop), learned)).rejects.toMatchObject({
+  expect(await forceFrom(vote(1, 0), vote(2, 1), vote(3, 1, stopCommand))).toMatchObject(singleMember);
+  const learned = { ...vote(3, 2, stopCommand), type: 'learned' } as LogRecord;
+  await expect(forceFrom(vote(1, 0), vote(2, 1), vote(3, 1, stopCommand), learned)).rejects.toMatchObject({
     code: 'changing',
   });
 });
 
-it('a state that fails while it is read leaves no file open', async () => {
+it('bootstrapLog leaves no file open if reading the initial state throws', async () => {
   const open = new Set<string>();
   const disk = memoryDisk();
   async function* state(): AsyncGenerator<string> {

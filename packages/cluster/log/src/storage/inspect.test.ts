@@ -16,7 +16,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(data, { recursive: true }));
 
-/** Writes the directory of a member that changed configuration after three commands, and has no snapshot since. */
+/** Writes the directory of a member that changed configuration after three commands, and has taken no snapshot since. */
 async function writeTwoConfigurations(index = 3): Promise<void> {
   const cluster = clusterOf(['a1', 'a2'], { name: 'log' });
   const first = await openLogStorage({ folder: data, node: 'a1', cluster });

@@ -62,8 +62,8 @@ it('a large snapshot is removed gradually once it has no readers, so that votes 
   await storage.close();
 });
 
-it('an inspection that loses a large snapshot to compaction reads the next one', async () => {
-  let isRunning = false;
+it('inspectLog reads the next snapshot if compaction removes a large snapshot while it is being read', async () => {
+  let hasCompacted = false;
   const disk = memoryDisk();
   const storage = await openOn(disk);
   await takeSnapshot(storage, 1, large(1));
@@ -71,8 +71,8 @@ it('an inspection that loses a large snapshot to compaction reads the next one',
     ...disk,
     async openToRead(path) {
       const reader = await disk.openToRead(path);
-      if (isRunning || !path.includes('snapshot')) return reader;
-      isRunning = true;
+      if (hasCompacted || !path.includes('snapshot')) return reader;
+      hasCompacted = true;
       await takeSnapshot(storage, 2, Uint8Array.of(2));
       await expect.poll(() => disk.list('data')).not.toContain('snapshot.3.new');
       // On a real disk, truncation affects all readers.
@@ -80,7 +80,7 @@ it('an inspection that loses a large snapshot to compaction reads the next one',
     },
   };
   expect(await inspectLog('data', other)).toMatchObject({ snapshot: { slot: 2, size: 1 } });
-  expect(isRunning).toBe(true);
+  expect(hasCompacted).toBe(true);
   await storage.close();
 });
 

@@ -69,9 +69,9 @@ function withDirectories(disk: MemoryDisk): MemoryDisk {
 
 test('a crash while earlier logs are removed leaves nothing that looks corrupt', async () => {
   for (let steps = 0, isDone = false; !isDone; steps += 1) {
-    const remaining = await crashDuringRemoval(steps);
-    isDone = remaining.isDone;
-    const { logs, damage } = await inspectLogs('data', withDirectories(remaining.disk));
+    const result = await crashDuringRemoval(steps);
+    isDone = result.isDone;
+    const { logs, damage } = await inspectLogs('data', withDirectories(result.disk));
     expect([steps, damage.map(({ message }) => message)]).toEqual([steps, []]);
     expect(logs.at(-1)).toMatchObject({ configuration: 3, snapshot: { slot: 2 } });
   }

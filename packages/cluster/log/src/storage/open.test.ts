@@ -71,7 +71,7 @@ describe('log storage', () => {
   it('keeps only the latest snapshot and the records since, so its files do not grow over time', async () => {
     const disk = memoryDisk();
     const storage = await openOn(disk, { segmentBytes: 500 });
-    const names: number[] = [];
+    const fileCounts: number[] = [];
     for (let slot = 10; slot <= 100; slot += 10) {
       storage.append(votes(slot - 9, 10));
       await storage.sync();
@@ -79,10 +79,10 @@ describe('log storage', () => {
       await takeSnapshot(storage, slot, new Uint8Array(100_000).fill(slot));
       storage.checkpoint(votes(slot + 1, 1));
       await storage.sync();
-      names.push((await disk.list('data')).length);
+      fileCounts.push((await disk.list('data')).length);
     }
     expect(storage.size).toBeLessThan(500);
-    expect(Math.max(...names)).toBeLessThan(8);
+    expect(Math.max(...fileCounts)).toBeLessThan(8);
     await storage.close();
     expect(await disk.list('data')).toHaveLength(2);
     const restarted = await openOn(disk);
@@ -110,7 +110,7 @@ describe('log storage', () => {
     expect(total).toBeLessThan(bytesOf(first, 'segment.1').length / 20);
   });
 
-  it('covers all waiting appends with one sync, and accepts more during it', async () => {
+  it('batches all pending appends into one sync, and accepts more appends during the sync', async () => {
     let syncs = 0;
     const disk = memoryDisk({ fault: ({ type }) => void (type === 'sync' && (syncs += 1)) });
     const storage = await openOn(disk);
@@ -138,10 +138,13 @@ describe('log storage', () => {
   });
 });
 
-describe('a checkpoint after much traffic during the snapshot', () => {
+describe('a checkpoint after many appends during a snapshot', () => {
   const segmentBytes = 2000;
 
-  /** Writes a promise and 50 votes, then `tail` more during a snapshot of those. @returns the bytes that the checkpoint wrote */
+  /**
+   * Writes a promise and 50 + `tail` votes, snapshots the first 50 slots, and then writes a checkpoint.
+   * In the result, `written` is the number of bytes that the checkpoint wrote.
+   */
   async function checkpointAfter(tail: number, fault?: (operation: DiskOperation) => void) {
     let written: number | undefined;
     const disk = memoryDisk({
@@ -210,7 +213,7 @@ describe('a closed log', () => {
     expect((await openOn(disk)).recovered.snapshot?.slot).toBe(3);
   });
 
-  it('keeps its handshake records, also across a checkpoint', async () => {
+  it('keeps its handshake records, even across a checkpoint', async () => {
     const disk = memoryDisk();
     const identityRecord = { type: 'known', node: 'a2', identity: 'i' } as const;
     const storage = await openOn(disk);
@@ -303,16 +306,19 @@ describe('recovery', () => {
     ['other-cluster', { cluster: { ...cluster, name: 'shop' } }, 'not to shop'],
     ['other-configuration', { configuration: 2 }, 'different members or cluster settings'],
     ['other-configuration', { cluster: clusterOf(['a2', 'a1', 'a3']) }, 'with the original member list'],
-  ])('rejects the directory of another owner: %s', async (code, options, message) => {
-    const disk = memoryDisk();
-    await write(disk, 1, 1);
-    await expect(openOn(disk, options)).rejects.toMatchObject({
-      code,
-      message: expect.stringContaining(message),
-    });
-  });
+  ])(
+    'rejects the data directory of another node, cluster or configuration: %s',
+    async (code, options, message) => {
+      const disk = memoryDisk();
+      await write(disk, 1, 1);
+      await expect(openOn(disk, options)).rejects.toMatchObject({
+        code,
+        message: expect.stringContaining(message),
+      });
+    },
+  );
 
-  it('distinguishes a record from a newer release from corruption', async () => {
+  it('reports a record written by a newer release as a version mismatch, not as corruption', async () => {
     const disk = memoryDisk();
     await write(disk, 1, 1);
     const newerFormat = Buffer.concat([bytesOf(disk, 'segment.1'), frame(Uint8Array.of(77, 1))]);

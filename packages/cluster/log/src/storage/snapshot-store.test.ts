@@ -99,7 +99,7 @@ test('a discarded snapshot is closed only after its pending writes', async () =>
   await storage.close();
 });
 
-test('a member starts on a disk that only an unfinished snapshot has filled', async () => {
+test('a member starts on a full disk by first deleting the unfinished snapshot that filled it', async () => {
   const disk = memoryDisk({ files: [['data/snapshot.4.new', large]] });
   const isFull = (): boolean => disk.bytes('data/snapshot.4.new') !== undefined;
   const storage = await openOn({
@@ -167,14 +167,14 @@ describe('a large snapshot that is removed while its file is in use', () => {
   test('stays intact for another process that is copying it', async ({ skip }) => {
     const file = await open(join(folder, 'snapshot.3'));
     try {
-      const isSeen = async (): Promise<boolean> => {
+      const readUpdatesAccessTime = async (): Promise<boolean> => {
         await file.read(Buffer.alloc(1), 0, 1, 0);
         const { atimeMs, mtimeMs } = await file.stat();
         return atimeMs > mtimeMs;
       };
       // File timestamps may have a granularity of several milliseconds.
-      for (let attempts = 0; !(await isSeen()) && attempts < 50; attempts++) await sleep(10);
-      skip(!(await isSeen()), 'this file system does not record access times');
+      for (let attempts = 0; !(await readUpdatesAccessTime()) && attempts < 50; attempts++) await sleep(10);
+      skip(!(await readUpdatesAccessTime()), 'this file system does not record access times');
       const { size } = await file.stat();
       await replace();
       expect((await file.stat()).size).toBe(size);

@@ -43,7 +43,7 @@ function write(writer: SegmentWriter, line: string): void {
   writer.flush();
 }
 
-test('a full disk drops lines, is logged once, and is named in the next segment', () => {
+test('on a full disk, lines are dropped, the error is logged once, and the next segment header records it', () => {
   const { writer, disk, segments, events } = setup();
   write(writer, 'a');
   disk.error = 'ENOSPC';
