@@ -21,6 +21,6 @@ const runs = Array.from({ length: 200 }, (_, seed) => {
 });
 
 // The specification allows more than the program does, such as aborting without a reason or receiving a message twice.
-it('covers a third of the transitions in its own runs', () => {
+it("the program's recorded runs cover a third of the transitions", () => {
   expect(runs).toCover(model, { actions: 100, states: 46, steps: 32 });
 });

@@ -6,7 +6,10 @@ import { model } from './model.ts';
 
 it('conforms to the specification in any order of events', () => assertDriven(model, adapter(rules)));
 
-it.each(Object.entries(broken))('does not conform with the %s', async (_, buggyRules) => {
-  const asserted = assertDriven(model, adapter(buggyRules), { seed: 1 });
-  await expect(asserted).rejects.toThrow('TwoPhase does not allow');
-});
+it.each(Object.entries(broken))(
+  'violates the specification with the seeded bug %s',
+  async (_, buggyRules) => {
+    const asserted = assertDriven(model, adapter(buggyRules), { seed: 1 });
+    await expect(asserted).rejects.toThrow('TwoPhase does not allow');
+  },
+);

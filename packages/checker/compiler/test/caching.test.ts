@@ -27,7 +27,8 @@ async function exploreBothWays(
   return { type: plain.ending.type, distinct: plain.distinct };
 }
 
-// Each expression has a value that depends on something besides its own set. A cache key that omits it gives a stale result.
+// Each expression depends on an input other than the set that it iterates over. A cache key that omitted that input
+// would give a stale result.
 it.each([
   ['a variable', 'Cardinality({i \\in 0..9 : i < x})'],
   ['a primed variable', "Cardinality({i \\in 0..9 : i < x'})"],
@@ -62,7 +63,7 @@ Next == \\E k \\in 0..(x % 2) + 7, n \\in 0..(x % 2) + 2 : x' = k /\\ y' = <<x, 
   expect(result.distinct).toBeGreaterThan(200);
 });
 
-// With 10,000 values of f, the table of a check outgrows its limit, and the check is split by argument.
+// With 10,000 values of f, the invariant's memo table outgrows its limit, so it is split into one check per argument of f.
 it.each([
   ['f \\in [1..4 -> 0..9]', 'complete'],
   ['f \\in [1..4 -> 0..9] /\\ f \\in [1..4 -> Nat]', 'complete'],
@@ -71,7 +72,7 @@ it.each([
   ['\\A p \\in 1..4 : 9 \\div (1 - late) >= f[p]', 'error'],
   ['g \\in [1..4 -> 0..9]', 'invariant'],
   ['h \\in [1..4 -> 0..9]', 'invariant'],
-])('finds the same result for %s after splitting it', async (invariant, type) => {
+])('finds the same result after splitting the invariant %s', async (invariant, type) => {
   const result = await exploreBothWays(
     `VARIABLES f, g, h, late
 Init == f = [p \\in 1..4 |-> 0] /\\ g = f /\\ h = f /\\ late = 0

@@ -116,7 +116,7 @@ const rejected: readonly string[] = [
   '… CONSTANT + <- Val',
 ];
 
-/** The cfg files that it accepts, with the number of states if there is no violation. */
+/** The cfg files that TLC accepts, with the number of states if there is no violation. */
 const accepted: readonly (readonly [cfg: string, answer: number | 'violated'])[] = [
   ['… CONSTANT D = 3', 3],
   ['… CONSTANT Val = 3', 3],

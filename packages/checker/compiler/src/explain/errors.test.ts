@@ -106,7 +106,7 @@ describe('invalid or unsupported input', () => {
     });
   });
 
-  it('is rejected only when it is evaluated, if it is valid TLA+', async () => {
+  it('is rejected only on evaluation if it is valid but unsupported TLA+', async () => {
     const constructs = [
       ['[]TRUE', '`[]TRUE`'],
       ['WF_x(TRUE)', '`WF_x(TRUE)`'],

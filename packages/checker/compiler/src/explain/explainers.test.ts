@@ -174,7 +174,7 @@ describe('explaining a formula', () => {
     expect(lines(spec.explainValue('D', state).conjuncts)).toEqual(['5: (1 :> 2) \\sqsubseteq (1 :> 1) {}']);
   });
 
-  it('prefers the witness that fails last', async () => {
+  it('breaks a tie in favour of the witness that fails at a later conjunct', async () => {
     const spec = await moduleOf('D == \\E a \\in 1..2 : (a = 2) /\\ (a = 3) /\\ (a # 2)');
     expect(lines(spec.explainValue('D', state).conjuncts)).toEqual([
       '5: (a = 3) {a = 2} (left is 2, right is 3)',

@@ -34,7 +34,7 @@ describe('INSTANCE', () => {
     expect(spec.holds('I!Up', [], state(0, 1), state(0, 6))).toBe(true);
   });
 
-  it('imports the definitions if it has no name', async () => {
+  it('imports the definitions if the instance is unnamed', async () => {
     const spec = await moduleOf('INSTANCE Counter WITH count <- x, Step <- 1', { Counter: counter });
     expect(spec.evaluate('Plus', state(2), [3])).toBe(5);
   });

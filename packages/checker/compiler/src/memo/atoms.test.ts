@@ -10,7 +10,11 @@ Flip == a' \\in {0, 1}
 Fair == WF_a(Flip)
 ====`;
 
-/** It reaches every combination of values. A masked model value or set compares without an error, so a missing read would go unnoticed. */
+/**
+ * A specification that reaches every combination of its variables' values. Memoization masks out the variables that are
+ * not in a read set. Comparing a masked model value or set raises no error, so an incomplete read set shows up only as
+ * a wrong result.
+ */
 const specification = (fairness: string): string => `---- MODULE T ----
 EXTENDS Integers
 CONSTANTS a, b
@@ -28,7 +32,7 @@ Spec == Init /\\ [][Next]_vars /\\ ${fairness}
 Live == <>(x = 1)
 ====`;
 
-/** For each state: ENABLED of the fairness condition, and its action on a stuttering step. */
+/** For each state: whether the fairness condition's action is enabled, and whether it holds on a stuttering step. */
 function outcomes(engine: Engine): readonly string[] {
   const { atoms, fairness } = (engine.behaviour as () => Behaviour)();
   const atom = Number(/"atom":(\d+)/.exec(JSON.stringify(fairness))?.[1]);

@@ -14,7 +14,7 @@ const outline = (bullets: readonly Bullet[], indent = ''): string[] =>
     ...outline(items, `${indent}  `),
   ]);
 
-describe('a definition of Paxos', () => {
+describe('a definition in the Paxos module', () => {
   it('has its source lines', async () => {
     const { module, parsed } = await definition('Phase1b');
     expect(parsed.span).toMatchObject({ line: 80, column: 1, endLine: 87 });

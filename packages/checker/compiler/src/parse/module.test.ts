@@ -220,7 +220,7 @@ a + b == a
   });
 
   it.each([
-    ['nothing', ''],
+    ['no content', ''],
     ['bytes that are not text', '\0\u0001\ufffd\n\ufffd'],
     ['UTF-16', Array.from('---- MODULE M ----\nA == 1\n====\n').join('\0')],
   ])('is reported as missing in a file with %s', async (_, text) => {

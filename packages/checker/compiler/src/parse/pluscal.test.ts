@@ -5,7 +5,7 @@ import { staleTranslationWarning } from './pluscal.js';
 const cases = new URL('../../test/pluscal/', import.meta.url);
 
 /** The warning, if any, for a module that was translated by TLC 2.18 and then edited. */
-function changed(file: string, from = '', to = ''): string | undefined {
+function warningAfterEdit(file: string, from = '', to = ''): string | undefined {
   const text = readFileSync(new URL(file, cases), 'utf8');
   expect(text).toContain(from);
   return staleTranslationWarning({ name: 'Changed', lines: text.replace(from, to).split('\n') });
@@ -20,7 +20,7 @@ describe('a PlusCal translation', () => {
     [mail, '{ a: while', '{ a: (* 3 times *) while'],
     [mail, 'BEGIN TRANSLATION (chksum', 'BEGIN TRANSLATION (sum'],
   ])('is up to date in %s: %s', (file, from = '', to = '') => {
-    expect(changed(file, from, to)).toBeUndefined();
+    expect(warningAfterEdit(file, from, to)).toBeUndefined();
   });
 
   it.each([
@@ -30,11 +30,11 @@ describe('a PlusCal translation', () => {
     [mail, 'read = {};', 'read = {}; unread = {};'],
     [mail, 'await box # << >>', 'await ready'],
   ])('is stale in %s after editing %s', (file, from, to) => {
-    expect(changed(file, from, to)).toContain('the PlusCal algorithm in Changed has changed');
+    expect(warningAfterEdit(file, from, to)).toContain('the PlusCal algorithm in Changed has changed');
   });
 
   it('is reported if it was edited by hand', () => {
-    expect(changed(mail, 'UNCHANGED << box, read, m >>', 'UNCHANGED << box, m >>')).toContain(
+    expect(warningAfterEdit(mail, 'UNCHANGED << box, read, m >>', 'UNCHANGED << box, m >>')).toContain(
       'translation of the PlusCal algorithm in Changed was edited',
     );
   });

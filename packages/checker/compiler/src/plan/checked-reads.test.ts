@@ -23,7 +23,7 @@ Next == x < 3 /\\ x' = x + 1 /\\ (y' = 0 \\/ ((${action}) /\\ y' = 0))
 
 const init = 'x = 0 /\\ y = 0';
 
-// The first disjunct of Next leaves 0 behind for y', which would satisfy each of these.
+// The first disjunct of Next leaves a stale 0 in y', which would satisfy each of these actions.
 describe.each([
   "IF (x = N /\\ y' = 0) THEN TRUE ELSE FALSE",
   'IF (x = N /\\ UNCHANGED y) THEN TRUE ELSE FALSE',
@@ -37,11 +37,11 @@ describe.each([
   "\\A n \\in {Read(x = N)} : y' = n",
   "(IF x = N THEN TRUE ELSE y' = 0) /\\ Read(x >= 1) = 0",
 ])('a conditional read of an unassigned variable: %s', (action) => {
-  it('is harmless if it does not happen', async () => {
+  it('is harmless if its branch is not taken', async () => {
     expect(await explore(init, action.replace(/\bN\b/, '7'))).toBe(4);
   });
 
-  it('is an error if it happens', async () => {
+  it('is an error if its branch is taken', async () => {
     expect(await explore(init, action.replace(/\bN\b/, '2'))).toContain("y' is used before");
   });
 });

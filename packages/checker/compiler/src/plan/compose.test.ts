@@ -2,7 +2,7 @@ import { parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { compileModel, exploreEngine, loadModules } from '../index.js';
 
-/** Like a trace specification: `l` advances next to an `A \cdot B` that does not mention it. */
+/** Like a trace specification: the step that advances `l` is conjoined with an `A \cdot B` that does not mention `l`. */
 const text = `---- MODULE Lines ----
 EXTENDS Integers
 VARIABLES x, l

@@ -81,7 +81,7 @@ it('composes actions over the variables of the instance within ENABLED', async (
   expect(await endingOf('I == INSTANCE Inner WITH a <- x, b <- x  P == I!Composed')).toBe('complete');
 });
 
-it('rejects other compositions in an instance that merges variables', async () => {
+it('rejects a composition outside ENABLED if the instance maps two variables to one', async () => {
   const ending = endingOf('I == INSTANCE Inner WITH a <- x, b <- x  P == I!Both', 'PROPERTY');
   await expect(ending).rejects.toMatchObject({ code: 'tla-unsupported' });
 });

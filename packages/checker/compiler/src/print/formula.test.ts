@@ -7,10 +7,10 @@ VARIABLES x, y
 Apply(Op(_, _), a, b) == Op(a, b)`;
 
 /** Prints a next-state relation, with some names reserved. */
-async function printed(next: string, taken: readonly string[] = []): Promise<string> {
+async function printed(next: string, reserved: readonly string[] = []): Promise<string> {
   const text = `---- MODULE T ----\n${units}\nSpec == x = 1 /\\ [][\n${next}]_x\n====`;
   const modules = await loadModules('T', (name) => Promise.resolve(name === 'T' ? text : undefined));
-  return stepFormulas(modules, 'T', {}, taken).next;
+  return stepFormulas(modules, 'T', {}, reserved).next;
 }
 
 describe('print', () => {

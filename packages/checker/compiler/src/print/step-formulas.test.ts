@@ -51,7 +51,7 @@ describe('stepFormulas', () => {
     expect(actionFormals(modules, 'MCPaxosTiny').get('Phase2a')).toEqual(['b', 'v']);
   });
 
-  it('Observed values of variables in the initial state.', async () => {
+  it('finds Init and Next among the other conjuncts of a specification', async () => {
     const spec = `Fair == \\A p \\in P : WF_vars(A(p))
 Safe == Init /\\ y < 2 /\\ [][B \\/ \\E p \\in P : A(p)]_vars
 Spec == Safe /\\ Fair /\\ <>[](x = 0)`;

@@ -16,7 +16,7 @@ describe('loadModules', () => {
     ]);
   });
 
-  it('names a missing module and the location that needs it', async () => {
+  it('reports a missing module and where it is imported', async () => {
     await expect(load({ A: '---- MODULE A ----\nEXTENDS Naturals, B\n====' })).rejects.toMatchObject({
       code: 'tla-unknown-module',
       message:

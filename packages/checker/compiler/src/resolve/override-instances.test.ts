@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { evaluator, loadModules } from '../index.js';
 
 const texts: Readonly<Record<string, string>> = {
-  // It declares nothing, so SANY shares one A among all modules that extend or instantiate it.
+  // Free declares no constants or variables, so SANY shares one A among all modules that extend or instantiate it.
   Free: 'A == 1\nB == A + 10',
   Lamp: 'CONSTANT K\nF == 1\nG == F + 10 * K\nH(q) == F + q\nOp(q) == q\nUseOp == Op(5)',
   Mid: 'EXTENDS Lamp\nMF == F + 100',
@@ -57,6 +57,6 @@ it.each([
     ),
   );
   const config = parseConfig('CONSTANTS K = 1 F <- Seven A <- Seven Op <- Twice', `${root}.cfg`);
-  const text = evaluator(modules, root, config.constants, config);
-  expect(text.evaluate(name, undefined)).toEqual(value);
+  const model = evaluator(modules, root, config.constants, config);
+  expect(model.evaluate(name, undefined)).toEqual(value);
 });

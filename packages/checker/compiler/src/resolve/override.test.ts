@@ -48,11 +48,11 @@ const complete = 'C <- MyC\nF <- MyF';
 
 describe('the substitutions of a cfg file', () => {
   it('replace constants with operators, in instances too', async () => {
-    const text = await spec(complete);
-    expect(text.evaluate('C', undefined)).toBe(7);
-    expect(text.evaluate('F', undefined, [2])).toBe(200);
-    expect(text.evaluate('J!Baz', undefined, [1])).toBe(8);
-    expect(text.evaluate('Seen', undefined)).toEqual([1, 11, true, true]);
+    const model = await spec(complete);
+    expect(model.evaluate('C', undefined)).toBe(7);
+    expect(model.evaluate('F', undefined, [2])).toBe(200);
+    expect(model.evaluate('J!Baz', undefined, [1])).toBe(8);
+    expect(model.evaluate('Seen', undefined)).toEqual([1, 11, true, true]);
   });
 
   // Each of these values is what TLC 2.18 prints.
@@ -71,7 +71,7 @@ describe('the substitutions of a cfg file', () => {
     expect((await spec('Foo <- [M] Three', 'U')).evaluate('Seen', undefined)).toEqual([3, 13]);
   });
 
-  // The names within an instance's module stay as they are, as with TLC 2.18.
+  // As in TLC 2.18, overriding `I!Foo` does not affect the uses of `Foo` inside the instantiated module.
   it.each([
     ['I!Foo = 5', [5, 11, true, true]],
     ['I!Foo <- MyFoo I!Small <- FALSE', [2, 11, false, true]],
@@ -81,8 +81,8 @@ describe('the substitutions of a cfg file', () => {
   });
 
   it('do not affect a nested instance as seen from its own module', async () => {
-    const text = await spec('Q!L!Foo = 5', 'V');
-    expect(text.evaluate('Seen', undefined)).toEqual([5, 11, 1]);
+    const model = await spec('Q!L!Foo = 5', 'V');
+    expect(model.evaluate('Seen', undefined)).toEqual([5, 11, 1]);
   });
 
   it.each([

@@ -63,8 +63,8 @@ describe('a search stops early', () => {
 
   it('on infinite recursion, and rethrows any other exception', async () => {
     const deep = (): never => deep();
-    const never = toyEngine({ ...grid(3), steps: deep });
-    expect((await exploreEngine(never)).ending).toMatchObject({
+    const recursive = toyEngine({ ...grid(3), steps: deep });
+    expect((await exploreEngine(recursive)).ending).toMatchObject({
       type: 'error',
       error: { message: 'the recursion is too deep to evaluate' },
     });

@@ -32,7 +32,7 @@ describe('exploreEngine', () => {
     expect(await counts(toyEngine({ start: [], steps: () => [] }))).toEqual(['complete', 0, 0, 1]);
   });
 
-  it('handles levels that are larger than a segment of the seen set', async () => {
+  it('handles BFS levels that are larger than a segment of the seen set', async () => {
     const many = Array.from({ length: 70_000 }, (_, x) => [x, 0]);
     const engine = toyEngine({
       start: many,

@@ -15,7 +15,7 @@ function find(seen: SeenSet, state: readonly number[]): number {
 }
 
 describe('the seen set', () => {
-  it('keeps the row of each state when it grows', () => {
+  it('keeps the index of each state when it grows', () => {
     const seen = new SeenSet(layout);
     const before = seen.capacity;
     for (let i = 0; i < before; i++) add(seen, [i * 7, -i]);

@@ -12,7 +12,7 @@ const cycle = {
   ],
 };
 
-const without = (name: string, from: number, to: number): EngineProperty => ({
+const forbidStep = (name: string, from: number, to: number): EngineProperty => ({
   name,
   initial: () => true,
   always: undefined,
@@ -21,34 +21,34 @@ const without = (name: string, from: number, to: number): EngineProperty => ({
 
 describe('every step is checked against', () => {
   it('an action property, even a step back to the initial state', async () => {
-    const { ending } = await exploreEngine(toyEngine({ ...cycle, properties: [without('P', 2, 0)] }));
+    const { ending } = await exploreEngine(toyEngine({ ...cycle, properties: [forbidStep('P', 2, 0)] }));
     expect(ending).toMatchObject({ type: 'property', name: 'P', part: 'step' });
     expect('path' in ending && ending.path.map(([x]) => x)).toEqual([0, 1, 2, 0]);
   });
 
   it('every property', async () => {
-    const properties = [without('P', 5, 5), without('Q', 1, 2), without('R', 2, 0)];
+    const properties = [forbidStep('P', 5, 5), forbidStep('Q', 1, 2), forbidStep('R', 2, 0)];
     expect((await exploreEngine(toyEngine({ ...cycle, properties }))).ending).toMatchObject({ name: 'Q' });
   });
 
   it('every action constraint', async () => {
-    const within = (from: number): { name: string; holds: NonNullable<EngineProperty['step']> } => ({
+    const noStepFrom = (from: number): { name: string; holds: NonNullable<EngineProperty['step']> } => ({
       name: `not from ${from}`,
       holds: (s, at) => word(s, at, 0) !== from,
     });
-    const actionConstraints = [within(2), within(1)];
+    const actionConstraints = [noStepFrom(2), noStepFrom(1)];
     expect(await exploreEngine(toyEngine({ ...cycle, actionConstraints }))).toMatchObject({ distinct: 2 });
   });
 });
 
-describe('a violation takes precedence over a failure in the next state of the same level', () => {
-  const never = (): never => {
+describe('a violation takes precedence over a failure in a later state of the same BFS level', () => {
+  const failEvaluation = (): never => {
     throw new EvaluationError('later');
   };
   const invariants = [predicate('Low', (x) => x < 5)];
 
   it.each([
-    ['an evaluation error', never, false],
+    ['an evaluation error', failEvaluation, false],
     ['a deadlock', () => [], true],
   ])('%s', async (_, second, checkDeadlock) => {
     const steps = ([x = 0]: readonly number[]): ReturnType<typeof cycle.steps> =>
@@ -110,7 +110,7 @@ describe('the recorded state graph', () => {
   });
 });
 
-describe('a goal', () => {
+describe('a reachability goal (`until`)', () => {
   const operator = (value: (x: number, y: number) => TlaValue): Partial<Engine> => ({
     operator: (name) =>
       name === 'Wanted'

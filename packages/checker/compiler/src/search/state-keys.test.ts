@@ -17,8 +17,8 @@ it.each([
   ['their values', {}, 9],
   ['SYMMETRY', { representative }, 6],
   ['VIEW', { view }, 3],
-  // (2, 1) has the view of (1, 2), and so has (1, 1). (0, 2) has the view of (0, 0).
-  ['both, as the view of the representative', { representative, view }, 3],
+  // (2, 1), (1, 2) and (1, 1) have the same view, as do (0, 2) and (0, 0).
+  ['SYMMETRY and VIEW, with VIEW applied to the representative', { representative, view }, 3],
 ])('states are distinguished by %s', async (_, more, distinct) => {
   expect(await exploreEngine(toyEngine({ ...pairs, ...more }))).toMatchObject({ distinct, generated: 9 });
 });

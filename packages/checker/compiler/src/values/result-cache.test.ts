@@ -77,7 +77,7 @@ it('grows to hold a working set, unless its results are lazy', () => {
   expect(hitRate(new ResultCache(1), 100_000, (i) => i % 1000, lazySet as never)).toBeLessThan(0.2);
 });
 
-it('is disabled for a while after it has only missed', () => {
+it('disables itself temporarily after a long run of misses', () => {
   const cache = new ResultCache(1);
   hitRate(cache, 50_000, (i) => i);
   expect(hitRate(cache, 100_000, () => 1)).toBe(0);

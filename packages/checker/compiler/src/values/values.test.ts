@@ -21,11 +21,11 @@ afterAll(() => {
 const read = (text: string): Value => fromTla(parseValue(text));
 const write = (value: Value): string => key(toTla(value));
 /** Runs an operator on values. */
-const of = (name: string, ...values: readonly Value[]): Value => {
+const applyOperator = (name: string, ...values: readonly Value[]): Value => {
   const operation = operations.get(name) as unknown as { run: (...all: unknown[]) => Value };
   return operation.run(...values, span);
 };
-const run = (name: string, ...texts: string[]): string => write(of(name, ...texts.map(read)));
+const run = (name: string, ...texts: string[]): string => write(applyOperator(name, ...texts.map(read)));
 
 describe('values', () => {
   const texts = [
@@ -46,7 +46,7 @@ describe('values', () => {
     '(3 :> 1 @@ 5 :> 2)',
     '({1} :> 1 @@ {2} :> 2)',
   ];
-  it.each(texts)('%s is interned, and round-trips through its word', (text) => {
+  it.each(texts)('%s is interned, and round-trips through its 32-bit encoding', (text) => {
     expect(read(text)).toBe(read(text));
     expect(write(read(text))).toBe(key(parseValue(text)));
     expect(valueOf(wordOf(fromTla(parseValue(text))))).toBe(read(text));
@@ -58,7 +58,7 @@ describe('values', () => {
     expect(setOf([3, 1, 2, 1], span)).toBe(read('{1, 2, 3}'));
   });
 
-  it('order known strings as given, and others lexicographically', () => {
+  it('order pre-registered strings by registration, and others lexicographically', () => {
     const elements = (read('{"c", "a", "b"}') as InternedValue).items;
     expect(elements.map(write)).toEqual(['"b"', '"a"', '"c"']);
   });
@@ -148,7 +148,7 @@ describe('ToString', () => {
 });
 
 describe('functions', () => {
-  it('are applied by argument', () => {
+  it('return the value for an argument', () => {
     const f = read('(m :> 1 @@ n :> 2)');
     expect(apply(f, read('n'), span)).toBe(2);
   });
@@ -156,28 +156,30 @@ describe('functions', () => {
 
 describe('large sets', () => {
   it('test membership without enumerating', () => {
-    const naturals = of('Nat');
+    const naturals = applyOperator('Nat');
     const functions = functionSet(read('{m, n}'), naturals, span);
-    expect(naturals).toBe(of('Nat'));
-    expect(of('\\in', read('(m :> 1 @@ n :> 2)'), functions)).toBe(true);
-    expect(of('\\in', read('(m :> 1 @@ n :> -2)'), functions)).toBe(false);
+    expect(naturals).toBe(applyOperator('Nat'));
+    expect(applyOperator('\\in', read('(m :> 1 @@ n :> 2)'), functions)).toBe(true);
+    expect(applyOperator('\\in', read('(m :> 1 @@ n :> -2)'), functions)).toBe(false);
     expect(() => toTla(functions)).toThrow(/cannot enumerate the infinite set/);
   });
 
   it('compare equal to their enumerated form', () => {
     const bits = read('{0, 1}');
-    expect(of('=', productOf([bits, bits], span), read('{<<0, 0>>, <<0, 1>>, <<1, 0>>, <<1, 1>>}'))).toBe(
-      true,
-    );
-    expect(of('=', recordSet([internString('a')], [bits], span), read('{[a |-> 0], [a |-> 1]}'))).toBe(true);
-    expect(of('=', functionSet(bits, read('{m}'), span), read('{(0 :> m @@ 1 :> m)}'))).toBe(true);
+    expect(
+      applyOperator('=', productOf([bits, bits], span), read('{<<0, 0>>, <<0, 1>>, <<1, 0>>, <<1, 1>>}')),
+    ).toBe(true);
+    expect(
+      applyOperator('=', recordSet([internString('a')], [bits], span), read('{[a |-> 0], [a |-> 1]}')),
+    ).toBe(true);
+    expect(applyOperator('=', functionSet(bits, read('{m}'), span), read('{(0 :> m @@ 1 :> m)}'))).toBe(true);
   });
 
   it('are rejected if they are too large to enumerate', () => {
-    const large = of('..', 1, 40);
-    expect(() => toTla(of('SUBSET', large))).toThrow(/more than 1000000 elements/);
+    const large = applyOperator('..', 1, 40);
+    expect(() => toTla(applyOperator('SUBSET', large))).toThrow(/more than 1000000 elements/);
     // TLC would iterate over it, so this is a limitation of the checker and not an error in the specification.
-    const iterate = (): unknown => elementsOf(of('SUBSET', large), span);
+    const iterate = (): unknown => elementsOf(applyOperator('SUBSET', large), span);
     expect(iterate).toThrow(InputError);
     expect(iterate).toThrow(/iterating over SUBSET .* is not supported/);
   });

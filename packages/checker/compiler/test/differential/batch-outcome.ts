@@ -1,7 +1,7 @@
 import { key, type TlaValue } from '@synod/tla';
 import type { Specification } from './generate/specification.js';
 
-/** A line that a specification in a batch prints. */
+/** A line that a specification in a batch prints: an initial state (I), a step (T), a state (S) or a property check (P). */
 export interface Line {
   readonly kind: 'I' | 'T' | 'S' | 'P';
   readonly values: readonly TlaValue[];
@@ -23,7 +23,7 @@ export function endingOf(
 ): string {
   const text = (line: Line): string => key(line.values[0] as TlaValue);
   const violation = firstViolation(lines);
-  // An initial state is not followed by the line of a step.
+  // A violation in an initial state has no source state.
   const source = violation?.source === undefined ? undefined : text(violation.source);
   const violationIndex =
     violation === undefined ? Infinity : source === undefined ? -1 : distinctStates.indexOf(source);

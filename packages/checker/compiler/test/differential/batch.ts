@@ -8,7 +8,7 @@ import { filesOf, tlcRun } from './tlc/tlc.js';
 import { type Behaviour, type Edge, formatCounts, type Verdict } from './verdict.js';
 
 /**
- * TLC's verdicts on specifications that share a SYMMETRY or have none. It takes one run, plus one for each
+ * TLC's verdicts on specifications that share a SYMMETRY or have none. This takes one TLC run, plus one for each
  * specification that stops TLC with an error.
  */
 export async function runTlcOnBatch(

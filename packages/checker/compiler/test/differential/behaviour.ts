@@ -40,7 +40,7 @@ export async function searchOutcome(
   };
 }
 
-/** The results so far. */
+/** The states and steps that have been generated so far. */
 interface Recording {
   readonly initial: string[];
   readonly steps: string[];
@@ -58,30 +58,30 @@ function behaviourOf(engine: Engine): Omit<Behaviour, 'ending' | 'counts'> {
     edges: [],
     distinctStates: new Map(),
   };
-  const at = (words: Int32Array): readonly TlaValue[] => engine.decode(words, 0);
-  const name = keyFormatter(engine);
+  const decode = (words: Int32Array): readonly TlaValue[] => engine.decode(words, 0);
+  const keyOf = keyFormatter(engine);
   engine.init(() => {
     const words = engine.successor.slice();
-    recording.initial.push(key([at(words)]));
-    record(engine, name(words), words, recording);
+    recording.initial.push(key([decode(words)]));
+    record(engine, keyOf(words), words, recording);
   });
   for (const from of recording.distinctStates.values()) {
     engine.next(from, 0, (number) => {
       const to = engine.successor.slice();
       const allowed = engine.properties.every(({ step }) => step === undefined || step(from, 0, to, 0));
       const { action, parameters } = engine.label(number);
-      const text = key([at(from), at(to), allowed, action, parameters]);
-      const target = record(engine, name(to), to, recording, from);
+      const text = key([decode(from), decode(to), allowed, action, parameters]);
+      const target = record(engine, keyOf(to), to, recording, from);
       recording.steps.push(text);
       if (target !== undefined)
-        recording.edges.push({ endpoints: `${key(at(from))} ${key(at(target))}`, action });
+        recording.edges.push({ endpoints: `${key(decode(from))} ${key(decode(target))}`, action });
     });
   }
   return {
     initial: recording.initial.toSorted(),
     steps: recording.steps.toSorted(),
     states: [...recording.states].toSorted(),
-    distinctStates: [...recording.distinctStates.values()].map((words) => key(at(words))).toSorted(),
+    distinctStates: [...recording.distinctStates.values()].map((words) => key(decode(words))).toSorted(),
     edges: recording.edges,
   };
 }
@@ -97,10 +97,10 @@ function keyFormatter(engine: Engine): (words: Int32Array) => string {
   };
 }
 
-/** Records a generated state. Returns the distinct state with its key, or undefined if a constraint excludes it. */
+/** Records a generated state. Returns the first state with the same key, or undefined if a constraint excludes it. */
 function record(
   engine: Engine,
-  name: string,
+  stateKey: string,
   words: Int32Array,
   recording: Recording,
   from?: Int32Array,
@@ -108,9 +108,9 @@ function record(
   const satisfiesConstraints =
     engine.constraints.every(({ holds }) => holds(words, 0)) &&
     (from === undefined || engine.actionConstraints.every(({ holds }) => holds(from, 0, words, 0)));
-  const existing = satisfiesConstraints ? recording.distinctStates.get(name) : undefined;
+  const existing = satisfiesConstraints ? recording.distinctStates.get(stateKey) : undefined;
   if (existing !== undefined) return existing;
-  if (satisfiesConstraints) recording.distinctStates.set(name, words);
+  if (satisfiesConstraints) recording.distinctStates.set(stateKey, words);
   const invariants = engine.invariants.map(({ holds }) => holds(words, 0));
   recording.states.add(key([engine.decode(words, 0), ...invariants]));
   return satisfiesConstraints ? words : undefined;

@@ -30,7 +30,7 @@ export function difference(tlc: EvalResult, actual: EvalResult): Difference | un
   return same ? undefined : 'a different error';
 }
 
-/** The compiler does not always know the generated count. */
+/** Compares two results. The number of generated states is ignored if the compiler reports it as unknown (`?`). */
 function isSame(tlc: string, actual: string): boolean {
   return tlc === actual || tlc.replace(/\d+(?= generated)/u, '?') === actual;
 }
@@ -44,12 +44,12 @@ const tlcOnlyErrors = /Evaluating action property|action constraint of \w+ is eq
 /**
  * The differences between the verdicts of TLC and of an engine, as text.
  *
- * @param coarseLabels the enclosing action's label, for each action that TLC does not label by name
+ * @param enclosingLabels the enclosing action's label, for each action that TLC does not label by name
  */
 export function compareVerdicts(
   tlc: Verdict,
   actual: Verdict,
-  coarseLabels: ReadonlyMap<string, string>,
+  enclosingLabels: ReadonlyMap<string, string>,
 ): string | undefined {
   if (!('steps' in tlc) || !('steps' in actual)) {
     const [a, b] = [resultOf(tlc), resultOf(actual)];
@@ -66,7 +66,7 @@ export function compareVerdicts(
   // If the generated count is unknown, ignore duplicates.
   const isCounted = !actual.counts.startsWith('?');
   const counted = (list: readonly string[]): readonly string[] => (isCounted ? list : [...new Set(list)]);
-  const lines = [...lists, ['labels', ...labels(tlc, actual, coarseLabels)] as const].flatMap(
+  const lines = [...lists, ['labels', ...labels(tlc, actual, enclosingLabels)] as const].flatMap(
     ([part, a, b]) => [
       ...without(counted(a), counted(b))
         .slice(0, 3)
@@ -86,14 +86,14 @@ export function compareVerdicts(
 function labels(
   tlc: Behaviour,
   actual: Behaviour,
-  coarseLabels: ReadonlyMap<string, string>,
+  enclosingLabels: ReadonlyMap<string, string>,
 ): readonly [readonly string[], readonly string[]] {
   const texts = (of: Behaviour): readonly string[] =>
     of.edges.map(({ endpoints, action }) => `${endpoints} ${action}`);
   const unmatched = new Set(without(texts(actual), texts(tlc)));
   const named = actual.edges.map(({ endpoints, action }) => {
     const text = `${endpoints} ${action}`;
-    return unmatched.has(text) ? `${endpoints} ${coarseLabels.get(action) ?? action}` : text;
+    return unmatched.has(text) ? `${endpoints} ${enclosingLabels.get(action) ?? action}` : text;
   });
   return [texts(tlc), named];
 }

@@ -9,7 +9,7 @@ import { specification } from './generate/specification.js';
 import { anyType } from './generate/type.js';
 import { textOf } from './modules.js';
 import { type EvalResult, formatResult } from './result.js';
-import { partsOf } from './shrink.js';
+import { subexpressionsOf } from './shrink.js';
 import { installedTlc } from './tlc/tlc.js';
 import { tlcResults } from './tlc-results.js';
 import { tlcVerdicts } from './tlc-verdicts.js';
@@ -75,11 +75,11 @@ describe.skipIf(tlc === undefined)(`seed ${seed}: comparison with TLC`, { timeou
     const expected = tlc === undefined ? new Map<number, Verdict>() : await tlcVerdicts(tlc, all, standalone);
 
     it('all have a verdict, and many have more than a few steps', () => {
-      const verdict = [...expected.values()];
-      expect(verdict.filter((item) => 'steps' in item && item.steps.length > 5).length).toBeGreaterThan(
+      const verdicts = [...expected.values()];
+      expect(verdicts.filter((item) => 'steps' in item && item.steps.length > 5).length).toBeGreaterThan(
         all.length / 3,
       );
-      expect(verdict.length).toBe(all.length);
+      expect(verdicts.length).toBe(all.length);
     });
 
     it('have the same verdicts in the compiler', async () => {
@@ -87,7 +87,7 @@ describe.skipIf(tlc === undefined)(`seed ${seed}: comparison with TLC`, { timeou
       for (const item of all) {
         const a = expected.get(item.number) as Verdict;
         const b = await compilerVerdict(item, standalone.has(item.number));
-        const report = compareVerdicts(a, b, item.coarseLabels);
+        const report = compareVerdicts(a, b, item.enclosingLabels);
         if (report !== undefined) mismatches.push(`${textOf(item)}\n${report}`);
       }
       expect(
@@ -114,8 +114,8 @@ type Tolerated = Partial<Readonly<Record<Difference, number>>>;
 const wellTypedTolerance: Tolerated = { 'a different error': 0.5 };
 
 /**
- * The compiler may hit an error that TLC does not reach, or skip one that TLC hits, such as one after an empty bound
- * set.
+ * The compiler may hit an error that TLC does not reach, or skip one that TLC hits, such as an error in a quantifier
+ * that also ranges over an empty set.
  */
 const illTypedTolerance: Tolerated = {
   'a different error': 5,
@@ -151,7 +151,7 @@ async function differences(
 }
 
 async function smallest(source: string): Promise<{ text: string; a: EvalResult; b: EvalResult } | undefined> {
-  const parts = partsOf(source);
+  const parts = subexpressionsOf(source);
   const results = parts.length === 0 ? [] : await compilerResults(parts);
   const candidates = parts.flatMap((text, index) => {
     const b = results[index] as EvalResult;

@@ -16,8 +16,8 @@ export async function evaluatorMismatches(
   behaviour: Behaviour,
 ): Promise<readonly string[]> {
   const model = standaloneModel(specification);
-  // Here the evaluator is not given the strings of the cfg file, so its order matches TLC's only if the cfg file has
-  // none.
+  // Here the evaluator is not given the strings of the cfg file, so it orders strings as TLC does only if the cfg
+  // file has none.
   if (model.cfg.includes('"')) return [];
   const { constants, substitutions } = configOf(model);
   const spec = evaluator(await modulesOf(model), model.root, constants, { substitutions });

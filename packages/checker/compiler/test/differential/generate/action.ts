@@ -10,39 +10,40 @@ export interface Variable {
 }
 
 /** The variables to assign: `x` for Init, `x'` for Next. */
-export interface Goal {
+export interface Targets {
   readonly prime: '' | "'";
   readonly remaining: readonly Variable[];
 }
 
-/** A formula that assigns each of the goal's variables on every path. */
-export function action(writer: Writer, goal: Goal): string {
-  if (writer.depth <= 0) return assignments(writer, goal);
-  return writer.random.pick(forms)(deeper(writer), goal);
+/** A formula that assigns each of the target variables on every path. */
+export function action(writer: Writer, targets: Targets): string {
+  if (writer.depth <= 0) return assignments(writer, targets);
+  return writer.random.pick(forms)(deeper(writer), targets);
 }
 
-const expressions = (writer: Writer): Writer => ({ ...writer, depth: Math.min(writer.depth, 1) });
-const guard = (writer: Writer): string => expression(expressions(writer), boolean);
+const shallow = (writer: Writer): Writer => ({ ...writer, depth: Math.min(writer.depth, 1) });
+const guard = (writer: Writer): string => expression(shallow(writer), boolean);
 
-const forms: readonly ((writer: Writer, goal: Goal) => string)[] = [
-  (writer, goal) => `(${guard(writer)} /\\ ${action(writer, goal)})`,
-  (writer, goal) => `(\\/ ${action(writer, goal)} \\/ ${action(writer, goal)})`,
-  (writer, goal) => {
+const forms: readonly ((writer: Writer, targets: Targets) => string)[] = [
+  (writer, targets) => `(${guard(writer)} /\\ ${action(writer, targets)})`,
+  (writer, targets) => `(\\/ ${action(writer, targets)} \\/ ${action(writer, targets)})`,
+  (writer, targets) => {
     const name = newName(writer);
     const { text, type } = argumentSets[writer.random.pick(['m', 'n'] as const)];
-    return `(\\E ${name} \\in ${text} : ${action(withTerms(writer, { text: name, type }), goal)})`;
+    return `(\\E ${name} \\in ${text} : ${action(withTerms(writer, { text: name, type }), targets)})`;
   },
-  (writer, goal) => {
-    const [name, type] = [newName(writer), someType(expressions(writer))];
-    const set = expression(expressions(writer), { kind: 'set', of: type });
-    return `(\\E ${name} \\in ${set} : ${action(withTerms(writer, { text: name, type }), goal)})`;
+  (writer, targets) => {
+    const [name, type] = [newName(writer), someType(shallow(writer))];
+    const set = expression(shallow(writer), { kind: 'set', of: type });
+    return `(\\E ${name} \\in ${set} : ${action(withTerms(writer, { text: name, type }), targets)})`;
   },
-  (writer, goal) => `(IF ${guard(writer)} THEN ${action(writer, goal)} ELSE ${action(writer, goal)})`,
-  (writer, goal) =>
-    `(CASE ${guard(writer)} -> ${action(writer, goal)} [] ${guard(writer)} -> ${action(writer, goal)} [] OTHER -> ${action(writer, goal)})`,
-  (writer, goal) => {
-    const [name, type] = [newName(writer, 'd'), someType(expressions(writer))];
-    return `(LET ${name} == ${expression(expressions(writer), type)} IN ${action(withTerms(writer, { text: name, type }), goal)})`;
+  (writer, targets) =>
+    `(IF ${guard(writer)} THEN ${action(writer, targets)} ELSE ${action(writer, targets)})`,
+  (writer, targets) =>
+    `(CASE ${guard(writer)} -> ${action(writer, targets)} [] ${guard(writer)} -> ${action(writer, targets)} [] OTHER -> ${action(writer, targets)})`,
+  (writer, targets) => {
+    const [name, type] = [newName(writer, 'd'), someType(shallow(writer))];
+    return `(LET ${name} == ${expression(shallow(writer), type)} IN ${action(withTerms(writer, { text: name, type }), targets)})`;
   },
   assignInSequence,
   assignInSequence,
@@ -51,41 +52,41 @@ const forms: readonly ((writer: Writer, goal: Goal) => string)[] = [
 ];
 
 /** Assigns one variable, and then the rest, which may read it. */
-function assignInSequence(writer: Writer, goal: Goal): string {
-  const [variable, ...remaining] = shuffled(writer, goal.remaining);
+function assignInSequence(writer: Writer, targets: Targets): string {
+  const [variable, ...remaining] = shuffled(writer, targets.remaining);
   if (variable === undefined) return guard(writer);
-  const first = action(writer, { ...goal, remaining: [variable] });
-  const assigned = withTerms(writer, ...termsFor(`${variable.name}${goal.prime}`, variable.domain));
-  return `(${first} /\\ ${action(assigned, { ...goal, remaining })})`;
+  const first = action(writer, { ...targets, remaining: [variable] });
+  const assigned = withTerms(writer, ...termsFor(`${variable.name}${targets.prime}`, variable.domain));
+  return `(${first} /\\ ${action(assigned, { ...targets, remaining })})`;
 }
 
 /** Assignments that only some paths make, followed by an action that either compares or assigns these variables. */
-function assignOptionally(writer: Writer, goal: Goal): string {
-  const optional = goal.remaining.map((variable) => {
-    const [condition, assigned] = [guard(writer), assignment(expressions(writer), variable, goal)];
+function assignOptionally(writer: Writer, targets: Targets): string {
+  const optional = targets.remaining.map((variable) => {
+    const [condition, assigned] = [guard(writer), assignment(shallow(writer), variable, targets)];
     return writer.random.pick([
       `(IF ${condition} THEN ${assigned} ELSE TRUE)`,
       `(${condition} => ${assigned})`,
       `(${condition} \\/ ${assigned})`,
     ]);
   });
-  return `(${[...optional, action(writer, goal)].join(' /\\ ')})`;
+  return `(${[...optional, action(writer, targets)].join(' /\\ ')})`;
 }
 
-function assignments(writer: Writer, goal: Goal): string {
-  let current = expressions(writer);
+function assignments(writer: Writer, targets: Targets): string {
+  let current = shallow(writer);
   const parts: string[] = [];
-  for (const variable of shuffled(writer, goal.remaining)) {
-    parts.push(assignment(current, variable, goal));
-    current = withTerms(current, ...termsFor(`${variable.name}${goal.prime}`, variable.domain));
+  for (const variable of shuffled(writer, targets.remaining)) {
+    parts.push(assignment(current, variable, targets));
+    current = withTerms(current, ...termsFor(`${variable.name}${targets.prime}`, variable.domain));
     // A second assignment is a condition.
-    if (oneIn(writer, 12)) parts.push(assignment(current, variable, goal));
+    if (oneIn(writer, 12)) parts.push(assignment(current, variable, targets));
   }
   if (parts.length === 0) return guard(writer);
   return parts.length === 1 ? (parts[0] as string) : `(${parts.join(' /\\ ')})`;
 }
 
-function assignment(writer: Writer, { name, domain }: Variable, { prime }: Goal): string {
+function assignment(writer: Writer, { name, domain }: Variable, { prime }: Targets): string {
   const old = prime === '' ? undefined : name;
   if (old !== undefined && oneIn(writer, 4)) return `UNCHANGED ${writer.random.pick([name, `<<${name}>>`])}`;
   if (oneIn(writer, 4))

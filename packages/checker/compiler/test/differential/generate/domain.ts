@@ -3,7 +3,7 @@ import { expression } from './expression.js';
 import { boolean, fieldName, integer, modelValue, type Type } from './type.js';
 import { newName, oneIn, pickTerm, type Term, type Writer, withTerms } from './writer.js';
 
-/** The values that a variable may have. They are finite, so that the state space is. */
+/** The values that a variable may have. Every domain is finite, which keeps the state space finite. */
 export type Domain =
   | { readonly kind: 'integer'; readonly below: number }
   | { readonly kind: 'boolean' }
@@ -103,7 +103,7 @@ export function termsFor(name: string, domain: Domain): readonly Term[] {
 
 const argumentsOf = { m: ['m1', 'm2'], n: ['0', '1'] } as const;
 
-/** An expression whose value is in the domain, given that `old` is. */
+/** An expression whose value is in the domain. It may build on `old`, an expression for the previous value. */
 export function value(writer: Writer, domain: Domain, old?: string): string {
   const { random } = writer;
   const part = (of: Domain): string => value(writer, of);
