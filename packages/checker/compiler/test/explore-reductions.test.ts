@@ -54,7 +54,7 @@ it.each([
   ['INVARIANTS Slow FewAcks PROPERTY Grows', 'invariant'],
   ['INVARIANTS Slow FewAcks CONSTRAINT FewAcks', 'invariant'],
   ['INIT Many INVARIANTS Slow Warns PROPERTY StartsEarly', 'property'],
-])('memoization and a second thread change nothing: %s', async (cfg, type) => {
+])('the result is the same with memoization and with a second thread: %s', async (cfg, type) => {
   const plain = await explore(cfg, 'plain');
   expect(plain.ending.type).toBe(type);
   expect(await explore(cfg, 1)).toEqual(plain);

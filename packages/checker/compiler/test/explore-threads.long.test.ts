@@ -22,7 +22,7 @@ describe('several threads give the same result as one', () => {
     ['a deadlock', { size: 20, deadlock: true }],
     ['an invariant violation and its counterexample', { size: 24, violatingProduct: 5040 }],
     ['an action property violation', { size: 24, violatingStepSum: 30 }],
-    ['a complete search in which workers are sometimes late', { size: 60, delaysWorkers: true }],
+    ['a complete search in which workers sometimes time out', { size: 60, delaysWorkers: true }],
   ])('%s', async (_, from) => {
     const single = await exploreWith(from, 1);
     for (const count of [2, 3]) expect(await exploreWith(from, count)).toEqual({ ...single, threads: count });
@@ -39,7 +39,7 @@ describe('several threads give the same result as one', () => {
   });
 
   it('when the seen set grows and the workers reattach', async () => {
-    // The initial capacity is 436,906.
+    // The seen set's initial capacity is 436,906 states.
     expect(await exploreWith({ size: 80 }, 2)).toEqual({
       ending: { type: 'complete' },
       distinct: 80 ** 3,
@@ -74,19 +74,19 @@ describe('several threads', () => {
   });
 });
 
-// Nine kinds: no violation, an evaluation error, warnings, deadlocks, an invariant, output, constraints, an action
-// property, SYMMETRY.
+// The seed selects one of nine scenarios: no violation, an evaluation error, warnings, deadlocks, an invariant, printed
+// output, constraints, an action property, SYMMETRY.
 it('every kind of outcome is the same with several threads, after the same number of states', async () => {
   const random = new URL('./toy-random.mjs', import.meta.url).href;
   const { load: loadRandom } = (await import(random)) as { readonly load: typeof load };
   const endings = new Set<string>();
   for (let seed = 99; seed < 117; seed++) {
     const from = { seed };
-    const [single, more] = [1, 2 + (seed % 2)].map(async (count) =>
+    const [single, multi] = [1, 2 + (seed % 2)].map(async (count) =>
       exploreEngine(await loadRandom(from), { threads: { count, module: random, from, worth: 0 } }),
     );
     endings.add((await single)?.ending.type ?? '');
-    expect({ ...(await more), threads: 1 }, `seed ${seed}`).toEqual(await single);
+    expect({ ...(await multi), threads: 1 }, `seed ${seed}`).toEqual(await single);
   }
   expect([...endings].toSorted()).toEqual(['complete', 'deadlock', 'error', 'invariant', 'property']);
 }, 600_000);

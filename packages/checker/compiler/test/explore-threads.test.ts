@@ -22,10 +22,10 @@ async function exploreWith(seed: number, count: number): Promise<EngineExplorati
   return { ...explored, threads: 0, printed };
 }
 
-// `toy-random.mjs` defines the kinds. See also explore-threads.long.test.ts.
+// The seed selects a scenario in `toy-random.mjs`. See also explore-threads.long.test.ts.
 it.each([
   ['warnings', 92, 'complete'],
-  ['an invariant', 94, 'invariant'],
+  ['an invariant violation', 94, 'invariant'],
   ['printed output', 95, 'complete'],
 ])(
   'two threads give the same result and output as one, in the same order: %s',
@@ -70,8 +70,10 @@ it('threads record the same graph as one thread, including the steps that a cons
     const cut = Array.from({ length: size }, (_, state) => graph?.isCut(state));
     expect(new Set(cut)).toEqual(new Set([false, true]));
     // Compare hashes, because printing a diff of such large arrays takes minutes.
-    const all = [offsets, targets, cut].map((list) => createHash('sha256').update(list.join()).digest('hex'));
-    return { ...rest, threads: 0, all };
+    const hashes = [offsets, targets, cut].map((list) =>
+      createHash('sha256').update(list.join()).digest('hex'),
+    );
+    return { ...rest, threads: 0, hashes };
   };
   expect(await steps(2)).toEqual(await steps(1));
 }, 120_000);

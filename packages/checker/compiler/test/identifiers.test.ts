@@ -2,7 +2,10 @@ import { key } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { compiledUnits, countsOf, moduleOf } from './support.js';
 
-/** Binds N in every possible position, with the result 1 for any name. SANY accepts all the names in the test below. */
+/**
+ * Binds N in every possible position. Each element of `Result` is 1, whatever N is called. SANY accepts all the names
+ * in the test below.
+ */
 const units = `Ap(Op(_)) == Op(x)
 Parameter(N) == N + 1
 Result == <<

@@ -20,7 +20,7 @@ async function explored(
 const counting = `Init == x = 0
 Next == x < 3 /\\ x' = x + 1`;
 
-describe('idioms from third-party specifications, with the counts of TLC', () => {
+describe('idioms from third-party specifications give the same state counts as TLC', () => {
   it('an unbounded CHOOSE that the cfg file replaces with a model value', async () => {
     const other = '---- MODULE O ----\nCONSTANT S, Gone\nVARIABLE w\nIsGone == w = Gone\n====';
     const units = `CONSTANT S
@@ -147,7 +147,7 @@ Inv == ~({1, 3} \\subseteq s /\\ x = 3)`;
     expect(await explored(units, 'INIT Init\nNEXT Next\nINVARIANT Inv')).toEqual(['invariant', 13, 32, 4]);
   });
 
-  it('when a constant definition, which is evaluated once, contains alternatives', async () => {
+  it('when a constant definition, which is evaluated once, contains an existential quantifier', async () => {
     const units = `Some(n) == \\E q \\in {1, 2, 3} : q > n
 Known == Some(0)
 VARIABLE x

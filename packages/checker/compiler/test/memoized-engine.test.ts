@@ -4,13 +4,13 @@ import { type Random, random } from '../../tla/fuzz/random.js';
 import { compileModel, exploreEngine, loadModules, withSearchEngine } from '../src/index.js';
 import { searchOutcome } from './differential/behaviour.js';
 
-// Successors are memoized by read set. If a read set is too small, states are lost or invented. These specifications
-// use typical protocol idioms: functions of processes, a growing set of messages, and records.
+// Successors are memoized by read set. If a read set is too small, the search misses states or finds spurious ones.
+// These specifications use typical protocol idioms: per-process state, a growing set of messages, and records.
 
 const pick = (rng: Random, ...texts: readonly (() => string)[]): string => rng.pick(texts)();
 
-function number(rng: Random, names: readonly string[], depth: number): string {
-  const [i, inner] = [rng.pick(names), (): string => number(rng, names, depth - 1)];
+function integerExpression(rng: Random, names: readonly string[], depth: number): string {
+  const [i, inner] = [rng.pick(names), (): string => integerExpression(rng, names, depth - 1)];
   if (depth === 0)
     return pick(
       rng,
@@ -30,7 +30,7 @@ function number(rng: Random, names: readonly string[], depth: number): string {
 
 function condition(rng: Random, names: readonly string[], depth: number): string {
   const [i, j] = [rng.pick(names), rng.pick(names)];
-  const value = (): string => number(rng, names, Math.max(0, depth - 1));
+  const value = (): string => integerExpression(rng, names, Math.max(0, depth - 1));
   const inner = (...more: readonly string[]): string =>
     depth <= 0
       ? `g[${rng.pick([...names, ...more])}] = ${j}`
@@ -49,7 +49,7 @@ function condition(rng: Random, names: readonly string[], depth: number): string
 }
 
 /** The next value of a function variable. `of` generates a value for one of its entries. */
-function changed(rng: Random, variable: string, names: readonly string[], of: () => string): string {
+function nextValue(rng: Random, variable: string, names: readonly string[], of: () => string): string {
   const i = rng.pick(names);
   return pick(
     rng,
@@ -63,7 +63,7 @@ function changed(rng: Random, variable: string, names: readonly string[], of: ()
 
 function action(rng: Random): string {
   const names = ['p', 'q'];
-  const value = (): string => number(rng, names, 1);
+  const value = (): string => integerExpression(rng, names, 1);
   const process = (): string =>
     pick(
       rng,
@@ -73,8 +73,8 @@ function action(rng: Random): string {
     );
   return `\\E p, q \\in S :
       /\\ ${condition(rng, names, 2)}
-      /\\ f' = ${changed(rng, 'f', names, value)}
-      /\\ g' = ${changed(rng, 'g', names, process)}
+      /\\ f' = ${nextValue(rng, 'f', names, value)}
+      /\\ g' = ${nextValue(rng, 'g', names, process)}
       /\\ h' = ${pick(
         rng,
         () => 'h',
@@ -98,7 +98,7 @@ Init == f = [p \\in S |-> 0] /\\ g = [p \\in S |-> p] /\\ h = {} /\\ r = [a |-> 
 Next ==
   ${actions.join('\n  ')}
 Asked(p, q) == ${condition(rng, ['p', 'q'], 2)}
-Given(p) == ${number(rng, ['p'], 2)}
+Given(p) == ${integerExpression(rng, ['p'], 2)}
 Inv == \\A p \\in S : ${condition(rng, ['p'], 2)} \\/ f[p] < 2 \\/ Cardinality(h) < 5
 ====`;
 }
@@ -109,20 +109,20 @@ const config = parseConfig(
 );
 
 it('memoization does not change the outcome of a search', async () => {
-  const ends = new Set<string>();
+  const outcomes = new Set<string>();
   for (let run = 0; run < 25; run++) {
     const text = specification(random(1, run));
     const modules = await loadModules('T', () => Promise.resolve(text));
     const { engine } = compileModel({ modules, root: 'T', config });
     const { forSearch, ...plain } = engine;
-    const [ended, memoized] = [
+    const [expected, memoized] = [
       await searchOutcome(plain, {}),
       await searchOutcome((forSearch as () => typeof engine)(), {}),
     ];
-    expect(memoized, text).toEqual(ended);
-    ends.add(JSON.stringify(ended));
+    expect(memoized, text).toEqual(expected);
+    outcomes.add(JSON.stringify(expected));
   }
-  expect(ends.size).toBeGreaterThan(8);
+  expect(outcomes.size).toBeGreaterThan(8);
 });
 
 it('memoization does not change the values of operators', async () => {
@@ -143,13 +143,15 @@ it('memoization does not change the values of operators', async () => {
       for (const state of found.values()) {
         if (found.size < 300) engine.next(state, 0, visit);
         expect(plain.encode(engine.decode(state, 0))).toBe(true);
-        const same = plain.successor.slice();
+        const plainState = plain.successor.slice();
         for (const { name, tuples, bound } of operators) {
           const numbers = new Int32Array(tuples.length);
           bound?.evaluate(state, 0, numbers, 0);
-          const own = Array.from(numbers, (number) => bound?.value(number));
-          expect(own, text).toEqual(tuples.map((tuple) => plain.operator(name)?.value(same, 0, tuple)));
-          values.add(`${name} ${own.map(String).join()}`);
+          const actual = Array.from(numbers, (number) => bound?.value(number));
+          expect(actual, text).toEqual(
+            tuples.map((tuple) => plain.operator(name)?.value(plainState, 0, tuple)),
+          );
+          values.add(`${name} ${actual.map(String).join()}`);
         }
       }
     });
@@ -168,8 +170,8 @@ Short == \\A c \\in All : Len(x[c]) < 2
 Asked(c) == \\E d \\in All : d = c /\\ x[d] = <<>>
 ====`;
   const modules = await loadModules('T', () => Promise.resolve(text));
-  const own = parseConfig('INIT Init\nNEXT Next\nINVARIANT Short\nCHECK_DEADLOCK FALSE', 'T.cfg');
-  const { engine } = compileModel({ modules, root: 'T', config: own });
+  const testConfig = parseConfig('INIT Init\nNEXT Next\nINVARIANT Short\nCHECK_DEADLOCK FALSE', 'T.cfg');
+  const { engine } = compileModel({ modules, root: 'T', config: testConfig });
   const bound = engine.operator('Asked')?.bind?.([[{ number: 1, name: 'p' }]]);
   engine.init(() => undefined);
   const numbers = new Int32Array(1);
@@ -178,7 +180,7 @@ Asked(c) == \\E d \\in All : d = c /\\ x[d] = <<>>
   expect(await exploreEngine(engine)).toMatchObject({ ending: { type: 'complete' }, distinct: 64 });
 });
 
-it('a search restarts if a packed variable overflows its estimated field', async () => {
+it('a search restarts if a packed variable overflows its estimated bit width', async () => {
   const text = `---- MODULE T ----
 EXTENDS Integers
 VARIABLES count, met, kind
@@ -190,8 +192,8 @@ Next ==
   /\\ kind' = IF count[1] = 700 THEN [p \\in 1..3 |-> 0] ELSE [kind EXCEPT ![1] = 1 - @]
 ====`;
   const modules = await loadModules('T', () => Promise.resolve(text));
-  const own = parseConfig('INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE', 'T.cfg');
-  const { engine } = compileModel({ modules, root: 'T', config: own });
+  const testConfig = parseConfig('INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE', 'T.cfg');
+  const { engine } = compileModel({ modules, root: 'T', config: testConfig });
   expect(await exploreEngine(engine)).toMatchObject({ distinct: 1101, generated: 1101, depth: 1101 });
   const found = withSearchEngine(engine, (current) => {
     const states = new Map();
@@ -213,8 +215,8 @@ Next ==
   \\/ r.b < 169 /\\ r.a + r.b < 400 /\\ r' = [r EXCEPT !.b = @ + 1]
 ====`;
   const modules = await loadModules('T', () => Promise.resolve(text));
-  const own = parseConfig('INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE', 'T.cfg');
-  const { engine } = compileModel({ modules, root: 'T', config: own });
+  const testConfig = parseConfig('INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE', 'T.cfg');
+  const { engine } = compileModel({ modules, root: 'T', config: testConfig });
   const counts = { distinct: 170 ** 2, generated: 1 + 2 * 170 * 169, depth: 339 };
   expect(await exploreEngine(engine)).toMatchObject(counts);
 });

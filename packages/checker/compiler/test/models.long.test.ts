@@ -63,7 +63,7 @@ async function exported(model: string, variables: readonly string[]): Promise<Li
 
 function explored(engine: Engine): Lines {
   const lines: Lines = new Map();
-  const words: number[][] = [];
+  const queue: number[][] = [];
   const distinctStates = new Map<string, string>();
   const textOf = (state: readonly number[]): string => key(engine.decode(Int32Array.from(state), 0));
   const visit = (): string => {
@@ -73,11 +73,11 @@ function explored(engine: Engine): Lines {
     if (seen !== undefined) return seen;
     const text = textOf(state);
     distinctStates.set(id, text);
-    words.push(state);
+    queue.push(state);
     return text;
   };
   engine.init(() => count(lines, visit()));
-  for (const state of words) {
+  for (const state of queue) {
     const from = textOf(state);
     engine.next(Int32Array.from(state), 0, (number) => {
       const { action, parameters } = engine.label(number);

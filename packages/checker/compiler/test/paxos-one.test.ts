@@ -41,11 +41,11 @@ function explore(spec: Evaluator): { states: number; steps: number; depth: numbe
   const messages = (spec.evaluate('Message', empty) as TlaSet).elements;
   const all = candidates(empty, messages).filter((state) => spec.evaluate('Init', state) === true);
   const seen = new Set(all.map(textOf));
-  let [layer, depth, steps, unexplained] = [all, 0, 0, 0];
-  while (layer.length > 0) {
+  let [frontier, depth, steps, unexplained] = [all, 0, 0, 0];
+  while (frontier.length > 0) {
     depth++;
     const next: State[] = [];
-    for (const before of layer) {
+    for (const before of frontier) {
       for (const after of candidates(before, messages)) {
         const matchingActions = actions.filter(([name, values]) => spec.holds(name, values, before, after));
         steps += matchingActions.length;
@@ -55,7 +55,7 @@ function explore(spec: Evaluator): { states: number; steps: number; depth: numbe
         next.push(after);
       }
     }
-    layer = next;
+    frontier = next;
   }
   return { states: seen.size, steps, depth, unexplained };
 }

@@ -3,11 +3,11 @@ import { array, assert, integer, property } from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { moduleOf } from './support.js';
 
-// Their products fit in TLC's 32-bit integers.
+// The product of any two of these integers fits in TLC's 32-bit integers.
 const integers = integer({ min: -46_340, max: 46_340 });
 const sets = array(integer({ min: -3, max: 3 })).map((elements) => set<TlaValue>(elements));
 
-const big = (a: number, b: number, f: (a: bigint, b: bigint) => bigint): string =>
+const withBigInts = (a: number, b: number, f: (a: bigint, b: bigint) => bigint): string =>
   String(f(BigInt(a), BigInt(b)));
 
 describe('for all operands', () => {
@@ -16,9 +16,9 @@ describe('for all operands', () => {
     assert(
       property(integers, integers, (x, y) => {
         const valueOf = (name: string): string => key(spec.evaluate(name, { x, y }));
-        expect(valueOf('Sum')).toBe(big(x, y, (a, b) => a + b));
-        expect(valueOf('Difference')).toBe(big(x, y, (a, b) => a - b));
-        expect(valueOf('Product')).toBe(big(x, y, (a, b) => a * b));
+        expect(valueOf('Sum')).toBe(withBigInts(x, y, (a, b) => a + b));
+        expect(valueOf('Difference')).toBe(withBigInts(x, y, (a, b) => a - b));
+        expect(valueOf('Product')).toBe(withBigInts(x, y, (a, b) => a * b));
         expect(spec.evaluate('Less', { x, y })).toBe(x < y);
       }),
     );
@@ -33,7 +33,7 @@ describe('for all operands', () => {
     );
   });
 
-  it('sets obey their laws, enumerated or not', async () => {
+  it('set identities hold for both enumerated and lazy sets', async () => {
     const spec = await moduleOf(`Laws ==
       /\\ x \\cap y = x \\ (x \\ y)
       /\\ (x \\subseteq y) <=> (x \\in SUBSET y)

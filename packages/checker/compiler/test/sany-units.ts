@@ -1,6 +1,7 @@
 /**
- * A module that the cases below may instantiate. Each case is the body of a module T, which extends Naturals unless it
- * says otherwise. The parser of TLC 2.18 accepts those in `accepted`, and reports an error for those in `rejected`.
+ * A module that the cases below may instantiate. Each case is the body of a module T, which extends Naturals unless the
+ * case starts with EXTENDS or the comment `alone`. The parser of TLC 2.18 accepts the cases in `accepted`, and reports
+ * an error for those in `rejected`.
  */
 export const otherModule = `---- MODULE Other ----
 EXTENDS Naturals

@@ -1,4 +1,4 @@
-/** The start of a module, followed by definitions that bind a name which may already be in scope. */
+/** The start of the test module. Each case that follows it binds a name that may already be in scope. */
 export const preamble = `---- MODULE Hidden ----
 EXTENDS Integers, FiniteSets, Extended
 CONSTANTS set, Apply(_)
@@ -61,7 +61,7 @@ const takenNames =
   'set Apply var extConst extVar extDef def op fun givenDef inst HO Nat Cardinality Len truth claim'.split(
     ' ',
   );
-/** The names that it accepts: those bound elsewhere, local to another module, naming a module, or defined later. */
+/** The names that SANY accepts: those bound elsewhere, local to another module, naming a module, or defined later. */
 const freeNames =
   'elem arg inner extLocal givenLocal given smallDef k Extended Hidden Bags below belowVar new'.split(' ');
 

@@ -22,7 +22,7 @@ test('a specification with a false constant conjunct is an error, not a vacuous 
   });
 });
 
-test('a true constant conjunct changes nothing', async () => {
+test('a true constant conjunct does not affect the search', async () => {
   const found = await explore(guarded, 'SPECIFICATION Spec CONSTANT N = 3');
   expect(found).toMatchObject({ ending: { type: 'complete' }, distinct: 2, generated: 3 });
 });

@@ -1,7 +1,7 @@
 import { text } from './value-models.js';
 
 /** D0 to D18, each of which calls the previous one several times. Inlined, they would have a million nodes. */
-const levels = (
+const callChain = (
   parameters: string,
   first: string,
   next: (previous: string) => string,
@@ -14,7 +14,7 @@ const levels = (
 const half = (previous: string): string =>
   `IF n % 2 = 0 THEN ${previous}(n \\div 2) ELSE ${previous}(n \\div 2 + 1)`;
 
-/** Like `valueModels`, for the ways in which successors are generated. */
+/** Models that cover successor generation. `counts` is TLC's outcome, distinct states, generated states and depth. */
 export const stepModels: readonly (readonly [name: string, counts: string, units: string])[] = [
   [
     'distinct successors after duplicate ones',
@@ -30,12 +30,12 @@ export const stepModels: readonly (readonly [name: string, counts: string, units
   `,
   ],
   [
-    'nested alternatives',
+    'nested disjunctions',
     'complete 6 34 6',
     String.raw`Next == (x >= 0 \/ y = 0) /\ \E i \in 0..1 : (x = i \/ y >= 0 \/ y = i) /\ x' = (x + 1) % 3 /\ y' = 1 - y`,
   ],
   [
-    'alternatives before several successors, one of them duplicated',
+    'a disjunctive guard before several successors, one of them duplicated',
     'complete 2 8 2',
     String.raw`Next == (x >= 0 \/ y = 0) /\ ((x = 0 /\ x' = 1 /\ y' = 1) \/ (y = 0 /\ x' = 1 /\ y' = 1) \/ (x' = 0 /\ y' = 0))`,
   ],
@@ -105,7 +105,7 @@ export const stepModels: readonly (readonly [name: string, counts: string, units
     String.raw`Next == \E i \in 0..2, j \in 0..1 : x' = i /\ y' = j`,
   ],
   [
-    'a guard that holds in several ways',
+    'a guard with several true disjuncts',
     'complete 2 7 2',
     String.raw`Next == (x = 0 \/ y = 0) /\ x' = 0 /\ y' \in {0, 1}`,
   ],
@@ -137,7 +137,7 @@ export const stepModels: readonly (readonly [name: string, counts: string, units
   ],
   ['a counter', 'complete 9 10 9', String.raw`Next == x' = (x + 1) % 9 /\ y' = y`],
   [
-    'a growing set that a guard stops',
+    'a growing set that is bounded by a guard',
     'deadlock 4 4 4',
     text`
     Init == x = {0} /\ y = 0
@@ -155,7 +155,7 @@ export const stepModels: readonly (readonly [name: string, counts: string, units
     String.raw`Next == ((y = 0 /\ x' = 1) \/ x' = 2 \/ x' = 1) /\ y' = 1 - y`,
   ],
   [
-    'several names in one bound',
+    'several bound variables that range over one set',
     'complete 10 91 2',
     String.raw`Next == \E i, j \in 1..3 : x' = 2 * i + j /\ y' = j`,
   ],
@@ -220,19 +220,19 @@ export const stepModels: readonly (readonly [name: string, counts: string, units
     String.raw`Next == x' \in (IF x = 2 THEN {3, 0} ELSE {2, 1, 0}) /\ y' \in {e \in {m2, m1} : e = y \/ x = 1}`,
   ],
   [
-    '\\A with alternatives',
+    '\\A over a disjunction',
     'deadlock 4 41 2',
     String.raw`Next == (\A i \in P : x = 0 \/ y = 0 \/ i = 1) /\ x' \in {1, 0} /\ y' \in {1, 0}`,
   ],
   [
-    'actions that call the next level twice, many levels deep',
+    'a deep chain of actions, each of which calls the next twice',
     'complete 3 4 3',
-    levels('n', "x' = n", half, String.raw`Next == D18(x + 1000000) /\ y' = 1 - y`),
+    callChain('n', "x' = n", half, String.raw`Next == D18(x + 1000000) /\ y' = 1 - y`),
   ],
   [
-    'the same with disjunctions, a LET, and variables as arguments',
+    'deeply nested action calls with disjunctions, a LET, and variables as arguments',
     'complete 7 8 7',
-    levels(
+    callChain(
       'v, w, n',
       String.raw`v' = n % 5 /\ w' = v`,
       (previous) => String.raw`LET h == n \div 2 IN
@@ -241,9 +241,9 @@ export const stepModels: readonly (readonly [name: string, counts: string, units
     ),
   ],
   [
-    'operators that call the next level twice, followed by one that reads a variable',
+    'a deep chain of operators, each of which calls the next twice, then an operator that reads a variable',
     'complete 14 29 8',
-    levels(
+    callChain(
       'n',
       'n',
       half,

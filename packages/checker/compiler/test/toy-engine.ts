@@ -16,13 +16,13 @@ export function toyEngine({ start, steps, variables = ['x', 'y'], ...rest }: Toy
   const width = variables.length;
   const successor = new Int32Array(width);
   const names: string[] = [];
-  const numberOf = (name: string): number => {
+  const internLabel = (name: string): number => {
     if (!names.includes(name)) names.push(name);
     return names.indexOf(name);
   };
   const emitState = (state: State, name: string | undefined, emit: Emit): void => {
     successor.set(state);
-    emit(name === undefined ? -1 : numberOf(name));
+    emit(name === undefined ? -1 : internLabel(name));
   };
   const wordsAt = (states: Int32Array, at: number): number[] => [...states.subarray(at, at + width)];
   return {
@@ -57,7 +57,7 @@ export function toyEngine({ start, steps, variables = ['x', 'y'], ...rest }: Toy
   };
 }
 
-/** A square grid in which a step moves right or up. The last corner has no successor. */
+/** A square grid in which a step moves right or up. The top right corner has no successor. */
 export function grid(size: number): Pick<Toy, 'start' | 'steps'> {
   return {
     start: [[0, 0]],

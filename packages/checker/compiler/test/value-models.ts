@@ -12,7 +12,11 @@ export const valueModels: readonly (readonly [name: string, counts: string, unit
     'deadlock 4 7 4',
     String.raw`Next == x < 3 /\ (x >= 0 \/ y = 0) /\ x' = x + 1 /\ y' = y`,
   ],
-  ['witnesses', 'deadlock 5 19 2', String.raw`Next == \E i, j \in 0..2 : i + j > x /\ x' = i + j /\ y' = y`],
+  [
+    'an existential quantifier with several witnesses',
+    'deadlock 5 19 2',
+    String.raw`Next == \E i, j \in 0..2 : i + j > x /\ x' = i + j /\ y' = y`,
+  ],
   [
     'sets',
     'complete 51 256 8',
@@ -102,7 +106,7 @@ export const valueModels: readonly (readonly [name: string, counts: string, unit
   `,
   ],
   [
-    'a variable of two kinds',
+    'a variable that holds values of two types',
     'complete 3 4 3',
     text`
     Init == x = m1 /\ y = 0
@@ -120,7 +124,7 @@ export const valueModels: readonly (readonly [name: string, counts: string, unit
   `,
   ],
   [
-    '\\A with alternatives',
+    '\\A over a disjunction',
     'deadlock 2 7 2',
     String.raw`Next == (\A i \in P : x = 0 \/ y = 0 \/ i = 1) /\ x' = (x + 1) % 2 /\ y' = 1`,
   ],

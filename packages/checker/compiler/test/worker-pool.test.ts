@@ -1,7 +1,7 @@
 import { compileModel, type Engine, loadModules } from '@synod/compiler';
 import { parseConfig } from '@synod/tla';
 import { expect, it, onTestFinished } from 'vitest';
-// The pool starts the built worker, so it must be the built one too.
+// The pool starts the compiled worker script, so import the pool from dist too.
 import { hashOf, SeenSet } from '../dist/search/seen-set.js';
 import { WorkerPool } from '../dist/search/worker-pool.js';
 
@@ -14,7 +14,7 @@ Empty == Cardinality(sent) = 0
 View == 0
 ====`;
 
-it('a worker sees the set elements that were found after it started, and only the reductions of the search', async () => {
+it('a worker sees the set elements that were found after it started, and applies only the reductions that the search enables', async () => {
   const modules = await loadModules('M', async (name) => (name === 'M' ? text : undefined));
   const config = parseConfig('INIT Init NEXT Next INVARIANT Empty VIEW View');
   const model = compileModel({ modules, root: 'M', config });
@@ -30,8 +30,12 @@ it('a worker sees the set elements that were found after it started, and only th
   const add = (): void => void seen.add(successor, 0, hashOf(successor, 0, width));
   engine.init(add);
   engine.next(seen.segment(0), 0, add);
-  const run = (kind: 'always' | 'expand', row: number): unknown => {
-    const task = pool.assign(pool.ready[0] as (typeof pool.ready)[0], { kind, from: row, end: row + 1 });
+  const run = (kind: 'always' | 'expand', stateIndex: number): unknown => {
+    const task = pool.assign(pool.ready[0] as (typeof pool.ready)[0], {
+      kind,
+      from: stateIndex,
+      end: stateIndex + 1,
+    });
     pool.waitFor(task, Number.POSITIVE_INFINITY);
     return task.result;
   };

@@ -91,7 +91,7 @@ describe('the label of a step of an INSTANCE', { timeout: 60_000 }, () => {
     expect(Object.keys(await compilerLabels(direct)).toSorted()).toEqual([...names, 'Tick', 'Tock']);
   });
 
-  it('names the sub-action, which TLC does not', async () => {
+  it('names the sub-action, unlike in TLC', async () => {
     const labels = await compilerLabels('INIT Init\nNEXT Composed\n');
     expect(Object.keys(labels).toSorted()).toEqual(['J!Act', 'J!L!Down', 'Tick']);
   });

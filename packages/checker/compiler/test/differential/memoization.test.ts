@@ -26,8 +26,8 @@ function atomsIn(formulas: unknown): readonly number[] {
 }
 
 /**
- * Every result of an engine in the first states of a breadth-first search, in order. Unlike an exploration it continues
- * after a violation or an error, so that one does not hide later differences.
+ * Records everything that an engine evaluates in the first `maxStates` states of a breadth-first search, in order.
+ * Unlike model checking, it continues after a violation or an error, so that later differences are not hidden.
  */
 function transcript(engine: Engine, maxStates: number): readonly string[] {
   const lines: string[] = [];
@@ -46,16 +46,16 @@ function transcript(engine: Engine, maxStates: number): readonly string[] {
     return Array.from(numbers, bound.value);
   };
   const { atoms, fairness, liveness } = (engine.behaviour as () => Behaviour)();
-  const [fair, predicates] = [atomsIn(fairness), atomsIn(liveness)];
+  const [fairnessAtoms, livenessAtoms] = [atomsIn(fairness), atomsIn(liveness)];
   engine.init(() => add(engine.successor.slice()));
   for (const state of states.values()) {
     const log = (what: string, evaluate: () => unknown) =>
       lines.push(`${text(state)} ${what}: ${outcome(evaluate)}`);
     for (const { name, holds } of engine.invariants) log(name, () => holds(state, 0));
     log('Asked', () => valuesIn(state));
-    for (const atom of fair) log(`ENABLED ${atom}`, () => atoms.enabled(atom, state, 0));
-    for (const atom of fair) log(`stuttering ${atom}`, () => atoms.step(atom, state, 0, state, 0));
-    for (const atom of predicates) log(`predicate ${atom}`, () => atoms.state(atom, state, 0));
+    for (const atom of fairnessAtoms) log(`ENABLED ${atom}`, () => atoms.enabled(atom, state, 0));
+    for (const atom of fairnessAtoms) log(`stuttering ${atom}`, () => atoms.step(atom, state, 0, state, 0));
+    for (const atom of livenessAtoms) log(`predicate ${atom}`, () => atoms.state(atom, state, 0));
     const successors: { label: number; to: Int32Array }[] = [];
     log('Next', () =>
       engine.next(state, 0, (label) => {
@@ -67,7 +67,7 @@ function transcript(engine: Engine, maxStates: number): readonly string[] {
       add(to);
       log('step', () => `${engine.label(label).key} ${text(to)}`);
       for (const { name, step } of engine.properties) log(name, () => step?.(state, 0, to, 0));
-      for (const atom of fair) log(`action ${atom}`, () => atoms.step(atom, state, 0, to, 0));
+      for (const atom of fairnessAtoms) log(`action ${atom}`, () => atoms.step(atom, state, 0, to, 0));
     }
   }
   return lines;

@@ -29,7 +29,7 @@ function modelOf(
   const text = [
     `---- MODULE ${root} ----`,
     'EXTENDS Helpers',
-    // The root module determines the order of the fields.
+    // Mentioning the record fields in the root module fixes the order in which TLC sorts them.
     'Fields == [f1 |-> 1, f2 |-> 2]',
     `VARIABLES ${parts.variables.join(', ')}`,
     ...parts.units,
@@ -63,7 +63,7 @@ export function standaloneModel(specification: Specification): Model {
 }
 
 /**
- * Many specifications in one module, each with its own states, instrumented to print what they do:
+ * Many specifications in one module, with disjoint state spaces, instrumented to print these tagged lines:
  *
  * - `B`: TLC starts to generate the initial states or the successors of one specification.
  * - `I`: an initial state, and whether the property holds in it.
@@ -73,21 +73,21 @@ export function standaloneModel(specification: Specification): Model {
  */
 export function batchModel(specifications: readonly Specification[]): Model {
   const numbers = specifications.map(({ number }) => number);
-  const either = (of: (number: number) => string): string =>
+  const disjunction = (of: (number: number) => string): string =>
     numbers.map((number) => `(${of(number)})`).join(`\n  \\/ `);
-  const inCase = (of: (number: number) => string): string =>
+  const caseOnId = (of: (number: number) => string): string =>
     `CASE ${numbers.map((number) => `id = ${number} -> ${of(number)}`).join('\n  [] ')}`;
   const views = new Set(specifications.filter(({ hasView }) => hasView).map(({ number }) => number));
   const symmetry = specifications[0]?.symmetry;
   const units = [
     ...specifications.flatMap(instrumented),
-    `Init == ${either((n) => `id = ${n} /\\ PrintT(<<"B", ${n}>>) /\\ Init_${n} /\\ PrintT(<<"I", ${n}, ${vars}, First_${n}>>)`)}`,
+    `Init == ${disjunction((n) => `id = ${n} /\\ PrintT(<<"B", ${n}>>) /\\ Init_${n} /\\ PrintT(<<"I", ${n}, ${vars}, First_${n}>>)`)}`,
     `Next == ${numbers.map((n) => `Next_${n}`).join(' \\/ ')}`,
-    `Inv == ${inCase((n) => `PrintT(<<"S", ${n}, ${vars}, InvA_${n}, InvB_${n}>>)`)}`,
-    `Constraint == ${inCase((n) => `Constraint_${n}`)}`,
-    `StepConstraint == ${inCase((n) => `StepConstraint_${n}`)}`,
-    `Property == [][${inCase((n) => `PrintT(<<"P", ${n}, ${vars}, ${primed}, [Step_${n}]_${vars}>>)`)}]_<<id, ${variableNames.join(', ')}>>`,
-    `View == <<id, ${inCase((n) => (views.has(n) ? `View_${n}` : vars))}>>`,
+    `Inv == ${caseOnId((n) => `PrintT(<<"S", ${n}, ${vars}, InvA_${n}, InvB_${n}>>)`)}`,
+    `Constraint == ${caseOnId((n) => `Constraint_${n}`)}`,
+    `StepConstraint == ${caseOnId((n) => `StepConstraint_${n}`)}`,
+    `Property == [][${caseOnId((n) => `PrintT(<<"P", ${n}, ${vars}, ${primed}, [Step_${n}]_${vars}>>)`)}]_<<id, ${variableNames.join(', ')}>>`,
+    `View == <<id, ${caseOnId((n) => (views.has(n) ? `View_${n}` : vars))}>>`,
   ];
   const cfg = [
     'INIT Init',
@@ -114,7 +114,7 @@ function instrumented({ number: n, units }: Specification): readonly string[] {
   ];
 }
 
-/** A specification for a failure message: its modules other than the shared one, and its cfg file. */
+/** Formats a specification for a failure message: its modules, except Helpers, and its cfg file. */
 export function textOf(specification: Specification): string {
   const { Helpers: _, ...texts } = standaloneModel(specification).texts;
   return [...Object.values(texts), standaloneModel(specification).cfg].join('\n');

@@ -1,9 +1,9 @@
 const closing: Readonly<Record<string, string>> = { '(': ')', '{': '}', '[': ']', '<': '>' };
 
 /**
- * The bracketed subexpressions of an expression, shortest first. They are the candidates for shrinking a difference.
+ * The bracketed subexpressions of an expression, shortest first. They are the candidates for shrinking a failing case.
  */
-export function partsOf(text: string): readonly string[] {
+export function subexpressionsOf(text: string): readonly string[] {
   const parts = new Set<string>();
   for (let start = 0; start < text.length; start++) {
     const end = endOf(text, start);

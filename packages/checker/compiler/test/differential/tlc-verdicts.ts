@@ -7,7 +7,7 @@ import { summarizeRun } from './summary.js';
 import { filesOf, tlcRun } from './tlc/tlc.js';
 import { endingText, type Verdict } from './verdict.js';
 
-/** TLC's verdicts. The specifications in `standalone` get a run each, and the others run in batches. */
+/** TLC's verdicts. The specifications in `standalone` run individually, and the others run in batches. */
 export async function tlcVerdicts(
   tlc: Tlc,
   specifications: readonly Specification[],

@@ -27,7 +27,7 @@ export interface Edge {
 /** The behaviour of a specification, its error, or only its outcome. */
 export type Verdict = Behaviour | Exclude<EvalResult, { readonly value: string }> | StandaloneOutcome;
 
-/** The outcome of a specification that was run by itself. `isConstant` if TLC reported it before generating states. */
+/** The outcome of a specification that was run by itself. `isConstant` means that TLC found a constant formula FALSE. */
 export interface StandaloneOutcome {
   readonly ending: string;
   readonly isConstant?: boolean;

@@ -55,7 +55,7 @@ describe('standard and community operators', () => {
 });
 
 describe('functions with different domains', () => {
-  it('are unequal, and can share a set, whatever their values are', async () => {
+  it('are unequal, and can be elements of the same set, whatever their values are', async () => {
     const formulas = String.raw`
       [k \in {1, 4} |-> TRUE] # <<7, 8>>
       [a |-> 1, b |-> 0] # [a |-> "x", c |-> 0]

@@ -86,12 +86,12 @@ describe('shrinkCandidates', () => {
       'Take("b")',
       'Take("b")',
     ]);
-    const third = taken && { ...taken, steps: taken.steps.slice(0, 5) };
-    const without1 = [...shrinkCandidates(space, third as SpaceBehaviour)].find(
+    const firstFiveSteps = taken && { ...taken, steps: taken.steps.slice(0, 5) };
+    const withoutSend1 = [...shrinkCandidates(space, firstFiveSteps as SpaceBehaviour)].find(
       (candidate) => labels(candidate).join(' ') === 'Send(2) Send(3) Take("b") Take("b")',
     );
     // The original took 1, then 2. The candidate takes 2, then the only message left, 3.
-    const last = without1?.steps.map(({ to }) => key(space.values(to)[1] as TlaValue));
+    const last = withoutSend1?.steps.map(({ to }) => key(space.values(to)[1] as TlaValue));
     expect(last?.slice(2)).toEqual(['[a |-> 0, b |-> 2]', '[a |-> 0, b |-> 3]']);
   });
 

@@ -6,7 +6,7 @@ import { sets } from './sets.js';
 import { anyType, type Type } from './type.js';
 import { deeper, oneIn, pickTerm, type Writer } from './writer.js';
 
-/** An expression of that type, as text. */
+/** Generates the source text of a random expression of the given type. */
 export function expression(writer: Writer, type: Type): string {
   if (oneIn(writer, writer.illTypedOneIn)) {
     return expression({ ...writer, illTypedOneIn: 0 }, anyType(writer.random, 1));

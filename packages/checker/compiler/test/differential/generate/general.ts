@@ -4,7 +4,7 @@ import { newName, someType, type Writer, withTerms } from './writer.js';
 
 /** Forms that exist for every type: IF, CASE, LET, CHOOSE, a component of a tuple, and operator calls. */
 export function general(writer: Writer, type: Type, write: Write): string {
-  return writer.random.pick(writer.avoidsErrors ? safeForms : [...safeForms, choice, component])(
+  return writer.random.pick(writer.avoidsErrors ? safeForms : [...safeForms, chooseExpression, component])(
     writer,
     type,
     write,
@@ -14,11 +14,11 @@ export function general(writer: Writer, type: Type, write: Write): string {
 const safeForms = [
   conditional,
   caseExpression,
-  local,
+  letExpression,
   localOperator,
   operatorCall,
   higherOrder,
-  recursiveLocal,
+  recursiveOperator,
 ];
 
 function conditional(writer: Writer, type: Type, write: Write): string {
@@ -32,7 +32,7 @@ function caseExpression(writer: Writer, type: Type, write: Write): string {
   return `(CASE ${arm()} [] ${arm()}${other})`;
 }
 
-function local(writer: Writer, type: Type, write: Write): string {
+function letExpression(writer: Writer, type: Type, write: Write): string {
   const name = newName(writer, 'd');
   const of = someType(writer);
   const body = write(withTerms(writer, { text: name, type: of }), type);
@@ -47,7 +47,7 @@ function localOperator(writer: Writer, type: Type, write: Write): string {
   return `(LET ${name}(${parameter}) == ${body} IN ${write(withTerms(writer, use), type)})`;
 }
 
-function recursiveLocal(writer: Writer, type: Type, write: Write): string {
+function recursiveOperator(writer: Writer, type: Type, write: Write): string {
   const [name, parameter] = [newName(writer, 'rec'), newName(writer)];
   const inner = withTerms(
     writer,
@@ -59,7 +59,7 @@ function recursiveLocal(writer: Writer, type: Type, write: Write): string {
   return `(LET RECURSIVE ${name}(_) ${name}(${parameter}) == IF ${parameter} <= 0 THEN ${write(writer, type)} ELSE ${step} IN ${name}(${count}))`;
 }
 
-function choice(writer: Writer, type: Type, write: Write): string {
+function chooseExpression(writer: Writer, type: Type, write: Write): string {
   const name = newName(writer);
   const set = write(writer, { kind: 'set', of: type });
   const test =

@@ -9,19 +9,19 @@ import { newName, oneIn, someType, type Term, type Writer, withTerms } from './w
 export interface Declaration {
   readonly name: string;
   readonly replacement: string;
-  /** The terms through which the module's expressions can read it. */
+  /** The terms that the module's expressions use to read this constant or variable. */
   readonly termsOf: (name: string) => readonly Term[];
   /** Set if the module's action assigns it. */
   readonly variable?: Variable;
 }
 
-/** An instantiated module, the module that it instantiates in turn, and the terms and action that it offers. */
+/** An instantiated module and its nested instance, with the terms and the action that the root module may use. */
 export interface InnerModule {
   readonly modules: { readonly [name: string]: string };
   readonly stateTerms: (prefix: string) => readonly Term[];
   readonly stepTerms: (prefix: string) => readonly Term[];
   readonly action: Pick<ActionUse, 'parameter'>;
-  readonly term: Type;
+  readonly termType: Type;
 }
 
 export interface ModuleOutline {
@@ -45,11 +45,11 @@ export function innerModule(
   const state = (prime: '' | "'"): readonly Term[] =>
     declared.flatMap(({ name, termsOf }) => termsOf(`${name}${prime}`));
   const base: Writer = { ...writer, terms: [...constant.termsOf(constant.name), ...state('')] };
-  const deep = deepModule(base, number);
-  const stateWriter = withTerms(base, ...deep.terms);
+  const nested = nestedModule(base, number);
+  const stateWriter = withTerms(base, ...nested.terms);
   const stepWriter = withTerms(stateWriter, ...state("'"));
   const parameter = newName(writer, 'u');
-  const [parameterType, term] = [writer.random.pick(scalars), someType({ ...writer, depth: 1 })];
+  const [parameterType, termType] = [writer.random.pick(scalars), someType({ ...writer, depth: 1 })];
   const withParameter = (outer: Writer): Writer => withTerms(outer, { text: parameter, type: parameterType });
   const remaining = declared.flatMap(({ variable }) => (variable === undefined ? [] : [variable]));
   const goal = { prime: "'", remaining } as const;
@@ -57,9 +57,9 @@ export function innerModule(
     ...head,
     `CONSTANT ${constant.name}`,
     `VARIABLES ${declared.map(({ name }) => name).join(', ')}`,
-    deep.unit,
+    nested.unit,
     `Test_${number}(${parameter}) == ${expression({ ...withParameter(stateWriter), depth: 2 }, boolean)}`,
-    `Term_${number} == ${expression({ ...stateWriter, depth: 2 }, term)}`,
+    `Term_${number} == ${expression({ ...stateWriter, depth: 2 }, termType)}`,
     `Move_${number}(${parameter}) == ${expression({ ...withParameter(stepWriter), depth: 2 }, boolean)}`,
     ...(hasAction
       ? [`Act_${number}(${parameter}) == ${action({ ...withParameter(stateWriter), depth: 2 }, goal)}`]
@@ -67,26 +67,26 @@ export function innerModule(
   ];
   const simple = leaf({ ...writer, depth: 0, terms: [] }, parameterType, expression);
   return {
-    modules: { [`I_${number}`]: moduleText(`I_${number}`, units), ...deep.modules },
+    modules: { [`I_${number}`]: moduleText(`I_${number}`, units), ...nested.modules },
     stateTerms: (prefix) => [
       {
         text: `${prefix}Test_${number}(${expression({ ...writer, depth: 1 }, parameterType)})`,
         type: boolean,
       },
-      { text: `${prefix}Term_${number}`, type: term },
-      ...deep.terms.map(({ text, type }) => ({ text: `${prefix}${text}`, type })),
+      { text: `${prefix}Term_${number}`, type: termType },
+      ...nested.terms.map(({ text, type }) => ({ text: `${prefix}${text}`, type })),
     ],
     stepTerms: (prefix) => [
       { text: `${prefix}Move_${number}(${simple})`, type: boolean },
-      { text: `(${prefix}Term_${number})'`, type: term },
+      { text: `(${prefix}Term_${number})'`, type: termType },
     ],
     action: { parameter: { text: `{${simple}}`, type: parameterType } },
-    term,
+    termType,
   };
 }
 
 /** A module with one variable, and an instance of it that may have a parameter. */
-function deepModule(
+function nestedModule(
   writer: Writer,
   number: number,
 ): { readonly modules: InnerModule['modules']; readonly unit: string; readonly terms: readonly Term[] } {

@@ -7,7 +7,7 @@ import type { ActionUse } from './next.js';
 import { scalars, type Type } from './type.js';
 import { newName, oneIn, someType, type Term, type Writer } from './writer.js';
 
-/** An INSTANCE with its modules, and the terms that it offers to the root module. */
+/** An INSTANCE with its modules, and the terms that the root module may use. */
 export interface GeneratedInstance {
   readonly modules: { readonly [name: string]: string };
   readonly units: readonly string[];
@@ -51,7 +51,7 @@ export function generateInstance(writer: Writer, root: Root): GeneratedInstance 
   const prefix = form === 'unnamed' ? '' : `J_${number}${parameter === undefined ? '' : `(${argument})`}!`;
   // If the INSTANCE has a parameter, TLC 2.18 fails on reaching the override.
   const { units, cfg } =
-    parameter === undefined ? definitionOverride(writer, number, inner.term) : { units: [], cfg: [] };
+    parameter === undefined ? definitionOverride(writer, number, inner.termType) : { units: [], cfg: [] };
   return {
     modules: inner.modules,
     units: [`${local}${name}INSTANCE I_${number} WITH ${substitutions}`, ...units],
@@ -62,7 +62,7 @@ export function generateInstance(writer: Writer, root: Root): GeneratedInstance 
       ? {
           ...inner.action,
           name: `${prefix}Act_${number}`,
-          foreign: {
+          viaInstance: {
             label: `${form === 'unnamed' ? '' : `J_${number}!`}Act_${number}`,
             operands: parameter === undefined ? [] : [argument],
           },
@@ -71,7 +71,7 @@ export function generateInstance(writer: Writer, root: Root): GeneratedInstance 
   };
 }
 
-/** Substitutes variables for variables, either rotated or under the same names. */
+/** Substitutes the root's variables for the module's: by name if `isImplicit`, otherwise in rotated order. */
 function variableSubstitutions(
   writer: Writer,
   { variables }: Root,
@@ -102,16 +102,16 @@ function expressionSubstitutions(writer: Writer): readonly Declaration[] {
   });
 }
 
-/** Sometimes overrides a definition of the module with one of the root, in the cfg file. */
+/** Sometimes adds a cfg override that replaces a definition of the instantiated module with one of the root module. */
 function definitionOverride(
   writer: Writer,
   number: number,
-  term: Type,
+  termType: Type,
 ): { readonly units: readonly string[]; readonly cfg: readonly string[] } {
   if (!oneIn(writer, 4)) return { units: [], cfg: [] };
   const replacement = `TermInstead_${number}`;
   return {
-    units: [`${replacement} == ${expression({ ...writer, terms: [], depth: 1 }, term)}`],
+    units: [`${replacement} == ${expression({ ...writer, terms: [], depth: 1 }, termType)}`],
     cfg: [`CONSTANT Term_${number} <- [I_${number}] ${replacement}`],
   };
 }

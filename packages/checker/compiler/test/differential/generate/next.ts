@@ -7,7 +7,7 @@ import { newName, oneIn, type Writer } from './writer.js';
 export interface Instrumentation {
   /** Wraps the body of an action. */
   readonly action: (body: string, action: string, parameters: readonly string[]) => string;
-  /** Wraps a formula that reads the state before any action does. */
+  /** Wraps a disjunct whose guard or quantifier reads the state outside an action body. */
   readonly part: (text: string) => string;
 }
 
@@ -20,57 +20,57 @@ export interface ActionUse {
    * For an action of an INSTANCE: its label, and the arguments of the INSTANCE. Its definition cannot be instrumented,
    * so its steps are printed at the call.
    */
-  readonly foreign?: { readonly label: string; readonly operands: readonly string[] };
+  readonly viaInstance?: { readonly label: string; readonly operands: readonly string[] };
 }
 
-/** `Next_n`, and a named part of it. */
+/** The next-state relation: `Next_n`, and possibly a sub-action `Mid_n` that holds some of its disjuncts. */
 export interface Relation {
   readonly units: (instrument: Instrumentation) => readonly string[];
-  readonly coarseLabels: ReadonlyMap<string, string>;
+  readonly enclosingLabels: ReadonlyMap<string, string>;
 }
 
 type Text = (instrument: Instrumentation) => string;
 
 /** A next-state relation that uses each action once: alone, under a guard, under `\E`, or in a LET. */
 export function next(writer: Writer, number: number, used: readonly ActionUse[]): Relation {
-  const coarseLabels = new Map<string, string>();
+  const enclosingLabels = new Map<string, string>();
   const inner = used.filter(() => oneIn(writer, 3));
   const outer = used.filter((item) => !inner.includes(item));
   const [mid, nextName] = [`Mid_${number}`, `Next_${number}`];
   const disjuncts = (uses: readonly ActionUse[], enclosing: string): readonly Text[] =>
-    uses.map((item) => useOf(writer, item, (name) => coarseLabels.set(name, enclosing)));
+    uses.map((item) => disjunctFor(writer, item, (name) => enclosingLabels.set(name, enclosing)));
   const [innerDisjuncts, outerDisjuncts] = [disjuncts(inner, mid), disjuncts(outer, nextName)];
-  const either = (texts: readonly Text[], instrument: Instrumentation): string =>
+  const disjunction = (texts: readonly Text[], instrument: Instrumentation): string =>
     texts.map((text) => `(${text(instrument)})`).join(' \\/ ');
   const all: readonly Text[] = innerDisjuncts.length === 0 ? outerDisjuncts : [...outerDisjuncts, () => mid];
   return {
-    coarseLabels,
+    enclosingLabels,
     units: (instrument) => [
-      ...(innerDisjuncts.length === 0 ? [] : [`${mid} == ${either(innerDisjuncts, instrument)}`]),
-      `${nextName} == ${either(all, instrument)}`,
+      ...(innerDisjuncts.length === 0 ? [] : [`${mid} == ${disjunction(innerDisjuncts, instrument)}`]),
+      `${nextName} == ${disjunction(all, instrument)}`,
     ],
   };
 }
 
-function useOf(writer: Writer, used: ActionUse, hide: (name: string) => void): Text {
-  const { name, parameter, foreign } = used;
-  const label = foreign?.label ?? name;
+function disjunctFor(writer: Writer, used: ActionUse, markUnlabelled: (name: string) => void): Text {
+  const { name, parameter, viaInstance } = used;
+  const label = viaInstance?.label ?? name;
   const call = (argument: string | undefined): Text => {
     const text = argument === undefined ? name : `${name}(${argument})`;
-    if (foreign === undefined) return () => text;
+    if (viaInstance === undefined) return () => text;
     // Printing a step hides the action's name from TLC, because the action becomes part of a conjunction.
-    hide(label);
-    const operands = argument === undefined ? foreign.operands : [...foreign.operands, argument];
+    markUnlabelled(label);
+    const operands = argument === undefined ? viaInstance.operands : [...viaInstance.operands, argument];
     return (instrument) => instrument.action(text, label, operands);
   };
-  if (parameter === undefined) return guarded(writer, label, call(undefined), hide);
+  if (parameter === undefined) return guarded(writer, label, call(undefined), markUnlabelled);
   const bound = newName(writer, 'q');
   switch (writer.random.below(5)) {
     case 0:
-      return guarded(writer, label, call(leaf(writer, parameter.type, expression)), hide);
+      return guarded(writer, label, call(leaf(writer, parameter.type, expression)), markUnlabelled);
     case 1: {
       // TLC unrolls the quantifier, and sees the action inside it, only if the set is constant.
-      hide(label);
+      markUnlabelled(label);
       const set = expression({ ...writer, depth: 1 }, { kind: 'set', of: parameter.type });
       const body = call(bound);
       return (instrument) => instrument.part(`\\E ${bound} \\in ${set} : ${body(instrument)}`);
@@ -80,16 +80,16 @@ function useOf(writer: Writer, used: ActionUse, hide: (name: string) => void): T
       return (instrument) => `LET ${bound} == ${argument} IN ${body(instrument)}`;
     }
     default: {
-      const body = guarded(writer, label, call(bound), hide);
+      const body = guarded(writer, label, call(bound), markUnlabelled);
       return (instrument) => `\\E ${bound} \\in ${parameter.text} : ${body(instrument)}`;
     }
   }
 }
 
-function guarded(writer: Writer, name: string, body: Text, hide: (name: string) => void): Text {
+function guarded(writer: Writer, name: string, body: Text, markUnlabelled: (name: string) => void): Text {
   const form = writer.random.below(5);
   if (form > 1) return body;
-  hide(name);
+  markUnlabelled(name);
   const guard = expression({ ...writer, depth: 1 }, boolean);
   return form === 0
     ? (instrument) => instrument.part(`(${guard} /\\ ${body(instrument)})`)

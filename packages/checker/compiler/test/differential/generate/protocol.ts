@@ -1,8 +1,9 @@
 import type { Random } from '../../../../tla/fuzz/random.js';
 
 /**
- * A specification in the style that read-set memoization is made for: functions of processes, a growing set of messages, a sequence,
- * and a refinement mapping. Most partial expressions are guarded and a few are not, so evaluation fails in some states.
+ * A specification in the style that read-set memoization is made for: per-process state, a growing set of messages, a
+ * sequence, and a refinement mapping. Most partial expressions are guarded and a few are not, so evaluation fails in
+ * some states.
  */
 export interface Protocol {
   readonly modules: Readonly<Record<string, string>>;
@@ -36,17 +37,17 @@ function withMessage(scope: Scope, write: (name: string, inner: Scope) => string
   return write(name, { ...deeper(scope), messages: [...scope.messages, name] });
 }
 
-function processOf(scope: Scope): string {
+function processExpression(scope: Scope): string {
   const bound = (): string => scope.random.pick(scope.processes);
   const sender = scope.messages.map((m) => () => `${m}.from`);
   return choose(scope, bound, bound, bound, () => `g[${bound()}]`, ...sender);
 }
 
-function numberOf(scope: Scope): string {
-  const p = processOf(scope);
+function integerExpression(scope: Scope): string {
+  const p = processExpression(scope);
   const simple = [() => `f[${p}]`, () => `f[${p}]`, () => 'n', () => String(scope.random.below(3))];
   if (scope.depth <= 0) return choose(scope, ...simple);
-  const inner = (): string => numberOf(deeper(scope));
+  const inner = (): string => integerExpression(deeper(scope));
   const guarded = (guard: string, partial: string): string =>
     rarely(
       scope,
@@ -57,7 +58,7 @@ function numberOf(scope: Scope): string {
     scope,
     ...simple,
     () => `((${inner()} + ${inner()}) % 3)`,
-    () => `(IF ${conditionOf(deeper(scope))} THEN ${inner()} ELSE ${inner()})`,
+    () => `(IF ${condition(deeper(scope))} THEN ${inner()} ELSE ${inner()})`,
     () => guarded('log # <<>>', 'Newest'),
     () => guarded(`${p} # First`, `f[Parent[${p}]]`),
     () => '(Total % 3)',
@@ -70,8 +71,8 @@ function numberOf(scope: Scope): string {
   );
 }
 
-function messageOf(scope: Scope): string {
-  const from = processOf(scope);
+function messageExpression(scope: Scope): string {
+  const from = processExpression(scope);
   return rarely(
     scope,
     // Cannot be compared with an acknowledgement from the same process.
@@ -80,25 +81,25 @@ function messageOf(scope: Scope): string {
       choose(
         scope,
         () => `[type |-> "req", from |-> ${from}]`,
-        () => `[type |-> "ack", from |-> ${from}, val |-> ${numberOf({ ...scope, depth: 0 })}]`,
+        () => `[type |-> "ack", from |-> ${from}, val |-> ${integerExpression({ ...scope, depth: 0 })}]`,
       ),
   );
 }
 
 /** Conditions on a message, in any order. Those that do not depend on the state determine which messages are read. */
-function matchOf(m: string, scope: Scope): readonly string[] {
+function messageConditions(m: string, scope: Scope): readonly string[] {
   const { random } = scope;
   const conjunct = (): string =>
     choose(
       scope,
       () => `${m}.type = ${random.pick(['"req"', '"ack"', '"other"'])}`,
-      () => `${m}.type = "ack" /\\ ${m}.val >= ${numberOf(scope)}`,
-      () => `${m}.from = ${processOf(scope)}`,
+      () => `${m}.type = "ack" /\\ ${m}.val >= ${integerExpression(scope)}`,
+      () => `${m}.from = ${processExpression(scope)}`,
       () =>
         rarely(
           scope,
           () => `${m}.val >= n`,
-          () => conditionOf(scope),
+          () => condition(scope),
         ),
       () =>
         rarely(
@@ -107,7 +108,7 @@ function matchOf(m: string, scope: Scope): readonly string[] {
           () => `(${m}.type = "req" \\/ ${m}.val = 1)`,
         ),
     );
-  // A conjunct that can fail, in front of one that rejects the message.
+  // A conjunct that can raise an evaluation error, followed by one that filters out the message.
   const unguarded = [
     random.pick([`${m}.val >= n`, `Assert(n < 2 /\\ f[${m}.from] = 0, "stale message")`]),
     `${m}.type = ${random.pick(['"ack"', '"other"'])}`,
@@ -115,53 +116,56 @@ function matchOf(m: string, scope: Scope): readonly string[] {
   return random.below(6) === 0 ? unguarded : Array.from({ length: 1 + random.below(3) }, conjunct);
 }
 
-function conditionOf(scope: Scope): string {
+function condition(scope: Scope): string {
   const simple = [
-    () => `${numberOf(scope)} <= ${numberOf(scope)}`,
-    () => `${processOf(scope)} # ${processOf(scope)}`,
-    () => `${messageOf(scope)} ${scope.random.pick(['\\in', '\\notin'])} msgs`,
+    () => `${integerExpression(scope)} <= ${integerExpression(scope)}`,
+    () => `${processExpression(scope)} # ${processExpression(scope)}`,
+    () => `${messageExpression(scope)} ${scope.random.pick(['\\in', '\\notin'])} msgs`,
   ];
   if (scope.depth <= 0) return choose(scope, ...simple);
-  const inner = (): string => conditionOf(deeper(scope));
+  const inner = (): string => condition(deeper(scope));
   const quantifier = scope.random.pick(['\\A', '\\E']);
   const overMessages = (write: (m: string, match: string, within: Scope) => string): string =>
-    withMessage(scope, (m, within) => write(m, matchOf(m, within).join(' /\\ '), within));
+    withMessage(scope, (m, within) => write(m, messageConditions(m, within).join(' /\\ '), within));
   return choose(
     scope,
     ...simple,
     () => `~(${inner()})`,
     () => `(${inner()} ${scope.random.pick(['/\\', '\\/', '=>'])} ${inner()})`,
-    () => withProcess(scope, (p, within) => `(${quantifier} ${p} \\in S : ${conditionOf(within)})`),
+    () => withProcess(scope, (p, within) => `(${quantifier} ${p} \\in S : ${condition(within)})`),
     () =>
       withProcess(
         scope,
-        (p, within) => `(\\E Q${p} \\in Quorum : ${quantifier} ${p} \\in Q${p} : ${conditionOf(within)})`,
+        (p, within) => `(\\E Q${p} \\in Quorum : ${quantifier} ${p} \\in Q${p} : ${condition(within)})`,
       ),
     () => overMessages((m, match) => `(\\E ${m} \\in msgs : ${match})`),
-    () => overMessages((m, match, within) => `(\\A ${m} \\in msgs : (${match}) => ${conditionOf(within)})`),
+    () => overMessages((m, match, within) => `(\\A ${m} \\in msgs : (${match}) => ${condition(within)})`),
     () => overMessages((m, match) => `Cardinality({${m} \\in msgs : ${match}}) < 2`),
-    () => `${numberOf(scope)} \\in Above`,
-    () => `f \\in [S -> 0..${numberOf(deeper(scope))}]`,
+    () => `${integerExpression(scope)} \\in Above`,
+    () => `f \\in [S -> 0..${integerExpression(deeper(scope))}]`,
     () =>
       rarely(
         scope,
         () => `Assert(${inner()}, "assertion")`,
-        () => `(ENABLED Bump(${processOf(scope)}))`,
+        () => `(ENABLED Bump(${processExpression(scope)}))`,
       ),
   );
 }
 
 function actionOf(outer: Scope): string {
   const body = (scope: Scope, guards: readonly string[]): string => {
-    const [p, value] = [processOf(scope), (): string => numberOf({ ...scope, depth: 1 })];
+    const [p, value] = [processExpression(scope), (): string => integerExpression({ ...scope, depth: 1 })];
     const changes: Readonly<Record<string, readonly Text[]>> = {
       f: [
         () => `f' = [f EXCEPT ![${p}] = ${value()}]`,
         () => `f' = [f EXCEPT ![${p}] = (@ + 1) % 3]`,
         () => `Assign(f, [x \\in S |-> IF x = ${p} THEN ${value()} ELSE f[x]])`,
       ],
-      g: [() => `g' = IF ${conditionOf({ ...scope, depth: 0 })} THEN [g EXCEPT ![${p}] = First] ELSE g`],
-      msgs: [() => `Send(${messageOf(scope)})`, () => `msgs' = {${messageOf(scope)}} \\cup msgs`],
+      g: [() => `g' = IF ${condition({ ...scope, depth: 0 })} THEN [g EXCEPT ![${p}] = First] ELSE g`],
+      msgs: [
+        () => `Send(${messageExpression(scope)})`,
+        () => `msgs' = {${messageExpression(scope)}} \\cup msgs`,
+      ],
       log: [() => `log' = IF Len(log) < 2 THEN Append(log, ${value()}) ELSE Tail(log)`],
       n: [() => `n' = ${value()}`, () => `n' \\in {0, f'[${p}]}`, () => `n' = (n + 1) % 3`],
     };
@@ -173,34 +177,35 @@ function actionOf(outer: Scope): string {
   return choose(
     outer,
     () => body(outer, []),
-    () => body(outer, [conditionOf(outer)]),
-    () => `(${conditionOf(outer)}) /\\ ((${body(outer, [])}) \\/ (${body(outer, [conditionOf(outer)])}))`,
-    () => `IF ${conditionOf(outer)} THEN ${body(outer, [])} ELSE ${body(outer, [conditionOf(outer)])}`,
-    () => withMessage(outer, (m, scope) => `\\E ${m} \\in msgs : ${body(scope, matchOf(m, scope))}`),
+    () => body(outer, [condition(outer)]),
+    () => `(${condition(outer)}) /\\ ((${body(outer, [])}) \\/ (${body(outer, [condition(outer)])}))`,
+    () => `IF ${condition(outer)} THEN ${body(outer, [])} ELSE ${body(outer, [condition(outer)])}`,
+    () =>
+      withMessage(outer, (m, scope) => `\\E ${m} \\in msgs : ${body(scope, messageConditions(m, scope))}`),
     () =>
       withMessage(outer, (m, scope) =>
         withProcess(
           scope,
-          (p, inner) => `\\E ${m} \\in msgs : \\E ${p} \\in S : ${body(inner, matchOf(m, inner))}`,
+          (p, inner) => `\\E ${m} \\in msgs : \\E ${p} \\in S : ${body(inner, messageConditions(m, inner))}`,
         ),
       ),
   );
 }
 
 function stepPropertyOf(scope: Scope): string {
-  const value = (): string => numberOf({ ...scope, depth: 1 });
+  const value = (): string => integerExpression({ ...scope, depth: 1 });
   const action = choose(
     scope,
     () => `NeverFalls(${value()})`,
-    () => `Keeps(${value()}) \\/ ${conditionOf(deeper(scope))}`,
+    () => `Keeps(${value()}) \\/ ${condition(deeper(scope))}`,
     () => `LET d == ${value()} IN d' >= d`,
-    () => `Primed(Level, ${processOf(scope)}) >= n`,
+    () => `Primed(Level, ${processExpression(scope)}) >= n`,
     () => `log # <<>> => Newest' >= Newest`,
     () => `n' \\in Above`,
     () => 'Abstract!Fits',
-    () => `(${conditionOf(scope)})' \\/ n' = n`,
+    () => `(${condition(scope)})' \\/ n' = n`,
     () => `(ENABLED Bump(First)) => ${value()} <= n'`,
-    () => `Abstract!Rise \\/ Of(${processOf(scope)})!Rise`,
+    () => `Abstract!Rise \\/ Of(${processExpression(scope)})!Rise`,
   );
   return `[][${action}]_${scope.random.pick(['vars', 'n', 'g', '<<f, log>>'])}`;
 }
@@ -240,21 +245,21 @@ Keeps(v) == UNCHANGED v
 Assign(v, e) == v' = e
 Send(m) == msgs' = msgs \\cup {m}
 Bump(x) == f[x] < 2 /\\ f' = [f EXCEPT ![x] = @ + 1] /\\ UNCHANGED <<g, msgs, log, n>>
-Abstract == INSTANCE Counter WITH count <- ${numberOf({ ...top, depth: 1 })}, last <- ${last}, allowed <- Above
-Of(p) == INSTANCE Counter WITH count <- f[p], last <- ${numberOf({ ...inAction, depth: 1 })}, allowed <- {n}
+Abstract == INSTANCE Counter WITH count <- ${integerExpression({ ...top, depth: 1 })}, last <- ${last}, allowed <- Above
+Of(p) == INSTANCE Counter WITH count <- f[p], last <- ${integerExpression({ ...inAction, depth: 1 })}, allowed <- {n}
 Init == f = [x \\in S |-> 0] /\\ g = [x \\in S |-> x] /\\ msgs = {} /\\ log = <<>> /\\ n = 0
 ${actions.map((name) => `${name}(p) == ${actionOf(inAction)}`).join('\n')}
 Request(p) == Send([type |-> "req", from |-> p]) /\\ UNCHANGED <<f, g, log, n>>
 Next == \\E p \\in S : ${[...actions, 'Request', 'Bump'].map((name) => `${name}(p)`).join(' \\/ ')}
 Spec == Init /\\ [][Next]_vars /\\ WF_<<f, msgs>>(Next) /\\ \\A p \\in S : ${fairness.join(' /\\ ')}
-Asked(p) == ${conditionOf(inAction)}
-Inv1 == ${conditionOf(top)} \\/ Len(log) < 2
-Inv2 == ${withMessage(top, (m, scope) => `\\A ${m} \\in msgs : (${matchOf(m, scope).join(' /\\ ')}) => ${conditionOf(scope)}`)}
+Asked(p) == ${condition(inAction)}
+Inv1 == ${condition(top)} \\/ Len(log) < 2
+Inv2 == ${withMessage(top, (m, scope) => `\\A ${m} \\in msgs : (${messageConditions(m, scope).join(' /\\ ')}) => ${condition(scope)}`)}
 Inv3 == msgs \\in SUBSET ([type : {"req"}, from : S] \\cup [type : {"ack"}, from : S, val : 0..1])
 Prop1 == ${stepPropertyOf(top)}
 Prop2 == \\A p \\in S : ${stepPropertyOf(inAction)}
 Refines == Abstract!Spec
-Live == (${conditionOf(deeper(top))}) ~> (${conditionOf(deeper(top))})
+Live == (${condition(deeper(top))}) ~> (${condition(deeper(top))})
 ====`;
   const cfg = `CONSTANT S = {s1, s2}
 SPECIFICATION Spec

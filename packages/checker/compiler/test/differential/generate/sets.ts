@@ -55,7 +55,7 @@ function typeSpecificForm(writer: Writer, of: Type, write: Write): string | unde
     case 'boolean':
       return 'BOOLEAN';
     case 'set':
-      // Never `SUBSET {}`, whose only element TLC 2.18 skips if several names are bound to it.
+      // Avoid `SUBSET {}`: TLC 2.18 skips its only element if several bound variables range over it.
       return `(SUBSET ({${leaf(simple(writer), of.of, write)}} \\union ${small(of.of)}))`;
     case 'pair':
       return `(${set(of.left)} \\X ${set(of.right)})`;

@@ -8,7 +8,7 @@ import { type Instrumentation, next } from './next.js';
 import { boolean } from './type.js';
 import { newName, oneIn, someType, type Writer, withTerms } from './writer.js';
 
-/** A small specification. Its definitions end in `_<number>`, so that many can share a module. */
+/** A small specification. Its definitions end in `_<number>`, so that many specifications can share a module. */
 export interface Specification {
   readonly number: number;
   /** The definitions of the root module. The variables are x, y and z. */
@@ -22,13 +22,13 @@ export interface Specification {
   readonly hasView: boolean;
   readonly checksDeadlock: boolean;
   /** The enclosing action's label, for each action that TLC does not label by name. */
-  readonly coarseLabels: ReadonlyMap<string, string>;
+  readonly enclosingLabels: ReadonlyMap<string, string>;
 }
 
 /** The variables of every generated specification. */
 export const variableNames: readonly string[] = ['x', 'y', 'z'];
 
-/** Sets of permutations for SYMMETRY: of two model values, of all three, and a union that generates all. */
+/** Sets of permutations for SYMMETRY: of two model values, of all three, and a union that generates the full group. */
 export const symmetries: readonly (readonly [string, string])[] = [
   ['Two', 'Permutations({m1, m2})'],
   ['All', 'Permutations({m1, m2, m3})'],
@@ -66,7 +66,7 @@ export function specification(seed: number, number: number): Specification {
   const kind = number % 4;
   const parts = { number, variables, rng, writer, overrides, instance, state, step };
   const hasView = kind === 2 || (kind === 3 && oneIn(writer, 3));
-  const { units, coarseLabels } = definitionsOf(parts, hasView);
+  const { units, enclosingLabels } = definitionsOf(parts, hasView);
   return {
     number,
     units,
@@ -75,7 +75,7 @@ export function specification(seed: number, number: number): Specification {
     symmetry: kind === 3 ? symmetries[Math.floor(number / 48) % symmetries.length]?.[0] : undefined,
     hasView,
     checksDeadlock: oneIn(writer, 3),
-    coarseLabels,
+    enclosingLabels,
   };
 }
 
@@ -93,7 +93,7 @@ interface Parts {
 function definitionsOf(
   { number, variables, rng, writer, overrides, instance, state, step }: Parts,
   hasView: boolean,
-): Pick<Specification, 'units' | 'coarseLabels'> {
+): Pick<Specification, 'units' | 'enclosingLabels'> {
   const goal = { prime: "'", remaining: variables } as const;
   const parameter = newName(writer, 'p');
   const { text, type } = argumentSets[rng.pick(['m', 'n'] as const)];
@@ -124,7 +124,7 @@ function definitionsOf(
   };
   const define = (name: string, body: string): string => `${name.replace(/^\w+/, `$&_${number}`)} == ${body}`;
   return {
-    coarseLabels: relation.coarseLabels,
+    enclosingLabels: relation.enclosingLabels,
     units: (instrument) => [
       ...overrides.units,
       ...(instance?.units ?? []),

@@ -11,8 +11,16 @@ export interface LivenessSpec {
   readonly instance?: { readonly unit: string; readonly text: string };
 }
 
-const names = ['A', 'B', 'C'] as const;
-const states = ['x = 0', 'x = 1', 'y = 1', 'x > y', 'x + y = 2', 'ENABLED <<A>>_vars', 'ENABLED B'] as const;
+const actionNames = ['A', 'B', 'C'] as const;
+const statePredicates = [
+  'x = 0',
+  'x = 1',
+  'y = 1',
+  'x > y',
+  'x + y = 2',
+  'ENABLED <<A>>_vars',
+  'ENABLED B',
+] as const;
 const subscripts = ['vars', 'vars', 'x', 'y'] as const;
 
 /** @param number distinguishes the specifications of one seed */
@@ -20,8 +28,8 @@ export function livenessSpec(seed: number, number: number): LivenessSpec {
   const rng = random(seed, number);
   return {
     number,
-    actions: names.map(() => action(rng)),
-    fairness: Array.from({ length: rng.below(4) }, () => fair(rng)),
+    actions: actionNames.map(() => action(rng)),
+    fairness: Array.from({ length: rng.below(4) }, () => fairnessCondition(rng)),
     property: formula(rng, 1 + rng.below(3)),
   };
 }
@@ -64,18 +72,18 @@ function action(rng: Random): string {
   return `${guard} /\\ ${next} /\\ ${other}`;
 }
 
-function fair(rng: Random): string {
+function fairnessCondition(rng: Random): string {
   return `${rng.pick(['WF', 'SF'])}_${rng.pick(subscripts)}(${rng.pick(['A', 'B', 'C', 'A \\/ B', 'Next'])})`;
 }
 
 /**
  * TLC accepts actions only directly under `[]<>` and `<>[]`, so they are generated only outside all temporal operators.
  */
-function formula(rng: Random, depth: number, isOutside = true): string {
-  if (depth === 0) return rng.pick(states);
+function formula(rng: Random, depth: number, allowsActions = true): string {
+  if (depth === 0) return rng.pick(statePredicates);
   const temporalOperand = (): string => `(${formula(rng, depth - 1, false)})`;
-  const booleanOperand = (): string => `(${formula(rng, depth - 1, isOutside)})`;
-  const [step, bound] = [rng.pick(names), `i${depth}`];
+  const booleanOperand = (): string => `(${formula(rng, depth - 1, allowsActions)})`;
+  const [step, bound] = [rng.pick(actionNames), `i${depth}`];
   const forms = [
     () => `[]${temporalOperand()}`,
     () => `<>${temporalOperand()}`,
@@ -87,17 +95,17 @@ function formula(rng: Random, depth: number, isOutside = true): string {
     () => `${booleanOperand()} \\/ ${booleanOperand()}`,
     () => `~${booleanOperand()}`,
     () => `\\A ${bound} \\in 0..1 : ((x = ${bound}) ~> ${temporalOperand()})`,
-    () => `\\E ${bound} \\in 0..1 : <>[](x = ${bound} \\/ ${rng.pick(states)})`,
+    () => `\\E ${bound} \\in 0..1 : <>[](x = ${bound} \\/ ${rng.pick(statePredicates)})`,
   ];
   const withActions = [
     () => `[]<><<${step}>>_${rng.pick(subscripts)}`,
     () => `<>[][${step}]_${rng.pick(subscripts)}`,
-    () => fair(rng),
+    () => fairnessCondition(rng),
   ];
-  return rng.pick(isOutside ? [...forms, ...withActions] : forms)();
+  return rng.pick(allowsActions ? [...forms, ...withActions] : forms)();
 }
 
-/** Combines specifications in one module, each with its own states. */
+/** Combines specifications in one module. The variable `id` keeps their state spaces disjoint. */
 export function livenessModel(all: readonly LivenessSpec[]): Model {
   const choice = (of: (spec: LivenessSpec, index: number) => string): string =>
     all.map((spec, index) => `(id = ${index} /\\ ${of(spec, index)})`).join(' \\/ ');
@@ -106,7 +114,7 @@ export function livenessModel(all: readonly LivenessSpec[]): Model {
     'EXTENDS Integers',
     'VARIABLES id, x, y',
     'vars == <<x, y>>',
-    ...names.map(
+    ...actionNames.map(
       (name, position) => `${name} == id' = id /\\ (${choice(({ actions }) => actions[position] as string)})`,
     ),
     'Next == A \\/ B \\/ C',

@@ -1,6 +1,6 @@
 import type { Random } from '../../../../tla/fuzz/random.js';
 
-/** The type of a generated expression, which keeps most of them well-typed. */
+/** The type of a generated expression. Tracking types keeps most generated expressions well-typed. */
 export type Type =
   | { readonly kind: 'integer' }
   | { readonly kind: 'boolean' }
