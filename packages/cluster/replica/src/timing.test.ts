@@ -3,7 +3,7 @@ import { defaultReplicaTiming, resolveTiming } from './timing.js';
 
 const defaults = { heartbeat: 1, electionTimeout: { min: 6, max: 12 }, resend: 4, requestTimeout: 100 };
 
-it('translates the deprecated names', () => {
+it('maps deprecated timing options to their new names', () => {
   expect(resolveTiming()).toEqual(defaults);
   // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
   expect(resolveTiming({ patience: { least: 2, most: 3 }, outcome: 7 })).toEqual({
@@ -13,7 +13,7 @@ it('translates the deprecated names', () => {
   });
 });
 
-it('prefers the new names', () => {
+it('prefers the new option names to the deprecated ones', () => {
   const timing = { electionTimeout: { min: 2, max: 3 }, requestTimeout: 7 };
   expect(resolveTiming({ ...defaultReplicaTiming, ...timing })).toEqual({ ...defaults, ...timing });
 });

@@ -43,7 +43,7 @@ describe('a slow disk', () => {
   });
 });
 
-describe('a leader that its host throttles', () => {
+describe('a leader throttled by its host', () => {
   it('delays writes but not reads', () => {
     const a1 = createMember();
     const bal = elect(a1);
@@ -55,7 +55,7 @@ describe('a leader that its host throttles', () => {
     expect(a1.sent('2a')).toHaveLength(2);
   });
 
-  it('steps down only if the host stops reporting progress', () => {
+  it('steps down only if the host does not renew the throttle within the request timeout', () => {
     const a1 = createMember({ timing: { requestTimeout: 5 } });
     elect(a1);
     a1.step({ type: 'throttle', isOn: true });
@@ -68,11 +68,11 @@ describe('a leader that its host throttles', () => {
   });
 });
 
-describe('votes after an undecided slot', () => {
+describe('votes for the slots after an undecided slot', () => {
   const mebibyte = 1024 ** 2;
   const largest = new Uint8Array(15 * mebibyte);
 
-  it.each([1, 15])('fit into one promise with batches of %i MiB', (size) => {
+  it.each([1, 15])('fit into one 1b message with batches of %i MiB', (size) => {
     const a1 = createMember();
     const send = (slot: number, bytes: Uint8Array): void =>
       a1.receive('a2', { type: '2a', bal: 1, slot, batch: { bal: 1, slot, commands: [bytes] }, chosen: 0 });
@@ -84,7 +84,7 @@ describe('votes after an undecided slot', () => {
     expect(encodeMessage(promise as NonNullable<typeof promise>).length).toBeLessThan(63 * mebibyte);
   });
 
-  it('make the leader wait for that slot', () => {
+  it('make the leader stop proposing until the undecided slot is chosen', () => {
     const a1 = createMember();
     const bal = elect(a1);
     for (let id = 1; id <= 50; id += 1) {

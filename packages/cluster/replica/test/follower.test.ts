@@ -6,7 +6,7 @@ import { batch, createMember, elect, propose } from './member.js';
 const heartbeat = { type: 'heartbeat', bal: 1, chosen: 0, round: 1 } as const;
 
 describe('a member without a leader', () => {
-  it('runs a pre-vote, and starts no ballot while it is refused', () => {
+  it('runs a pre-vote, and starts no ballot while the pre-vote is rejected', () => {
     const a1 = createMember();
     a1.tick(20, 'ask');
     a1.receive('a2', { type: 'consent', yes: false, maxBal: 4, executed: 0 });
@@ -83,7 +83,7 @@ describe('a follower', () => {
     expect(a1.records).toMatchObject([{ type: 'learned', slot: 1 }]);
   });
 
-  it('limits its unexecuted votes, but always votes for the next slot', () => {
+  it('limits the size of its votes for unexecuted slots, but always votes for the next slot to execute', () => {
     const a1 = createMember({ limits: { behindBytes: 1000 } });
     const large = 'x'.repeat(2000);
     for (const slot of [2, 3, 1])
@@ -94,7 +94,7 @@ describe('a follower', () => {
     expect(a1.sent('2b').map(({ slot }) => slot)).toEqual([3]);
   });
 
-  it('rejects an implausibly high ballot, and is raised by intermediate ones', () => {
+  it('rejects an implausibly high ballot, but promises the intermediate ballot that the leader sends next', () => {
     const a1 = createMember();
     const bal = 4 * maxBallotJump + 1;
     a1.receive('a2', { type: '1a', bal, from: 1 });
@@ -117,7 +117,7 @@ describe('a follower', () => {
     expect(a1.outcomes()).toEqual({ 1: 'unknown', 2: 'not-executed' });
   });
 
-  it('executes what the leader announces as chosen, and does not acknowledge round 0', () => {
+  it('executes what the leader announces as chosen, and does not reply to a heartbeat with `round: 0`', () => {
     const a1 = createMember();
     a1.receive('a2', { type: '2a', bal: 1, slot: 1, batch: batch(1, 1, 'x'), chosen: 0 });
     a1.receive('a2', { ...heartbeat, chosen: 1, round: 0 });
@@ -125,7 +125,7 @@ describe('a follower', () => {
     expect(a1.sent('alive')).toEqual([]);
   });
 
-  it('must not confirm a leader before the identity handshake has admitted it', () => {
+  it('may serve fetches, but not acknowledge heartbeats, before it has completed the identity handshake', () => {
     const input = { type: 'message', from: 'a2', message: heartbeat } as const;
     expect(requiresLogVoter(input)).toBe(true);
     expect(requiresLogVoter({ ...input, message: { type: 'fetch', from: 1 } })).toBe(false);

@@ -13,7 +13,7 @@ import {
   updateTraceSummary,
 } from '@synod/replica';
 
-/** A snapshot: the commands of the first slots. */
+/** A snapshot: the commands of all slots up to `slot`. */
 export interface Snapshot {
   readonly slot: number;
   readonly index: number;
@@ -40,7 +40,7 @@ export class Host {
   /** A new WAL segment, which replaces the older ones once it is durable. */
   private segment: LogRecord[] | undefined;
   private saving: { readonly state: Snapshot; readonly type: 'snapshot' | 'install' } | undefined;
-  /** The number of records written since startup, and of durable ones. */
+  /** The number of records written since startup, and how many of them are durable. */
   private written = 0;
   private durable = 0;
   private waiting: { readonly requiredRecords: number; readonly effect: LogEffect }[] = [];

@@ -13,7 +13,7 @@ describe('a leader', () => {
     expect(a1.outcomes()).toEqual({ 1: 'executed' });
   });
 
-  it('steps down when its disk stalls with a large backlog, and stays passive until the disk recovers', () => {
+  it('steps down when its disk stalls with a large backlog, and neither campaigns nor votes until the disk recovers', () => {
     const a1 = createMember({ limits: { behindBytes: 1000 }, timing: { requestTimeout: 20 } });
     const bal = elect(a1);
     a1.diskStalled = true;
@@ -74,7 +74,7 @@ describe('a leader', () => {
     const bal = elect(a1);
     a1.step(propose(1));
     a1.receive('a3', { type: 'rejected', bal, maxBal: bal + 2 });
-    // The promises of a2 and a3 arrive before its own, and neither reports a vote.
+    // The promises of a2 and a3 arrive before a1's own promise, and neither reports a vote.
     a1.diskStalled = true;
     a1.receive('a2', { type: 'consent', yes: true, maxBal: bal + 2, executed: 0 });
     a1.diskStalled = false;
@@ -114,7 +114,7 @@ describe('a leader', () => {
     expect(a1.sent('answer')).toMatchObject([{ id: 7, outcome: { type: 'unknown' } }]);
   });
 
-  it('announces what is chosen, once, before it responds to a forwarded request', () => {
+  it('announces the commit index once, before it responds to a forwarded request', () => {
     const a1 = createMember();
     const bal = elect(a1);
     const { command } = propose(7) as { readonly command: Uint8Array };
@@ -127,7 +127,7 @@ describe('a leader', () => {
       { to: 'a2', message: announcement },
       { to: 'a2', message: { type: 'answer', id: 7, outcome: { type: 'executed', index: 1 } } },
     ]);
-    // The heartbeat for the read has already announced it to all followers.
+    // The heartbeat for the read has already announced the commit index to all followers.
     a1.receive('a2', { type: 'request', bal, life: 3, id: 8 });
     const round = a1.sent('heartbeat').at(-1)?.round ?? 0;
     a1.receive('a3', { type: 'alive', bal, round, executed: 1 });
@@ -149,7 +149,7 @@ describe('a read', () => {
     expect(a1.outcomes()).toEqual({ 1: 'executed' });
   });
 
-  it('shares one heartbeat round with the other reads of its step, sent only to a quorum', () => {
+  it('shares one heartbeat round with the other reads in the same step, and that round goes only to a quorum', () => {
     const a1 = createMember();
     const bal = elect(a1);
     a1.receive('a3', { type: 'alive', bal, round: 1, executed: 0 });
@@ -168,7 +168,7 @@ describe('a read', () => {
     expect(a1.outcomes()).toEqual({ 3: 'executed' });
   });
 
-  it('waits until the leader has executed what phase 1 reported', () => {
+  it('waits until the leader has executed the slots recovered in phase 1', () => {
     const a1 = createMember();
     const bal = elect(a1, [{ slot: 1, bal: 0, batch: batch(0, 1, 'old') }]);
     a1.step(barrier);

@@ -12,7 +12,7 @@ interface Delivery {
   readonly deliver: () => void;
 }
 
-/** Three members without a clock. Messages between any two arrive in order. */
+/** Three members without a clock. Each link delivers messages in FIFO order. */
 function threeMembers(): {
   readonly step: (id: string, ...inputs: readonly LogInput[]) => void;
   /** Performs one pending delivery, selected by `random`. Returns false if there was none. */
@@ -45,8 +45,8 @@ function threeMembers(): {
   return {
     step,
     deliver(random = 0) {
-      const chosen = pending[Math.floor(random * pending.length)];
-      const first = pending.findIndex(({ from, to }) => from === chosen?.from && to === chosen.to);
+      const picked = pending[Math.floor(random * pending.length)];
+      const first = pending.findIndex(({ from, to }) => from === picked?.from && to === picked.to);
       for (const next of pending.splice(first, first < 0 ? 0 : 1)) next.deliver();
       return first >= 0;
     },
@@ -74,7 +74,7 @@ describe('a leadership transfer', () => {
     }
   });
 
-  it('sends the transferee what is chosen, so that it is not proposed again', () => {
+  it('sends the transferee the chosen batches, so that they are not proposed again', () => {
     const a1 = createMember();
     const bal = elect(a1);
     a1.step(propose(1), propose(2));

@@ -13,11 +13,11 @@ import { clusterOf } from '@synod/roles';
 
 type MessageOfType<T extends LogMessage['type']> = LogMessage & { readonly type: T };
 
-/** Member `a1` of three. The test plays the other two members and the disk. */
+/** Member `a1` of a three-member cluster. The test plays the other two members and the disk. */
 export interface TestMember {
   readonly replica: Replica;
   readonly records: LogRecord[];
-  /** The effects since they were last cleared. */
+  /** The effects emitted since this list was last cleared. */
   effects: LogEffect[];
   /** While set, nothing becomes durable. */
   diskStalled: boolean;
@@ -88,7 +88,7 @@ export function createMember(options: Partial<ReplicaOptions> = {}, recovered?: 
   return member;
 }
 
-/** Makes the member leader of its next ballot: `a2` grants the pre-vote and reports these votes. Returns the ballot. */
+/** Elects the member leader: `a2` grants the pre-vote and reports `votes` in its promise. Returns the new ballot. */
 export function elect(member: TestMember, votes: MessageOfType<'1b'>['votes'] = [], base = 0): number {
   member.tick(20, 'ask');
   const { slot: executed } = member.replica.status;

@@ -39,8 +39,8 @@ interface Call {
 }
 
 /**
- * Runs a cluster with random faults, and then without. Every action is checked against ReplicatedLog.tla, and every
- * response against the log.
+ * Runs a cluster with random faults, followed by a fault-free period. Every action is checked against
+ * ReplicatedLog.tla, and every client response is checked against the replicated log.
  */
 export function simulate(seed: number): SimulationResult {
   const random = seededRandom(seed);

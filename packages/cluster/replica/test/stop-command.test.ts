@@ -2,19 +2,20 @@ import type { LogInput } from '@synod/replica';
 import { expect, it } from 'vitest';
 import { batch, createMember, elect, propose } from './member.js';
 
-const proposeEnd = (id: number): LogInput => ({
+const proposeStop = (id: number): LogInput => ({
   type: 'propose',
   id,
   command: Buffer.from('next'),
   ends: true,
 });
 
+/** A batch with a stop command (`ends`), which ends the current configuration, as in Stoppable Paxos. */
 const stop = { ...batch(0, 2, 'next'), ends: true } as const;
 
 it('executes nothing after the stop command, and reports later commands as not executed', () => {
   const a1 = createMember({ limits: { inFlight: 1 } });
   const bal = elect(a1);
-  a1.step(propose(1), proposeEnd(2), propose(3));
+  a1.step(propose(1), proposeStop(2), propose(3));
   a1.receive('a2', { type: '2b', bal, slot: 1 });
   expect(a1.sent('2a').at(-1)).toMatchObject({ slot: 2, batch: { ends: true } });
   a1.step(propose(4));
@@ -30,7 +31,7 @@ it('executes nothing after the stop command, and reports later commands as not e
 it('serves no reads once it has proposed a stop command, because the next configuration may be active', () => {
   const a1 = createMember();
   const bal = elect(a1);
-  a1.step(proposeEnd(1));
+  a1.step(proposeStop(1));
   a1.step({ type: 'barrier', id: 2 });
   const [heartbeat] = a1.sent('heartbeat').toReversed();
   a1.receive('a2', { type: 'alive', bal, round: heartbeat?.round ?? 0, executed: 0 });
@@ -63,7 +64,7 @@ it('recovers all slots up to the stop command from a checkpoint with out-of-orde
   expect(restarted.replica.status).toMatchObject({ hasEnded: true, index: 1 });
 });
 
-it('skips the pre-vote only for a transfer from its current leader', () => {
+it('skips the pre-vote only for a leadership transfer from its current leader', () => {
   const a1 = createMember();
   const heartbeat = { type: 'heartbeat', bal: 4, chosen: 0, round: 1 } as const;
   a1.receive('a2', heartbeat, { type: 'lead', bal: 1 });
@@ -73,7 +74,7 @@ it('skips the pre-vote only for a transfer from its current leader', () => {
   expect(a1.sent('1a')).toHaveLength(2);
 });
 
-it('proposes an empty batch first in a new configuration, so that something is chosen', () => {
+it('proposes an empty batch first in a new configuration, so that its first slot is chosen', () => {
   const a1 = createMember({ isLater: true }, { records: [], before: 7 });
   a1.step({ type: 'lead' });
   const bal = a1.sent('1a')[0]?.bal ?? -1;

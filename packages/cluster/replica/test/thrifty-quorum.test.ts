@@ -10,7 +10,7 @@ function takeSent(member: TestMember): readonly string[] {
   return all;
 }
 
-/** A leader of three whose preferred quorum is itself and a3, which voted for its first batch. */
+/** The leader of a three-member cluster, whose preferred quorum is itself and a3, which voted for its first batch. */
 function leaderPreferringA3(spare = 0): { readonly a1: TestMember; readonly bal: number } {
   const a1 = createMember({ limits: { spare } });
   const bal = elect(a1);
@@ -22,7 +22,7 @@ function leaderPreferringA3(spare = 0): { readonly a1: TestMember; readonly bal:
 }
 
 describe('a leader', () => {
-  it('proposes to the fastest quorum, and sends the others what was chosen at the next tick', () => {
+  it('proposes to the fastest quorum, and sends the chosen batches to the other followers at the next tick', () => {
     const { a1, bal } = leaderPreferringA3();
     for (const slot of [2, 3]) {
       a1.step(propose(slot));
@@ -58,7 +58,7 @@ describe('a leader', () => {
     expect(timers).toEqual([1, 0]);
   });
 
-  it('also falls back for a late read confirmation, and at a tick if the timer never fires', () => {
+  it('falls back to the other followers for a late heartbeat response too, and on a tick if the timer never fires', () => {
     const { a1, bal } = leaderPreferringA3();
     a1.step({ type: 'barrier', id: 2 });
     expect(takeSent(a1)).toEqual(['heartbeat a3']);

@@ -26,7 +26,7 @@ describe('an acceptor that receives a 1a', () => {
     expect(formatEffects(effects).at(-1)).toBe('to p: 1b a1 4 3 K');
   });
 
-  it('repeats its promise for a duplicate, without an action', () => {
+  it('resends its promise for a duplicate 1a, and traces no action', () => {
     const { state, effects } = runInputs(a1, accept(1), prepare(4), prepare(4));
     expect(state.maxBal).toBe(4);
     expect(formatEffects(effects)).toEqual(['to p: 1b a1 4 1 A']);
@@ -65,13 +65,13 @@ describe('an acceptor that receives a 2a', () => {
     expect(formatEffects(effects)).toEqual(['to p: rejected 3 4']);
   });
 
-  it('repeats its vote for a duplicate, without an action', () => {
+  it('resends its vote for a duplicate 2a, and traces no action', () => {
     const { state, effects } = runInputs(a1, accept(4), accept(4));
     expect(state.maxVBal).toBe(4);
     expect(formatEffects(effects)).toEqual(['to l1: 2b a1 4 A', 'to l2: 2b a1 4 A']);
   });
 
-  it('does not repeat a vote below its promise', () => {
+  it('does not resend a vote in a ballot below its promise', () => {
     expect(formatEffects(runInputs(a1, accept(4), prepare(5), accept(4)).effects)).toEqual([
       'to p: rejected 4 5',
     ]);
@@ -102,7 +102,7 @@ describe('an acceptor that receives an implausibly high ballot', () => {
   });
 });
 
-describe('an acceptor that a learner queries', () => {
+describe('an acceptor queried by a learner', () => {
   it('replies with its last vote', () => {
     const { effects } = runInputs(a1, accept(1, 'A'), accept(3, 'K'), from('l2', { type: 'ask' }));
     expect(formatEffects(effects)).toEqual(['to l2: 2b a1 3 K']);

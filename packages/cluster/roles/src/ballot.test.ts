@@ -22,13 +22,13 @@ describe('nextBallot', () => {
   it("is the proposer's lowest ballot above the given one", () => {
     const cases = fc.record({
       count: fc.integer({ min: 1, max: 9 }),
-      slice: fc.nat(8),
+      offset: fc.nat(8),
       above: fc.integer({ min: -1, max: 1e9 }),
     });
     fc.assert(
-      fc.property(cases, ({ count, slice, above }) => {
+      fc.property(cases, ({ count, offset, above }) => {
         const proposers = Array.from({ length: count }, (_, i) => `p${i}`);
-        const proposerIndex = slice % count;
+        const proposerIndex = offset % count;
         const ballot = nextBallot(clusterOf(proposers), `p${proposerIndex}`, above) ?? -1;
         expect(ballot % count).toBe(proposerIndex);
         expect(ballot).toBeGreaterThan(above);
@@ -37,7 +37,7 @@ describe('nextBallot', () => {
     );
   });
 
-  it("is undefined above the cluster's last ballot, and for an unknown proposer", () => {
+  it("is undefined above the cluster's maximum ballot, and for an unknown proposer", () => {
     const bounded = { ...cluster, lastBallot: 3 };
     expect(nextBallot(bounded, 'a', 0)).toBe(3);
     expect(nextBallot(bounded, 'a', 3)).toBeUndefined();

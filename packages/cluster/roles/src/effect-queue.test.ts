@@ -6,18 +6,18 @@ const persist = (bal: number): Effect => ({ type: 'persist', record: { type: 'pr
 const undecided = (bal: number): Effect => ({ type: 'undecided', bal });
 
 function setup() {
-  const appended: (readonly [of: string, record: LedgerRecord])[] = [];
-  const queue = effectQueue<string>((of, record) => void appended.push([of, record]));
+  const appended: (readonly [instance: string, record: LedgerRecord])[] = [];
+  const queue = effectQueue<string>((instance, record) => void appended.push([instance, record]));
   const release = (durable: number): readonly string[] =>
     queue.release(durable).map(({ of, effect }) => `${of} ${effect.type === 'undecided' ? effect.bal : ''}`);
-  return { made: queue, appended, release };
+  return { queue, appended, release };
 }
 
-it('appends records to the ledger immediately, in order', () => {
-  const { made: queue, appended } = setup();
+it('appends records to the WAL immediately, in order', () => {
+  const { queue, appended } = setup();
   queue.push('x', [persist(1), undecided(1), persist(2)]);
   queue.push('y', [persist(3)]);
-  expect(appended.map(([of, { bal }]) => [of, bal])).toEqual([
+  expect(appended.map(([instance, { bal }]) => [instance, bal])).toEqual([
     ['x', 1],
     ['x', 2],
     ['y', 3],
@@ -25,7 +25,7 @@ it('appends records to the ledger immediately, in order', () => {
 });
 
 it('holds effects back until all earlier records are durable, across instances', () => {
-  const { made: queue, release } = setup();
+  const { queue, release } = setup();
   queue.push('x', [undecided(0), persist(1), undecided(1)]);
   queue.push('y', [undecided(2), persist(2), undecided(3)]);
   expect(release(0)).toEqual(['x 0']);
@@ -37,7 +37,7 @@ it('holds effects back until all earlier records are durable, across instances',
 });
 
 it('releases later effects immediately when all records are durable', () => {
-  const { made: queue, release } = setup();
+  const { queue, release } = setup();
   queue.push('x', [persist(1), undecided(1)]);
   expect(release(1)).toEqual(['x 1']);
   queue.push('x', [undecided(2)]);

@@ -65,7 +65,7 @@ describe('a learner that receives votes', () => {
   });
 });
 
-describe('a learner that another learner queries', () => {
+describe('a learner queried by another learner', () => {
   it.each(['ask', 'finish'] as const)('replies to %s once it knows the value', (type) => {
     expect(formatEffects(runInputs(l, chosen, from('p2', { type })).effects)).toEqual(['to p2: chosen 3 K']);
     expect(runInputs(l, vote('a1', 2), from('p2', { type })).effects).toEqual([]);
@@ -76,7 +76,7 @@ describe('a learner that another learner queries', () => {
   });
 });
 
-describe('a learner that a client queries', () => {
+describe('a learner queried by a client', () => {
   const queries = ['a1', 'a2', 'a3', 'p1', 'p2'].map((id) => `to ${id}: ask`);
 
   it('queries all nodes', () => {
@@ -100,7 +100,7 @@ describe('a learner that a client queries', () => {
     expect(runInputs(l, chosen, query).effects).toEqual([]);
   });
 
-  it('asks a random proposer to finish after repeated unanswered queries', () => {
+  it('asks a random proposer to run a ballot (`finish`) after repeated unanswered queries', () => {
     const queryInputs = [query, timeout('learner', 1)];
     expect(formatEffects(runInputs(l, ...queryInputs).effects)).toEqual([
       ...queries,
@@ -117,7 +117,7 @@ describe('a learner that a client queries', () => {
 
   it.each([
     ['an earlier timer', [query, timeout('learner', 1), timeout('learner', 1)]],
-    ['a timer of the proposer', [query, timeout('proposer', 1)]],
+    ['a proposer timer', [query, timeout('proposer', 1)]],
     ['a timer once it knows the value', [query, chosen, timeout('learner', 1)]],
   ])('ignores %s', (_, inputs) => {
     expect(runInputs(l, ...inputs).effects).toEqual([]);
@@ -132,17 +132,21 @@ describe('a learner that is notified that nothing was chosen', () => {
     expect(runInputs(l, query, nothing(4), timeout('learner', 1)).effects).toEqual([]);
   });
 
-  it('ignores it if it has no query pending', () => {
+  it('ignores the notification if no query is pending', () => {
     expect(runInputs(l, nothing(4)).effects).toEqual([]);
     expect(runInputs(l, query, nothing(4), nothing(4)).effects).toEqual([]);
   });
 
   it.each([
-    ['stops if it has seen votes only in a lower ballot', vote('a1', 3), false],
-    ['continues if it has seen a vote in that ballot', vote('a1', 4), true],
-    ['continues if it has seen a vote in a higher ballot', vote('a1', 5), true],
-    ['stops if the only such vote is implausibly high', vote('a1', 2 ** 53 - 1), false],
-    ['continues if its own node proposes', propose('M'), true],
+    ['stops waiting if it has seen votes only in a lower ballot', vote('a1', 3), false],
+    ['keeps waiting if it has seen a vote in the ballot of the notification', vote('a1', 4), true],
+    ['keeps waiting if it has seen a vote in a higher ballot', vote('a1', 5), true],
+    [
+      'stops waiting if it has seen only a vote in an implausibly high ballot',
+      vote('a1', 2 ** 53 - 1),
+      false,
+    ],
+    ['keeps waiting if its own node is proposing', propose('M'), true],
   ])('%s', (_, before, waiting) => {
     expect(runInputs(l, before, nothing(4)).state.waiting).toBe(waiting);
   });

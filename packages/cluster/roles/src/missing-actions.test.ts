@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { missingActions, noTracedBallots, type TracedBallots, updateTracedBallots } from './refinement.js';
 import type { Action, LedgerRecord } from './role.js';
 
-const ledger: readonly LedgerRecord[] = [
+const wal: readonly LedgerRecord[] = [
   { type: 'ballot', bal: 0 },
   { type: 'promise', bal: 0 },
   { type: 'vote', bal: 0, val: 'A' },
@@ -28,11 +28,11 @@ const summaryAfter = (count: number): TracedBallots =>
   steps.slice(0, count).reduce(updateTracedBallots, noTracedBallots);
 
 describe('missingActions', () => {
-  it.each([0, 1, 2, 3, 4, 5, 6])('returns the rest when the trace has %i actions', (count) => {
-    expect(missingActions('n', ledger, summaryAfter(count))).toEqual(steps.slice(count));
+  it.each([0, 1, 2, 3, 4, 5, 6])('returns the remaining actions when the trace has %i actions', (count) => {
+    expect(missingActions('n', wal, summaryAfter(count))).toEqual(steps.slice(count));
   });
 
-  it('ignores Phase2a, which has no ledger record', () => {
+  it('ignores Phase2a, which has no WAL record', () => {
     const proposal: Action = {
       action: 'Phase2a',
       params: { b: 9, v: 'M' },

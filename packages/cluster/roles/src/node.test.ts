@@ -54,7 +54,7 @@ describe('a node', () => {
     expect(formatEffects(effects)).toEqual(['to a3: 2b a1 1 A', 'to a3: chosen 0 A']);
   });
 
-  it('restores each role from the ledger', () => {
+  it('restores each role from the WAL', () => {
     const records = [
       { type: 'ballot', bal: 3 },
       { type: 'vote', bal: 4, val: 'A' },

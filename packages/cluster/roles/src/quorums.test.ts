@@ -43,7 +43,7 @@ describe('the minimal quorums', () => {
     expect(smallest(quorums).toSorted().join(' ')).toBe(expected);
   });
 
-  it('need more than half, not exactly half', () => {
+  it('of a majority system need more than half of the acceptors, not exactly half', () => {
     const system = quorumSystem({ type: 'majority' }, fourAcceptors);
     expect(
       [

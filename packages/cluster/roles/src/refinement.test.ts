@@ -15,7 +15,7 @@ import {
 const promise: PaxosMessage = { type: '1b', acc: 'a1', bal: 4, mbal: -1, mval: undefined };
 const Phase1b = { action: 'Phase1b', params: { a: 'a1' }, sent: promise } as const;
 
-describe('the event of an action', () => {
+describe('the trace event for an action', () => {
   it.each([
     [
       { action: 'Phase1a', params: { b: 4 }, sent: { type: '1a', bal: 4 } },
@@ -70,7 +70,7 @@ describe('the refinement mapping', () => {
     });
   });
 
-  it('does not modify the earlier set of messages', () => {
+  it('does not mutate the message set when a message is added', () => {
     const before = addSentMessage(noMessages, Phase1b);
     expect(addSentMessage(before, Phase1b)).toBe(before);
     expect(noMessages.size).toBe(0);

@@ -8,7 +8,7 @@ import { decodeMessage, decodeRecord, encodeMessage, encodeRecord } from './code
 /** Numbers of every encoded length, including the boundaries between lengths. */
 const number = fc.oneof(
   fc.nat(300),
-  fc.integer({ min: 1, max: 7 }).chain((at) => fc.constantFrom(128 ** at - 1, 128 ** at)),
+  fc.integer({ min: 1, max: 7 }).chain((bytes) => fc.constantFrom(128 ** bytes - 1, 128 ** bytes)),
   fc.maxSafeNat(),
 );
 const ballot = fc.oneof(fc.constant(-1), fc.nat());
@@ -66,7 +66,7 @@ const isSame = (a: Uint8Array, b: Uint8Array): boolean => Buffer.compare(a, b) =
 describe.each([
   ['record', fc.oneof(...Object.values(records)), encodeRecord, decodeRecord] as const,
   ['message', fc.oneof(...Object.values(messages)), encodeMessage, decodeMessage] as const,
-])('the %s encoding', (_, all, encodeAny, decode) => {
+])('the %s encoding', (_, arbitrary, encodeAny, decode) => {
   const encode = encodeAny as (value: LogRecord | LogMessage) => Uint8Array;
   const read = (bytes: Uint8Array): LogRecord | LogMessage | CodecError => {
     try {
@@ -79,7 +79,7 @@ describe.each([
 
   it('round-trips', () => {
     fc.assert(
-      fc.property(all, (value) => {
+      fc.property(arbitrary, (value) => {
         expect(decode(encode(value))).toEqual(value);
       }),
       { numRuns: 150 },
@@ -90,7 +90,7 @@ describe.each([
     const expectMalformed = (bytes: Uint8Array): void =>
       expect(read(bytes)).toMatchObject({ code: 'malformed' });
     fc.assert(
-      fc.property(all, fc.nat(), (value, cut) => {
+      fc.property(arbitrary, fc.nat(), (value, cut) => {
         const bytes = encode(value);
         expectMalformed(bytes.subarray(0, cut % bytes.length));
         expectMalformed(Uint8Array.of(...bytes, 0));
@@ -100,7 +100,7 @@ describe.each([
 
   it('is canonical: altered bytes are rejected, or are the encoding of another value', () => {
     fc.assert(
-      fc.property(all, fc.nat(), fc.nat(255), (value, position, byte) => {
+      fc.property(arbitrary, fc.nat(), fc.nat(255), (value, position, byte) => {
         const bytes = encode(value).slice();
         bytes[position % bytes.length] = byte;
         const decoded = read(bytes);
@@ -110,7 +110,7 @@ describe.each([
     );
   });
 
-  it('distinguishes an unknown kind from malformed input', () => {
+  it('distinguishes an unknown type tag from malformed input', () => {
     expect(() => decode(Uint8Array.of(99, 1, 2))).toThrow(
       expect.objectContaining({ code: 'unknown-kind', message: expect.stringContaining('kind 99') }),
     );

@@ -5,15 +5,15 @@ const ascii = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 // The 32-byte cases are from RFC 3720, appendix B.4.
 test.each([
-  ['nothing', new Uint8Array(), 0],
-  ['the check value', ascii('123456789'), 0xe3069283],
+  ['empty input', new Uint8Array(), 0],
+  ['the standard check string', ascii('123456789'), 0xe3069283],
   ['one letter', ascii('a'), 0xc1d04330],
-  ['zeros', new Uint8Array(32), 0x8a9136aa],
-  ['ones', new Uint8Array(32).fill(0xff), 0x62a8ab43],
-  ['upwards', Uint8Array.from({ length: 32 }, (_, index) => index), 0x46dd794e],
-  ['downwards', Uint8Array.from({ length: 32 }, (_, index) => 31 - index), 0x113fdb5c],
-])('%s', (_, bytes, sum) => {
-  expect(crc32c(bytes)).toBe(sum);
+  ['32 zero bytes', new Uint8Array(32), 0x8a9136aa],
+  ['32 bytes of 0xff', new Uint8Array(32).fill(0xff), 0x62a8ab43],
+  ['32 incrementing bytes', Uint8Array.from({ length: 32 }, (_, index) => index), 0x46dd794e],
+  ['32 decrementing bytes', Uint8Array.from({ length: 32 }, (_, index) => 31 - index), 0x113fdb5c],
+])('computes the checksum of %s', (_, bytes, checksum) => {
+  expect(crc32c(bytes)).toBe(checksum);
 });
 
 test('matches a bitwise implementation for long inputs at any offset', () => {

@@ -21,12 +21,12 @@ function join(parts: readonly Uint8Array[]): Uint8Array {
   return Uint8Array.from(parts.flatMap((part) => [...part]));
 }
 
-function ledger(entries: readonly StoredEntry[]): Uint8Array {
+function encodeWal(entries: readonly StoredEntry[]): Uint8Array {
   return join([header, ...entries.map(encodeEntry)]);
 }
 
 /** The end offsets of the header and of each entry. */
-function ends(entries: readonly StoredEntry[]): readonly number[] {
+function endOffsets(entries: readonly StoredEntry[]): readonly number[] {
   const offsets = [header.length];
   for (const entry of entries) offsets.push((offsets.at(-1) as number) + encodeEntry(entry).length);
   return offsets;
@@ -37,7 +37,7 @@ const text = (entries: readonly StoredEntry[]): string => JSON.stringify(entries
 describe('readLedger', () => {
   test('returns exactly what was written', () => {
     const entries = sampleEntries(20);
-    const bytes = ledger(entries);
+    const bytes = encodeWal(entries);
     expect(readLedger(bytes)).toEqual({
       head: { ledger: 1, cluster: 'synod', node: 'a1' },
       entries,
@@ -47,9 +47,9 @@ describe('readLedger', () => {
     });
   });
 
-  test.each(['', '\n', '\0', '\ud800', '"', '𝕂', 'x'.repeat(100_000)])('a vote for %j', (val) => {
+  test.each(['', '\n', '\0', '\ud800', '"', '𝕂', 'x'.repeat(100_000)])('round-trips a vote for %j', (val) => {
     const entries: readonly StoredEntry[] = [{ instance: val, record: { type: 'vote', bal: 7, val } }];
-    expect(readLedger(ledger(entries))).toMatchObject({ entries, rest: 'whole' });
+    expect(readLedger(encodeWal(entries))).toMatchObject({ entries, rest: 'whole' });
   });
 
   test('encodeEntry rejects oversized entries and invalid ballots', () => {
@@ -92,7 +92,7 @@ describe('readLedger', () => {
     expect(parsed.reason).toContain(reason);
   });
 
-  test('rejects a valid header that announces a 2 GB record', () => {
+  test('rejects a record header with a valid checksum and a length of 2 GB', () => {
     const bytes = frame(Uint8Array.of(1));
     const header = new DataView(bytes.buffer);
     header.setUint32(0, 2 ** 31, true);
@@ -104,8 +104,8 @@ describe('readLedger', () => {
 
 describe('a crash', () => {
   const entries = sampleEntries(12);
-  const bytes = ledger(entries);
-  const recordEnds = ends(entries);
+  const bytes = encodeWal(entries);
+  const recordEnds = endOffsets(entries);
 
   test.each([0, 1, 2, 12, 13, 4096])(
     'at any byte, followed by %i zeros, keeps the complete records and drops the torn one',
@@ -115,7 +115,7 @@ describe('a crash', () => {
         const survived = new Uint8Array(survivingBytes + zeros);
         survived.set(bytes.subarray(0, survivingBytes));
         const parsed = readLedger(survived);
-        // A record that lacks only its line feed counts.
+        // A record that lacks only its line feed counts as complete.
         const records = recordEnds.filter((end) => end - 1 <= survivingBytes).length;
         const rest = zeros === 0 && recordEnds.includes(survivingBytes) ? 'whole' : 'torn';
         const repaired = bytes.subarray(0, recordEnds[records - 1] ?? 0);
@@ -132,8 +132,8 @@ describe('a crash', () => {
 
 describe('one corrupt byte', () => {
   const entries = sampleEntries(21);
-  const bytes = ledger(entries);
-  const all = text(entries);
+  const bytes = encodeWal(entries);
+  const expected = text(entries);
 
   test.each([0, 1, 30])('at any offset, with %i trailing zeros, never loses a record silently', (zeros) => {
     const corrupted = new Uint8Array(bytes.length + zeros);
@@ -142,14 +142,16 @@ describe('one corrupt byte', () => {
     let detected = 0;
     for (let at = 0; at < corrupted.length; at += 1) {
       const original = corrupted[at] as number;
-      const last = at >= bytes.length - encodeEntry(entries.at(-1) as StoredEntry).length;
-      for (const mismatches of last && zeros === 0 ? everyByte : [at % 2 === 0 ? 0 : original ^ 1]) {
-        if (mismatches === original) continue;
-        corrupted[at] = mismatches;
+      const isInLastRecord = at >= bytes.length - encodeEntry(entries.at(-1) as StoredEntry).length;
+      for (const replacement of isInLastRecord && zeros === 0
+        ? everyByte
+        : [at % 2 === 0 ? 0 : original ^ 1]) {
+        if (replacement === original) continue;
+        corrupted[at] = replacement;
         const parsed = readLedger(corrupted);
         if (parsed.rest === 'damaged') detected += 1;
-        // A ledger that is not reported as corrupt must contain all entries.
-        else if (text(parsed.entries) !== all) undetected.push(`byte ${at} is ${mismatches}`);
+        // A WAL that is not reported as corrupt must contain all entries.
+        else if (text(parsed.entries) !== expected) undetected.push(`byte ${at} is ${replacement}`);
       }
       corrupted[at] = original;
     }

@@ -14,7 +14,7 @@ const entry: fc.Arbitrary<StoredEntry> = fc.record({
   ),
 });
 
-test('a compacted ledger restores the same state', () => {
+test('a compacted WAL restores the same state', () => {
   const role = node('a', clusterOf(['a', 'b', 'c']));
   const state = (entries: readonly StoredEntry[], instanceName: string): unknown =>
     entries

@@ -41,7 +41,7 @@ describe("a proposer that receives a client's value", () => {
     expect(effects).toEqual([]);
   });
 
-  it("starts no ballot above the cluster's last one", () => {
+  it("starts no ballot above the cluster's maximum ballot", () => {
     const { state, effects } = runInputs(proposer('a2', { ...threeNodes, lastBallot: 0 }), propose('A'));
     expect(state.phase.type).toBe('idle');
     expect(effects).toEqual([]);
@@ -95,7 +95,7 @@ describe('a proposer that receives promises', () => {
     expect(formatEffects(effects)[0]).toBe('Phase2a(5, K)');
   });
 
-  it('uses the reports of one quorum only', () => {
+  it('considers only the votes reported by one quorum', () => {
     const quorums = { type: 'explicit', quorums: [['a1', 'a2']] } as const;
     const votes = [promise('a3', 1, 0, 'K'), promise('a1', 1), promise('a2', 1)];
     const { effects } = runInputs(proposer('a2', { ...threeNodes, quorums }), propose('M'), ...votes);
@@ -103,8 +103,8 @@ describe('a proposer that receives promises', () => {
   });
 });
 
-describe('a proposer that is rejected for a higher ballot', () => {
-  it('backs off, and then starts a ballot above it', () => {
+describe('a proposer that is preempted by a higher ballot', () => {
+  it('backs off, and then starts an even higher ballot', () => {
     const waits = runInputs(a2, propose('A'), rejected(1, 5));
     expect(waits.state).toMatchObject({ phase: { type: 'waiting' }, highest: 5, attempts: 1 });
     expect(formatEffects(waits.effects)).toEqual(['timer proposer 2 in 50']);
@@ -134,7 +134,7 @@ describe('a proposer that is rejected for a higher ballot', () => {
   });
 });
 
-describe('a proposer that is rejected for an implausibly high ballot', () => {
+describe('a proposer that receives a rejection with an implausibly high ballot', () => {
   const last = 2 ** 53 - 1;
   const rejectionAtLastBallot = (acceptor: string): Input =>
     from(acceptor, { type: 'rejected', bal: 1, maxBal: last });
@@ -154,7 +154,7 @@ describe('a proposer that is rejected for an implausibly high ballot', () => {
     );
   });
 
-  it('approaches it with its next ballot, by at most the maximum jump', () => {
+  it('raises its next ballot by at most `maxBallotJump`', () => {
     const implausible = from('a1', { type: 'rejected', bal: 1, maxBal: 2 ** 40 });
     const { state, effects } = runInputs(a2, propose('A'), implausible, implausible);
     expect(state).toMatchObject({ phase: { type: 'preparing' }, highest: 1 + maxBallotJump });
@@ -170,7 +170,7 @@ describe('a proposer that is rejected for an implausibly high ballot', () => {
   });
 });
 
-it('a proposer raises an acceptor that missed more ballots than the maximum jump', () => {
+it('a proposer uses intermediate ballots to catch up an acceptor that lags by more than `maxBallotJump`', () => {
   const lagging = acceptor('a1', threeNodes);
   const implausible = 5 * maxBallotJump;
   let proposing = a2.step(a2.restore(a2.initial, { type: 'ballot', bal: implausible }), propose('A'));
@@ -221,21 +221,21 @@ describe('a proposer whose timer fires', () => {
   });
 
   it.each([
-    ['that has been superseded', timeout('proposer', 1)],
-    ['of the learner', timeout('learner', 2)],
-  ])('ignores a timer %s', (_, stale) => {
+    ['a superseded timer', timeout('proposer', 1)],
+    ['a learner timer', timeout('learner', 2)],
+  ])('ignores %s', (_, stale) => {
     const { effects } = runInputs(a2, propose('A'), rejected(1, 5), stale);
     expect(effects).toEqual([]);
   });
 });
 
-describe('a proposer that a learner asks to finish', () => {
+describe('a proposer that a learner asks to run a ballot (`finish`)', () => {
   it('proposes the reported value again', () => {
     const { effects } = runInputs(a2, finish('l'), promise('a1', 1, 0, 'K'), promise('a3', 1));
     expect(formatEffects(effects)[0]).toBe('Phase2a(1, K)');
   });
 
-  it('notifies each such learner once if nothing was chosen', () => {
+  it('notifies each requesting learner once if nothing was chosen', () => {
     const inputs = [finish('l'), finish('m'), finish('l'), promise('a1', 1), promise('a3', 1)];
     const { state, effects } = runInputs(a2, ...inputs);
     expect(state).toMatchObject({ phase: { type: 'idle' }, askers: [] });
@@ -256,8 +256,8 @@ describe('a proposer that a learner asks to finish', () => {
 describe('a proposer that knows the chosen value', () => {
   it.each([
     ['a client request', propose('M')],
-    ['a timer', timeout('proposer', 1)],
-    ['the timer after it', timeout('proposer', 2)],
+    ['its current timer', timeout('proposer', 1)],
+    ['a timer with the next ID', timeout('proposer', 2)],
     ['a promise', promise('a3', 1)],
     ['a rejection', rejected(1, 5)],
   ])('ignores %s', (_, input) => {
@@ -268,7 +268,7 @@ describe('a proposer that knows the chosen value', () => {
 });
 
 describe('a restarted proposer', () => {
-  it('recovers the highest ballot in its ledger, in any record order', () => {
+  it('recovers the highest ballot in its WAL, in any record order', () => {
     const records = [4, 7, 1].map((bal) => ({ type: 'ballot', bal }) as const);
     expect(records.reduce((state, record) => a2.restore(state, record), a2.initial).ballot).toBe(7);
   });

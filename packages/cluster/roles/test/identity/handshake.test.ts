@@ -20,7 +20,7 @@ const isParticipating = (world: HandshakeWorld, id: NodeId): boolean => {
 };
 
 describe('under arbitrary message and disk faults', () => {
-  const choices = fc.array(fc.record({ kind: fc.nat(99), which: fc.nat(), more: fc.nat(3) }), {
+  const choices = fc.array(fc.record({ kind: fc.nat(99), target: fc.nat(), variant: fc.nat(3) }), {
     minLength: 100,
     maxLength: 250,
     size: 'max',
@@ -33,24 +33,24 @@ describe('under arbitrary message and disk faults', () => {
     ['a legacy cluster with a separate proposer', separateProposer, true],
   ])('no node ever participates under two identities: %s', (_, cluster, legacy) => {
     let lost = 0;
-    const property = fc.property(choices, fc.constantFrom(...cluster.acceptors), (all, intact) => {
+    const property = fc.property(choices, fc.constantFrom(...cluster.acceptors), (schedule, intactNode) => {
       const world = createWorld(cluster, legacy);
       const ids = [...world.participated.keys()];
-      for (const { kind, which, more } of all) {
-        const id = ids[which % ids.length] as NodeId;
-        const packet = world.packets[which % (world.packets.length || 1)];
+      for (const { kind, target, variant } of schedule) {
+        const id = ids[target % ids.length] as NodeId;
+        const packet = world.packets[target % (world.packets.length || 1)];
         if (kind < 45 && packet !== undefined) {
           // Packets are lost, duplicated and reordered.
-          if (more !== 0) world.deliver(packet);
-          if (more !== 1) world.packets.splice(world.packets.indexOf(packet), 1);
+          if (variant !== 0) world.deliver(packet);
+          if (variant !== 1) world.packets.splice(world.packets.indexOf(packet), 1);
         } else if (kind < 70) world.sync(id);
-        else if (kind < 75) world.crash(id, more);
+        else if (kind < 75) world.crash(id, variant);
         else if (kind < 90) world.restart(id);
         else if (kind < 95) world.step(id, { type: 'timeout' });
-        else if (id !== intact) world.loseDisk(id);
+        else if (id !== intactNode) world.loseDisk(id);
       }
       for (const identities of world.participated.values()) expect(identities.size).toBeLessThanOrEqual(1);
-      // Only a ledger lost after its node has participated matters.
+      // Count only the WALs that were lost after their node had participated.
       lost += ids.filter((id) => world.participated.get(id)?.has(world.member(id).identity) === false).length;
     });
     fc.assert(property, { seed: 15, numRuns: 100, endOnFailure: true });
@@ -59,7 +59,7 @@ describe('under arbitrary message and disk faults', () => {
 });
 
 describe('a new cluster', () => {
-  it('is admitted once all acceptors have completed the handshake, in any start order', () => {
+  it('admits its nodes once all acceptors have completed the handshake, in any start order', () => {
     const world = createWorld(threeNodes);
     for (const id of ['a2', 'a1']) {
       world.restart(id);
@@ -110,7 +110,7 @@ describe('a new cluster', () => {
     expect(isParticipating(admittedCluster(clusterOf(['a1'])), 'a1')).toBe(true);
   });
 
-  it('retransmits lost greetings', () => {
+  it('retransmits lost handshake messages', () => {
     const world = createWorld(threeNodes);
     for (const id of ['a1', 'a2', 'a3']) world.restart(id);
     for (let rounds = 0; rounds < 4; rounds += 1) {
@@ -130,7 +130,7 @@ describe('a new cluster', () => {
     deliver();
     deliver();
     world.sync('a1');
-    // A greeting may be sent at any time.
+    // A handshake message may be sent at any time.
     world.step('a2', { type: 'timeout' });
     deliver();
     // a1 has confirmed a2, but a2 has not yet persisted the identity of a1.
@@ -140,7 +140,7 @@ describe('a new cluster', () => {
   });
 });
 
-describe('an acceptor that has lost its ledger', () => {
+describe('an acceptor that has lost its WAL', () => {
   it.each(['a1', 'a3'])('is stopped even if only %s is up', (other) => {
     const world = admittedCluster();
     for (const id of ['a1', 'a3']) if (id !== other) world.crash(id, 0);
@@ -151,7 +151,7 @@ describe('an acceptor that has lost its ledger', () => {
     expect(isParticipating(world, other)).toBe(true);
   });
 
-  it('is also stopped in a cluster that predates identities', () => {
+  it('is also stopped in a cluster that predates WAL identities', () => {
     const world = createWorld(threeNodes, true);
     world.restart('a1');
     world.loseDisk('a2');
@@ -160,13 +160,13 @@ describe('an acceptor that has lost its ledger', () => {
     expect(world.member('a2').stateLoss).toEqual({ type: 'lost-ledger', by: 'a1' });
   });
 
-  it('cannot stop intact nodes, which ignore it', () => {
+  it('is ignored by nodes with an intact WAL, and cannot make them stop', () => {
     const world = admittedCluster();
     for (const id of ['a1', 'a2']) world.loseDisk(id);
     for (const id of ['a1', 'a2']) world.restart(id);
     world.packets.splice(0).forEach((packet) => packet.to !== 'a3' && world.deliver(packet));
     for (const id of ['a1', 'a2']) world.sync(id);
-    // a1 has recorded the new identity of a2. Now the old ledger of a2 is restored.
+    // a1 has recorded the new identity of a2. Now the old WAL of a2 is restored.
     const freshMember = createWorld(threeNodes).member('a2');
     const { machine } = freshMember;
     const legacy = machine.restored('a2/2', [
@@ -187,8 +187,8 @@ describe('an acceptor that has lost its ledger', () => {
   });
 });
 
-describe('a stale copy of a ledger', () => {
-  it('is stopped by a peer that knows of later entries, even after that peer restarts', () => {
+describe('a stale copy of a WAL', () => {
+  it('is detected by a peer that has seen a later WAL position, even after that peer restarts', () => {
     const world = admittedCluster();
     const copy = [...world.member('a2').disk];
     world.member('a2').position = 7;
@@ -205,7 +205,7 @@ describe('a stale copy of a ledger', () => {
     expect(world.member('a2').stateLoss).toEqual({ type: 'old-ledger', by: 'a1', heard: 7, position: 6 });
   });
 
-  it('is also detected from positions in messages, but only for a known identity', () => {
+  it('is also detected from the WAL positions carried by messages, but only for a known identity', () => {
     const machine = identityHandshake('a1', threeNodes);
     const { state } = machine.step(machine.restored('i1', [{ type: 'known', node: 'a2', identity: 'i2' }]), {
       type: 'progress',
@@ -217,7 +217,7 @@ describe('a stale copy of a ledger', () => {
     expect(unknown.state.heard.has('a3')).toBe(false);
   });
 
-  it('is not reported while the ledger has every position that peers know of', () => {
+  it('is not reported if the WAL reaches the highest position that peers have seen', () => {
     const world = admittedCluster();
     world.member('a2').position = 7;
     world.step('a2', { type: 'start' });
@@ -230,7 +230,7 @@ describe('a stale copy of a ledger', () => {
 });
 
 describe('a node that runs an older version', () => {
-  it('confirms nothing, and is accepted unless it had an identity before', () => {
+  it('does not confirm the identities of its peers, and is accepted unless it had an identity before', () => {
     const world = createWorld(threeNodes);
     world.restart('a1');
     world.deliver({ from: 'a2', to: 'a1', greeting: undefined });
@@ -238,7 +238,7 @@ describe('a node that runs an older version', () => {
     expect([machine.takesPart(state), machine.listensTo(state, 'a2')]).toEqual([false, true]);
     const upgraded = admittedCluster();
     upgraded.deliver({ from: 'a2', to: 'a1', greeting: undefined });
-    // An older version cannot open a ledger that has an identity, so a2 must have a different ledger.
+    // An older version cannot open a WAL that has an identity, so a2 must have a different WAL.
     expect(upgraded.member('a1').machine.listensTo(upgraded.member('a1').state, 'a2')).toBe(false);
   });
 });

@@ -17,7 +17,7 @@ interface Member {
   /** The durable records, and those being written. */
   disk: HandshakeRecord[];
   writing: HandshakeRecord[];
-  /** The number of promises, votes and ballots in the ledger. */
+  /** The number of promises, votes and ballots in the WAL. */
   position: number;
   state: HandshakeState;
   up: boolean;
@@ -30,7 +30,7 @@ export interface Packet {
   readonly greeting: IdentityGreeting | undefined;
 }
 
-/** Nodes that run the handshake with slow or lost disks. Packets wait until the test delivers them. */
+/** A simulated cluster for the identity handshake. The test controls packet delivery, disk syncs and disk loss. */
 export interface HandshakeWorld {
   readonly packets: Packet[];
   /** The identities under which each node has participated. */
@@ -49,15 +49,15 @@ export interface HandshakeWorld {
   settle(): void;
 }
 
-/** @param legacy whether the ledgers predate identities */
+/** @param legacy whether the WALs were written by a version without WAL identities */
 export function createWorld(cluster: Cluster, legacy = false): HandshakeWorld {
   const packets: Packet[] = [];
   const participated = new Map<NodeId, Set<string>>();
   const members = new Map<NodeId, Member>();
-  let ledgers = 0;
-  const newLedger = (id: NodeId): Pick<Member, 'identity' | 'disk' | 'writing' | 'position'> => {
-    ledgers += 1;
-    return { identity: `${id}/${ledgers}`, disk: [], writing: [], position: 0 };
+  let walCount = 0;
+  const newWal = (id: NodeId): Pick<Member, 'identity' | 'disk' | 'writing' | 'position'> => {
+    walCount += 1;
+    return { identity: `${id}/${walCount}`, disk: [], writing: [], position: 0 };
   };
   const recordParticipation = ({ id, machine, state }: Member): void => {
     if (machine.takesPart(state)) participated.get(id)?.add(state.identity);
@@ -107,7 +107,7 @@ export function createWorld(cluster: Cluster, legacy = false): HandshakeWorld {
     },
     loseDisk(id) {
       world.crash(id, 0);
-      Object.assign(member(id), newLedger(id));
+      Object.assign(member(id), newWal(id));
     },
     settle() {
       for (;;) {
@@ -121,14 +121,14 @@ export function createWorld(cluster: Cluster, legacy = false): HandshakeWorld {
   };
   for (const id of new Set([...cluster.acceptors, ...cluster.proposers])) {
     const machine = identityHandshake(id, cluster);
-    const ledger = newLedger(id);
-    if (legacy) ledger.disk.push({ type: 'met', assumed: true });
+    const wal = newWal(id);
+    if (legacy) wal.disk.push({ type: 'met', assumed: true });
     participated.set(id, new Set());
     members.set(id, {
       id,
       machine,
-      ...ledger,
-      state: machine.restored(ledger.identity, ledger.disk),
+      ...wal,
+      state: machine.restored(wal.identity, wal.disk),
       up: false,
     });
   }

@@ -19,13 +19,13 @@ const fiveAcceptors = ['a1', 'a2', 'a3', 'a4', 'a5'];
 const lastBallot = 11;
 
 const clusters: readonly (readonly [name: string, cluster: Cluster])[] = [
-  ['three nodes, a majority chooses', clusterOf(threeAcceptors, { lastBallot })],
+  ['three nodes with majority quorums', clusterOf(threeAcceptors, { lastBallot })],
   [
     'one distinguished learner',
     clusterOf(threeAcceptors, { lastBallot, learning: { type: 'distinguished', learner: 'a1' } }),
   ],
   [
-    'five weighted acceptors, two other proposers, a set of learners',
+    'five weighted acceptors, two separate proposers, a set of learners',
     clusterOf(fiveAcceptors, {
       lastBallot,
       proposers: ['p1', 'p2'],
@@ -58,8 +58,8 @@ describe('every step of the roles is a step of Paxos.tla or a stuttering step', 
     expect(validateCluster(cluster)).toEqual([]);
     const seenEvents = new Set<string>();
     fc.assert(
-      fc.property(choices, (all) => {
-        for (const event of run(cluster, all)) seenEvents.add(event);
+      fc.property(choices, (schedule) => {
+        for (const event of run(cluster, schedule)) seenEvents.add(event);
       }),
       { seed: 6, numRuns: runs(25), endOnFailure: true },
     );
@@ -99,9 +99,9 @@ const repliesBeforePersisting = mutant((role) => ({
 const votesBelowItsPromise = mutant((role) => ({
   step(state, input) {
     const { acceptor } = state;
-    const free =
+    const withoutPromise =
       isMessage(input, '2a') && acceptor ? { ...state, acceptor: { ...acceptor, maxBal: -1 } } : state;
-    return role.step(free, input);
+    return role.step(withoutPromise, input);
   },
 }));
 
@@ -160,10 +160,10 @@ describe('the refinement check detects', () => {
     ['a learner that accepts a single vote', learnsFromOneVote, /reports that \w is chosen/],
     ['a learner that treats a proposal as chosen', learnsFromProposals, /reports that \w is chosen/],
     ['a learner that gives up too soon', dropsVotes, /reports that nothing is chosen below 99/],
-  ])('%s', (_, make, message) => {
+  ])('%s', (_, createNode, message) => {
     const property = fc.property(
       choices,
-      (all) => void run(clusterOf(threeAcceptors, { lastBallot }), all, make),
+      (schedule) => void run(clusterOf(threeAcceptors, { lastBallot }), schedule, createNode),
     );
     const { failed, errorInstance } = fc.check(property, { seed: 6, numRuns: 500, endOnFailure: true });
     expect(failed).toBe(true);

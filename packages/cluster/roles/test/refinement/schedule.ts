@@ -2,9 +2,17 @@ import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import type { Cluster } from '../../src/index.js';
 import { crash, type Host, restart, stepHost } from './host.js';
-import { mappedState, type NodeFactory, openWorld, type Packet, release, sync, type World } from './world.js';
+import {
+  createWorld,
+  mappedState,
+  type NodeFactory,
+  type Packet,
+  release,
+  sync,
+  type World,
+} from './world.js';
 
-/** A random event: its kind, its target, and the role's random number. */
+/** A random event: its kind, its target, and the random number passed to the role. */
 interface Choice {
   readonly kind: number;
   readonly target: number;
@@ -23,7 +31,7 @@ export const choices: fc.Arbitrary<readonly Choice[]> = fc.array(
 const values: readonly string[] = ['A', 'K', 'M'];
 
 /**
- * Applies random events to a cluster, and checks it against the specification after each.
+ * Applies random events to a cluster, and checks it against the specification after each event.
  *
  * @returns the kinds of events that occurred
  */
@@ -32,29 +40,29 @@ export function run(
   schedule: readonly Choice[],
   createNode?: NodeFactory,
 ): ReadonlySet<string> {
-  const world = openWorld(cluster, values, createNode);
+  const world = createWorld(cluster, values, createNode);
   for (const choice of schedule) {
     const before = JSON.stringify(mappedState(world));
     const { seenEvents, msgs } = world;
-    const move = moveOf(choice.kind);
-    move(world, choice);
+    const handler = handlerFor(choice.kind);
+    handler(world, choice);
     // Durable records and 2a messages were checked when they occurred.
-    const isStuttering = move !== syncRecord && world.msgs === msgs;
+    const isStuttering = handler !== syncRecord && world.msgs === msgs;
     if (isStuttering)
       assert.equal(
         JSON.stringify(mappedState(world)),
         before,
         'a step without an action must be a stuttering step',
       );
-    seenEvents.add(move.name);
+    seenEvents.add(handler.name);
   }
   return world.seenEvents;
 }
 
-type Move = (world: World, choice: Choice) => void;
+type EventHandler = (world: World, choice: Choice) => void;
 
-/** Most moves deliver a message or write a record. */
-function moveOf(kind: number): Move {
+/** Most events deliver a message or write a record. */
+function handlerFor(kind: number): EventHandler {
   if (kind < 40) return deliver;
   if (kind < 60) return syncRecord;
   if (kind < 80) return runEffects;

@@ -30,25 +30,25 @@ export function specificationOf(cluster: Cluster, values: readonly string[]): Sp
     Ballot: set(ballots),
     None: tla('None'),
   });
-  const read = (state: PaxosState): unknown =>
+  const toTlaState = (state: PaxosState): unknown =>
     Object.fromEntries(Object.entries(state).map(([name, value]) => [name, tla(value)]));
   return {
     allows(before, { action, params }, after) {
-      const expected = text(system, read(after));
-      const steps = system.perform(read(before), action, Object.values(params).map(tla));
-      return Array.from(steps).some((state) => text(system, state) === expected);
+      const expected = stateKey(system, toTlaState(after));
+      const steps = system.perform(toTlaState(before), action, Object.values(params).map(tla));
+      return Array.from(steps).some((state) => stateKey(system, state) === expected);
     },
     chosen(state) {
       const [voting] = system.refinements;
       const ChosenAt = voting?.above.operators.find(({ name }) => name === 'ChosenAt');
       assert.ok(ChosenAt);
-      const votingState = voting?.map(read(state));
+      const votingState = voting?.map(toTlaState(state));
       const candidates = ballots.flatMap((bal) => values.map((val) => ({ bal, val })));
       return candidates.filter(({ bal, val }) => ChosenAt.value(votingState, [bal, val]) === true);
     },
   };
 }
 
-function text(system: TransitionSystem, state: unknown): string {
+function stateKey(system: TransitionSystem, state: unknown): string {
   return system.decode(state).map(key).join(' ');
 }

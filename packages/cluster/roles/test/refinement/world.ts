@@ -25,7 +25,7 @@ export interface Packet {
   readonly message: Message;
 }
 
-/** A cluster whose every step is checked against the specification. */
+/** A simulated cluster in which every step is checked against the specification. */
 export interface World {
   readonly cluster: Cluster;
   readonly hosts: readonly Host[];
@@ -39,7 +39,7 @@ export interface World {
 
 export type NodeFactory = (id: NodeId, cluster: Cluster) => Role<NodeState>;
 
-export function openWorld(
+export function createWorld(
   cluster: Cluster,
   values: readonly string[],
   createNode: NodeFactory = node,
@@ -74,7 +74,7 @@ export function sync(world: World, host: Host): void {
   checkAction(world, before, action);
 }
 
-/** Runs the effects of a node that are ready. */
+/** Runs a node's ready effects. */
 export function release(world: World, host: Host): void {
   for (const effect of readyEffects(host)) runEffect(world, host, effect);
   if (host.durable === host.records.length && host.state?.acceptor !== undefined) {

@@ -117,7 +117,7 @@ describe('readConfiguration', () => {
     rmSync(folder, { recursive: true });
   });
 
-  it.runIf(process.platform === 'linux')('stops reading a file that has no end', () => {
+  it.runIf(process.platform === 'linux')('stops reading an infinite file at the size limit', () => {
     expect(() => readConfiguration('/dev/zero')).toThrow('/dev/zero: the file is larger than 1048576 bytes.');
   });
 });

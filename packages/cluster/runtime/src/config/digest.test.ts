@@ -11,7 +11,7 @@ describe('the configuration digest', () => {
     );
   });
 
-  it('is unaffected by a field of a later release that has its default value', () => {
+  it('ignores a field added by a later release if the field has its default value', () => {
     const newerCluster = { ...cluster, lastBallot: undefined, leases: false };
     expect(clusterDigest(newerCluster as unknown as Cluster)).toBe(clusterDigest(cluster));
   });
@@ -23,7 +23,7 @@ describe('the configuration digest', () => {
     ['a learner', { learners: ['n1', 'n2'] }],
     ['the quorums', { quorums: { type: 'weighted', weights: { n1: 1, n2: 1, n3: 1 } } }],
     ['the learning mode', { learning: { type: 'distinguished', learner: 'n1' } }],
-    ['the last ballot', { lastBallot: 4 }],
+    ['the maximum ballot', { lastBallot: 4 }],
   ])('changes with %s', (_, options) => {
     expect(clusterDigest({ ...cluster, ...options })).not.toBe(clusterDigest(cluster));
   });
@@ -39,7 +39,7 @@ describe('the configuration digest', () => {
       quorums: { type: 'weighted', weights: { n1: 1, n2: 1, n3 } },
     });
     expect(clusterDigest(weighted(1))).not.toBe(clusterDigest(weighted(2)));
-    const family = (last: string): Cluster => ({
+    const explicitQuorums = (last: string): Cluster => ({
       ...cluster,
       quorums: {
         type: 'explicit',
@@ -49,7 +49,7 @@ describe('the configuration digest', () => {
         ],
       },
     });
-    expect(clusterDigest(family('n2'))).not.toBe(clusterDigest(family('n3')));
+    expect(clusterDigest(explicitQuorums('n2'))).not.toBe(clusterDigest(explicitQuorums('n3')));
   });
 
   it('ignores the timing, and the order of fields, acceptors and learners', () => {

@@ -12,14 +12,14 @@ const handshakeRecords: readonly HandshakeRecord[] = [
 ];
 const prepare: Input = { type: 'message', from: 'a3', message: { type: '1a', bal: 2 }, chance: 0 };
 
-/** Restarts node a2 with a ledger of two entries. */
+/** Restarts node a2 with a WAL of two entries. */
 function restart(): {
   readonly handshake: Handshake;
   readonly receive: (from: string, greeting: Partial<IdentityGreeting>) => void;
   readonly fireTimers: () => void;
   readonly failures: readonly unknown[];
   readonly greeting: (to: string) => IdentityGreeting | undefined;
-  readonly remembered: readonly HandshakeRecord[];
+  readonly persisted: readonly HandshakeRecord[];
 } {
   const failures: unknown[] = [];
   const persisted: HandshakeRecord[] = [];
@@ -46,7 +46,7 @@ function restart(): {
   return {
     handshake,
     failures,
-    remembered: persisted,
+    persisted,
     greeting: (to) => transport.greeting?.(to),
     receive: (from, greeting) =>
       transport.onGreeting?.(from, { identity: '', met: true, position: 5, confirms: 'two', ...greeting }),
@@ -56,7 +56,7 @@ function restart(): {
   };
 }
 
-test("a restarted acceptor first waits for all peers' greetings, because its ledger may be a stale copy", () => {
+test("a restarted acceptor first waits for all peers' handshakes, because its WAL may be a stale copy", () => {
   const { handshake, receive, failures } = restart();
   receive('a3', { identity: 'three', heard: 2 });
   expect(handshake.withholds({} as Instance, prepare)).toBe(true);
@@ -64,7 +64,7 @@ test("a restarted acceptor first waits for all peers' greetings, because its led
   expect(failures).toMatchObject([{ code: 'old-ledger' }]);
 });
 
-test('it participates once all peers have confirmed it, or after a timeout for those that are down', () => {
+test('a restarted acceptor participates once all peers have confirmed its identity, or after a timeout if some are down', () => {
   const confirmed = restart();
   confirmed.receive('a3', { identity: 'three', heard: 2 });
   confirmed.receive('a1', { identity: 'one', heard: 2 });
@@ -75,8 +75,8 @@ test('it participates once all peers have confirmed it, or after a timeout for t
   expect(isolated.handshake.withholds({} as Instance, prepare)).toBe(false);
 });
 
-test('it reports the latest ledger position of each peer, and persists it with the next sync', () => {
-  const { handshake, receive, greeting, remembered: persisted } = restart();
+test('a node reports the latest WAL position of each peer, and persists that position with the next sync', () => {
+  const { handshake, receive, greeting, persisted } = restart();
   receive('a1', { identity: 'one', position: 5 });
   for (const position of [6, 8, 7]) handshake.recordPosition('a1', position);
   expect(greeting('a1')).toMatchObject({ confirms: 'one', heard: 8 });

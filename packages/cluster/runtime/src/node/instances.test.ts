@@ -12,7 +12,7 @@ import { RuntimeError } from '../error.js';
 import type { NodeLogLine } from './logger.js';
 import { startNode } from './start.js';
 
-it('an exception in one instance is logged and reported to its clients, and the node and the instance continue', async () => {
+it('an exception in one Paxos instance is logged and reported to its clients, and the node and the instance continue', async () => {
   const storage = fakeDisk();
   const ledger = ledgerOn(storage);
   const append = ledger.append.bind(ledger);

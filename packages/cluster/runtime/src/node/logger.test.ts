@@ -4,7 +4,7 @@ import { pinoLog, textLog } from './logger.js';
 afterEach(() => vi.restoreAllMocks());
 
 it.each([pinoLog, textLog])(
-  '%o drops lines while standard error is congested, and reports how many',
+  '%o drops lines while the stderr buffer is full, and reports how many it dropped',
   async (create) => {
     const log = await create('a1', 'info');
     const lines: unknown[] = [];

@@ -38,11 +38,11 @@ async function start(storage: FakeDisk, id = 'a2', options: Partial<NodeOptions>
 }
 
 function holdSyncs(storage: FakeDisk): () => void {
-  let open = (): void => {};
+  let release = (): void => {};
   storage.gate = new Promise((resolve) => {
-    open = resolve;
+    release = resolve;
   });
-  return open;
+  return release;
 }
 
 const prepare = (bal: number) => ({ instance: 'law', message: { type: '1a', bal } }) as const;
@@ -62,14 +62,14 @@ describe('a node', () => {
 
   it('sends nothing before the sync finishes, and shares one sync between instances', async () => {
     const storage = fakeDisk();
-    const open = holdSyncs(storage);
+    const releaseSyncs = holdSyncs(storage);
     const { transport, events } = await start(storage);
     transport.onReceive('a1', prepare(0));
     transport.onReceive('a1', { ...prepare(0), instance: 'bill' });
     transport.onReceive('a3', { ...prepare(2), instance: 'decree' });
     await nextTurn();
     expect(events).toEqual(['append promise', 'append promise', 'append promise']);
-    open();
+    releaseSyncs();
     await nextTurn();
     expect(events.filter((event) => event.startsWith('sync'))).toEqual(['sync 1', 'sync 2']);
     expect(transport.sent.map(({ envelope }) => envelope.instance)).toEqual(['law', 'bill', 'decree']);
@@ -90,7 +90,7 @@ describe('a node', () => {
     });
   });
 
-  it('responds to a query that nothing was chosen, and continues with a proposal', async () => {
+  it('answers a query with `unknown` if nothing was chosen, but keeps a proposal pending', async () => {
     const { running, transport } = await start(fakeDisk());
     const proposal = running.ask({ type: 'propose', instance: 'law', value: 'B' });
     const query = running.ask({ type: 'query', instance: 'law' });
@@ -100,7 +100,7 @@ describe('a node', () => {
     await expect(proposal).resolves.toEqual({ type: 'chosen', val: 'A' });
   });
 
-  it('releases a client that stops waiting', async () => {
+  it('drops a pending request when its client cancels it', async () => {
     const { running } = await start(fakeDisk());
     const cancellation = new AbortController();
     const answer = running.ask({ type: 'query', instance: 'law' }, cancellation.signal);
@@ -137,14 +137,14 @@ describe('a node', () => {
 
   it('finishes the work in progress when it is stopped, and accepts no more', async () => {
     const storage = fakeDisk();
-    const open = holdSyncs(storage);
+    const releaseSyncs = holdSyncs(storage);
     const { running, transport, events } = await start(storage);
     transport.onReceive('a1', prepare(0));
     const query = running.ask({ type: 'query', instance: 'law' });
     const stopped = running.stop();
     transport.onReceive('a1', prepare(3));
     await expect(running.ask({ type: 'query', instance: 'law' })).rejects.toThrow('a2 is stopping');
-    open();
+    releaseSyncs();
     await stopped;
     await expect(query).resolves.toMatchObject({ type: 'failed', code: 'stopping' });
     const done = ['append promise', 'trace Phase1b', 'send 1b to a1', 'ledger closed'];
@@ -168,9 +168,9 @@ describe('a restarted node', () => {
     ]);
   });
 
-  it('first traces the actions that are in the ledger but not in the trace', async () => {
+  it('first traces the actions that are in the WAL but not in the trace', async () => {
     const storage = fakeDisk();
-    // The node crashes between writing the ledger and the trace.
+    // The node crashes between writing the WAL and the trace.
     const { transport, running } = await start(storage, 'a2', {
       reached(moment) {
         if (moment === 'ledger') throw new Error('crash');
@@ -186,7 +186,7 @@ describe('a restarted node', () => {
     await expect(start(storage)).resolves.toMatchObject({ events: [] });
   });
 
-  it('rejects a ledger that lacks actions of the trace', async () => {
+  it('rejects a WAL that lacks actions recorded in the trace', async () => {
     const storage = fakeDisk();
     const { transport, running } = await start(storage);
     transport.onReceive('a1', accept(3, 'A'));

@@ -20,7 +20,7 @@ async function write(ledger: DiskLedger, entries: readonly LedgerEntry[]): Promi
 
 const manyEntries = Array.from({ length: 40 }, (_, bal) => entry(bal % 3 === 0 ? 'law' : 'bill', bal));
 
-test('a large ledger is compacted, and restores the same state', async () => {
+test('a large WAL is compacted, and restores the same state', async () => {
   const disk = memoryDisk();
   const ledger = await open(disk);
   await write(ledger, manyEntries.slice(0, 5));
@@ -38,7 +38,7 @@ test('a large ledger is compacted, and restores the same state', async () => {
   expect(entries.length).toBeLessThanOrEqual(5);
   const { head } = readLedger(disk.bytes('data/ledger') as Uint8Array);
   const { identity } = ledger.origin;
-  // The position is preserved, although most entries are gone.
+  // The WAL position (the number of entries ever appended) is preserved, although most entries are gone.
   expect(head).toEqual({
     ledger: 2,
     cluster: 'synod',
@@ -50,7 +50,7 @@ test('a large ledger is compacted, and restores the same state', async () => {
   expect((await open(disk.crashed())).origin).toMatchObject({ identity, position: manyEntries.length + 1 });
 });
 
-test('a ledger that stays large is not compacted repeatedly', async () => {
+test('a WAL that stays large is not compacted repeatedly', async () => {
   const operations: string[] = [];
   const disk = memoryDisk({ fault: ({ type }) => void operations.push(type) as undefined });
   const ledger = await open(disk, 10);
@@ -106,7 +106,7 @@ describe('a crash at any step of a compaction', () => {
     expect(steps).toBe(6);
   });
 
-  /** The disks that a crash may leave: any prefix of the unsynced bytes, with the old or the new name. */
+  /** The disks that a crash may leave: any prefix of the unsynced bytes, with or without the rename. */
   function crashStates(disk: MemoryDisk): readonly MemoryDisk[] {
     const bytes = disk.unsynced('data/ledger') + disk.unsynced('data/ledger.new');
     return Array.from({ length: bytes + 1 }, (_, kept) =>

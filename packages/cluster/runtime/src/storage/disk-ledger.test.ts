@@ -42,7 +42,7 @@ test('a sync resolves only when the earlier appends are durable', async () => {
   }
 });
 
-test('short writes are continued', async () => {
+test('a short write is resumed until all bytes are written', async () => {
   const disk = memoryDisk({
     fault: ({ type, length }) => (type === 'write' ? Math.min(length, 7) : undefined),
   });
@@ -110,7 +110,7 @@ describe('a disk failure', () => {
   });
 });
 
-test('an oversized entry is rejected, and the ledger stays usable', async () => {
+test('an oversized entry is rejected, and the WAL stays usable', async () => {
   const disk = memoryDisk();
   const ledger = await openLedger('data', { ...owner, disk });
   expect(() => ledger.append(vote(1, 'x'.repeat(2 ** 24)))).toThrow('1 to 16777216 bytes');
@@ -121,7 +121,7 @@ test('an oversized entry is rejected, and the ledger stays usable', async () => 
   expect(entries).toEqual([vote(1, 'y'.repeat(2 ** 20)), vote(2)]);
 });
 
-test('closing syncs the ledger, and is permanent', async () => {
+test('closing syncs the WAL, and is permanent', async () => {
   const disk = memoryDisk();
   const ledger = await openLedger('data', { ...owner, disk });
   ledger.append(vote(1));

@@ -5,15 +5,20 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { diskSpaceOf } from './free-space.js';
 
-/** The statfs result of a host directory in some containers. */
-const shared = async () => ({ bavail: 1000, blocks: 5000, bsize: 1_048_576 });
+/** The statfs result for a host directory that is mounted into a container, where `bsize` can be very large. */
+const statHostMount = async () => ({ bavail: 1000, blocks: 5000, bsize: 1_048_576 });
 
 it("counts in the file system's fragment size, which may differ from its optimal block size", async () => {
-  expect(await diskSpaceOf('data', shared, async () => 4096)).toEqual({ free: 4_096_000, total: 20_480_000 });
-  const newer = async () => ({ ...(await shared()), frsize: 512 });
+  expect(await diskSpaceOf('data', statHostMount, async () => 4096)).toEqual({
+    free: 4_096_000,
+    total: 20_480_000,
+  });
+  const statWithFrsize = async () => ({ ...(await statHostMount()), frsize: 512 });
   const failLookup = () => Promise.reject(new Error('unexpected lookup'));
-  expect(await diskSpaceOf('data', newer, failLookup)).toEqual({ free: 512_000, total: 2_560_000 });
-  expect(await diskSpaceOf('data', shared, async () => undefined)).toMatchObject({ free: 1000 * 1_048_576 });
+  expect(await diskSpaceOf('data', statWithFrsize, failLookup)).toEqual({ free: 512_000, total: 2_560_000 });
+  expect(await diskSpaceOf('data', statHostMount, async () => undefined)).toMatchObject({
+    free: 1000 * 1_048_576,
+  });
 });
 
 it.skipIf(process.platform !== 'linux')('reports the same size as df', async () => {
@@ -33,8 +38,8 @@ it.skipIf(process.platform !== 'linux')(
       rmSync(folder, { recursive: true });
     });
     vi.stubEnv('PATH', folder);
-    expect(await diskSpaceOf(folder, shared)).toMatchObject({ free: 1000 * 1_048_576 });
+    expect(await diskSpaceOf(folder, statHostMount)).toMatchObject({ free: 1000 * 1_048_576 });
     writeFileSync(join(folder, 'stat'), '#!/bin/sh\necho 4096\n', { mode: 0o755 });
-    expect(await diskSpaceOf(folder, shared)).toMatchObject({ free: 4_096_000 });
+    expect(await diskSpaceOf(folder, statHostMount)).toMatchObject({ free: 4_096_000 });
   },
 );

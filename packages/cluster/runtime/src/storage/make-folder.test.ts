@@ -23,6 +23,9 @@ test('throws the system error if the directory cannot be created', () => {
   expect(() => makeFolder(join(folder, 'file', 'a'))).toThrow(/ENOTDIR|EEXIST/);
 });
 
-test.runIf(process.platform === 'linux')('does not loop in a directory that accepts no new entries', () => {
-  expect(() => makeFolder('/proc/synod/a/b')).toThrow('ENOENT');
-});
+test.runIf(process.platform === 'linux')(
+  'fails instead of looping forever under /proc, where mkdir returns ENOENT',
+  () => {
+    expect(() => makeFolder('/proc/synod/a/b')).toThrow('ENOENT');
+  },
+);

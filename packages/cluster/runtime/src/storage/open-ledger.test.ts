@@ -31,7 +31,7 @@ test('synced entries survive reopening', async () => {
   expect(reopened.size).toBe(disk.bytes(file)?.length);
 });
 
-test('a ledger written by an older release opens intact', async () => {
+test('a WAL written by an older release opens intact', async () => {
   const written =
     'PwAAAFVQyoFrIEYgeyJsZWRnZXIiOjEsImNsdXN0ZXIiOiJzeW5vZCIsIm5vZGUiOiJhMSIsImNvbmZpZ3VyYXRpb24iOiJj' +
     'MSJ9CjUAAADnwogZAZtKV3siaW5zdGFuY2UiOiJsYXciLCJyZWNvcmQiOnsidHlwZSI6ImJhbGxvdCIsImJhbCI6M319CjYA' +
@@ -57,7 +57,7 @@ test('unsynced entries are lost in a crash', async () => {
   expect((await open(disk.crashed())).entries).toEqual([]);
 });
 
-test('creation is atomic: a crash at any point leaves no ledger or an intact one', async () => {
+test('creation is atomic: a crash at any point leaves no WAL or an intact one', async () => {
   for (let crash = 0; crash < 8; crash += 1) {
     let operations = 0;
     const disk = memoryDisk({
@@ -165,7 +165,7 @@ describe('after a failed sync, which persists nothing', () => {
     expect((await open(disk.crashed())).entries).toEqual([...recovered.entries, vote(3)]);
   });
 
-  test('another sync alone succeeds, but does not make them durable', async () => {
+  test('a second sync succeeds, but does not make the lost writes durable', async () => {
     const disk = await failedDisk('sync');
     await (await disk.open(file)).sync();
     expect(readLedger(disk.bytes(file) as Uint8Array).entries).toHaveLength(2);
@@ -196,14 +196,14 @@ describe('opening fails', () => {
     ['damaged-ledger', diskWith(new Uint8Array()), /at byte 0: the header is incomplete/],
     ['damaged-ledger', diskWith(header.subarray(0, 20)), /at byte 0: the header is incomplete/],
     ['damaged-ledger', diskWith(new Uint8Array(4096)), /at byte 0: the header is incomplete/],
-  ])('%s', async (code, disk, message) => {
+  ])('with the error code %s', async (code, disk, message) => {
     const before = disk.bytes(file);
     await expect(open(disk)).rejects.toMatchObject({ name: 'RuntimeError', code });
     await expect(open(disk)).rejects.toThrow(message);
     expect(disk.bytes(file)).toEqual(before);
   });
 
-  test('while another user holds the lock, but not after it is closed', async () => {
+  test('while the WAL is already open and locked, but not after it is closed', async () => {
     const disk = memoryDisk();
     const ledger = await open(disk);
     await expect(open(disk)).rejects.toMatchObject({ code: 'locked' });
@@ -233,12 +233,12 @@ describe('opening fails', () => {
   });
 });
 
-test('the configuration is not checked if either side omits it', async () => {
-  for (const held of [undefined, 'c0']) {
-    const disk = diskWith(encodeLedgerHeader('synod', 'a1', held));
+test('the configuration is not checked if the WAL header or the caller omits it', async () => {
+  for (const storedConfiguration of [undefined, 'c0']) {
+    const disk = diskWith(encodeLedgerHeader('synod', 'a1', storedConfiguration));
     const ledger = await openLedger('data', { cluster: 'synod', node: 'a1', disk });
     expect(ledger.entries).toEqual([]);
     await ledger.close();
-    if (held === undefined) await (await open(disk)).close();
+    if (storedConfiguration === undefined) await (await open(disk)).close();
   }
 });
