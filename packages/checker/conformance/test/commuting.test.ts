@@ -66,22 +66,25 @@ describe('three concurrent processes with 1,000 commuting events each (a billion
   it.each([
     ['graph', graph],
     ['model', modelSpace(system)],
-  ])('diverge at one impossible event with the %s engine, matching everything else once', (_, space) => {
-    // After 500 ticks over hours 0..6, the hand is at 3 and cannot strike.
-    const broken = { ...logs, b: [...ticksOf('b', 500), ['Strike', 'b'] as const, ...ticksOf('b', 499)] };
-    const { outcome } = validateTrace(concurrent(broken), space);
-    expect(outcome).toMatchObject({ conforms: false, matched: 2500, first: { process: 'b', seq: 500 } });
-    expect(outcome.maximal.map(({ cut }) => cut)).toEqual([[1000, 500, 1000]]);
-    expect(outcome.visited).toBeLessThan(100_000);
-  });
+  ])(
+    'diverge at one impossible event with the %s engine, without enumerating the interleavings',
+    (_, space) => {
+      // After 500 ticks, b's clock hand is at hour 3 (500 mod 7), and Strike is enabled only at hour 0.
+      const broken = { ...logs, b: [...ticksOf('b', 500), ['Strike', 'b'] as const, ...ticksOf('b', 499)] };
+      const { outcome } = validateTrace(concurrent(broken), space);
+      expect(outcome).toMatchObject({ conforms: false, matched: 2500, first: { process: 'b', seq: 500 } });
+      expect(outcome.maximal.map(({ cut }) => cut)).toEqual([[1000, 500, 1000]]);
+      expect(outcome.visited).toBeLessThan(100_000);
+    },
+  );
 });
 
 describe('events that do not commute', () => {
-  it('are tried in every order: Meet needs all hands at the same hour', () => {
+  it('are tried in every order: Meet needs all clock hands at the same hour', () => {
     const logs = { a: ticksOf('a', 3), b: [...ticksOf('b', 3), ['Meet', 'b'] as const], c: ticksOf('c', 3) };
     expect(validateTrace(concurrent(logs), graph).outcome.conforms).toBe(true);
-    const never = { ...logs, a: ticksOf('a', 2) };
-    const { outcome } = validateTrace(concurrent(never), graph);
+    const unequalHands = { ...logs, a: ticksOf('a', 2) };
+    const { outcome } = validateTrace(concurrent(unequalHands), graph);
     expect(outcome.maximal.map(({ cut }) => cut)).toEqual([[2, 3, 3]]);
   });
 });

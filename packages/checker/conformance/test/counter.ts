@@ -1,12 +1,12 @@
 import type { Specification } from '@synod/spec';
 import { set, type TlaSet, type TlaValue } from '@synod/tla';
 
-/** A counter that increases up to Max, by one of the numbers in By at each step. */
+/** The constants of a counter. Each step adds one of the numbers in By, without exceeding Max. */
 export type Constants = { readonly Max: number; readonly By: TlaSet<number> };
 export type State = { readonly n: number };
 
 /** Overrides that a test applies to the counter. */
-export interface Change {
+export interface CounterOverrides {
   readonly start?: readonly number[];
   readonly add?: (n: number, by: number, max: number) => readonly number[];
   readonly even?: (n: number) => TlaValue;
@@ -34,15 +34,15 @@ const Light: Specification<unknown, { readonly on: boolean }> = {
 };
 
 /** The counter with a test's overrides. Under the refinement mapping, the light is on from 2 upwards. */
-export function counter(change: Change = {}): Specification<Constants, State> {
-  const next = change.add ?? add;
+export function counter(overrides: CounterOverrides = {}): Specification<Constants, State> {
+  const next = overrides.add ?? add;
   return {
     name: 'Counter',
     constantNames: ['Max', 'By'],
     variables: ['n'],
     constants: (assignment) => assignment as unknown as Constants,
     *Init() {
-      for (const n of change.start ?? [0]) yield { n };
+      for (const n of overrides.start ?? [0]) yield { n };
     },
     *Next(k, s) {
       for (const by of k.By) {
@@ -58,8 +58,8 @@ export function counter(change: Change = {}): Specification<Constants, State> {
       },
     },
     operators: {
-      Even: { formals: {}, value: (_, s) => (change.even ?? ((n) => n % 2 === 0))(s.n) },
-      Small: { formals: {}, value: (k, s) => (change.small ?? ((n, max) => n <= max))(s.n, k.Max) },
+      Even: { formals: {}, value: (_, s) => (overrides.even ?? ((n) => n % 2 === 0))(s.n) },
+      Small: { formals: {}, value: (k, s) => (overrides.small ?? ((n, max) => n <= max))(s.n, k.Max) },
       Reaches: { formals: { by: 'By' }, value: (k, s, by: number) => s.n + by <= k.Max },
     },
     invariants: ['Small'],

@@ -8,7 +8,7 @@ import type { Model } from '../src/model/model.js';
 import { readTrace } from '../src/trace/read/parser.js';
 import { validateTrace } from '../src/trace/validate.js';
 import { graphModel, type Mailbox, mailbox, seededRandom } from './mailbox.js';
-import { type Change, systemAdapter } from './system-adapter.js';
+import { type AdapterOverrides, systemAdapter } from './system-adapter.js';
 
 export const system: TransitionSystem<Mailbox> = mailbox(3, ['a', 'b']);
 export const model: Model = graphModel(system);
@@ -19,11 +19,18 @@ export const randomBehaviours: readonly SpaceBehaviour[] = Array.from({ length: 
   randomBehaviour(space, 40, seededRandom(i + 1)),
 );
 
-export function drive(change: Change<Mailbox> = {}, options: DriveOptions = {}): Promise<DriveReport> {
+/** Runs the random behaviours against a mailbox adapter with the given overrides. */
+export function drive(
+  change: AdapterOverrides<Mailbox> = {},
+  options: DriveOptions = {},
+): Promise<DriveReport> {
   return driveBehaviours(model, systemAdapter(system, change), randomBehaviours, options);
 }
 
-export async function failureOf(change: Change<Mailbox>, options: DriveOptions = {}): Promise<DriveFailure> {
+export async function failureOf(
+  change: AdapterOverrides<Mailbox>,
+  options: DriveOptions = {},
+): Promise<DriveFailure> {
   const { failure, verdict } = await drive(change, options);
   if (failure === undefined) throw new Error('expected a failure, but the implementation conforms');
   if (verdict !== 'diverges') throw new Error(verdict);

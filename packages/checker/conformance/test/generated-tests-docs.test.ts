@@ -14,7 +14,7 @@ it.each([
   'lock-trace.test.ts',
   'lock-specification.ts',
   'lock-specification.test.ts',
-])('the page shows %s, which runs here', (name) => {
+])('the docs page quotes the tested file %s verbatim', (name) => {
   const installed = file(`lock/${name}`).replaceAll("'@synod/", "'synod/");
   expect(page).toContain(`\`\`\`ts ${name}\n${installed}\`\`\`\n`);
 });
@@ -34,7 +34,7 @@ class BuggyLock extends FairLock {
   }
 }
 
-it('the failure message and replay options on the page are the actual ones', async () => {
+it('the failure message and replay options on the docs page match the actual output', async () => {
   const create = (): FairLock => new BuggyLock();
   const failing = assertDriven(new URL('lock/Lock.tla', import.meta.url), adapter(create), { seed: 1 });
   const printed = await failing.then(

@@ -148,7 +148,7 @@ assertConforms<Desk>('Desk.tla', {
 });
 `;
 
-it('the compiler accepts natural adapters and every state of the model, and rejects wrong types', () => {
+it('the compiler accepts idiomatic adapters and every state of the model, and rejects wrong types', () => {
   const compilerOptions = {
     strict: true,
     noEmit: true,

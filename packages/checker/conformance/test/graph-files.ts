@@ -19,12 +19,12 @@ export function read(text: string, overrides: Partial<GraphSource> = {}): Promis
   return readGraph({ chunks: [text], file: 'file', ...overrides });
 }
 
-/** Reads a fixture. One of them looks truncated, so it is given TLC's counts. */
+/** Reads a fixture. Bad-tlchead.dot looks truncated, so it is read with the state counts that TLC reported. */
 export function readFixture(name: string): Promise<ExportedGraph> {
   return read(fixtureText(name), name === 'Bad-tlchead.dot' ? { counts: { distinct: 5, generated: 6 } } : {});
 }
 
-/** A transition as the texts of its states and its label. */
+/** A transition, with its states and label formatted as text. */
 export interface StepText {
   readonly from: string;
   readonly label: string;
@@ -52,7 +52,7 @@ export function json(exported: ExportedGraph): string {
   return [...jsonText(exported)].join('');
 }
 
-/** Wraps lines in TLC's DOT header and footer. */
+/** Wraps lines in TLC's DOT header and footer. `head` selects the header of TLC builds after 1.7. */
 export function dotFile(lines: readonly string[], { head = false }: { head?: boolean } = {}): string {
   const style = head ? 'node [shape=box,style=rounded]\n' : '';
   return `strict digraph DiskGraph {\n${style}nodesep=0.35;\nsubgraph cluster_graph {\ncolor="white";\n${lines.join('\n')}\n}\n}\n`;

@@ -17,7 +17,7 @@ export interface FuzzCounts {
 /**
  * Checks that each mutated graph file either round-trips or is rejected with an InputError.
  *
- * @throws Error that names the run, for any other result
+ * @throws Error with the seed and run number, for any other result
  */
 export async function fuzzFiles(runs: number, seed: number): Promise<FuzzCounts> {
   const exported = await Promise.all(['ConL-tlchead.dot', 'BadL.json'].map(readFixture));

@@ -5,7 +5,7 @@ import { readMapping } from '../src/trace/mapping/compile.js';
 import { conversions } from '../src/trace/mapping/convert.js';
 import { transformNames } from '../src/trace/mapping/template.js';
 import { mapped, mappingText, rejectionOf } from './mapping-log.js';
-import { mappingSchemaFile, mappingSchemaText, wholeMapping } from './mapping-schema.js';
+import { fullMappingSchema, mappingSchemaFile, mappingSchemaText } from './mapping-schema.js';
 
 const root = resolve(import.meta.dirname, '../../../..');
 const page = readFileSync(join(root, 'docs/log-mapping.md'), 'utf8');
@@ -65,32 +65,32 @@ describe('the mapping reference', () => {
 });
 
 describe('the mapping schema', () => {
-  it('is published unchanged', () => {
+  it('matches the published JSON file', () => {
     expect(JSON.parse(readFileSync(mappingSchemaFile, 'utf8'))).toEqual(JSON.parse(mappingSchemaText()));
   });
 
   it.each(examples)('accepts %s', (name) => {
-    expect(wholeMapping.safeParse(JSON.parse(file(name))).error).toBeUndefined();
+    expect(fullMappingSchema.safeParse(JSON.parse(file(name))).error).toBeUndefined();
   });
 
-  const all = { action: 'A' };
+  const catchAllRule = { action: 'A' };
   it.each([
-    ['an unknown field', { lines: [all], line: 1 }],
+    ['an unknown field', { lines: [catchAllRule], line: 1 }],
     ['no rules', { lines: [] }],
-    ['a rule with an unknown field', { lines: [{ ...all, acton: 1 }] }],
-    ['null for a value', { lines: [{ ...all, state: { x: null } }] }],
-    ['an unknown tag', { lines: [{ ...all, state: { x: { '#sets': [] } } }] }],
-    ['an unknown step', { lines: [{ action: { '#from': '$.a', maps: {} } }] }],
+    ['a rule with an unknown field', { lines: [{ ...catchAllRule, acton: 1 }] }],
+    ['null for a value', { lines: [{ ...catchAllRule, state: { x: null } }] }],
+    ['an unknown tag', { lines: [{ ...catchAllRule, state: { x: { '#sets': [] } } }] }],
+    ['an unknown transform', { lines: [{ action: { '#from': '$.a', maps: {} } }] }],
     ['an unknown conversion', { lines: [{ action: { '#from': '$.a', as: 'integer' } }] }],
-    ['an invalid set', { lines: [{ ...all, state: { x: { '#set': 1 } } }] }],
-    ['an invalid condition', { lines: [{ ...all, when: { '$.a': { matches: 'x' } } }] }],
-    ['no alternatives', { lines: [{ ...all, when: { '$.a': [] } }] }],
-    ['a table with a null value', { tables: { t: { a: null } }, lines: [all] }],
-    ['another order', { order: 'partial', lines: [all] }],
-    ['an invalid otherLines', { otherLines: 'warn', lines: [all] }],
-    ['an invalid name', { let: { 'a b': 1 }, lines: [all] }],
-  ])('rejects a mapping that the reader rejects for %s', async (_, fields) => {
-    expect(wholeMapping.safeParse(JSON.parse(mappingText(fields))).success).toBe(false);
+    ['an invalid set', { lines: [{ ...catchAllRule, state: { x: { '#set': 1 } } }] }],
+    ['an invalid condition', { lines: [{ ...catchAllRule, when: { '$.a': { matches: 'x' } } }] }],
+    ['an empty list of alternatives', { lines: [{ ...catchAllRule, when: { '$.a': [] } }] }],
+    ['a table with a null value', { tables: { t: { a: null } }, lines: [catchAllRule] }],
+    ['an unknown order', { order: 'partial', lines: [catchAllRule] }],
+    ['an invalid otherLines', { otherLines: 'warn', lines: [catchAllRule] }],
+    ['an invalid name', { let: { 'a b': 1 }, lines: [catchAllRule] }],
+  ])('rejects a mapping with %s, as the reader does', async (_, fields) => {
+    expect(fullMappingSchema.safeParse(JSON.parse(mappingText(fields))).success).toBe(false);
     expect(await rejectionOf(() => readMapping(mappingText(fields), 'm.json'))).toMatch(/^m\.json:1: /);
   });
 });

@@ -5,8 +5,8 @@ import { formatNames } from '../src/trace/mapping/formats.js';
 import { mappingSchema } from '../src/trace/mapping/schema.js';
 import { completeValue, observedValue } from '../src/trace/read/value-schema.js';
 
-// The schemas of templates and conditions, from which docs/mapping.schema.json is generated. When a mapping is read,
-// dedicated functions make the same decisions with better messages; a test compares the two.
+// The schemas of templates and conditions, from which docs/mapping.schema.json is generated. The mapping reader
+// validates these parts with its own code, which gives better error messages; a test checks that the two agree.
 
 export const mappingSchemaFile: string = resolve(import.meta.dirname, '../../../../docs/mapping.schema.json');
 
@@ -83,7 +83,7 @@ const format = z
   .meta({ id: 'format', description: 'How text is parsed into a record.' });
 
 /** The complete schema of a mapping file. */
-export const wholeMapping: z.ZodType = mappingSchema({
+export const fullMappingSchema: z.ZodType = mappingSchema({
   template,
   condition,
   format,
@@ -92,5 +92,5 @@ export const wholeMapping: z.ZodType = mappingSchema({
 });
 
 export function mappingSchemaText(): string {
-  return `${JSON.stringify(z.toJSONSchema(wholeMapping), undefined, 2)}\n`;
+  return `${JSON.stringify(z.toJSONSchema(fullMappingSchema), undefined, 2)}\n`;
 }

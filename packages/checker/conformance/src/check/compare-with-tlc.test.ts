@@ -1,7 +1,7 @@
 import { explore, instantiate } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { type Change, constants, counter } from '../../test/counter.js';
+import { type CounterOverrides, constants, counter } from '../../test/counter.js';
 import { check } from './compare-with-tlc.js';
 import { evaluateOperators } from './operators/evaluate-typescript.js';
 import type { TlcExport } from './sides/tlc-export.js';
@@ -13,7 +13,7 @@ function exported(): TlcExport {
   return { graph, operators: evaluateOperators(system, states) };
 }
 
-function checked(change: Change) {
+function checked(change: CounterOverrides) {
   return check(instantiate(counter(change), constants), exported());
 }
 

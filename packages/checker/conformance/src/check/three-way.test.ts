@@ -1,6 +1,6 @@
 import { explore, instantiate } from '@synod/spec';
 import { expect, it } from 'vitest';
-import { type Change, constants, counter } from '../../test/counter.js';
+import { type CounterOverrides, constants, counter } from '../../test/counter.js';
 import { compareSides } from './compare-graphs.js';
 import { compareResults } from './compare-with-tlc.js';
 import type { Divergence } from './divergence.js';
@@ -17,13 +17,13 @@ import { exploreTypeScript } from './sides/typescript.js';
 
 const system = instantiate(counter(), constants);
 
-function explored(change: Change): TypeScriptResult {
+function explored(change: CounterOverrides): TypeScriptResult {
   const options = { expected: 5, startsAnywhere: false };
   return exploreTypeScript(instantiate(counter(change), constants), options);
 }
 
 /** A stand-in for the result of the compiled specification. */
-function asCompiled(change: Change): CompiledResult {
+function asCompiled(change: CounterOverrides): CompiledResult {
   const { graph, operators, expanded } = explored(change);
   return { graph, operators, expanded, broken: [] };
 }
@@ -34,14 +34,14 @@ function compared({
   compiled = {},
   code = {},
 }: {
-  tlc?: Change;
-  compiled?: Change;
-  code?: Change;
+  tlc?: CounterOverrides;
+  compiled?: CounterOverrides;
+  code?: CounterOverrides;
 } = {}): readonly Divergence[] {
   return compareResults(system, explored(tlc), explored(code), asCompiled(compiled)).divergences;
 }
 
-const missingStep: Change = { add: (n, by, max) => (n + by < max ? [n + by] : []) };
+const missingStep: CounterOverrides = { add: (n, by, max) => (n + by < max ? [n + by] : []) };
 
 it('three identical sides conform', () => {
   const verdict = compareResults(system, explored({}), explored({}), asCompiled({}));
@@ -74,7 +74,9 @@ it('transitions of one action that the same sides lack are reported once, with a
 });
 
 it('a transition that only the compiled specification has is reported with the targets on all sides', () => {
-  const wrapsAround: Change = { add: (n, by, max) => (n + by <= max ? [n + by] : n === max ? [0] : []) };
+  const wrapsAround: CounterOverrides = {
+    add: (n, by, max) => (n + by <= max ? [n + by] : n === max ? [0] : []),
+  };
   const [first] = compared({ compiled: wrapsAround });
   expect(first).toMatchObject({
     onlyIn: 'compiled',
@@ -94,7 +96,7 @@ it('an initial state divergence lists the sides that have the state', () => {
 });
 
 it('a state that the export lacks is matched across the other two sides', () => {
-  const extraInitial: Change = { start: [0, 7] };
+  const extraInitial: CounterOverrides = { start: [0, 7] };
   const comparison = compared({ compiled: extraInitial, code: extraInitial });
   expect(comparison.filter(({ type }) => type === 'initial')).toMatchObject([
     { type: 'initial', sides: { has: ['compiled', 'actual'], lacks: ['expected'] }, state: { n: 7 } },
@@ -102,8 +104,8 @@ it('a state that the export lacks is matched across the other two sides', () => 
 });
 
 it('an operator divergence reports all three values', () => {
-  const odd: Change = { even: (n) => n % 2 === 1 };
-  const none: Change = { even: () => 'none' };
+  const odd: CounterOverrides = { even: (n) => n % 2 === 1 };
+  const none: CounterOverrides = { even: () => 'none' };
   const values = (changes: Parameters<typeof compared>[0]): readonly object[] =>
     compared(changes).filter(({ type }) => type === 'operator');
   expect(values({ code: odd })).toMatchObject([
@@ -121,7 +123,7 @@ it('an operator divergence reports all three values', () => {
 });
 
 it('an operator that differs in two ways in different states is reported twice', () => {
-  const oddUpTo = (last: number): Change => ({ even: (n) => (n % 2 === 0) !== n <= last });
+  const oddUpTo = (last: number): CounterOverrides => ({ even: (n) => (n % 2 === 0) !== n <= last });
   const comparison = compared({ code: oddUpTo(1), compiled: oddUpTo(3) });
   expect(comparison.filter(({ type }) => type === 'operator')).toMatchObject([
     { expected: 'TRUE', compiled: 'FALSE', actual: 'FALSE', count: 2 },
@@ -141,7 +143,7 @@ it('unexpanded states of a truncated side are not compared', () => {
 });
 
 it('results give the same verdict after a structured clone', () => {
-  const changes: readonly Change[] = [{}, missingStep, { small: (n) => n < 2 }, { start: [1] }];
+  const changes: readonly CounterOverrides[] = [{}, missingStep, { small: (n) => n < 2 }, { start: [1] }];
   for (const change of changes) {
     const [code, compiled] = [explored(change), asCompiled(change)];
     const afterClone = compareResults(

@@ -20,7 +20,7 @@ describe('the order of events', () => {
     expect(order.needs(0, 1)).toEqual([1]);
   });
 
-  it('by clocks: an event depends on exactly the events that its clock has reached', async () => {
+  it('by clocks: an event depends on exactly the events that its vector clock covers', async () => {
     const events = [
       clocked('q', 1, { q: 2, p: 2 }),
       clocked('p', 0, { p: 2 }),
@@ -51,7 +51,7 @@ describe('the order of events', () => {
     expect(orderEvents(trace).processes).toEqual(['p']);
   });
 
-  it('by times: an event depends on those that ended before it started, but not at the same time', async () => {
+  it('by timestamps: an event depends on those that ended strictly before it started', async () => {
     const events = [timed('p', 0, 0, 5), timed('p', 1, 6, 8), timed('q', 0, 5, 9), timed('q', 1, 9, 9)];
     const order = orderEvents(await ticksTrace(events, { order: 'interval' }));
     expect(order.needs(1, 0)).toEqual([0, 0]);
@@ -59,7 +59,7 @@ describe('the order of events', () => {
     expect(order.needs(0, 1)).toEqual([1, 0]);
   });
 
-  it('by times: depending on an event implies depending on the earlier events of its process', async () => {
+  it('by timestamps: depending on an event implies depending on the earlier events of its process', async () => {
     // The first event of p ends late. The second follows it by seq, and ends before q starts.
     const events = [timed('p', 0, 0, 9), timed('p', 1, 1, 2), timed('q', 0, 5, 6)];
     const order = orderEvents(await ticksTrace(events, { order: 'interval' }));
@@ -76,7 +76,7 @@ describe('the order of events', () => {
       'nanoseconds with an exponent',
       (time: number) => `1.772442847500000${String(time).padStart(3, '0')}e18`,
     ],
-  ])('by times with any number of digits: %s', (_, write) => {
+  ])('by timestamps: keeps the full precision of %s', (_, write) => {
     const times = [
       ['p', 0, 0, 50],
       ['q', 0, 50, 99],
@@ -107,7 +107,7 @@ describe('the order of events', () => {
     expect(() => orderEvents(trace)).toThrow('event 0 of q each precede the other');
   });
 
-  it('is rejected if times contradict seq', async () => {
+  it('is rejected if timestamps contradict seq', async () => {
     const trace = await ticksTrace([timed('p', 0, 5, 6), timed('p', 1, 1, 2)], { order: 'interval' });
     expect(() => orderEvents(trace)).toThrow('started after a later event of the same process had ended');
   });

@@ -21,7 +21,7 @@ async function validate(space: StateSpace, events: readonly object[], header: ob
 }
 
 describe.each(spaces)('a trace validated against a %s', (_, space) => {
-  it('conforms exactly if a behaviour matches its events', async () => {
+  it('conforms if and only if a behaviour matches its events', async () => {
     expect(
       await validate(space, [tick('a', 1), tick('b', 1), tick('a', 2), { action: 'Strike' }]),
     ).toMatchObject({
@@ -60,7 +60,7 @@ describe.each(spaces)('a trace validated against a %s', (_, space) => {
     });
   });
 
-  it('matches an event without an action with any single step or stuttering', async () => {
+  it('lets an event without an action match any single step, including a stuttering step', async () => {
     const seen = (a: number, b: number) => ({ state: { hands: { a, b } } });
     expect(await validate(space, [seen(0, 0), seen(1, 0), seen(1, 1), seen(1, 1)])).toMatchObject({
       conforms: true,
@@ -79,7 +79,7 @@ describe.each(spaces)('a trace validated against a %s', (_, space) => {
     });
   });
 
-  it('may give some parameters or none', async () => {
+  it('may omit some or all parameters', async () => {
     expect(await validate(space, [{ action: 'Tick' }, { action: 'Strike', params: {} }])).toMatchObject({
       conforms: true,
     });
@@ -110,8 +110,8 @@ describe.each(spaces)('a trace validated against a %s', (_, space) => {
 
   it('gives the same result when validated incrementally', async () => {
     const trace = await ticksTrace([tick('a', 1), tick('b', 1), tick('b', 1), tick('b', 2)]);
-    const following = followTrace(trace.header, space);
-    expect(trace.events.map((event) => following.push(event))).toEqual([true, true, false, false]);
+    const follower = followTrace(trace.header, space);
+    expect(trace.events.map((event) => follower.push(event))).toEqual([true, true, false, false]);
   });
 
   it('throws at the frontier limit or the deadline', async () => {

@@ -65,6 +65,6 @@ it.each([
   expect([count(partial), count({ '#exact': partial })]).not.toConformTo(model);
 });
 
-it('compares a Map in full after a partial value with the same entries', () => {
+it('compares a Map exactly, even after a partial #map with the same entries', () => {
   expect([count({ '#map': [[1, 2]] }), count(sequence(2))]).not.toConformTo(model);
 });

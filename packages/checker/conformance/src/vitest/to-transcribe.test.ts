@@ -5,7 +5,7 @@ import './index.js';
 import { toTranscribe } from './to-transcribe.js';
 
 const module = new URL('../../test/lock/Lock.tla', import.meta.url);
-const jammed: typeof Lock = {
+const lockWithoutGiveUp: typeof Lock = {
   ...Lock,
   *Next(k, s) {
     for (const step of Lock.Next(k, s)) if (step.action !== 'GiveUp') yield step;
@@ -20,8 +20,8 @@ it('passes for a specification that is equivalent to its module', async () => {
 });
 
 it('fails with the first difference and a path to it', async () => {
-  await expect(jammed).not.toTranscribe(module);
-  await expect(expect(jammed).toTranscribe(module)).rejects.toThrow(
+  await expect(lockWithoutGiveUp).not.toTranscribe(module);
+  await expect(expect(lockWithoutGiveUp).toTranscribe(module)).rejects.toThrow(
     /Lock\.tla: .*GiveUp\(alice\).*\n {2}after 1 steps?:\n {4}1\. Ask\(alice\)/,
   );
 });
@@ -36,7 +36,7 @@ it.each<[string, unknown, unknown, RegExp]>([
   ],
   ['a value that is not a specification', {}, module, /an object with Init and Next/],
   ['no module', Lock, undefined, /expects the path of a TLA\+ module/],
-])('throws, with or without not, for %s', async (_, specification, path, message) => {
+])('throws, with or without .not, for %s', async (_, specification, path, message) => {
   await expect(expect(specification).toTranscribe(path as string)).rejects.toThrow(message);
   await expect(expect(specification).not.toTranscribe(path as string)).rejects.toThrow(message);
 });
@@ -45,7 +45,7 @@ it('fails the test even if it is not awaited', async () => {
   const task: { promises?: Promise<unknown>[] } = {};
   const context = { isNot: false, testPath: join(import.meta.dirname, 'x.test.ts'), task };
   const path = relative(process.cwd(), module.pathname);
-  const result = toTranscribe(context, jammed, path);
+  const result = toTranscribe(context, lockWithoutGiveUp, path);
   // vitest awaits these at the end of a test.
   await expect(Promise.all(task.promises ?? [])).rejects.toThrow(/GiveUp/);
   expect((await result).pass).toBe(false);

@@ -45,11 +45,11 @@ function forms(events: readonly object[], name: string): readonly (readonly [str
     ['its path', path],
     ['its URL', pathToFileURL(path)],
     ['the text of its URL', pathToFileURL(path).href],
-    ['a packed file', file(`${name}.gz`, gzipSync(text))],
+    ['a gzipped file', file(`${name}.gz`, gzipSync(text))],
     ['its text', text],
     ['its events', events as TraceInput],
     ['its events with a header', [header, ...events] as TraceInput],
-    ['a trace', readExecutionSync(text, 'there')],
+    ['a parsed trace', readExecutionSync(text, 'there')],
   ];
 }
 
@@ -88,7 +88,7 @@ describe('toConformTo', () => {
     ['no events', [], /has no events/],
     ['an empty string', '', /empty string/],
     ['only a header', textOf([header]), /^the trace: the trace has no events/],
-    ['no trace', '{"a": 1}', /unrecognized format/],
+    ['JSON that is not a trace', '{"a": 1}', /unrecognized format/],
     ['an invalid line', `${textOf([header])}x\n{}\n`, /^the trace:2: this line is not JSON/],
     ['an event with an invalid field', [{ action: 'Add', para: 1 }], /^the trace\[0\]: .*para/],
     ['a value that is not an event', [add(1), undefined], /^the trace\[1\]: /],
@@ -106,9 +106,9 @@ describe('toConformTo', () => {
       /constants\.Max: the trace has 9, but Counter in TypeScript has 4/,
     ],
     ['a number', 7, /got number/],
-    ['nothing', undefined, /got undefined/],
+    ['undefined', undefined, /got undefined/],
     ['null', null, /expected a path/],
-  ])('throws, with or without not, for %s', (_, input, message) => {
+  ])('throws, with or without .not, for %s', (_, input, message) => {
     expect(failure(() => expect(input).toConformTo(model))).toMatch(message);
     expect(failure(() => expect(input).not.toConformTo(model))).toMatch(message);
   });
@@ -173,10 +173,10 @@ describe('toCover', () => {
     ['events instead of traces', good, { steps: 0 }, /traces\[0\]: expected a path/],
     ['empty thresholds', all, {}, /at least one threshold/],
     ['no thresholds', all, undefined, /at least one threshold/],
-    ['no percentage', all, { steps: 950 }, /from 0 to 100/],
+    ['a threshold above 100', all, { steps: 950 }, /from 0 to 100/],
     ['a diverging trace', [good, bad], { steps: 1 }, /^event 2: Add\(2\) does not lead to the logged state/],
     ['an unreadable trace', [good, join(dir, 'none')], { steps: 1 }, /No such file/],
-  ])('throws, with or without not, for %s', (_, traces, thresholds, message) => {
+  ])('throws, with or without .not, for %s', (_, traces, thresholds, message) => {
     expect(failure(() => expect(traces).toCover(model, thresholds as object))).toMatch(message);
     expect(failure(() => expect(traces).not.toCover(model, thresholds as object))).toMatch(message);
   });

@@ -1,12 +1,13 @@
 import { explore, instantiate, type StateGraph } from '@synod/spec';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Change, constants, counter } from '../../../test/counter.js';
+import { type CounterOverrides, constants, counter } from '../../../test/counter.js';
 import { certificateDifference, DigestSum, sha256 } from './certificate.js';
 import { certifyGraph } from './from-compiled.js';
 import { type CertifiedSource, certifyExport } from './from-tlc-export.js';
 
-const graphOf = (change: Change = {}): StateGraph => explore(instantiate(counter(change), constants)).graph;
+const graphOf = (change: CounterOverrides = {}): StateGraph =>
+  explore(instantiate(counter(change), constants)).graph;
 
 describe('DigestSum', () => {
   it('is order-independent and propagates carries between bytes', () => {
@@ -34,7 +35,7 @@ describe('a certificate', () => {
     expect(certificateDifference(certifyGraph(graphOf()), certifyGraph(other))).toBeUndefined();
   });
 
-  it.each<[string, Change, RegExp]>([
+  it.each<[string, CounterOverrides, RegExp]>([
     ['an extra initial state', { start: [0, 1] }, /2 initial states, but the certificate has 1/],
     ['a different initial state', { start: [1] }, /initial states that differ/],
     [

@@ -4,17 +4,17 @@ import { log, mapped, mapping, rejectionOf, traced } from '../../../test/mapping
 import { parseLogfmt } from './logfmt.js';
 import { readMappedLog } from './read-log.js';
 
-/** The values of a template in the records of a log. */
+/** Evaluates a template on each record of a log. */
 async function values(fields: object, template: unknown, ...lines: readonly unknown[]): Promise<unknown[]> {
   const events = await mapped({ ...fields, lines: [{ state: { x: template } }] }, ...lines);
   return events.map((event) => (event as { state: { x: unknown } }).state.x);
 }
 
-const sat = [{ when: { '$.msg': 'sat' }, action: 'Sit' }, { ignore: true }];
-const spans = '$.resourceSpans[*].scopeSpans[*].spans[*]';
+const satRules = [{ when: { '$.msg': 'sat' }, action: 'Sit' }, { ignore: true }];
+const spansPath = '$.resourceSpans[*].scopeSpans[*].spans[*]';
 const attribute = (key: string, stringValue: string): object => ({ key, value: { stringValue } });
 const span = (user: string): object => ({ attributes: [attribute('x', 'y'), attribute('user', user)] });
-const batch = {
+const otlpBatch = {
   resourceSpans: [
     { resource: { id: 1 }, scopeSpans: [{ spans: [span('ann'), span('ben')] }, { spans: [] }] },
     { resource: { id: 2 }, scopeSpans: [{ spans: [span('cy')] }] },
@@ -22,7 +22,7 @@ const batch = {
 };
 
 describe('logfmt', () => {
-  it('types only unquoted values, and rounds no number', () => {
+  it('infers types only for unquoted values, and never rounds a number', () => {
     expect(
       parseLogfmt(String.raw`INFO a=1 b="1" c=true d=007 e= "f g"="x\"\x41\n" h=a=b n=9007199254740993`),
     ).toEqual({
@@ -90,24 +90,24 @@ describe('records', () => {
     ['a repeated key', { format: 'logfmt' }, '$.a', ['t=1 a=1 a=2 t=1'], [2]],
     ['text after JSON', { format: ['json', 'json-in-text'] }, '$.a', ['{"a":1} (f:1)'], [1]],
     [
-      'a journal message as bytes',
+      'a journald message encoded as a byte array',
       { decode: { '$.MESSAGE': 'logfmt' } },
       '$.MESSAGE.a',
       [{ MESSAGE: bytes }],
       [1],
     ],
     [
-      'strings inside a batch',
+      'JSON-encoded strings inside a batch',
       { split: '$.all[*]', decode: { '$.m': 'json' } },
       ['$.m.a', '$.#parent.id'],
       [{ id: 7, all: [{ m: '{"a":1}' }] }],
       [[1, 7]],
     ],
     [
-      'spans',
-      { split: spans },
+      'OpenTelemetry spans',
+      { split: spansPath },
       ["$.attributes[?(@.key=='user')].value.stringValue", '$.#parent.#parent.resource.id'],
-      [batch],
+      [otlpBatch],
       [
         ['ann', 1],
         ['ben', 1],
@@ -134,24 +134,24 @@ describe('records', () => {
     [{ format: [{ pattern: '^(?<msg>sat)' }, 'logfmt'] }, 'sat', `sat a=${'x'.repeat(12_000)}`],
     [{ format: 'json-in-text' }, { msg: 'sat' }, 'sg":"sat","user":{"id":1}}'],
   ])('never ignores a corrupt line with %j', async (fields, good, corrupt) => {
-    const { leftOut } = await traced({ ...fields, otherLines: 'ignore', lines: sat }, good, corrupt);
+    const { leftOut } = await traced({ ...fields, otherLines: 'ignore', lines: satRules }, good, corrupt);
     expect(leftOut).toMatchObject([{ count: 1, damaged: 2 }]);
   });
 
-  it('reads archives first, each with its own name, even if the current file is empty', async () => {
+  it('reads rotated files first, each under its own name, even if the current file is empty', async () => {
     const archives = [{ ...log({ msg: 'sat' }, 'oops'), file: 'log.1' }];
-    const { events, leftOut } = await readMappedLog(mapping({ lines: sat }), { ...log(), archives });
+    const { events, leftOut } = await readMappedLog(mapping({ lines: satRules }), { ...log(), archives });
     expect(events.map(({ place }) => place)).toEqual([{ file: 'log.1', line: 1 }]);
     expect(leftOut).toMatchObject([{ file: 'log.1', lines: [2] }]);
   });
 });
 
-describe('advice', () => {
+describe('the error message suggests a fix', () => {
   it.each<[object, unknown, string]>([
     [{}, 'level=INFO msg=sat', 'looks like logfmt; set "format": "logfmt"'],
     [{}, 'INFO {"msg":"sat"} (a.py:1)', 'set "format": "json-in-text"'],
     [{}, 'INFO\tsat\t{"user":"ann"}', '$.#before'],
-    [{}, batch, `set "split": "${spans}"`],
+    [{}, otlpBatch, `set "split": "${spansPath}"`],
     [{}, { log: '{"msg":"sat"}\n' }, 'set "decode": {"$.log": "json"}'],
     [
       { lines: [{ when: { '$.log.msg': 'sat' }, action: 'A' }] },
@@ -170,7 +170,7 @@ describe('advice', () => {
     [{ format: { pattern: '(.*)' } }, '', 'needs a named group'],
     [{ timeZone: 'Mars' }, '', 'timeZone: expected "UTC"'],
   ])('for %j and %j', async (fields, line, advice) => {
-    expect(await rejectionOf(() => traced({ lines: sat, ...fields }, line))).toContain(advice);
+    expect(await rejectionOf(() => traced({ lines: satRules, ...fields }, line))).toContain(advice);
   });
 });
 

@@ -1,7 +1,7 @@
 import { InputError } from '@synod/tla';
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
-import { wholeMapping } from '../../../test/mapping-schema.js';
+import { fullMappingSchema } from '../../../test/mapping-schema.js';
 import { readMapping } from './compile.js';
 import { readMappedLog } from './read-log.js';
 
@@ -27,7 +27,7 @@ const { tree: value } = fc.letrec((tie) => ({
 }));
 const path = fc.constantFrom('$', '$.a', '$.a[0]', '$["a"]', '$.x', '@', '@[0]', 'A', 'a');
 const conversion = fc.constantFrom('int', 'string', 'boolean', 'set', 'contains', 'function', 'microseconds');
-const expression = fc.constantFrom('a', '(.)', '^.*$', '(x)?');
+const regex = fc.constantFrom('a', '(.)', '^.*$', '(x)?');
 /** Mostly valid templates. */
 const { template } = fc.letrec<{ template: unknown }>((tie) => ({
   template: fc.oneof(
@@ -42,7 +42,7 @@ const { template } = fc.letrec<{ template: unknown }>((tie) => ({
       arbitrary: fc.record(
         {
           '#from': tie('template'),
-          match: expression,
+          match: regex,
           each: tie('template'),
           map: fc.constant('t'),
           as: conversion,
@@ -99,7 +99,7 @@ describe('an arbitrary mapping applied to an arbitrary log', () => {
         try {
           const read = readMapping(JSON.stringify(json), 'm');
           // Every mapping that is accepted must match the published schema.
-          const { error } = wholeMapping.safeParse(JSON.parse(JSON.stringify(json)));
+          const { error } = fullMappingSchema.safeParse(JSON.parse(JSON.stringify(json)));
           if (error !== undefined) throw error;
           await readMappedLog(read, { chunks: [text], file: 'log' });
           seen.traces += 1;

@@ -14,30 +14,32 @@ describe('a rule', () => {
 
   it.each([
     ['a constant', { '$.name': 'A' }, true],
-    ['another constant', { '$.name': 'B' }, false],
+    ['a different constant', { '$.name': 'B' }, false],
     ['a constant of another type', { '$.n': '1' }, false],
     ['null', { '$.none': null }, true],
     ['null, for a missing field', { '$.nothing': null }, false],
-    ['an element', { '$.deep.list[0]': 'a' }, true],
+    ['an array element', { '$.deep.list[0]': 'a' }, true],
     ['a list that contains the value', { '$.n': [0, 1] }, true],
     ['a list that lacks the value', { '$.n': [0, 2] }, false],
-    ['a match', { '$.text': { match: '^x \\d$' } }, true],
-    ['a partial match', { '$.text': { match: ' ' } }, true],
-    ['a match of a number', { '$.n': { match: '^1$' } }, true],
-    ['another match', { '$.text': { match: '^y' } }, false],
-    ['a match of an array', { '$.deep.list': { match: 'a' } }, false],
-    ['a match of a missing field', { '$.nothing': { match: '' } }, false],
-    ['a field being present', { '$.none': { exists: true } }, true],
-    ['a field being absent', { '$.nothing': { exists: false } }, true],
-    ['a present field being absent', { '$.none': { exists: false } }, false],
+    ['a matching regex', { '$.text': { match: '^x \\d$' } }, true],
+    ['a regex that matches a substring', { '$.text': { match: ' ' } }, true],
+    ['a regex applied to a number', { '$.n': { match: '^1$' } }, true],
+    ['a non-matching regex', { '$.text': { match: '^y' } }, false],
+    ['a regex applied to an array', { '$.deep.list': { match: 'a' } }, false],
+    ['a regex applied to a missing field', { '$.nothing': { match: '' } }, false],
+    ['the presence of a present field', { '$.none': { exists: true } }, true],
+    ['the absence of a missing field', { '$.nothing': { exists: false } }, true],
+    ['the absence of a present field', { '$.none': { exists: false } }, false],
     ['several fields that all match', { '$.n': 1, '$.name': 'A' }, true],
     ['several fields of which one differs', { '$.n': 1, '$.name': 'B' }, false],
     ['nothing', {}, true],
-  ])('with a condition on %s', async (_, when, fits) => {
+  ])('with a condition on %s', async (_, when, matches) => {
     const lines = [{ when, action: 'Fits' }, { action: 'Other' }].slice(
       Object.keys(when).length === 0 ? 1 : 0,
     );
-    expect(await mapped({ lines }, line)).toEqual([{ action: fits && lines.length > 1 ? 'Fits' : 'Other' }]);
+    expect(await mapped({ lines }, line)).toEqual([
+      { action: matches && lines.length > 1 ? 'Fits' : 'Other' },
+    ]);
   });
 
   it('applies if it is the first that matches', async () => {
@@ -127,8 +129,8 @@ describe('a log', () => {
     expect(await rejectionOf(() => traced(fields, { name: 'A' }, 'panic: oh', { name: 'B' }))).toBe(
       'log:2: this line is not JSON, and m.json sets "otherLines" to "refuse". Remove the line from the log, or change that setting.',
     );
-    const cut = { chunks: ['{"name":"A"}\n{"name":"B"'], file: 'log' };
-    const { warnings } = await readMappedLog(mapping(fields), cut);
+    const truncated = { chunks: ['{"name":"A"}\n{"name":"B"'], file: 'log' };
+    const { warnings } = await readMappedLog(mapping(fields), truncated);
     expect(warnings[0]).toBe('log: line 2 was skipped (not JSON): truncated by an incomplete write');
   });
 
@@ -140,11 +142,11 @@ describe('a log', () => {
       'm.json: the mapping produces no events from log: no line is JSON. Line 1 looks like plain text; set "format" in the mapping to a regular expression with named groups, such as {"pattern": "^(?<time>\\\\S+) (?<msg>.*)$"}.',
     ],
     [
-      'other lines',
+      'only lines without the expected field',
       [{ nam: 'A', level: 1 }],
       'm.json: the mapping produces no events from log: its first line has nam, level; rule 1 (A) expects "A" at $.name, but found nothing. Check the paths and values in "when".',
     ],
-    ['other values', [{ name: 'a' }], 'expects "A" at $.name, but found "a". Check'],
+    ['only non-matching values', [{ name: 'a' }], 'expects "A" at $.name, but found "a". Check'],
     ['scalars', [42], 'its first line is 42; rule 1'],
     [
       'only ignored lines',
@@ -164,18 +166,18 @@ describe('a log', () => {
   });
 
   it('with an invalid value is rejected with the line and the rule', async () => {
-    const value = [byName('A', { state: { x: '$.x' } })];
+    const stateRules = [byName('A', { state: { x: '$.x' } })];
     expect(
-      await rejectionOf(() => traced({ lines: value }, { name: 'A', x: 1 }, { name: 'A', x: null })),
+      await rejectionOf(() => traced({ lines: stateRules }, { name: 'A', x: 1 }, { name: 'A', x: null })),
     ).toMatch(
       /^log:2: state\.x: .*null.* \(The event was produced by rule 1 \(A\) of m\.json\. .*"map": \{"null": "None"\}.*\)$/,
     );
     const deep = `{"name":"A","x":${'['.repeat(9999)}${']'.repeat(9999)}}`;
-    expect(await rejectionOf(() => traced({ lines: value }, deep))).toContain(
+    expect(await rejectionOf(() => traced({ lines: stateRules }, deep))).toContain(
       'log:1: state.x: the value is nested more',
     );
-    const process = [byName('A', { process: '$.x' })];
-    expect(await rejectionOf(() => traced({ lines: process }, { name: 'A', x: 1 }))).toContain(
+    const processRules = [byName('A', { process: '$.x' })];
+    expect(await rejectionOf(() => traced({ lines: processRules }, { name: 'A', x: 1 }))).toContain(
       'log:1: process must be a string',
     );
   });
@@ -209,7 +211,7 @@ describe('a log of several processes', () => {
     expect(seqs).toEqual([0, 1]);
   });
 
-  it('can be ordered by times', async () => {
+  it('can be ordered by timestamps', async () => {
     const time = (field: string): object => ({ '#from': field, as: 'microseconds' });
     const fields = {
       order: 'interval',
@@ -223,13 +225,13 @@ describe('a log of several processes', () => {
       u: '1970-01-01T00:00:01Z',
     });
     expect(events[0]).toMatchObject({ process: 'p', seq: 0, start: 1, end: 1_000_000 });
-    const late = { name: 'A', p: 'p', t: '1970-01-01T00:00:02Z', u: '1970-01-01T00:00:01Z' };
-    expect(await rejectionOf(() => traced(fields, late))).toBe(
+    const endsBeforeStart = { name: 'A', p: 'p', t: '1970-01-01T00:00:02Z', u: '1970-01-01T00:00:01Z' };
+    expect(await rejectionOf(() => traced(fields, endsBeforeStart))).toBe(
       'log:1: start: 2000000 is after "end", which is 1000000.',
     );
   });
 
-  it('can be ordered by clocks with renamed processes', async () => {
+  it('can be ordered by vector clocks with renamed processes', async () => {
     const clock = { '#from': '$.vc', each: [{ '#from': '@[0]', map: 'node' }, '@[1]'], as: 'function' };
     const node = { '#from': '$.p', map: 'node' };
     const fields = {

@@ -3,7 +3,7 @@ import { log, mapped, rejectionOf } from '../../../test/mapping-log.js';
 import { readMapping } from './compile.js';
 import { readMappedLog } from './read-log.js';
 
-/** The value that a template gives for a line. */
+/** Evaluates a template on one log line. */
 async function evaluate(template: unknown, line: unknown, overrides: object = {}): Promise<unknown> {
   const [event] = await mapped({ lines: [{ state: { x: template }, ...overrides }] }, line);
   return (event as { readonly state: { readonly x: unknown } }).state.x;
@@ -63,7 +63,7 @@ describe('a template', () => {
   });
 
   it.each([
-    ['an integer', { '#from': '$.flag', match: 'x', as: 'int', else: 9 }, 9],
+    ['the default if the regex does not match', { '#from': '$.flag', match: 'x', as: 'int', else: 9 }, 9],
     ['an integer from a string', { '#from': '$.text', match: '\\d+', as: 'int' }, 12],
     ['the text of the capture group', { '#from': '$.text', match: 'term (?<t>\\d+)', as: 'int' }, 7],
     ['a large integer from a string', { '#from': '$.big', as: 'int' }, { '#bigint': '9007199254740993' }],
@@ -72,13 +72,13 @@ describe('a template', () => {
     ['a Boolean from a string', { '#from': '$.flag', as: 'boolean' }, true],
     ['a set from an array', { '#from': '$.list', as: 'set' }, { '#set': [3, 1] }],
     ['a partial set', { '#from': '$.list', as: 'contains' }, { '#contains': [3, 1] }],
-    ['another value', { '#from': '$.id', map: { '3': 'n3' } }, 'n3'],
+    ['a value from a lookup table', { '#from': '$.id', map: { '3': 'n3' } }, 'n3'],
     ['a default for null', { '#from': '$.none', map: { null: 'None' } }, 'None'],
     ['a default for an unmapped value', { '#from': '$.node', map: { a: 1 }, else: 'other' }, 'other'],
     ['a default for a missing value', { '#from': '$.nothing', else: '$.id' }, 3],
-    ['each element', { '#from': '$.list', each: { '#from': '@', as: 'string' } }, ['3', '1']],
+    ['one result per element', { '#from': '$.list', each: { '#from': '@', as: 'string' } }, ['3', '1']],
     [
-      'each element, with the line',
+      'one result per element, with access to the fields of the line',
       { '#from': '$.list', each: ['@', '$.id'] },
       [
         [3, 3],
@@ -106,7 +106,7 @@ describe('a template', () => {
       },
     ],
     [
-      'nested each',
+      'a set from each nested array',
       { '#from': { '#constant': [[1], [2, 3]] }, each: { '#from': '@', as: 'set' } },
       [{ '#set': [1] }, { '#set': [2, 3] }],
     ],
@@ -123,7 +123,7 @@ describe('a template', () => {
     expect(await evaluate({ '#from': '$.t', as: 'microseconds' }, { t: text })).toBe(value);
   });
 
-  it('uses names from let and from groups', async () => {
+  it('uses variables bound by "let" and by named capture groups', async () => {
     const fields = {
       tables: { node: { '12': 'n12' } },
       let: { prefix: '$.node', both: ['$<prefix>', '$.id'] },
@@ -179,7 +179,7 @@ describe('a line is rejected if its rule cannot produce', () => {
       '$.nothing is missing ($ has id, text, node, big, flag, none, list, peers, progress, from, tag)',
     ],
     ['an element of a set', { '#set': ['$.nothing'] }, '$.nothing is missing'],
-    ['an argument', { '$.nothing': 1 }, '$.nothing is missing'],
+    ['an object key', { '$.nothing': 1 }, '$.nothing is missing'],
     ['a value', { a: ['$.nothing'] }, '$.nothing is missing'],
     [
       'a field of an element',
@@ -255,7 +255,7 @@ describe('a line is rejected if its rule cannot produce', () => {
     expect(text).toContain('1e+22 exceeds 2^53 and is written with an exponent');
   });
 
-  it('a string value for a name', async () => {
+  it('a string to interpolate for $<name>', async () => {
     const lines = [{ when: { '$.node': { match: 'x?(?<g>y)?' } }, action: 'A$<g>' }];
     expect(await rejectionOf(() => mapped({ lines }, line))).toContain(
       'the capture group g did not match; rule 1 of m.json needs this value for action',
@@ -267,7 +267,7 @@ describe('a line is rejected if its rule cannot produce', () => {
   });
 });
 
-describe('a number with more digits than JavaScript keeps', () => {
+describe('an integer that exceeds double precision', () => {
   const long = '{"n":1772442847500000101,"id":9007199254740993}';
 
   it.each([

@@ -18,6 +18,6 @@ it.each<[Json, string, boolean]>([
   expect(matches(readPattern(json, 'x', {}), parseValue(text))).toBe(expected);
 });
 
-it('offers both interpretations of the keys as candidates for a parameter', () => {
+it('a numeric key in a parameter may denote either a string or an integer', () => {
   expect(interpretations({ 1: 5 })?.map(key)).toEqual([key({ 1: 5 }), key([5])]);
 });

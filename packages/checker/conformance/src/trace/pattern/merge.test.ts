@@ -31,7 +31,7 @@ it.each([
   expect(mergePatterns(pattern(a), pattern(b))).toEqual(expected);
 });
 
-it('a value matches the merged pattern exactly if it matches both', () => {
+it('a value matches the merged pattern if and only if it matches both patterns', () => {
   const patterns = [
     '{}',
     '{"a":1}',

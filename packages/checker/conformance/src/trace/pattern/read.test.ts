@@ -17,7 +17,7 @@ function errorFor(json: string): string {
       return error.message;
     throw error;
   }
-  throw new Error(`${json} is read`);
+  throw new Error(`${json} was not rejected`);
 }
 
 describe('a pattern matches the right values', () => {
@@ -165,7 +165,7 @@ describe('nesting', () => {
     expect(errorFor(nested(maxDepth + levels))).toMatch(/nested more than 500 levels deep/);
   });
 
-  it.each(shapes)('of %s without bound does not overflow the stack', (_, wrap) => {
+  it.each(shapes)('of %s far beyond the limit does not overflow the stack', (_, wrap) => {
     const [before = '', after = ''] = wrap('\0').split('\0');
     const times = 50_000;
     expect(errorFor(before.repeat(times) + 1 + after.repeat(times))).toMatch(

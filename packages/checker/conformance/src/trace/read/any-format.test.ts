@@ -7,7 +7,7 @@ import { readExecution } from './any-format.js';
 const read = (text: string, size = 1_000_000): Promise<Trace> =>
   readExecution({ chunks: inChunks(new TextEncoder().encode(text), size), file: 'log' });
 
-const expected =
+const expectedFormats =
   'expected a trace that starts with {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace written by TLC with -dumpTrace json.';
 
 describe('the trace format is detected from the content', () => {
@@ -45,21 +45,21 @@ describe('the trace format is detected from the content', () => {
   });
 
   it.each([
-    ['nothing', '', 'log: the file is empty; expected a trace.'],
-    ['blanks', ' \n\n', 'log: the file is empty; expected a trace.'],
-    ['prose', 'Dear reader,\n', `log: unrecognized format; ${expected}`],
-    ['gzip', '\x1f\x8b\x08', `log: unrecognized format; ${expected}`],
-    ['an array', '[{"a":1}]', `log: unrecognized format; ${expected}`],
-    ['another JSON', '{"a":1}', `log: unrecognized format; ${expected}`],
+    ['an empty file', '', 'log: the file is empty; expected a trace.'],
+    ['a whitespace-only file', ' \n\n', 'log: the file is empty; expected a trace.'],
+    ['prose', 'Dear reader,\n', `log: unrecognized format; ${expectedFormats}`],
+    ['gzip', '\x1f\x8b\x08', `log: unrecognized format; ${expectedFormats}`],
+    ['an array', '[{"a":1}]', `log: unrecognized format; ${expectedFormats}`],
+    ['unrelated JSON', '{"a":1}', `log: unrecognized format; ${expectedFormats}`],
     [
       'a state graph',
       '{"graph":1,"variables":["x"],"states":0}\n',
-      `log: this is a state graph, not a trace; ${expected}`,
+      `log: this is a state graph, not a trace; ${expectedFormats}`,
     ],
     [
       'a state graph as one JSON document',
       '{"header":{},"states":[],"steps":[]}',
-      `log: this is a state graph, not a trace; ${expected}`,
+      `log: this is a state graph, not a trace; ${expectedFormats}`,
     ],
     [
       'a trace without its header',

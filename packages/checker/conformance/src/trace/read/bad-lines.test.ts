@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { fileOf, rejectionOf } from '../../../test/traces.js';
 import { readTrace } from './parser.js';
 
-const total = '{"trace":1,"spec":"Paxos"}';
+const minimalHeader = '{"trace":1,"spec":"Paxos"}';
 const step = '{"action":"Phase1a"}';
 
 const read = (...lines: string[]): ReturnType<typeof readTrace> =>
@@ -11,10 +11,14 @@ const read = (...lines: string[]): ReturnType<typeof readTrace> =>
 describe('a file that is not a trace is rejected', () => {
   const header = (fields: string): [string, string] => [`{"trace":1,"spec":"P",${fields}}`, step];
   it.each<[string, string[], string]>([
-    ['nothing', [], 'log: the file is empty; expected a trace that starts with a header line.'],
+    ['an empty file', [], 'log: the file is empty; expected a trace that starts with a header line.'],
     ['blank lines', ['', '  '], 'log: the file is empty; expected a trace that starts with a header line.'],
-    ['no events', [total], 'log: the trace has no events, so there is nothing to validate.'],
-    ['blanks alone', [total, '', ' '], 'log: the trace has no events, so there is nothing to validate.'],
+    ['no events', [minimalHeader], 'log: the trace has no events, so there is nothing to validate.'],
+    [
+      'a header followed only by blank lines',
+      [minimalHeader, '', ' '],
+      'log: the trace has no events, so there is nothing to validate.',
+    ],
     [
       'no header',
       [step],
@@ -31,13 +35,17 @@ describe('a file that is not a trace is rejected', () => {
       'log:1: this line is not JSON, or it is truncated; expected one JSON object per line.',
     ],
     [
-      'another version',
+      'an unsupported version',
       ['{"trace":2,"odd":1}', step],
       'log:1: trace: unsupported format version 2; expected 1.',
     ],
-    ['no version', ['{"trace":"1"}', step], 'log:1: trace: unsupported format version "1"; expected 1.'],
+    [
+      'a non-numeric version',
+      ['{"trace":"1"}', step],
+      'log:1: trace: unsupported format version "1"; expected 1.',
+    ],
     ['no module', ['{"trace":1}', step], 'log:1: spec must be a string, but is missing.'],
-    ['an empty name', ['{"trace":1,"spec":""}', step], 'log:1: spec must not be empty, but is "".'],
+    ['an empty module name', ['{"trace":1,"spec":""}', step], 'log:1: spec must not be empty, but is "".'],
     [
       'a mistyped field',
       header('"hiden":["A"]'),
@@ -54,7 +62,7 @@ describe('a file that is not a trace is rejected', () => {
       'log:1: the header has an unknown field "__proto__"; put custom data in "meta".',
     ],
     [
-      'another order',
+      'an unknown order',
       header('"order":"causal"'),
       'log:1: order must be "total", "clock" or "interval", but is "causal".',
     ],
@@ -100,7 +108,7 @@ describe('a file that is not a trace is rejected', () => {
   });
 
   it('a trace whose only event is truncated', async () => {
-    const reading = readTrace({ chunks: [`${total}\n{"acti`], file: 'log' });
+    const reading = readTrace({ chunks: [`${minimalHeader}\n{"acti`], file: 'log' });
     expect(await rejectionOf(() => reading)).toMatch(/^log: the trace has no events/);
   });
 });
@@ -118,7 +126,7 @@ describe('a line that is not an event is rejected', () => {
       'log:3: this line is not JSON: NaN is not a JSON number, although Python writes it; use null or a string instead.',
     ],
     [
-      total,
+      minimalHeader,
       'log:3: found a second header (the first is on line 1). Each run needs its own file; the program may have appended to the trace of an earlier run.',
     ],
     ['null', 'log:3: the event must be an object, but is null.'],
@@ -179,7 +187,7 @@ describe('a line that is not an event is rejected', () => {
     ['{"action":"A","start":"now"}', 'log:3: start must be a number, but is "now".'],
     ['{"action":"A","end":1e999}', 'log:3: end must be a number, but is Infinity.'],
   ])('%s', async (line, message) => {
-    expect(await rejectionOf(() => read(total, step, line))).toBe(message);
+    expect(await rejectionOf(() => read(minimalHeader, step, line))).toBe(message);
   });
 
   it('with a short message, however long its names and values are', async () => {
@@ -190,20 +198,21 @@ describe('a line that is not an event is rejected', () => {
       `{"state":{"${long}":null}}`,
       `{"state":{"x":{"${long}":null}}}`,
     ];
-    for (const line of lines) expect((await rejectionOf(() => read(total, line))).length).toBeLessThan(300);
+    for (const line of lines)
+      expect((await rejectionOf(() => read(minimalHeader, line))).length).toBeLessThan(300);
   });
 
   it('however deeply it is nested', async () => {
     const deep = `${'['.repeat(50_000)}${']'.repeat(50_000)}`;
-    expect(await rejectionOf(() => read(total, deep))).toBe(
+    expect(await rejectionOf(() => read(minimalHeader, deep))).toBe(
       'log:2: the event must be an object, but is an array.',
     );
-    expect(await rejectionOf(() => read(total, `{"action":${deep}}`))).toBe(
+    expect(await rejectionOf(() => read(minimalHeader, `{"action":${deep}}`))).toBe(
       'log:2: action must be a string, but is an array.',
     );
-    expect(await rejectionOf(() => read(total, `{"state":{"x":${deep}}}`))).toMatch(
+    expect(await rejectionOf(() => read(minimalHeader, `{"state":{"x":${deep}}}`))).toMatch(
       /^log:2: state\.x: the value is nested more/i,
     );
-    expect((await read(total, `{"action":"A","meta":${deep}}`)).events).toHaveLength(1);
+    expect((await read(minimalHeader, `{"action":"A","meta":${deep}}`)).events).toHaveLength(1);
   });
 });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { runs } from '../../../../tla/fuzz/random.js';
 import { fuzzExecutions } from '../../../test/trace-fuzz.js';
 
-/** This many runs reach every reader. `npm run fuzz` runs more. */
+/** Enough runs to exercise the reader of every format. `npm run fuzz` runs more. */
 const count = runs(150);
 
 it('mutated traces are either read or rejected with a one-line InputError', async () => {

@@ -73,7 +73,7 @@ describe('a trace in the Informal Trace Format', () => {
     expect((await read(itf({ loop: 0 }))).events).toHaveLength(1);
   });
 
-  it('with a single state also has it as an event, so that it is compared', async () => {
+  it('with a single state also yields that state as an event, so that it is validated', async () => {
     const { header, events } = await read(itf({}));
     expect([observedJson(header.init), ...events.map(({ state }) => observedJson(state))]).toEqual([
       { x: 0, y: [] },
@@ -90,11 +90,11 @@ describe('a trace in the Informal Trace Format', () => {
     [{ source: 7, module: '' }, undefined],
     ['Paxos', undefined],
     [null, undefined],
-  ])('names its module in %j', async (meta, spec) => {
+  ])('takes its module name, if any, from the metadata %j', async (meta, spec) => {
     expect((await read(itf({ '#meta': meta }))).header.spec).toBe(spec);
   });
 
-  it('has its params as constants', async () => {
+  it('has its "params" read as constants', async () => {
     const { header, events } = await read(
       itf({
         params: ['N', 'M'],
@@ -122,7 +122,7 @@ describe('a trace in the Informal Trace Format', () => {
     expect(warnings).toEqual([
       'log: __InLoop, __saved_x, __temporal_t_1, __saved___temporal_t_1, __Live_init: not compared, because Apalache adds them to its traces.',
     ]);
-    // A variable of the specification may also start with __. It is recognized by its saved copy.
+    // A variable of the specification may also start with __. It is recognized by Apalache's __saved_ copy of it.
     const own = await read(
       itf({ vars: [...vars, '__x', '__saved___x'], states: [{ x: 0, ...added, __x: 2, __saved___x: 2 }] }),
     );

@@ -11,7 +11,7 @@ const event = (process: string, seq: number, ownClock: number = seq + 1): object
   clock: { [process]: ownClock },
 });
 
-/** One file of an execution, with these header fields. */
+/** Reads one file of a multi-file trace, with the given header fields and events. */
 function part(file: string, header: object, ...events: readonly object[]): Promise<Trace> {
   const lines = [{ trace: 1, spec: 'P', order: 'clock', ...header }, ...events].map((line) =>
     JSON.stringify(line),
@@ -20,7 +20,7 @@ function part(file: string, header: object, ...events: readonly object[]): Promi
 }
 const join = async (...parts: readonly Promise<Trace>[]): Promise<Trace> =>
   joinTraces(await Promise.all(parts));
-const numbered = 'Events are numbered from 0, without gaps or duplicates.';
+const numberingHint = 'Events are numbered from 0, without gaps or duplicates.';
 
 describe('joined traces', () => {
   it('have one header and all events, file by file', async () => {
@@ -44,7 +44,7 @@ describe('joined traces', () => {
     expect([await models('M', 'M'), await models('M', 'N')]).toEqual(['M', undefined]);
   });
 
-  it('may write the same constants differently', async () => {
+  it('may encode the same constants differently', async () => {
     const constants = [
       { V: ['v1', 'v2'], Q: [['a', 'b'], ['c']], N: 3 },
       { N: { '#bigint': '3' }, Q: { '#set': [['c'], { '#set': ['b', 'a'] }] }, V: ['v2', 'v1'] },
@@ -54,11 +54,11 @@ describe('joined traces', () => {
   });
 
   it('keep the warnings of each file', async () => {
-    const cut = readTrace({
+    const truncated = readTrace({
       chunks: [fileOf('{"trace":1,"spec":"P","order":"clock"}', JSON.stringify(event('b', 0))), '{"'],
       file: 'two',
     });
-    expect((await join(part('one', {}, event('a', 0)), cut)).warnings).toEqual([
+    expect((await join(part('one', {}, event('a', 0)), truncated)).warnings).toEqual([
       expect.stringMatching(/^two:3: skipped the last line/),
     ]);
   });
@@ -100,13 +100,13 @@ describe('incompatible files are rejected', () => {
       'two:1: init.x: contradicts one.',
     ],
   ])('different %s', async (_, one, two, message) => {
-    const time = { process: 'b', seq: 0, start: 0, end: 0, action: 'A', clock: { b: 1 } };
-    expect(await rejectionOf(() => join(part('one', one, event('a', 0)), part('two', two, time)))).toBe(
+    const timedEvent = { process: 'b', seq: 0, start: 0, end: 0, action: 'A', clock: { b: 1 } };
+    expect(await rejectionOf(() => join(part('one', one, event('a', 0)), part('two', two, timedEvent)))).toBe(
       message,
     );
   });
 
-  it('total orders', async () => {
+  it('several totally ordered files', async () => {
     const parts = ['one', 'two'].map((file) => part(file, { order: 'total' }, event(file, 0)));
     expect(await rejectionOf(() => join(...parts))).toBe(
       'two:1: order: with "total", the steps of this file and of one cannot be ordered. Logs of several processes need "clock" or "interval". Join the parts of a rotated log with "cat OLDER NEWER | synod validate -".',
@@ -131,28 +131,28 @@ describe('a process whose events are in several files', () => {
 
   it.each<[string, object[], object[], string]>([
     [
-      'repeats',
+      'repeats a seq',
       [event('a', 0), event('a', 1)],
       [event('a', 1)],
-      `two:2: seq: process a repeats 1 (one:3); expected 2. ${numbered}`,
+      `two:2: seq: process a repeats 1 (one:3); expected 2. ${numberingHint}`,
     ],
     [
-      'repeats a seq',
+      'repeats an out-of-order seq',
       [event('b', 0), event('a', 3)],
       [event('a', 3)],
-      `two:2: seq: process a repeats 3 (one:3); expected 0. ${numbered}`,
+      `two:2: seq: process a repeats 3 (one:3); expected 0. ${numberingHint}`,
     ],
     [
       'has a gap',
       [event('a', 0)],
       [event('a', 2)],
-      `two:2: seq: process a jumps from 0 (one:2) to 2; expected 1. ${numbered}`,
+      `two:2: seq: process a jumps from 0 (one:2) to 2; expected 1. ${numberingHint}`,
     ],
     [
       'does not start at 0',
       [event('b', 0)],
       [event('a', 2)],
-      `two:2: seq: process a starts at 2; expected 0. ${numbered}`,
+      `two:2: seq: process a starts at 2; expected 0. ${numberingHint}`,
     ],
     [
       'has decreasing clocks',

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { JsonValueScanner } from './json-values.js';
 import { splitLines } from './split-lines.js';
 
-/** Each value with its line number, and the lines without one: `!` corrupt, `…` truncated, `-` other. */
+/** Lists each JSON value with its line number. Other lines are `!` (corrupt), `…` (truncated) or `-` (not JSON). */
 function parsedValues(text: string, flattenArrays = true): readonly string[] {
   const lines = splitLines('log');
   const values = new JsonValueScanner({ flattenArrays });
@@ -115,7 +115,7 @@ describe('a fragment of a value is never a value itself', () => {
     expect(parsedValues(text)).toEqual(expected);
   });
 
-  it('and a file that ends anywhere within a value is truncated', () => {
+  it('a file that ends anywhere within a value is reported as truncated', () => {
     const complete = '[\n{"a":1},\n{"b":\n{"c":"x"}}';
     for (let length = complete.indexOf('{"b"') + 1; length < complete.length; length++) {
       // The newline is written last.

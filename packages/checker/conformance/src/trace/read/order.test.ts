@@ -7,9 +7,9 @@ const read = (order: string, ...events: readonly object[]): ReturnType<typeof re
   const chunks = [fileOf(JSON.stringify({ trace: 1, spec: 'P', order }), ...lines)];
   return readTrace({ chunks, file: 'log' });
 };
-const numbered = 'Events are numbered from 0, without gaps or duplicates.';
+const numberingHint = 'Events are numbered from 0, without gaps or duplicates.';
 
-/** An event of process p or q, with the given own clock entry. */
+/** An event of process p or q. `ownClock` is the process's own entry in the vector clock. */
 const p = (seq: number, ownClock: number = seq + 1): object => ({
   process: 'p',
   seq,
@@ -34,7 +34,7 @@ describe('in a total order', () => {
     ],
     ['events without a process are numbered separately', [{ seq: 0 }, { process: 'q', seq: 0 }, { seq: 1 }]],
     ['a line without seq may use up a number', [{ seq: 0 }, {}, {}, { seq: 3 }]],
-    ['or not', [{ seq: 0 }, {}, {}, { seq: 1 }, { seq: 2 }]],
+    ['a line without seq need not use up a number', [{ seq: 0 }, {}, {}, { seq: 1 }, { seq: 2 }]],
     ['clocks and times are not compared', [{ clock: { p: 2 }, start: 5, end: 3 }, { clock: { p: 1 } }]],
   ])('%s', async (_, events) => {
     expect((await read('total', ...events)).events).toHaveLength(events.length);
@@ -44,7 +44,7 @@ describe('in a total order', () => {
     [
       'does not begin with 0',
       [{ process: 'p', seq: 1 }],
-      `log:2: seq: process p starts at 1; expected 0. ${numbered}`,
+      `log:2: seq: process p starts at 1; expected 0. ${numberingHint}`,
     ],
     [
       'has a gap',
@@ -53,27 +53,27 @@ describe('in a total order', () => {
         { process: 'q', seq: 0 },
         { process: 'p', seq: 3 },
       ],
-      `log:4: seq: process p jumps from 0 (line 2) to 3; expected 1. ${numbered}`,
+      `log:4: seq: process p jumps from 0 (line 2) to 3; expected 1. ${numberingHint}`,
     ],
     [
-      'has a gap that lines without it do not fill',
+      'has a gap too large for the unnumbered lines to fill',
       [{ seq: 0 }, {}, { seq: 3 }],
-      `log:4: seq: the unnamed process jumps from 0 (line 2) to 3; expected 1. ${numbered}`,
+      `log:4: seq: the unnamed process jumps from 0 (line 2) to 3; expected 1. ${numberingHint}`,
     ],
     [
-      'has a gap after one that was filled',
+      'has a gap that only an earlier unnumbered line could fill',
       [{ seq: 0 }, {}, { seq: 1 }, { seq: 3 }],
-      `log:5: seq: the unnamed process jumps from 1 (line 4) to 3; expected 2. ${numbered}`,
+      `log:5: seq: the unnamed process jumps from 1 (line 4) to 3; expected 2. ${numberingHint}`,
     ],
     [
       'repeats',
       [{ seq: 0 }, { seq: 0 }],
-      `log:3: seq: the unnamed process goes back from 0 (line 2) to 0; expected 1. ${numbered}`,
+      `log:3: seq: the unnamed process goes back from 0 (line 2) to 0; expected 1. ${numberingHint}`,
     ],
     [
-      'goes back',
+      'decreases',
       [{ seq: 0 }, { seq: 1 }, { seq: 0 }],
-      `log:4: seq: the unnamed process goes back from 1 (line 3) to 0; expected 2. ${numbered}`,
+      `log:4: seq: the unnamed process goes back from 1 (line 3) to 0; expected 2. ${numberingHint}`,
     ],
   ])('a seq that %s is rejected', async (_, events, message) => {
     expect(await rejectionOf(() => read('total', ...events))).toBe(message);
@@ -97,31 +97,35 @@ describe('in clock order', () => {
       'log:2: clock: missing the entry for "p", the process that logged the event.',
     ],
     [
-      'an inherited property as its own entry',
+      'no entry for a process named after an Object.prototype property',
       [{ process: 'toString', seq: 0, clock: { q: 1 } }],
       'log:2: clock: missing the entry for "toString", the process that logged the event.',
     ],
     [
-      'an own entry that does not advance',
+      'a local clock entry that does not advance',
       [p(0, 4), p(1, 4)],
       "log:3: clock: process p's own entry is 4 at seq 1, after 4 at seq 0 (line 2); it must increase with every event.",
     ],
     [
-      'an own entry that decreases',
+      'a local clock entry that decreases',
       [q(0), p(1, 3), p(0, 4)],
       "log:3: clock: process p's own entry is 3 at seq 1, after 4 at seq 0 (line 4); it must increase with every event.",
     ],
-    ['a seq that starts above 0', [p(1), p(2)], `log:2: seq: process p starts at 1; expected 0. ${numbered}`],
+    [
+      'a seq that starts above 0',
+      [p(1), p(2)],
+      `log:2: seq: process p starts at 1; expected 0. ${numberingHint}`,
+    ],
     [
       'a gap',
       [p(0), q(0), p(4), p(3)],
-      `log:5: seq: process p jumps from 0 (line 2) to 3; expected 1. ${numbered}`,
+      `log:5: seq: process p jumps from 0 (line 2) to 3; expected 1. ${numberingHint}`,
     ],
-    ['a duplicate seq', [p(0), p(1), p(0)], `log:4: seq: process p repeats 0; expected 2. ${numbered}`],
+    ['a duplicate seq', [p(0), p(1), p(0)], `log:4: seq: process p repeats 0; expected 2. ${numberingHint}`],
     [
       'a duplicate out-of-order seq',
       [p(0), p(2), p(2)],
-      `log:4: seq: process p repeats 2 (line 3); expected 1. ${numbered}`,
+      `log:4: seq: process p repeats 2 (line 3); expected 1. ${numberingHint}`,
     ],
   ])('%s is rejected', async (_, events, message) => {
     expect(await rejectionOf(() => read('clock', ...events))).toBe(message);
@@ -159,7 +163,7 @@ describe('in interval order', () => {
     [
       'a gap',
       [event(0, 0, 1), event(2, 2, 3)],
-      `log:3: seq: process p jumps from 0 (line 2) to 2; expected 1. ${numbered}`,
+      `log:3: seq: process p jumps from 0 (line 2) to 2; expected 1. ${numberingHint}`,
     ],
   ])('%s is rejected', async (_, events, message) => {
     expect(await rejectionOf(() => read('interval', ...events))).toBe(message);

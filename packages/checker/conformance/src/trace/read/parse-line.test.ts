@@ -32,7 +32,7 @@ describe('the schema accepts everything that the fast check accepts', () => {
   it.each([
     ['header', header, headerSchema(z, any), isValidHeaderFast],
     ['event', { action: 'A' }, eventSchema(z, any), isValidEventFast],
-  ] as const)('with any value in any field of the %s', (_, line, schema, isPlain) => {
+  ] as const)('with any value in any field of the %s', (_, line, schema, isValidFast) => {
     const fields = [
       'trace',
       'spec',
@@ -67,7 +67,7 @@ describe('the schema accepts everything that the fast check accepts', () => {
               `${base === line ? ',' : ''}"${field}":${JSON.stringify(value)}}`,
             ),
           ) as unknown;
-          if (!isPlain(json)) continue;
+          if (!isValidFast(json)) continue;
           accepted += 1;
           expect(schema.safeParse(json).success, JSON.stringify(json)).toBe(true);
         }

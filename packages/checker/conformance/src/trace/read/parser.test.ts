@@ -7,8 +7,8 @@ import { readExecutionSync } from './any-format-sync.js';
 import { TraceParser } from './parser.js';
 import { streamTrace } from './stream.js';
 
-/** The full parser's result for a file, or its error. */
-async function parsed(bytes: Uint8Array): Promise<unknown> {
+/** The line-by-line parser's result for a file, or its error. */
+async function parseLineByLine(bytes: Uint8Array): Promise<unknown> {
   return resultOrError(async () => {
     const { header, events: stream, warnings } = await streamTrace({ chunks: [bytes], file: 'log' });
     const events = [];
@@ -17,11 +17,11 @@ async function parsed(bytes: Uint8Array): Promise<unknown> {
   });
 }
 
-async function read(bytes: Uint8Array, size: number): Promise<unknown> {
+async function parseFast(bytes: Uint8Array, chunkSize: number): Promise<unknown> {
   return resultOrError(() => {
     const reader = new TraceParser({ file: 'log' });
-    for (let offset = 0; offset < bytes.length; offset += size)
-      reader.push(bytes.slice(offset, offset + size));
+    for (let offset = 0; offset < bytes.length; offset += chunkSize)
+      reader.push(bytes.slice(offset, offset + chunkSize));
     const { header, events, warnings } = reader.finish();
     return { header, events, warnings };
   });
@@ -29,32 +29,32 @@ async function read(bytes: Uint8Array, size: number): Promise<unknown> {
 
 async function resultOrError(run: () => unknown): Promise<unknown> {
   try {
-    return inOrder(await run());
+    return mapsToLists(await run());
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return [error.code, error.message, error.place];
   }
 }
 
-/** Converts Maps to lists, so that their order, which reports preserve, is compared too. */
-function inOrder(value: unknown): unknown {
-  if (value instanceof Map) return [...value].map(inOrder);
-  if (Array.isArray(value)) return value.map(inOrder);
+/** Converts Maps to lists so that entry order is compared too, because it shows in reports. */
+function mapsToLists(value: unknown): unknown {
+  if (value instanceof Map) return [...value].map(mapsToLists);
+  if (Array.isArray(value)) return value.map(mapsToLists);
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, inOrder(inner)]));
+  return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, mapsToLists(inner)]));
 }
 
 const header = '{"trace":1,"spec":"Paxos"}';
 
-/** JSON formatted as various programs write it. */
-const written = fc.constantFrom<(line: unknown) => string>(
+/** JSON serializers that differ in whitespace, as those of real programs do. */
+const serializers = fc.constantFrom<(line: unknown) => string>(
   (line) => JSON.stringify(line),
   (line) => JSON.stringify(line).replaceAll(/(?<=["\]}0-9el])([:,])(?=["[{\d-])/g, '$1 '),
   (line) => ` ${JSON.stringify(line)}\t`,
 );
 
 /** A line that is usually valid, so that parsing gets past the first few lines. */
-const plainLine = fc.record(
+const typicalLine = fc.record(
   {
     action: fc.constantFrom('Phase1a', 'Phase1b', 'é', 'a\\b'),
     params: fc.constantFrom<unknown>({ b: 0 }, { b: 1 }, [0], { a: 'a1' }, {}, []),
@@ -74,13 +74,13 @@ const plainLine = fc.record(
 );
 
 const lines = fc.tuple(
-  fc.array(fc.oneof({ weight: 30, arbitrary: plainLine }, { weight: 1, arbitrary: eventLines }), {
+  fc.array(fc.oneof({ weight: 30, arbitrary: typicalLine }, { weight: 1, arbitrary: eventLines }), {
     minLength: 1,
     maxLength: 8,
   }),
   // Lines are repeated, so that their values are cached the second time.
   fc.array(fc.nat(7), { maxLength: 30 }),
-  written,
+  serializers,
 );
 
 const texts = lines.map(([distinct, repeatedIndices, write]) => {
@@ -97,7 +97,7 @@ describe('the fast path agrees with the line-by-line parser', () => {
         fc.integer({ min: 1, max: 400 }),
         async (all, end, size) => {
           const bytes = new TextEncoder().encode(all.join(end) + end);
-          expect(await read(bytes, size)).toEqual(await parsed(bytes));
+          expect(await parseFast(bytes, size)).toEqual(await parseLineByLine(bytes));
         },
       ),
     );
@@ -108,7 +108,7 @@ describe('the fast path agrees with the line-by-line parser', () => {
     const last = `{"action":"A","process":"r"${seq}}`;
     const all = [header, ...Array.from({ length: 4 }, () => [...round, last]).flat(), ''];
     const bytes = new TextEncoder().encode(all.join('\n'));
-    expect(await read(bytes, 50)).toEqual(await parsed(bytes));
+    expect(await parseFast(bytes, 50)).toEqual(await parseLineByLine(bytes));
   });
 
   it('on sequence numbers, which are checked', async () => {
@@ -126,7 +126,7 @@ describe('the fast path agrees with the line-by-line parser', () => {
           return `{${parts.filter((part) => part !== undefined).join(',')}}`;
         });
         const bytes = new TextEncoder().encode([header, ...all, ''].join('\n'));
-        expect(await read(bytes, 50)).toEqual(await parsed(bytes));
+        expect(await parseFast(bytes, 50)).toEqual(await parseLineByLine(bytes));
       }),
     );
   });
@@ -164,7 +164,7 @@ describe('the fast path agrees with the line-by-line parser', () => {
             insertion === '\u00ff' ? 'latin1' : 'utf8',
           );
           const bytes = new Uint8Array(corrupted);
-          expect(await read(bytes, 100)).toEqual(await parsed(bytes));
+          expect(await parseFast(bytes, 100)).toEqual(await parseLineByLine(bytes));
         },
       ),
     );
@@ -192,11 +192,11 @@ describe('the fast path agrees with the line-by-line parser', () => {
       '[]',
       '{}',
     ];
-    const known = '{"action":"A","state":{"x":1},"params":{},"meta":1}';
+    const cachedLine = '{"action":"A","state":{"x":1},"params":{},"meta":1}';
     for (const line of tricky) {
-      for (const all of [[line], [known, line, line, known], [known, line]]) {
+      for (const all of [[line], [cachedLine, line, line, cachedLine], [cachedLine, line]]) {
         const bytes = new TextEncoder().encode([header, ...all, ''].join('\n'));
-        expect(await read(bytes, 1000), line).toEqual(await parsed(bytes));
+        expect(await parseFast(bytes, 1000), line).toEqual(await parseLineByLine(bytes));
       }
     }
   });
@@ -213,8 +213,8 @@ describe('the fast path agrees with the line-by-line parser', () => {
     ];
     for (const text of forms) {
       const bytes = new TextEncoder().encode(text);
-      const expected = await parsed(bytes);
-      expect(await read(bytes, 10), text).toEqual(expected);
+      const expected = await parseLineByLine(bytes);
+      expect(await parseFast(bytes, 10), text).toEqual(expected);
       expect((expected as Trace).events.map(({ action }) => action)).toEqual(['A', 'B', 'A']);
     }
   });

@@ -84,7 +84,7 @@ describe('invalid UTF-8 is rejected with its line', () => {
 });
 
 describe('a line that is too long', () => {
-  const limit = /^log:2: this line is longer than 16 MiB/;
+  const tooLongMessage = /^log:2: this line is longer than 16 MiB/;
 
   it('is rejected as soon as it exceeds the limit', async () => {
     const chunks = { taken: 0 };
@@ -96,11 +96,11 @@ describe('a line that is too long', () => {
         yield chunk;
       }
     }
-    expect(await rejectionOf(() => linesOf(endless()))).toMatch(limit);
+    expect(await rejectionOf(() => linesOf(endless()))).toMatch(tooLongMessage);
     expect(chunks.taken).toBe(maxLineBytes / (64 * 1024) + 1);
   });
 
-  it('is one byte longer than the limit', async () => {
+  it('is rejected at one byte over the limit, but not at the limit', async () => {
     const bytes = new Uint8Array(maxLineBytes + 3).fill(97);
     bytes.set([97, 10]);
     bytes.set([10], maxLineBytes + 2);
@@ -109,8 +109,10 @@ describe('a line that is too long', () => {
       false,
       true,
     ]);
-    const longer = Uint8Array.of(97, 10);
-    expect(await rejectionOf(() => linesOf([longer, bytes.subarray(2, -1), 'a\nb\n']))).toMatch(limit);
-    expect(await rejectionOf(() => linesOf([longer, bytes.subarray(2, -1), 'a']))).toMatch(limit);
+    const firstLine = Uint8Array.of(97, 10);
+    expect(await rejectionOf(() => linesOf([firstLine, bytes.subarray(2, -1), 'a\nb\n']))).toMatch(
+      tooLongMessage,
+    );
+    expect(await rejectionOf(() => linesOf([firstLine, bytes.subarray(2, -1), 'a']))).toMatch(tooLongMessage);
   });
 });

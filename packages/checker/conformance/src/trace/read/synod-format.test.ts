@@ -3,7 +3,7 @@ import { fileOf, inChunks, observedJson } from '../../../test/traces.js';
 import { readTrace } from './parser.js';
 import { streamTrace } from './stream.js';
 
-const total = '{"trace":1,"spec":"Paxos"}';
+const minimalHeader = '{"trace":1,"spec":"Paxos"}';
 const step = '{"action":"Phase1a"}';
 
 const read = (...lines: string[]): ReturnType<typeof readTrace> =>
@@ -31,7 +31,7 @@ describe('a trace', () => {
   });
 
   it('needs only a minimal header', async () => {
-    const { header, warnings } = await read(total, step);
+    const { header, warnings } = await read(minimalHeader, step);
     expect(header).toEqual({
       format: 'synod',
       spec: 'Paxos',
@@ -47,7 +47,7 @@ describe('a trace', () => {
 
   it('has events', async () => {
     const { events } = await read(
-      total,
+      minimalHeader,
       '{"action":"Phase1b","params":{"a":"a1"},"state":{"maxBal":{"a1":0}},"derived":{"chosen":{"#contains":["v1"]}},"process":"p","seq":0,"clock":{"p":1,"q":0},"start":-1.5,"end":2e3,"meta":[null]}',
       '',
       '{"action":"Phase1a","params":["a1",{"#set":[1]}]}',
@@ -81,9 +81,9 @@ describe('a trace', () => {
     expect(events).toHaveLength(3);
   });
 
-  it('shares the patterns of equal values and keeps different ones apart', async () => {
+  it('shares one pattern between equal values, but not between different ones', async () => {
     const { events } = await read(
-      total,
+      minimalHeader,
       ...['1', '"1"', '[1]', '"[1]"', '{"a":1}', '"{\\"a\\":1}"', '[1]', '1', 'true', '"true"'].map(
         (json) => `{"state":{"x":${json}}}`,
       ),
@@ -107,7 +107,7 @@ describe('a trace', () => {
   it('is streamed as it is written', async () => {
     const events: string[] = [];
     async function* growing(): AsyncGenerator<string> {
-      yield `${total}\n{"action":`;
+      yield `${minimalHeader}\n{"action":`;
       events.push('wrote half a line');
       yield '"A"}\n{"action":"B"}\n';
       events.push('wrote two');
@@ -123,21 +123,21 @@ describe('a trace', () => {
   });
 
   it('may end in a complete line without a newline', async () => {
-    const { events, warnings } = await readTrace({ chunks: [`${total}\n${step}`], file: 'log' });
+    const { events, warnings } = await readTrace({ chunks: [`${minimalHeader}\n${step}`], file: 'log' });
     expect([events.length, warnings]).toEqual([1, []]);
   });
 
   it('may end in a line truncated anywhere, which is skipped', async () => {
     const complete = new TextEncoder().encode('{"action":"Phase1a","state":{"x":"ä€"}}');
     for (let length = 1; length < complete.length; length++) {
-      const chunks = [`${total}\n${step}\n`, complete.subarray(0, length)];
+      const chunks = [`${minimalHeader}\n${step}\n`, complete.subarray(0, length)];
       const { events, warnings } = await readTrace({ chunks, file: 'log' });
       expect([events.length, warnings.length]).toEqual([1, 1]);
     }
   });
 
   it('parses identically from chunks of any size', async () => {
-    const bytes = fileOf(total, step, '{"state":{"x":"ä€😀"}}');
+    const bytes = fileOf(minimalHeader, step, '{"state":{"x":"ä€😀"}}');
     const complete = await readTrace({ chunks: [bytes], file: 'log' });
     for (const size of [1, 2, 7]) {
       expect(await readTrace({ chunks: inChunks(bytes, size), file: 'log' })).toEqual(complete);

@@ -24,7 +24,7 @@ beforeEach(() => {
   writeFileSync(file, 'one\n');
 });
 
-/** The text, with `|` for each rotation. */
+/** Concatenates the chunks, with `|` marking each rotation. */
 async function textOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
   const parts: Uint8Array[] = [];
   for await (const chunk of chunks) parts.push(chunk === rotationMarker ? Buffer.from('|') : chunk.slice());
@@ -90,7 +90,7 @@ const copy =
     copyFileSync(file, file + to);
 const truncate: Change = () => truncateSync(file);
 
-/** Applies one group of changes each time the reader is idle, and interrupts it right after the last group. */
+/** Applies one group of changes each time the reader is idle, and aborts the reader right after the last group. */
 function follow(groups: readonly (readonly Change[])[], losses: string[] = []): AsyncIterable<Uint8Array> {
   const stop = new AbortController();
   const pending = [...groups];

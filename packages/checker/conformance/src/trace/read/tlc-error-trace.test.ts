@@ -57,7 +57,7 @@ describe('a TLC error trace', () => {
       },
     });
 
-  it('with a single state also has it as an event', async () => {
+  it('with a single state also yields that state as an event', async () => {
     const { events } = await read('{"state":[[1,{"x":1}]],"action":[]}');
     expect(events.map(({ action, state }) => [action, observedJson(state)])).toEqual([[undefined, { x: 1 }]]);
   });
@@ -84,7 +84,7 @@ describe('a TLC error trace', () => {
       /^log: step 1\.a: null is not a TLA\+ value/,
     ],
     [
-      'a name over two lines',
+      'a variable name that contains a newline',
       '{"state":[[1,{"x":1}]],"action":[],"vars":["y\\nz"]}',
       /^log: State 1 has no value for y\\u000az/,
     ],

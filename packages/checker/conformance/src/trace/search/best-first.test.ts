@@ -25,7 +25,7 @@ interface Line {
   readonly hour: number | undefined;
 }
 
-/** A brute-force oracle: the possible states after each number of events, until none remain. */
+/** A brute-force oracle: the possible states after each prefix of the trace, up to the first mismatch. */
 function bruteForce(
   space: StateSpace,
   lines: readonly Line[],
@@ -48,6 +48,7 @@ function bruteForce(
   return layers;
 }
 
+/** The hour that clock hand `p` shows in a state of the Ticks specification. */
 function handOf(space: StateSpace, state: number, p: string): unknown {
   const [hands] = space.values(state) as unknown as [{ domain: unknown[]; values: unknown[] }];
   return hands.values[hands.domain.indexOf(p)];
@@ -102,7 +103,7 @@ describe('best-first search over hidden steps', () => {
         return space.steps(state, query);
       },
     };
-    // Each hand is observed two hours later than before, so one tick is hidden. Hidden steps can reach 64,000 states.
+    // Each event advances a clock hand by two hours, so one tick is hidden. Hidden steps can reach 64,000 states.
     const events = Array.from({ length: 30 }, (_, i) => {
       const p = names[i % 3] as string;
       return { action: 'Tick', params: { p }, state: { hands: { [p]: 2 * Math.floor(i / 3) + 2 } } };

@@ -61,14 +61,14 @@ describe('a partial-order search', () => {
   });
 
   it('checks the deadline while computing commutativity', async () => {
-    let isLate = false;
+    let isExpired = false;
     const binder = new Binder(space, { format: 'synod' });
     const { events: read } = await ticksTrace(events, { order: 'clock' });
     const kinds = [...new Set(read.map((event) => binder.kind(event)))];
-    const matcher = new Matcher(space, binder.kinds, [], { expired: () => isLate });
+    const matcher = new Matcher(space, binder.kinds, [], { expired: () => isExpired });
     const commute = commutativity(matcher, space.initial, kinds);
     expect(commute?.(0, 5)).toBe(true);
-    isLate = true;
+    isExpired = true;
     expect(() => kinds.map((kind) => commute?.(kind, 6))).toThrow('timed out');
   });
 
@@ -79,7 +79,7 @@ describe('a partial-order search', () => {
 });
 
 describe('coverage', () => {
-  it('falls back to the named actions on timeout, with a warning', async () => {
+  it('counts only the actions named in the trace after a timeout, with a warning', async () => {
     const trace = await ticksTrace(
       events.filter(({ seq }) => seq < 3),
       { order: 'clock' },
@@ -95,9 +95,11 @@ describe('coverage', () => {
     expect(complete.traces).toMatchObject([{ exact: true }]);
     for (const last of [1, checks - 1]) {
       checks = 0;
-      const late = count(() => ++checks >= last);
-      expect(late.traces).toMatchObject([{ exact: false, steps: 0 }]);
-      expect(late.warnings).toEqual([expect.stringContaining('timed out before all matching behaviours')]);
+      const timedOut = count(() => ++checks >= last);
+      expect(timedOut.traces).toMatchObject([{ exact: false, steps: 0 }]);
+      expect(timedOut.warnings).toEqual([
+        expect.stringContaining('timed out before all matching behaviours'),
+      ]);
     }
   });
 });

@@ -15,14 +15,14 @@ const [byA, ownedByA] = [{ params: { c: 'a' } }, { state: { owner: 'a' } }];
 
 it.each<[string, object, object, boolean]>([
   ['the same parameters', byA, { params: ['a'] }, true],
-  ['other parameters', byA, { params: ['b'] }, false],
+  ['different parameters', byA, { params: ['b'] }, false],
   ['a wrong state', byA, { ...byA, state: { owner: 'b' } }, false],
   ['no parameters and the same state', ownedByA, ownedByA, true],
   ['neither parameters nor state', {}, {}, false],
-  ['no parameters and another state', {}, ownedByA, false],
+  ['no parameters and a different state', {}, ownedByA, false],
   ['the same process', { ...byA, process: 'p' }, { ...byA, process: 'p' }, true],
-  ['another process', { ...byA, process: 'p' }, { ...byA, process: 'q' }, false],
-])('a repeatable action with %s', (_, first, second, conforms) => {
+  ['a different process', { ...byA, process: 'p' }, { ...byA, process: 'q' }, false],
+])('a repeatable action logged twice with %s', (_, first, second, conforms) => {
   const events = [first, second].map((event) => ({ action: 'Acquire', ...event }));
   const trace = traceOfLines({ trace: 1, spec: 'Mutex', repeatable: ['Acquire'] }, events);
   expect(validateTrace(trace, space).outcome.conforms).toBe(conforms);

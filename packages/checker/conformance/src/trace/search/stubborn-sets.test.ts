@@ -20,17 +20,18 @@ const event = fc.record({
   action: fc.constantFrom('Tick', 'Tick', 'Tick', 'Strike', 'Meet'),
   p: fc.option(fc.constantFrom(...names), { nil: undefined }),
   hour: fc.option(fc.record({ p: fc.constantFrom(...names), hour: fc.nat(2) }), { nil: undefined, freq: 3 }),
-  knows: fc.option(fc.nat(), { nil: undefined, freq: 3 }),
+  dependsOn: fc.option(fc.nat(), { nil: undefined, freq: 3 }),
 });
 
 /** Adds vector clocks to events. Each event may depend on one earlier event. */
 function withClocks(events: readonly (typeof event extends fc.Arbitrary<infer T> ? T : never)[]): object[] {
   const clocks: { [process: string]: { [process: string]: number } } = {};
   const written: { clock: { [process: string]: number } }[] = [];
-  return events.map(({ process, action, p, hour, knows }) => {
-    const known = knows === undefined ? undefined : written[knows % Math.max(1, written.length)]?.clock;
+  return events.map(({ process, action, p, hour, dependsOn }) => {
+    const dependencyClock =
+      dependsOn === undefined ? undefined : written[dependsOn % Math.max(1, written.length)]?.clock;
     const clock = { ...clocks[process] };
-    for (const [other, entry] of Object.entries(known ?? {}))
+    for (const [other, entry] of Object.entries(dependencyClock ?? {}))
       clock[other] = Math.max(clock[other] ?? 0, entry);
     clock[process] = (clocks[process]?.[process] ?? 0) + 1;
     clocks[process] = clock;
@@ -57,25 +58,25 @@ function summary({ outcome }: Validation) {
 
 describe('stubborn sets', () => {
   it('find the same maximal cuts and states as the unreduced search', async () => {
-    let smaller = 0;
+    let reducedRuns = 0;
     const property = fc.asyncProperty(
       fc.array(event, { minLength: 3, maxLength: 14 }),
       fc.boolean(),
       async (events, hasHidden) => {
         const header = { order: 'clock', ...(hasHidden ? { hidden: ['Strike'] } : {}) };
         const trace = await ticksTrace(withClocks(events), header);
-        const plain = validateTrace(trace, space);
+        const unreduced = validateTrace(trace, space);
         const reduced = validateTrace(trace, space, { patience: 0 });
-        expect(summary(reduced)).toEqual(summary(plain));
-        if (reduced.outcome.visited < plain.outcome.visited) smaller++;
+        expect(summary(reduced)).toEqual(summary(unreduced));
+        if (reduced.outcome.visited < unreduced.outcome.visited) reducedRuns++;
       },
     );
     await fc.assert(property);
     // The reduction is useless if it never skips an interleaving.
-    expect(smaller).toBeGreaterThan(5);
+    expect(reducedRuns).toBeGreaterThan(5);
   });
 
-  const first = (process: string, seq: number, clock: object) => ({
+  const firstTickOfA = (process: string, seq: number, clock: object) => ({
     process,
     seq,
     clock,
@@ -85,7 +86,9 @@ describe('stubborn sets', () => {
   });
 
   it('keep both of two events that disable each other', async () => {
-    const trace = await ticksTrace([first('a', 0, { a: 1 }), first('b', 0, { b: 1 })], { order: 'clock' });
+    const trace = await ticksTrace([firstTickOfA('a', 0, { a: 1 }), firstTickOfA('b', 0, { b: 1 })], {
+      order: 'clock',
+    });
     const { outcome } = validateTrace(trace, space, { patience: 0 });
     expect(outcome.maximal.map(({ cut }) => cut)).toEqual([
       [0, 1],
@@ -95,9 +98,9 @@ describe('stubborn sets', () => {
 
   it('keep the predecessors of a conflicting event', async () => {
     const events = [
-      first('a', 0, { a: 1 }),
+      firstTickOfA('a', 0, { a: 1 }),
       { process: 'b', seq: 0, clock: { b: 1, c: 1 }, action: 'Tick', params: { p: 'b' } },
-      first('b', 1, { b: 2, c: 1 }),
+      firstTickOfA('b', 1, { b: 2, c: 1 }),
       { process: 'c', seq: 0, clock: { c: 1 }, action: 'Tick', params: { p: 'c' } },
     ];
     const trace = await ticksTrace(events, { order: 'clock' });

@@ -37,14 +37,18 @@ async function ordered(header: object, ...events: readonly object[]): Promise<Or
 }
 
 describe('traceModule', () => {
-  it('encodes the traces, with each formula once', async () => {
-    const [one, two, once] = [{ action: 'Add', params: { k: 2 } }, { action: 'Pass' }, { state: { n: 2 } }];
+  it('encodes the traces, and defines each formula only once', async () => {
+    const [add, pass, stateOnly] = [
+      { action: 'Add', params: { k: 2 } },
+      { action: 'Pass' },
+      { state: { n: 2 } },
+    ];
     const traces = [
-      await ordered({ init: { n: 0 }, hidden: ['Pass'] }, one, two, one, once),
+      await ordered({ init: { n: 0 }, hidden: ['Pass'] }, add, pass, add, stateOnly),
       await ordered(
         { order: 'interval' },
-        { ...one, process: 'p', seq: 0, start: 1, end: 2 },
-        { ...two, process: 'q', seq: 0, start: 3, end: 4, state: { owner: 'a' }, derived: { double: -1 } },
+        { ...add, process: 'p', seq: 0, start: 1, end: 2 },
+        { ...pass, process: 'q', seq: 0, start: 3, end: 4, state: { owner: 'a' }, derived: { double: -1 } },
       ),
     ];
     const { name, module, cfg: config, tag } = traceModule(await modelOf(counter), traces);
@@ -145,12 +149,12 @@ describe('traceModule', () => {
       'ValueOfMax == OfTLC!@@(OfTLC!:>(2, [a |-> TRUE]), OfTLC!:>(ModelValue1, <<1, OfIntegers!-(0, 2)>>))',
     );
     const unknown = new Map([['Nodes', '{}']]);
-    const refused = await modelOf(counter, unknown);
+    const invalidModel = await modelOf(counter, unknown);
     const traces = [await ordered({}, { action: 'Pass' })];
-    expect(() => traceModule(refused, traces)).toThrow(
+    expect(() => traceModule(invalidModel, traces)).toThrow(
       'constants.Nodes: the module has no constant Nodes; its constants are Node, Max.',
     );
-    expect(() => traceModule({ ...refused, constants: new Map([['Node', '{']]) }, traces)).toThrow(
+    expect(() => traceModule({ ...invalidModel, constants: new Map([['Node', '{']]) }, traces)).toThrow(
       'constants.Node: Expected a value',
     );
   });

@@ -65,14 +65,14 @@ describe('tlcOutcome', () => {
     expect(reached([2, 2])).toEqual({ conforms: true, matched: 4, maximal: [], first: undefined });
   });
 
-  it('diverges at the first next event of the largest cuts', () => {
+  it('reports the first event that could extend a largest cut as the divergence', () => {
     expect(reached([1, 1], [0, 2])).toMatchObject({ conforms: false, matched: 2, first: logs[0][0] });
     expect(reached([1, 1])).toMatchObject({ matched: 2, first: logs[0][1] });
     // b depends on c, which is not matched.
     expect(reached([1, 0])).toMatchObject({ matched: 1, first: logs[1][0] });
   });
 
-  it('has a cut without states if no initial state matches', () => {
+  it('reports the empty cut, with no states, if no initial state matches', () => {
     expect(reached()).toEqual({
       conforms: false,
       matched: 0,
