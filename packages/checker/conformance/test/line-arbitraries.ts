@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 
-// Arbitraries for valid and almost valid trace lines. No name in a value is __proto__, because zod does not validate
-// that key and readPattern does.
+// Arbitraries for valid and almost valid trace lines. They never use the key __proto__ in a value, because zod does not
+// validate that key and readPattern does.
 
 const name = fc.constantFrom('a', 'a1', 'x', '', '#set', '#contains', '#exact', 'params');
-const names = fc.constantFrom('action', 'state', 'A', 'maxBal', 'a1');
+const identifier = fc.constantFrom('action', 'state', 'A', 'maxBal', 'a1');
 const shortArray = { maxLength: 3 };
 
 /** Valid and almost valid values. */
@@ -40,7 +40,7 @@ const { value } = fc.letrec<{ value: unknown }>((tie) => ({
   ),
 }));
 
-const values = fc.dictionary(names, value, { maxKeys: 2 });
+const values = fc.dictionary(identifier, value, { maxKeys: 2 });
 const count = fc.oneof(
   { weight: 12, arbitrary: fc.nat(5) },
   { weight: 1, arbitrary: fc.constantFrom<unknown>(-1, 0.5, '0', null, 2 ** 53) },
@@ -50,10 +50,10 @@ const time = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom<unknown>('now', null) },
 );
 const text = fc.oneof(
-  { weight: 20, arbitrary: names },
+  { weight: 20, arbitrary: identifier },
   { weight: 1, arbitrary: fc.constantFrom<unknown>('', 7, null, ['A']) },
 );
-const named = fc.oneof(
+const valuesByName = fc.oneof(
   { weight: 20, arbitrary: values },
   { weight: 1, arbitrary: fc.constantFrom<unknown>({}, [], 'x', null) },
 );
@@ -75,9 +75,9 @@ export const headerLines: fc.Arbitrary<object> = withExtraField(
         { weight: 1, arbitrary: fc.constantFrom<unknown>(2, '1') },
       ),
       spec: text,
-      constants: named,
+      constants: valuesByName,
       model: text,
-      init: named,
+      init: valuesByName,
       hidden: fc.oneof(fc.array(text, shortArray), fc.constantFrom<unknown>('A', {})),
       order: fc.constantFrom<unknown>('total', 'clock', 'interval', 'none', 1),
       meta: fc.jsonValue(),
@@ -86,17 +86,17 @@ export const headerLines: fc.Arbitrary<object> = withExtraField(
   ),
 );
 
-/** Any other line. */
+/** An event: any line after the header. */
 export const eventLines: fc.Arbitrary<object> = withExtraField(
   fc.record(
     {
       action: text,
-      params: fc.oneof(named, fc.array(value, shortArray)),
-      state: named,
-      derived: named,
+      params: fc.oneof(valuesByName, fc.array(value, shortArray)),
+      state: valuesByName,
+      derived: valuesByName,
       process: text,
       seq: count,
-      clock: fc.oneof(fc.dictionary(names, count, { maxKeys: 2 }), fc.constantFrom<unknown>([], 1)),
+      clock: fc.oneof(fc.dictionary(identifier, count, { maxKeys: 2 }), fc.constantFrom<unknown>([], 1)),
       start: time,
       end: time,
       meta: fc.jsonValue(),

@@ -52,7 +52,7 @@ export function mailbox(messages: number, readers: readonly string[]): Transitio
   };
 }
 
-/** Wraps a transition system as a model whose space is its explicit graph. */
+/** Explores a transition system, and returns a model backed by the explicit state graph. */
 export function graphModel<S>(system: TransitionSystem<S>): Model {
   const { graph } = explore(system);
   const formals = new Map(

@@ -14,7 +14,7 @@ export function mapping(fields: object): Mapping {
   return readMapping(mappingText(fields), 'm.json');
 }
 
-/** A log named `log` with these lines. Strings are used verbatim, and other values as JSON. */
+/** A log named `log` with these lines. Strings are used verbatim, and other values are serialized as JSON. */
 export function log(...lines: readonly unknown[]): LogSource {
   const texts = lines.map((line) => (typeof line === 'string' ? line : JSON.stringify(line)));
   return { chunks: [texts.map((line) => `${line}\n`).join('')], file: 'log' };

@@ -32,7 +32,7 @@ const replacements: readonly unknown[] = [
   { '#unserializable': 'Nat' },
 ];
 
-/** Field names that are meaningful in some format. */
+/** Field names, mostly from the supported trace formats. */
 const names: readonly string[] = [
   'trace',
   'spec',

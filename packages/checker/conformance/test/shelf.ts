@@ -51,12 +51,12 @@ export const emptyObjectCases: readonly EmptyObjectCase[] = [
     verdict: 'diverges',
   },
   {
-    title: 'selects the empty set as a parameter',
+    title: 'matches the empty set as a parameter',
     events: [{ action: 'Fill', params: { s: {} }, state: { items: { '#set': [] } } }],
     verdict: 'conforms',
   },
   {
-    title: 'selects no other set as a parameter',
+    title: 'rejects a non-empty set as a parameter',
     events: [{ action: 'Fill', params: [{}], state: { items: { '#set': [1] } } }],
     verdict: 'diverges',
   },
@@ -107,7 +107,7 @@ export const emptyObjectCases: readonly EmptyObjectCase[] = [
     warning: 'run:1: init.stock',
   },
   {
-    title: 'does not warn if the function is empty in another order',
+    title: 'does not warn if the function is empty in another interleaving',
     header: { order: 'clock' },
     events: [
       { ...at('a'), ...order },

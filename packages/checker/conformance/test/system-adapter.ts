@@ -3,18 +3,18 @@ import { type Json, key, type TlaValue, toJson } from '@synod/tla';
 import type { Adapter } from '../src/drive/adapter.js';
 
 /** Overrides that a test applies to an implementation. */
-export interface Change<S> {
+export interface AdapterOverrides<S> {
   /** Overrides the result of a step. `false` rejects the step, and undefined keeps the default. */
   readonly step?: (state: S, action: string, params: Params, next: readonly S[]) => S | false | undefined;
   readonly observe?: (state: S, all: Params) => Params;
-  /** Whether it takes the expected one of several successors. If false, it takes the last. */
+  /** Whether the adapter picks the expected successor if there are several. If false, it picks the last. */
   readonly followsExpected?: boolean;
 }
 
 export type Params = { readonly [name: string]: Json };
 
 /** Uses a transition system as its own implementation. */
-export function systemAdapter<S>(system: TransitionSystem<S>, change: Change<S> = {}): Adapter {
+export function systemAdapter<S>(system: TransitionSystem<S>, overrides: AdapterOverrides<S> = {}): Adapter {
   const initial = new Map(Array.from(system.init(), (state) => [textOf(system, state), state]));
   let state: S;
   const currentValues = (): Params => valuesOf(system, state);
@@ -26,11 +26,11 @@ export function systemAdapter<S>(system: TransitionSystem<S>, change: Change<S> 
     },
     step: (action, params, expected) => {
       const next = [...system.perform(state, action, parametersOf(system, action, params))];
-      const changed = change.step?.(state, action, params, next);
+      const changed = overrides.step?.(state, action, params, next);
       if (changed === false) return false;
       const target = JSON.stringify(expected);
       const intended =
-        change.followsExpected === false
+        overrides.followsExpected === false
           ? undefined
           : next.find((candidate) => textOf(system, candidate) === target);
       const taken = changed ?? intended ?? next.at(-1);
@@ -38,7 +38,7 @@ export function systemAdapter<S>(system: TransitionSystem<S>, change: Change<S> 
       state = taken;
       return true;
     },
-    observe: () => change.observe?.(state, currentValues()) ?? currentValues(),
+    observe: () => overrides.observe?.(state, currentValues()) ?? currentValues(),
   };
 }
 

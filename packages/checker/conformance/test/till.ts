@@ -1,4 +1,4 @@
-/** A specification whose invariants can be violated, and one of which cannot be evaluated when `cash` is 9. */
+/** A cash register whose invariants can be violated. The invariant `Partial` cannot be evaluated when `cash` is 9. */
 export const tillModule: string = String.raw`---- MODULE Till ----
 EXTENDS Integers
 VARIABLE cash
@@ -16,11 +16,12 @@ export const tillConfig = 'INIT Init\nNEXT Next\nINVARIANTS NeverNegative Small 
 
 /** A trace of Till, and the result that every engine must give when invariants are enforced. */
 export interface InvariantCase {
+  /** Completes the sentence "The invariants …". */
   readonly title: string;
   readonly header?: object;
   readonly events: readonly object[];
   readonly verdict: 'conforms' | 'diverges' | 'could not tell';
-  /** Part of the reason. */
+  /** A substring of the reported reason. */
   readonly reason?: string;
 }
 
@@ -68,7 +69,7 @@ export const invariantCases: readonly InvariantCase[] = [
     reason: negative,
   },
   {
-    title: 'differ between behaviours, but one is always violated',
+    title: 'are violated in every behaviour, though not always the same one',
     header: { init: {} },
     events: [pay(3)],
     verdict: 'diverges',

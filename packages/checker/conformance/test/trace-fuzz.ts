@@ -38,7 +38,7 @@ const itf = {
   loop: 0,
 };
 
-/** The seed traces, as lines of JSON. Single-line ones are also mutated into indented form. */
+/** The seed traces, as lines of JSON. A mutation may also pretty-print a line across several lines. */
 const corpus: readonly (readonly string[])[] = [
   clocks,
   intervals,
@@ -83,7 +83,7 @@ async function readOrMessage(chunks: Chunks, read: typeof readExecution): Promis
 
 /**
  * Checks that each mutated trace is either read or rejected with a one-line InputError, regardless of chunk boundaries,
- * and that a trace that is read can be joined with another or is rejected.
+ * and that joining an accepted trace with another either succeeds or fails with such an error.
  *
  * @throws Error that names the run, for any other result
  */
@@ -108,7 +108,7 @@ export async function fuzzExecutions(runs: number, seed: number): Promise<FuzzCo
       }
       await readOrMessage([input], (source) => readTrace({ ...source, part: true }));
     } catch (error) {
-      throw new Error(`seed ${seed}, run ${run} of the executions: ${String(error).slice(0, 500)}`, {
+      throw new Error(`seed ${seed}, trace fuzzing run ${run}: ${String(error).slice(0, 500)}`, {
         cause: error,
       });
     }

@@ -19,9 +19,9 @@ import { randomTrace } from './oracle/random-trace.js';
 import { traceSchemaFile, traceSchemaText } from './trace-schema.js';
 
 const published = JSON.parse(readFileSync(traceSchemaFile, 'utf8')) as Schema;
-const fits = validator(published);
-const isHeader = (json: unknown): boolean => fits(json, { $ref: '#/$defs/header' });
-const isEvent = (json: unknown): boolean => fits(json, { $ref: '#/$defs/event' });
+const matchesSchema = validator(published);
+const isHeader = (json: unknown): boolean => matchesSchema(json, { $ref: '#/$defs/header' });
+const isEvent = (json: unknown): boolean => matchesSchema(json, { $ref: '#/$defs/event' });
 
 /** Whether the reader accepts its input. */
 function isAccepted(read: () => unknown): boolean {
@@ -35,16 +35,16 @@ function isAccepted(read: () => unknown): boolean {
 }
 
 describe('the trace schema', () => {
-  it('is published unchanged', () => {
+  it('matches the published JSON file', () => {
     expect(published).toEqual(JSON.parse(traceSchemaText()));
   });
 
   it('accepts the lines of generated traces, as readTrace does', async () => {
-    const material = jobs();
+    const spec = jobs();
     for (let run = 0; run < runs(30); run++) {
       const rng = random(5, run);
-      const good = randomTrace(material, rng);
-      for (const draft of [good, mutateTrace(good, material, rng)]) {
+      const good = randomTrace(spec, rng);
+      for (const draft of [good, mutateTrace(good, spec, rng)]) {
         const lines = linesOfDraft(draft);
         const invalid = [
           ...(isHeader(lines.header) ? [] : [lines.header]),
@@ -61,7 +61,7 @@ describe('the trace schema', () => {
 describe('the zod schema, the published schema and the reader agree', () => {
   const values = { complete: completeValue, observed: observedValue };
   // No schema can express that the arguments of a #map are distinct.
-  const repeats = (json: unknown): boolean =>
+  const hasDuplicateMapKeys = (json: unknown): boolean =>
     JSON.stringify(json, (_, inner: unknown) => {
       const pairs = (inner as { '#map'?: unknown } | null)?.['#map'];
       if (!Array.isArray(pairs)) return inner;
@@ -73,14 +73,14 @@ describe('the zod schema, the published schema and the reader agree', () => {
     ['events', eventLines, eventSchema(z, values), isEvent, readEvent],
   ] as const;
 
-  it.each(cases)('on %s', (_, lines, schema, isPublished, read) => {
+  it.each(cases)('on %s', (_, lines, schema, matchesPublishedSchema, read) => {
     const counts = { read: 0, refused: 0 };
     const property = fc.property(lines, (line) => {
       // Round-trip through JSON, as if read from a file.
       const json = JSON.parse(JSON.stringify(line)) as unknown;
-      fc.pre(!repeats(json));
+      fc.pre(!hasDuplicateMapKeys(json));
       const accepted = isAccepted(() => read(json, createPatternReader(), {}));
-      expect([schema.safeParse(json).success, isPublished(json)]).toEqual([accepted, accepted]);
+      expect([schema.safeParse(json).success, matchesPublishedSchema(json)]).toEqual([accepted, accepted]);
       if (accepted) counts.read += 1;
       else counts.refused += 1;
     });

@@ -6,7 +6,7 @@ import type { StepCall } from '../src/drive/adapter.js';
 import { modelOf } from '../src/model/from-spec.js';
 import type { Model } from '../src/model/model.js';
 import type { ActionName, Observed, Vocabulary } from '../src/model/vocabulary.js';
-import { counter, constants as some } from './counter.js';
+import { counter, constants as counterConstants } from './counter.js';
 
 const a1 = modelValue('a1');
 const constants = {
@@ -54,7 +54,7 @@ describe('the types of a model', () => {
     const models: readonly Model<Vocabulary>[] = [
       paxos,
       modelOf(Voting, constants),
-      modelOf(counter(), some),
+      modelOf(counter(), counterConstants),
     ];
     expect(models.map(({ spec }) => spec)).toEqual(['Paxos', 'Voting', 'Counter']);
     expectTypeOf(paxos).toExtend<Model>();

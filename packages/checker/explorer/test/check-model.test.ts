@@ -32,13 +32,13 @@ FourStates == TLCGet("distinct") = 4
 FiveStates == TLCGet("distinct") = 5
 Doubled == [double |-> 2 * x]`;
 
-function counter(cfg: string, extra = ''): string {
+function writeCounterModel(cfg: string, extra = ''): string {
   const text = `---- MODULE M ----\nEXTENDS Integers, TLC\nVARIABLE x${definitions}\n${extra}\n====\n`;
   return writeModel('M', { M: text }, cfg);
 }
 
 const check = (cfg: string, options?: CheckModelOptions): Promise<CheckResult> =>
-  checkModel(counter(cfg), options);
+  checkModel(writeCounterModel(cfg), options);
 const values = (trace: Trace | undefined) => trace?.steps.map(({ state }) => state['x']);
 const passed = (result: CheckResult) => result.passed.map(({ name }) => name);
 const unchecked = (result: CheckResult) => result.unchecked.map(({ name, status }) => `${name} ${status}`);
@@ -62,7 +62,7 @@ describe('holds', () => {
   });
 
   it('accepts file URLs, another cfg file and a library', async () => {
-    const library = counter('SPECIFICATION Spec');
+    const library = writeCounterModel('SPECIFICATION Spec');
     const spec = writeModel('Top', { Top: '---- MODULE Top ----\nEXTENDS M\n====' }, 'not a cfg file');
     const cfg = pathToFileURL(join(dirname(library), 'M.cfg'));
     const result = await checkModel(pathToFileURL(spec).href, { cfg, libraries: [dirname(library)] });
@@ -74,7 +74,7 @@ describe('holds', () => {
     expect(unfairLoops).toMatchObject([{ name: 'Returns', excludedBy: ['WF_x(Next)'] }]);
   });
 
-  it('returns a witness for until, and reports the checks that it replaced', async () => {
+  it('returns a witness for `until`, and reports the other checks as skipped', async () => {
     const result = await check('SPECIFICATION Spec INVARIANT Small', { until: 'AtTop' });
     expect(result.verdict).toBe('holds');
     expect(values(result.witness)).toEqual([0, 1, 2, 3]);
@@ -115,15 +115,15 @@ describe('violated', () => {
   });
 
   it('reports a false assumption', async () => {
-    const result = await checkModel(counter('SPECIFICATION Spec', 'ASSUME Wrong == 1 > 2'));
+    const result = await checkModel(writeCounterModel('SPECIFICATION Spec', 'ASSUME Wrong == 1 > 2'));
     expect(result).toMatchObject({ violation: { kind: 'assumption', name: 'Wrong' }, passed: [] });
   });
 
   it.each([
     ['ASSUME Wrong == 1 > 2', 'M: assumption Wrong is violated'],
     ['ASSUME 1 > 2', 'M: the assumption on line 28 is violated'],
-  ])('describes %s, and does not pass alwaysPossible', async (assumption, message) => {
-    const spec = counter('SPECIFICATION Spec', assumption);
+  ])('describes %s, and does not report alwaysPossible as passed', async (assumption, message) => {
+    const spec = writeCounterModel('SPECIFICATION Spec', assumption);
     const result = await checkModel(spec, { alwaysPossible: { name: 'AtZero' } });
     expect(result).toMatchObject({ message, passed: [] });
     expect(unchecked(result)).toContain('AtZero partial');
@@ -133,7 +133,7 @@ describe('violated', () => {
     ['CONSTRAINT', 'Small'],
     ['ACTION_CONSTRAINT', 'Reset'],
     ['VIEW', 'Small'],
-  ])('warns that %s may hide the until state', async (section, name) => {
+  ])('warns that %s may hide the target state of `until`', async (section, name) => {
     expect(await check(`SPECIFICATION Spec ${section} ${name}`, { until: 'AtTop' })).toMatchObject({
       violation: { kind: 'unreachable' },
       message: `M: AtTop is unreachable under ${section}`,
@@ -141,20 +141,20 @@ describe('violated', () => {
     });
   });
 
-  it('warns that symmetry may hide the until state', async () => {
+  it('warns that symmetry may hide the target state of `until`', async () => {
     const extra = "CONSTANT S\nPick == x' \\in S\nOther == x \\in S \\ {CHOOSE s \\in S : TRUE}";
-    const spec = counter('CONSTANT S = {a, b} INIT Init NEXT Pick', extra);
+    const spec = writeCounterModel('CONSTANT S = {a, b} INIT Init NEXT Pick', extra);
     expect((await checkModel(spec, { until: 'Other' })).verdict).toBe('holds');
     const { warnings } = await checkModel(spec, { until: 'Other', symmetry: true });
     expect(warnings).toEqual(['Other may be reachable without SYMMETRY']);
   });
 
-  it('does not qualify an unreachable state in an unrestricted model', async () => {
+  it('reports an unreachable state without a warning if the model is unrestricted', async () => {
     const result = await check('SPECIFICATION Spec', { until: 'Negative' });
     expect(result).toMatchObject({ message: 'M: Negative is unreachable', warnings: [] });
   });
 
-  it('names the actions and the false condition, applies ALIAS, and passes no other check', async () => {
+  it('names the actions and the false condition, applies ALIAS, and reports no other check as passed', async () => {
     const result = await check('SPECIFICATION Spec INVARIANTS TypeOK Small ALIAS Doubled');
     expect(result.counterexample?.steps.map(({ action }) => action)).toEqual([undefined, 'Inc', 'Inc']);
     expect(result.counterexample?.steps.at(-1)?.alias).toEqual({ state: { double: 4 } });
@@ -162,7 +162,7 @@ describe('violated', () => {
     expect(unchecked(result)).toEqual(['TypeOK partial', 'deadlock partial']);
   });
 
-  it('shows where a lasso loops, and does not pass the properties after it', async () => {
+  it('shows where a lasso loops, and does not report later properties as passed', async () => {
     const result = await check('SPECIFICATION FairSpec INVARIANT TypeOK PROPERTIES Settles Returns');
     expect(result.violation).toEqual({ kind: 'liveness', name: 'Settles' });
     expect(values(result.counterexample)).toEqual([0, 1, 2, 3]);
@@ -226,8 +226,10 @@ describe('inconclusive', () => {
   it.each([
     ['no-initial-state', 'INIT Never NEXT Next'],
     ['exit', 'INIT Init NEXT Exits'],
-  ])('%s: does not pass a postcondition', async (reason, cfg) => {
-    const result = await checkModel(counter(`${cfg} POSTCONDITION Few`, 'Few == TLCGet("distinct") < 4'));
+  ])('%s: does not report a postcondition as passed', async (reason, cfg) => {
+    const result = await checkModel(
+      writeCounterModel(`${cfg} POSTCONDITION Few`, 'Few == TLCGet("distinct") < 4'),
+    );
     expect(result).toMatchObject({ reason, passed: [], warnings: [expect.any(String)] });
     expect(unchecked(result)).toEqual(['Few partial', 'deadlock partial']);
   });
@@ -281,7 +283,12 @@ describe('side effects', () => {
     const script = `const { checkModel } = await import('${new URL('../dist/index.js', import.meta.url).href}');
       const { verdict, stats } = await checkModel(process.argv[1], { workers: 2 });
       console.log(verdict, stats.workers);`;
-    const args = ['--input-type=module', '-e', script, counter('INIT Init NEXT Grid INVARIANT TypeOK')];
+    const args = [
+      '--input-type=module',
+      '-e',
+      script,
+      writeCounterModel('INIT Init NEXT Grid INVARIANT TypeOK'),
+    ];
     expect(execFileSync(process.execPath, args, { encoding: 'utf8' })).toBe('holds 2\n');
   });
 
@@ -344,13 +351,13 @@ describe('invalid input', () => {
     },
   );
 
-  it('rejects symmetry without symmetric constants, and names no flag', async () => {
+  it('rejects symmetry without symmetric constants, without mentioning a command-line flag', async () => {
     const error = await rejection(check('SPECIFICATION Spec', { symmetry: true }));
     expect(error).toMatchObject({ code: 'symmetry', message: expect.not.stringContaining('--') });
   });
 
   it('locates an error in the module', async () => {
-    const file = counter('SPECIFICATION Spec', 'Bad == Undefined');
+    const file = writeCounterModel('SPECIFICATION Spec', 'Bad == Undefined');
     expect(await rejection(checkModel(file))).toMatchObject({ place: { file, line: 28, column: 8 } });
   });
 });

@@ -39,12 +39,12 @@ it('reports the behaviour that it followed, which need not be the shortest', asy
   expect(counterexample?.steps.map(({ state }) => state['x'])).toEqual([0, 1, 2, 3, 4, 5]);
 });
 
-it('reaches the end of a trace without trying every match, and does not pass the rest', async () => {
+it('reaches the end of a trace without trying every match, and reports no check as passed', async () => {
   const result = await check('INIT Init NEXT Match INVARIANT Positive', { maxStates: 100 });
   expect(result).toMatchObject({ verdict: 'inconclusive', reason: 'exit', passed: [], stats: { depth: 26 } });
 });
 
-it('does not pass if a bound on the level hides states that were first reached by a longer path', async () => {
+it('is inconclusive if a bound on the level hides states that were first reached by a longer path', async () => {
   const cfg = 'SPECIFICATION Spec INVARIANT NotFive CONSTRAINT Shallow';
   expect(await check(cfg, { depthFirst: false })).toMatchObject({ verdict: 'violated' });
   expect(await check(cfg)).toMatchObject({ verdict: 'inconclusive', reason: 'error', passed: [] });

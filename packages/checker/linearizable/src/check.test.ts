@@ -40,7 +40,7 @@ describe('checkLinearizability', () => {
     [2, 1],
   ])(
     'backtracks to another operation of unknown outcome when the first is needed later (%i, %i)',
-    (write, cas) => {
+    (writeProcess, casProcess) => {
       const call = (process: number, f: string, value: unknown): HistoryEvent => ({
         process,
         type: 'invoke',
@@ -51,10 +51,10 @@ describe('checkLinearizability', () => {
         call(0, f, f === 'read' ? null : value),
         { process: 0, type: 'ok', f, value },
       ];
-      const unknownOutcomes = [call(write, 'write', 1), call(cas, 'cas', [0, 1])].sort(
+      const unknownOutcomes = [call(writeProcess, 'write', 1), call(casProcess, 'cas', [0, 1])].sort(
         (a, b) => +a.process - +b.process,
       );
-      // After 0, either can have written 1. After 2, only the write can.
+      // Either pending operation can change 0 to 1, but only the write can change 2 to 1.
       const history = [
         ...unknownOutcomes,
         ...done('write', 0),

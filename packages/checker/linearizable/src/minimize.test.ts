@@ -91,6 +91,6 @@ it("accounts for strings that are built by other operations' appends", () => {
 3 :invoke :read nil
 1 :ok :read ac
 3 :ok :read ""`;
-  // The two reads are not a counterexample: if no other operation had completed, they could both be valid.
+  // The two reads are not a counterexample: both are valid if the write and the append are treated as pending.
   expect(counterexampleLines(history, register(''))).toEqual([4, 6]);
 });

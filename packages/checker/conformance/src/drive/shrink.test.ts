@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { failureOf, model, randomBehaviours, system } from '../../test/drive-mailbox.js';
 import type { Mailbox } from '../../test/mailbox.js';
-import { type Change, systemAdapter } from '../../test/system-adapter.js';
+import { type AdapterOverrides, systemAdapter } from '../../test/system-adapter.js';
 import type { Adapter } from './adapter.js';
 import { driveBehaviours } from './drive.js';
 
@@ -37,7 +37,9 @@ describe('a failing behaviour', () => {
   });
 
   it('is not shrunk with shrink: false', async () => {
-    const refusesClear: Change<Mailbox> = { step: (_, action) => (action === 'Clear' ? false : undefined) };
+    const refusesClear: AdapterOverrides<Mailbox> = {
+      step: (_, action) => (action === 'Clear' ? false : undefined),
+    };
     const failure = await failureOf(refusesClear, { shrink: false });
     expect(failure.labels.length).toBeGreaterThan((await failureOf(refusesClear)).labels.length);
   });

@@ -24,7 +24,7 @@ const Shelf: Specification<{ readonly Copies: number }, { readonly available: nu
   refinements: [],
 };
 
-/** A bug that a test seeds in the transcription. */
+/** A bug that a test seeds in the TypeScript version of Loans.tla. */
 export interface SeededBug {
   /** An action that Next omits. */
   readonly without?: string;

@@ -7,7 +7,7 @@ export interface OracleVerdict {
   readonly conforms: boolean;
   /** The maximum number of events that some behaviour matches. */
   readonly matched: number;
-  /** For a diverging trace, the maximal reached cuts, largest first. */
+  /** For a diverging trace, the maximal reachable cuts, largest first. A cut is a downward-closed set of events. */
   readonly maximal: readonly OracleCut[];
   /** For a diverging trace, the index of the first unmatched event, in line order. */
   readonly first: number | undefined;
@@ -16,9 +16,9 @@ export interface OracleVerdict {
 }
 
 export interface OracleCut {
-  /** The indices of its events in line order, ascending. */
+  /** The indices (in line order) of the events in the cut, ascending. */
   readonly events: readonly number[];
-  /** The possible states after it, before any hidden step, ascending. */
+  /** The possible states after the cut, before any hidden step, ascending. */
   readonly states: readonly number[];
 }
 

@@ -5,7 +5,7 @@ import { type TraceCoverage, traceCoverage } from '../../src/coverage/per-trace.
 import { readTrace } from '../../src/trace/read/parser.js';
 import { graphSpace } from '../../src/trace/space/graph.js';
 import { validateTrace } from '../../src/trace/validate.js';
-import { everyBehaviour } from './coverage.js';
+import { bruteForceCoverage } from './coverage.js';
 import { type Draft, linesOfDraft } from './draft.js';
 import { textOf } from './lines.js';
 import { chance } from './random.js';
@@ -43,7 +43,7 @@ function randomGraph(random: Random): SampledSpec {
   });
 }
 
-function marks(coverage: TraceCoverage, kind: 'taken' | 'perhaps'): readonly string[] {
+function coveredItems(coverage: TraceCoverage, kind: 'taken' | 'perhaps'): readonly string[] {
   return [
     ...coverage.steps[kind].map((step) => `step ${step}`),
     ...coverage.states[kind].map((state) => `state ${state}`),
@@ -54,22 +54,22 @@ function marks(coverage: TraceCoverage, kind: 'taken' | 'perhaps'): readonly str
 describe.each<Draft['order']>(['total', 'clock', 'interval'])(
   'the coverage of traces in %s order',
   (order) => {
-    it('separates what all matching behaviours cover from what only some do', async () => {
+    it('distinguishes coverage by all matching behaviours from coverage by only some', async () => {
       const count = runs(60);
       let compared = 0;
       const seen = { taken: 0, perhaps: 0, hidden: 0, withoutAction: 0, inferredAction: 0 };
       for (let run = 0; run < count; run++) {
-        const chance = random(21, run);
-        const fixture = randomGraph(chance);
-        const lines = linesOfDraft(randomTrace(fixture, chance, { order, steps: 5 }));
-        const expected = everyBehaviour(lines, fixture, 20_000);
+        const rng = random(21, run);
+        const fixture = randomGraph(rng);
+        const lines = linesOfDraft(randomTrace(fixture, rng, { order, steps: 5 }));
+        const expected = bruteForceCoverage(lines, fixture, 20_000);
         if (expected === undefined) continue;
         compared++;
         const text = textOf(lines);
         const space = graphSpace(fixture.graph, { parameters: true, ...fixture });
         const trace = await readTrace({ chunks: [Buffer.from(text)], file: 'trace' });
         const coverage = traceCoverage(validateTrace(trace, space), fixture.graph);
-        const actual = { taken: marks(coverage, 'taken'), perhaps: marks(coverage, 'perhaps') };
+        const actual = { taken: coveredItems(coverage, 'taken'), perhaps: coveredItems(coverage, 'perhaps') };
         expect(actual, `run ${run}:\n${text}`).toEqual(expected);
         expect(coverage).toMatchObject({ conforms: true, exact: true, events: lines.events.length });
 
@@ -80,12 +80,12 @@ describe.each<Draft['order']>(['total', 'clock', 'interval'])(
         if (named.has(undefined)) seen.withoutAction++;
         if (coverage.actions.taken.some((action) => !named.has(action))) seen.inferredAction++;
 
-        // A limited search must not claim more than the full one.
+        // A limited search must not report more coverage than the full one.
         const limited = traceCoverage(validateTrace(trace, space), fixture.graph, { pairs: 0 });
         expect(limited.exact).toBe(false);
-        expect(expected.taken).toEqual(expect.arrayContaining([...marks(limited, 'taken')]));
+        expect(expected.taken).toEqual(expect.arrayContaining([...coveredItems(limited, 'taken')]));
         expect([...expected.taken, ...expected.perhaps]).toEqual(
-          expect.arrayContaining([...marks(limited, 'perhaps')]),
+          expect.arrayContaining([...coveredItems(limited, 'perhaps')]),
         );
       }
       expect(compared).toBeGreaterThan(count * 0.7);

@@ -5,27 +5,30 @@ import { matchesJson } from './matches.js';
 import { predecessors } from './predecessors.js';
 import { initialStates, type OracleSpace } from './steps.js';
 
-/** The parts that all behaviours of a trace cover, and those that only some cover. */
+/**
+ * The transitions, states and actions covered by all behaviours that match a trace (`taken`), or by only some
+ * (`perhaps`).
+ */
 export interface OracleCoverage {
   readonly taken: readonly string[];
   readonly perhaps: readonly string[];
 }
 
-/** A partial behaviour: its cut, its state, and everything that it has covered. */
+/** A partial behaviour: its cut (one character per event, `x` if matched), its state, and its coverage so far. */
 interface PartialBehaviour {
   readonly cut: string;
   readonly state: number;
-  readonly marks: ReadonlySet<string>;
+  readonly covered: ReadonlySet<string>;
 }
 
 /**
  * Enumerates every behaviour that a trace allows, and records what each covers: `step 3`, `state 0`, `action A`.
- * Behaviours with the same cut, state and coverage are merged, so cycles terminate. It is deliberately small and slow,
- * and written from the trace format alone.
+ * Behaviours with the same cut, state and coverage are merged, so the search terminates on cycles. It is deliberately
+ * small and slow, and written from the trace format alone.
  *
  * @returns undefined if there is no such behaviour, or more than `maxNodes` partial ones
  */
-export function everyBehaviour(
+export function bruteForceCoverage(
   lines: TraceLines,
   space: OracleSpace,
   maxNodes: number,
@@ -35,39 +38,39 @@ export function everyBehaviour(
   const before = predecessors([lines], events);
   const hidden = new Set(header.hidden);
   const nodes = new Map<string, PartialBehaviour>();
-  const reach = (cut: string, state: number, marks: readonly string[]): void => {
-    const sorted = [...new Set([...marks, `state ${state}`])].toSorted();
-    nodes.set(`${cut}|${state}|${sorted.join()}`, { cut, state, marks: new Set(sorted) });
+  const reach = (cut: string, state: number, covered: readonly string[]): void => {
+    const sorted = [...new Set([...covered, `state ${state}`])].toSorted();
+    nodes.set(`${cut}|${state}|${sorted.join()}`, { cut, state, covered: new Set(sorted) });
   };
   for (const state of initialStates([lines], space)) reach('.'.repeat(events.length), state, []);
   // Entries added during the iteration are visited too.
-  for (const { cut, state, marks } of nodes.values()) {
+  for (const { cut, state, covered } of nodes.values()) {
     if (nodes.size > maxNodes) return undefined;
     for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
       const { action, parameters } = labelOf(graph, step);
       const to = graph.targets[step] as number;
-      const nextMarks = [...marks, `step ${step}`, `action ${action}`];
-      if (hidden.has(action)) reach(cut, to, nextMarks);
+      const nextCovered = [...covered, `step ${step}`, `action ${action}`];
+      if (hidden.has(action)) reach(cut, to, nextCovered);
       for (const next of nextEvents(cut, before)) {
         const event = events[next] as EventLine;
         const isMatch = event.action === undefined || matchesLabel(event, action, parameters, space);
-        if (isMatch && matchesObservation(event, to, space)) reach(withEvent(cut, next), to, nextMarks);
+        if (isMatch && matchesObservation(event, to, space)) reach(withEvent(cut, next), to, nextCovered);
       }
     }
     for (const next of nextEvents(cut, before)) {
       const event = events[next] as EventLine;
       if (event.action === undefined && matchesObservation(event, state, space)) {
-        reach(withEvent(cut, next), state, [...marks]);
+        reach(withEvent(cut, next), state, [...covered]);
       }
     }
   }
   const ends = [...nodes.values()].filter(({ cut }) => !cut.includes('.'));
-  const possible = new Set(ends.flatMap(({ marks }) => [...marks]));
+  const possible = new Set(ends.flatMap(({ covered }) => [...covered]));
   if (ends.length === 0) return undefined;
-  const taken = [...possible].filter((mark) => ends.every(({ marks }) => marks.has(mark)));
+  const taken = [...possible].filter((item) => ends.every(({ covered }) => covered.has(item)));
   return {
     taken: taken.toSorted(),
-    perhaps: [...possible].filter((mark) => !taken.includes(mark)).toSorted(),
+    perhaps: [...possible].filter((item) => !taken.includes(item)).toSorted(),
   };
 }
 

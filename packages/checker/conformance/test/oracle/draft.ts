@@ -3,8 +3,8 @@ import type { EventLine, HeaderLine, Payload, TraceLines } from './lines.js';
 import { shuffled } from './random.js';
 
 /**
- * A trace before serialization. Its events are in a linear extension of the intended order, so any mutation can still
- * be written without gaps in `seq` or contradictory clocks.
+ * A trace before serialization. Its events are in a linear extension of the intended order, so a mutated draft can
+ * still be serialized without gaps in `seq` or contradictory clocks.
  */
 export interface Draft {
   readonly header: Omit<HeaderLine, 'order'>;
@@ -12,13 +12,16 @@ export interface Draft {
   readonly events: readonly DraftEvent[];
   /** In a total order, whether events name their process. */
   readonly namesProcesses: boolean;
-  /** Whether clocks are merged transitively. If not, a clock gets only the own entries of its direct dependencies. */
+  /**
+   * Whether vector clocks are merged transitively. If not, each direct dependency contributes only the entry for its
+   * own process.
+   */
   readonly mergesClocks: boolean;
   /** The number of events that share a timestamp. */
   readonly eventsPerTimestamp: number;
   /** The line order of a partially ordered trace. */
   readonly lines: 'chronological' | 'grouped by process' | { readonly shuffledBy: number };
-  /** The mutations applied, for messages. */
+  /** The mutations applied, for failure messages. */
   readonly mutations: readonly string[];
 }
 
@@ -28,11 +31,11 @@ export interface DraftEvent {
   readonly id: number;
   readonly payload: Payload;
   readonly process: string;
-  /** The earlier events that it depends on. */
+  /** The IDs of the earlier events that this event depends on. */
   readonly dependsOn: readonly number[];
-  /** The increment of its own clock entry. */
+  /** How much the event increments its process's vector clock entry. */
   readonly tick: number;
-  /** Twice the extent of its interval before and after its true time. */
+  /** How far the event's interval extends before and after its actual time, in half time units. */
   readonly slack: readonly [number, number];
 }
 

@@ -8,10 +8,10 @@ import { textOf } from './lines.js';
 import { mutateTrace } from './mutate.js';
 import { randomTrace } from './random-trace.js';
 
-const material = jobs();
-const space = graphSpace(material.graph, { parameters: true, ...material });
+const spec = jobs();
+const space = graphSpace(spec.graph, { parameters: true, ...spec });
 
-interface Kind {
+interface TestCase {
   readonly order: Draft['order'];
   readonly runs: number;
   /** The maximum number of steps. */
@@ -20,24 +20,24 @@ interface Kind {
   readonly patience?: number;
 }
 
-it.each<Kind>([
+it.each<TestCase>([
   { order: 'total', runs: 50 },
   { order: 'clock', runs: 50 },
   { order: 'interval', runs: 50 },
   { order: 'clock', runs: 50, patience: 0 },
   { order: 'interval', runs: 50, patience: 0 },
-  // Short traces isolate the situations that the rules for stubborn sets handle.
+  // Short traces exercise the individual stubborn-set rules in isolation.
   { order: 'clock', runs: 120, patience: 0, steps: 6 },
-])('validation against a graph agrees with brute force: %o', async (kind) => {
+])('validation against a graph agrees with brute force: %o', async (testCase) => {
   let diverging = 0;
-  for (let run = 0; run < runs(kind.runs); run++) {
+  for (let run = 0; run < runs(testCase.runs); run++) {
     const rng = random(8, run);
-    const draft = mutateTrace(randomTrace(material, rng, kind), material, rng);
+    const draft = mutateTrace(randomTrace(spec, rng, testCase), spec, rng);
     const lines = linesOfDraft(draft);
     const text = textOf(lines);
     const trace = await readTrace({ chunks: [Buffer.from(text)], file: 'trace' });
-    const { outcome, order } = validateTrace(trace, space, kind);
-    const { visited: _, ...expected } = bruteForce([lines], material);
+    const { outcome, order } = validateTrace(trace, space, testCase);
+    const { visited: _, ...expected } = bruteForce([lines], spec);
     const actual = {
       conforms: outcome.conforms,
       matched: outcome.matched,
@@ -50,19 +50,19 @@ it.each<Kind>([
         };
       }),
     };
-    expect(inOrder(actual), `run ${run} (${draft.mutations.join(', ')}):\n${text}`).toEqual(
-      inOrder(expected),
+    expect(withSortedCuts(actual), `run ${run} (${draft.mutations.join(', ')}):\n${text}`).toEqual(
+      withSortedCuts(expected),
     );
     if (!actual.conforms) diverging++;
   }
-  expect(diverging).toBeGreaterThan(runs(kind.runs) / 5);
+  expect(diverging).toBeGreaterThan(runs(testCase.runs) / 5);
 });
 
 function ascending(numbers: readonly number[]): readonly number[] {
   return numbers.toSorted((a, b) => a - b);
 }
 
-function inOrder<T extends { readonly maximal: readonly { readonly events: readonly number[] }[] }>(
+function withSortedCuts<T extends { readonly maximal: readonly { readonly events: readonly number[] }[] }>(
   actual: T,
 ): T {
   const maximal = actual.maximal.toSorted((a, b) => (a.events.join(' ') < b.events.join(' ') ? -1 : 1));

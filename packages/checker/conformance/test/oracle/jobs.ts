@@ -17,20 +17,20 @@ const [x, y] = [modelValue('x'), modelValue('y')];
 export function jobs(): SampledSpec {
   const builder = new GraphBuilder('Jobs', ['queue', 'done', 'last']);
   const seen = new Map<string, number>();
-  const open: Jobs[] = [];
-  const number = (state: Jobs): number => {
+  const worklist: Jobs[] = [];
+  const intern = (state: Jobs): number => {
     const values = [state.queue, state.done, state.last];
     const known = seen.get(key(values));
     if (known !== undefined) return known;
     const id = builder.state(values);
     seen.set(key(values), id);
-    open.push(state);
+    worklist.push(state);
     return id;
   };
-  for (const last of [{ by: 'none' }, { by: 1 }]) builder.initial(number({ queue: [], done: set([]), last }));
-  for (const from of open) {
+  for (const last of [{ by: 'none' }, { by: 1 }]) builder.initial(intern({ queue: [], done: set([]), last }));
+  for (const from of worklist) {
     for (const [action, parameters, to] of steps(from)) {
-      builder.step(number(from), builder.label(action, parameters), number(to));
+      builder.step(intern(from), builder.label(action, parameters), intern(to));
     }
   }
   const graph = builder.build();

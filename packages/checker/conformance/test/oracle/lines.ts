@@ -24,7 +24,7 @@ export interface Payload {
   readonly meta?: Json;
 }
 
-/** Any later line. */
+/** An event: any line after the header. */
 export interface EventLine extends Payload {
   readonly process?: string;
   readonly seq?: number;

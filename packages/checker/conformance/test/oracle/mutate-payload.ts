@@ -4,7 +4,7 @@ import type { JsonObject, Payload } from './lines.js';
 import { mutateValue } from './mutate-value.js';
 import { observe } from './observe.js';
 import { chance } from './random.js';
-import { labelled, observation, type SampledSpec } from './sampled-spec.js';
+import { encodeLabel, observation, type SampledSpec } from './sampled-spec.js';
 
 /** Mutations of an event's payload. */
 export const payloadMutations = [
@@ -27,7 +27,7 @@ export function mutatePayload(
   const { action } = payload;
   switch (type) {
     case 'change a parameter':
-      return otherParameter(payload, sampled, random);
+      return mutateParameter(payload, sampled, random);
     case 'change the label within its action':
       return action === undefined ? undefined : relabelled(payload, action, sampled, random);
     case 'change the action': {
@@ -62,11 +62,11 @@ function relabelled(
   random: Random,
 ): Payload {
   const labels = sampled.labelsOf.get(action) ?? [];
-  return { ...labelled(sampled, random.pick(labels), random), ...payload };
+  return { ...encodeLabel(sampled, random.pick(labels), random), ...payload };
 }
 
-/** Changes one parameter, usually to a value that the model has. */
-function otherParameter(payload: Payload, sampled: SampledSpec, random: Random): Payload | undefined {
+/** Changes one parameter, usually to another value that occurs in the model. */
+function mutateParameter(payload: Payload, sampled: SampledSpec, random: Random): Payload | undefined {
   const { action, params } = payload;
   if (action === undefined || params === undefined) return undefined;
   const { graph, formals } = sampled;

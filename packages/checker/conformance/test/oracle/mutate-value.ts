@@ -3,7 +3,7 @@ import type { Random } from '../../../tla/fuzz/random.js';
 import { chance } from './random.js';
 
 /**
- * Values that these specifications never have. Out-of-bounds ballots are not included, because one engine reports them
+ * Values that never occur in the specifications under test. Out-of-bounds ballots are not included, because one engine reports them
  * as inconclusive.
  */
 const foreignValues: readonly Json[] = [
@@ -15,7 +15,7 @@ const foreignValues: readonly Json[] = [
   { foreign: 1 },
 ];
 
-/** Replaces one scalar in an observation. Returns undefined if it has none. */
+/** Replaces one scalar in an observation, usually with one of `leaves`. Returns undefined if there is no scalar. */
 export function mutateValue(random: Random, json: Json, leaves: readonly Json[]): Json | undefined {
   const paths = leafPaths(json);
   if (paths.length === 0) return undefined;

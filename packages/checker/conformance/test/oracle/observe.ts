@@ -2,7 +2,7 @@ import { isTuple, type Json, nameOf, TlaFunction, TlaSet, type TlaValue } from '
 import type { Random } from '../../../tla/fuzz/random.js';
 import { chance, randomSubset, shuffled } from './random.js';
 
-/** Encodes all or part of a value, in a random one of the ways that the trace format allows. */
+/** Encodes all or part of a value, choosing at random among the encodings that the trace format allows. */
 export function observe(random: Random, value: TlaValue): Json {
   if (value instanceof TlaSet) {
     if (chance(random, 40)) return encodeFull(random, value);
@@ -25,9 +25,11 @@ function encodeFull(random: Random, value: TlaValue): Json {
   if (typeof value === 'bigint') return { '#bigint': String(value) };
   if (typeof value !== 'object') return value;
   if (value instanceof TlaSet) {
-    const twice = randomSubset(random, value.elements, 10);
+    const duplicates = randomSubset(random, value.elements, 10);
     return {
-      '#set': shuffled(random, [...value.elements, ...twice]).map((element) => encodeFull(random, element)),
+      '#set': shuffled(random, [...value.elements, ...duplicates]).map((element) =>
+        encodeFull(random, element),
+      ),
     };
   }
   const pairs = pairsOf(value) ?? [];

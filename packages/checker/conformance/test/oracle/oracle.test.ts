@@ -7,7 +7,7 @@ import { matchesJson } from './matches.js';
 import type { OracleSpace } from './steps.js';
 
 /** A graph with one variable `n`, from its initial states and transitions such as `['A(1)', 0, 1]`. */
-function numbers(
+function integerGraph(
   initial: readonly number[],
   steps: readonly (readonly [string, number, number])[],
 ): OracleSpace {
@@ -34,7 +34,7 @@ function statesOf({ maximal }: OracleVerdict, { graph }: OracleSpace): readonly 
   return maximal.map(({ states }) => states.map((state) => graph.values(state)[0] as TlaValue));
 }
 
-const line = numbers(
+const sample = integerGraph(
   [0],
   [
     ['A(1)', 0, 1],
@@ -48,43 +48,43 @@ const line = numbers(
 
 describe('in a total order', () => {
   it('a trace conforms if some choice of its missing parameters does', () => {
-    expect(runOracle(line, {}, { action: 'A' }, { action: 'B' })).toMatchObject({
+    expect(runOracle(sample, {}, { action: 'A' }, { action: 'B' })).toMatchObject({
       conforms: true,
       matched: 2,
     });
-    expect(runOracle(line, {}, { action: 'A', params: { p: 1 } }, { action: 'B' }).conforms).toBe(true);
-    const other = runOracle(line, {}, { action: 'A', params: [2] }, { action: 'B' });
+    expect(runOracle(sample, {}, { action: 'A', params: { p: 1 } }, { action: 'B' }).conforms).toBe(true);
+    const other = runOracle(sample, {}, { action: 'A', params: [2] }, { action: 'B' });
     expect(other).toMatchObject({ conforms: false, matched: 1, first: 1 });
-    expect(statesOf(other, line)).toEqual([[2]]);
+    expect(statesOf(other, sample)).toEqual([[2]]);
   });
 
   it('a self-loop is a step of its action, which must be enabled', () => {
-    expect(runOracle(line, {}, { action: 'A' }, { action: 'B' }, { action: 'B' }).conforms).toBe(true);
-    expect(runOracle(line, {}, { action: 'A' }, { action: 'A' })).toMatchObject({ matched: 1, first: 1 });
+    expect(runOracle(sample, {}, { action: 'A' }, { action: 'B' }, { action: 'B' }).conforms).toBe(true);
+    expect(runOracle(sample, {}, { action: 'A' }, { action: 'A' })).toMatchObject({ matched: 1, first: 1 });
   });
 
-  it('hidden steps precede an event, and its observation precedes later hidden steps', () => {
+  it('hidden steps may precede an event, but may not come between its step and its observation', () => {
     const hidden = { hidden: ['H'] };
-    expect(runOracle(line, {}, { action: 'A', params: [2] }, { action: 'B' }).conforms).toBe(false);
-    expect(runOracle(line, hidden, { action: 'A', params: [2] }, { action: 'B' }).conforms).toBe(true);
-    // n is 3 after B, and 4 after the hidden H that may follow. Only 3 is directly after the step.
+    expect(runOracle(sample, {}, { action: 'A', params: [2] }, { action: 'B' }).conforms).toBe(false);
+    expect(runOracle(sample, hidden, { action: 'A', params: [2] }, { action: 'B' }).conforms).toBe(true);
+    // n is 3 after B, and 4 after the hidden H that may follow. An observation on B sees only 3.
     const [a, b] = [{ action: 'A' }, { action: 'B' }];
-    expect(runOracle(line, hidden, a, { ...b, state: { n: 3 } }).conforms).toBe(true);
-    const late = runOracle(line, hidden, a, { ...b, state: { n: 4 } });
+    expect(runOracle(sample, hidden, a, { ...b, state: { n: 3 } }).conforms).toBe(true);
+    const late = runOracle(sample, hidden, a, { ...b, state: { n: 4 } });
     expect(late).toMatchObject({ conforms: false, matched: 1, first: 1 });
-    expect(statesOf(late, line)).toEqual([[1, 2]]);
-    expect(runOracle(line, hidden, a, b, { state: { n: 4 } }).conforms).toBe(true);
-    expect(runOracle(line, hidden, a, b, { action: 'H', state: { n: 4 } }).conforms).toBe(true);
+    expect(statesOf(late, sample)).toEqual([[1, 2]]);
+    expect(runOracle(sample, hidden, a, b, { state: { n: 4 } }).conforms).toBe(true);
+    expect(runOracle(sample, hidden, a, b, { action: 'H', state: { n: 4 } }).conforms).toBe(true);
   });
 
-  it('the states after a cut are those before any hidden step', () => {
-    const result = runOracle(line, { hidden: ['H'] }, { action: 'A', params: [2] }, { action: 'A' });
+  it('the states reported for a cut exclude subsequent hidden steps', () => {
+    const result = runOracle(sample, { hidden: ['H'] }, { action: 'A', params: [2] }, { action: 'A' });
     expect(result).toMatchObject({ conforms: false, matched: 1 });
-    expect(statesOf(result, line)).toEqual([[2]]);
+    expect(statesOf(result, sample)).toEqual([[2]]);
   });
 
   it('hidden steps may precede the first event, but `init` describes the state before them', () => {
-    const space = numbers(
+    const space = integerGraph(
       [0],
       [
         ['H', 0, 5],
@@ -96,17 +96,17 @@ describe('in a total order', () => {
   });
 
   it('an event without an action matches one step or stuttering, never two steps', () => {
-    expect(runOracle(line, {}, { state: { n: 0 } }, { action: 'A' }).conforms).toBe(true);
-    expect(runOracle(line, {}, { state: { n: 1 } }, { action: 'B' }).conforms).toBe(true);
-    expect(runOracle(line, {}, { state: { n: 3 } }).conforms).toBe(false);
-    expect(runOracle(line, {}, { derived: { Even: true } }, { action: 'B' }).conforms).toBe(false);
-    expect(runOracle(line, { hidden: ['H'] }, { derived: { Even: true } }, { action: 'B' }).conforms).toBe(
+    expect(runOracle(sample, {}, { state: { n: 0 } }, { action: 'A' }).conforms).toBe(true);
+    expect(runOracle(sample, {}, { state: { n: 1 } }, { action: 'B' }).conforms).toBe(true);
+    expect(runOracle(sample, {}, { state: { n: 3 } }).conforms).toBe(false);
+    expect(runOracle(sample, {}, { derived: { Even: true } }, { action: 'B' }).conforms).toBe(false);
+    expect(runOracle(sample, { hidden: ['H'] }, { derived: { Even: true } }, { action: 'B' }).conforms).toBe(
       true,
     );
   });
 
   it('if no initial state matches `init`, the first event is unmatched', () => {
-    const space = numbers(
+    const space = integerGraph(
       [0, 1],
       [
         ['A', 0, 2],
@@ -130,7 +130,7 @@ describe('in a total order', () => {
 
 describe('in a partial order', () => {
   /** A and B disable each other, and C follows B. */
-  const fork = numbers(
+  const fork = integerGraph(
     [0],
     [
       ['A', 0, 1],
@@ -174,9 +174,9 @@ describe('in a partial order', () => {
     );
     // After {A}, the next event is r's B. After {B, C}, it is q's A.
     expect(result).toMatchObject({ matched: 2, maximal: [{ events: [1, 2] }, { events: [0] }], first: 0 });
-    const even = runOracle(fork, clock, event('q', 0, 'A'), event('r', 0, 'B'));
+    const tied = runOracle(fork, clock, event('q', 0, 'A'), event('r', 0, 'B'));
     // After {A}, the next event is r's. After {B} it is q's, which sorts first.
-    expect(even).toMatchObject({ matched: 1, maximal: [{ events: [0] }, { events: [1] }], first: 0 });
+    expect(tied).toMatchObject({ matched: 1, maximal: [{ events: [0] }, { events: [1] }], first: 0 });
   });
 
   it('a dead-end cut is not maximal if another order reaches a larger one', () => {
@@ -189,7 +189,7 @@ describe('in a partial order', () => {
   });
 
   it('a dead-end cut is not maximal even if the larger cut has two more events and no cut in between is reached', () => {
-    const space = numbers(
+    const space = integerGraph(
       [0],
       [
         ['B', 0, 1],
@@ -214,8 +214,13 @@ describe('in a partial order', () => {
       conforms: true,
     });
     // C depends on B and B on D, so D precedes C although C's clock omits it.
-    const far = runOracle(fork, clock, event('r', 0, 'C', { q: 1 }), b, d);
-    expect(far).toMatchObject({ conforms: false, matched: 2, maximal: [{ events: [1, 2] }], first: 0 });
+    const transitive = runOracle(fork, clock, event('r', 0, 'C', { q: 1 }), b, d);
+    expect(transitive).toMatchObject({
+      conforms: false,
+      matched: 2,
+      maximal: [{ events: [1, 2] }],
+      first: 0,
+    });
   });
 
   it('an event precedes those that start strictly after it ends, and seq orders each process', () => {
@@ -268,7 +273,7 @@ describe('values', () => {
     ['some elements of a set', { '#contains': [2] }, set([1, 2]), true],
     ['an element that is not in the set', { '#contains': [2, 3] }, set([1, 2]), false],
     ['a partial element', { '#contains': [{ bal: 0 }] }, set([record]), true],
-    ['no partial element within #set', { '#set': [{ bal: 0 }] }, set([record]), false],
+    ['a partial element is not allowed within #set', { '#set': [{ bal: 0 }] }, set([record]), false],
     ['a function at one argument', { a1: { '#contains': [1] } }, f, true],
     ['a function with a different value', { a2: { '#contains': [1] } }, f, false],
     ['a function outside its domain', { a3: { '#set': [] } }, f, false],
@@ -297,7 +302,7 @@ describe('values', () => {
       ]),
       true,
     ],
-    ['no partial value within a tuple', [{ bal: 0 }], [record], false],
+    ['a partial value is not allowed within a tuple', [{ bal: 0 }], [record], false],
     ['the empty function', [], {}, true],
     ['a set is not a tuple', [1, 2], set([1, 2]), false],
   ])('%s', (_, json, value, expected) => {

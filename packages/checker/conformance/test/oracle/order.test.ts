@@ -8,7 +8,7 @@ import { mutateTrace } from './mutate.js';
 import { predecessors } from './predecessors.js';
 import { randomTrace } from './random-trace.js';
 
-const material = jobs();
+const spec = jobs();
 
 /** The transitive closure of each event's predecessors. */
 function transitiveClosure(before: readonly ReadonlySet<number>[]): readonly string[] {
@@ -19,8 +19,8 @@ function transitiveClosure(before: readonly ReadonlySet<number>[]): readonly str
   });
 }
 
-/** The order that the engines compute. */
-async function ordered(files: readonly TraceLines[]): Promise<readonly ReadonlySet<number>[]> {
+/** The predecessors of each event, as the validation engines compute them. */
+async function enginePredecessors(files: readonly TraceLines[]): Promise<readonly ReadonlySet<number>[]> {
   const parts = files.map((file, part) =>
     readTrace({ chunks: [Buffer.from(textOf(file))], file: `part ${part}`, part: true }),
   );
@@ -44,7 +44,7 @@ it.each<Draft['order']>(['clock', 'interval'])(
     let pairs = 0;
     for (let run = 0; run < count; run++) {
       const rng = random(6, run);
-      const lines = linesOfDraft(mutateTrace(randomTrace(material, rng, { order }), material, rng));
+      const lines = linesOfDraft(mutateTrace(randomTrace(spec, rng, { order }), spec, rng));
       for (const files of [[lines], split(lines)]) {
         const expected = transitiveClosure(
           predecessors(
@@ -53,7 +53,9 @@ it.each<Draft['order']>(['clock', 'interval'])(
           ).map((earlier) => new Set(earlier)),
         );
         pairs += expected.join(' ').split(' ').length;
-        expect(transitiveClosure(await ordered(files)), `run ${run}:\n${textOf(lines)}`).toEqual(expected);
+        expect(transitiveClosure(await enginePredecessors(files)), `run ${run}:\n${textOf(lines)}`).toEqual(
+          expected,
+        );
       }
     }
     expect(pairs).toBeGreaterThan(count * 20);

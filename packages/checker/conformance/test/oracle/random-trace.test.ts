@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { random, runs as times } from '../../../tla/fuzz/random.js';
+import { random, runs as runCount } from '../../../tla/fuzz/random.js';
 import { bruteForce } from './brute-force.js';
 import { type Draft, linesOfDraft, split } from './draft.js';
 import { jobs } from './jobs.js';
@@ -8,18 +8,18 @@ import { applyMutation, mutateTrace, mutations } from './mutate.js';
 import { byProcessAndSeq, predecessors } from './predecessors.js';
 import { randomTrace } from './random-trace.js';
 
-const material = jobs();
-const runs = Array.from({ length: times(60) }, (_, run) => run);
+const spec = jobs();
+const runs = Array.from({ length: runCount(60) }, (_, run) => run);
 
 /** The conforming trace of a run, and its mutant. */
 function drafts(run: number): { readonly good: Draft; readonly bad: Draft } {
   const rng = random(4, run);
-  const good = randomTrace(material, rng);
-  return { good, bad: mutateTrace(good, material, rng) };
+  const good = randomTrace(spec, rng);
+  return { good, bad: mutateTrace(good, spec, rng) };
 }
 
 /** Checks the trace format's rules for events. Returns the first violation. */
-function wellFormed({ header, events }: TraceLines): string | undefined {
+function formatViolation({ header, events }: TraceLines): string | undefined {
   if (events.length === 0) return 'no events';
   for (const { action, params, state, derived } of events) {
     if (action === undefined && state === undefined && derived === undefined) return 'an empty event';
@@ -34,7 +34,7 @@ function wellFormed({ header, events }: TraceLines): string | undefined {
       header.order === 'clock' &&
       ownEntries.some((entry, index) => entry <= (ownEntries[index - 1] ?? 0))
     ) {
-      return 'a non-increasing own clock entry';
+      return "a process's own clock entry does not increase";
     }
   }
   if (events.some(({ start, end }) => (start ?? 0) > (end ?? 0))) return 'an end before its start';
@@ -58,7 +58,7 @@ describe('a random trace', () => {
   it('conforms, whatever it omits and however it is ordered', () => {
     for (const run of runs) {
       const lines = linesOfDraft(drafts(run).good);
-      const { conforms } = bruteForce([lines], material);
+      const { conforms } = bruteForce([lines], spec);
       expect(conforms, `run ${run}: ${textOf(lines)}`).toBe(true);
     }
   });
@@ -66,8 +66,8 @@ describe('a random trace', () => {
   it('is well formed, with or without mutations', () => {
     for (const run of runs) {
       const { good, bad } = drafts(run);
-      expect(wellFormed(linesOfDraft(good)), `run ${run}`).toBeUndefined();
-      expect(wellFormed(linesOfDraft(bad)), `run ${run}: ${bad.mutations.join()}`).toBeUndefined();
+      expect(formatViolation(linesOfDraft(good)), `run ${run}`).toBeUndefined();
+      expect(formatViolation(linesOfDraft(bad)), `run ${run}: ${bad.mutations.join()}`).toBeUndefined();
     }
   });
 
@@ -85,10 +85,11 @@ describe('a random trace', () => {
       expect(text).toContain(`"${word}":`);
     }
     const events = all.flatMap((lines) => lines.events);
-    const share = (is: (event: EventLine) => boolean): number => events.filter(is).length / events.length;
-    expect(share(({ action }) => action === undefined)).toBeGreaterThan(0.1);
-    expect(share(({ params }) => Array.isArray(params))).toBeGreaterThan(0.1);
-    expect(share(({ params }) => params !== undefined && !Array.isArray(params))).toBeGreaterThan(0.2);
+    const fractionOf = (is: (event: EventLine) => boolean): number =>
+      events.filter(is).length / events.length;
+    expect(fractionOf(({ action }) => action === undefined)).toBeGreaterThan(0.1);
+    expect(fractionOf(({ params }) => Array.isArray(params))).toBeGreaterThan(0.1);
+    expect(fractionOf(({ params }) => params !== undefined && !Array.isArray(params))).toBeGreaterThan(0.2);
     expect(new Set(all.map(({ header }) => header.order ?? 'total'))).toEqual(
       new Set(['total', 'clock', 'interval']),
     );
@@ -97,7 +98,7 @@ describe('a random trace', () => {
 
 describe('a mutated trace', () => {
   it('diverges in 30% to 80% of runs, at varied positions, sometimes with several maximal cuts', () => {
-    const verdicts = runs.map((run) => bruteForce([linesOfDraft(drafts(run).bad)], material));
+    const verdicts = runs.map((run) => bruteForce([linesOfDraft(drafts(run).bad)], spec));
     const bad = verdicts.filter(({ conforms }) => !conforms);
     expect(bad.length / runs.length).toBeGreaterThan(0.3);
     expect(bad.length / runs.length).toBeLessThan(0.8);
@@ -108,7 +109,7 @@ describe('a mutated trace', () => {
   it.each(mutations)('is changed by the mutation: %s', (type) => {
     const changed = runs.flatMap((run) => {
       const { good } = drafts(run);
-      const bad = applyMutation(type, good, material, random(5, run));
+      const bad = applyMutation(type, good, spec, random(5, run));
       return bad === undefined || textOf(linesOfDraft(bad)) === textOf(linesOfDraft(good)) ? [] : [bad];
     });
     expect(changed.length).toBeGreaterThan(runs.length / 20);
@@ -121,8 +122,8 @@ describe('a mutated trace', () => {
       const files = split(joined);
       // Event indices follow line order, which splitting changes.
       const events = files.flatMap((file) => file.events);
-      const splitResult = bruteForce(files, material);
-      const joinedResult = bruteForce([joined], material);
+      const splitResult = bruteForce(files, spec);
+      const joinedResult = bruteForce([joined], spec);
       expect({
         ...splitResult,
         first: splitResult.first === undefined ? undefined : events[splitResult.first],

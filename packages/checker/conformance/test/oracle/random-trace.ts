@@ -4,9 +4,9 @@ import { type Draft, type DraftEvent, seedFrom } from './draft.js';
 import type { Payload } from './lines.js';
 import { observe } from './observe.js';
 import { chance, shuffled } from './random.js';
-import { labelled, observation, type SampledSpec, stepsOf } from './sampled-spec.js';
+import { encodeLabel, observation, type SampledSpec, stepsOf } from './sampled-spec.js';
 
-/** Options for random traces. Everything else is random. */
+/** Options for `randomTrace`. All other properties of the trace are chosen at random. */
 export interface TraceOptions {
   readonly order?: Draft['order'];
   /** The maximum number of steps. Default: 20. */
@@ -96,7 +96,7 @@ function payloadOf(sampled: SampledSpec, { label, to }: WalkStep, random: Random
         )
       : undefined;
   return {
-    ...(!omitsAction && labelled(sampled, label, random)),
+    ...(!omitsAction && encodeLabel(sampled, label, random)),
     ...(state && { state }),
     ...(derived && { derived }),
     ...(chance(random, 5) && { meta: 'x' }),

@@ -72,7 +72,7 @@ export function stepsOf(
 }
 
 /** The action of a label, with all, some or none of its parameters. */
-export function labelled(
+export function encodeLabel(
   { graph, formals }: SampledSpec,
   label: number,
   random: Random,
@@ -89,7 +89,7 @@ export function labelled(
   };
 }
 
-/** Observes some variables, at least one. */
+/** Encodes a random non-empty subset of a state's variables. */
 export function observation({ graph }: SampledSpec, state: number, random: Random): JsonObject {
   const values = [...graph.values(state).entries()];
   const picked = chance(random, 10) ? values : randomSubset(random, values, 30);

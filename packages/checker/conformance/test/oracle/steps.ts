@@ -42,14 +42,14 @@ export function stepper(
   { graph, formals, operators }: OracleSpace,
 ): Stepper {
   const hidden = new Set(files.flatMap(({ header }) => header.hidden ?? []));
-  const observed = memoize((event, state) => {
+  const matchesObservation = memoize((event, state) => {
     const { state: variables = {}, derived = {} } = events[event] as EventLine;
     return (
       Object.entries(variables).every(([name, json]) => matchesJson(json, variable(graph, state, name))) &&
       Object.entries(derived).every(([name, json]) => matchesJson(json, operator(operators, name)(state)))
     );
   });
-  const labelled = memoize((event, label) => {
+  const matchesLabel = memoize((event, label) => {
     const { action, params = {} } = events[event] as EventLine;
     if (action === undefined) return true;
     const { action: taken, parameters } = graph.labels[label] as StateGraph['labels'][number];
@@ -74,10 +74,10 @@ export function stepper(
       const successors = new Set<number>();
       for (const state of states) {
         for (const { label, to } of stepsFrom(graph, state)) {
-          if (labelled(event, label) && observed(event, to)) successors.add(to);
+          if (matchesLabel(event, label) && matchesObservation(event, to)) successors.add(to);
         }
         // An event without an action may match by stuttering.
-        if (events[event]?.action === undefined && observed(event, state)) successors.add(state);
+        if (events[event]?.action === undefined && matchesObservation(event, state)) successors.add(state);
       }
       return successors;
     },

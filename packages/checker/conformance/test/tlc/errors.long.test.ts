@@ -50,7 +50,7 @@ describe.skipIf((tlc as TlcRunner | undefined) === undefined)(
 
     it('rejects an unreadable model, a model that TLC rejects, and an unknown constant', async () => {
       const traces = [await traceOf({}, { action: 'Next' })];
-      const refusal = (
+      const rejectionOf = (
         texts: { readonly [file: string]: string },
         overrides: Partial<TlcModel> = {},
       ): Promise<unknown> =>
@@ -67,19 +67,19 @@ describe.skipIf((tlc as TlcRunner | undefined) === undefined)(
           () => 'nothing',
           (error: unknown) => error,
         );
-      expect(await refusal({})).toBe('nothing');
-      expect(await refusal({ 'M.tla': '---- MODULE M ----\nNext == \n====' })).toMatchObject({
+      expect(await rejectionOf({})).toBe('nothing');
+      expect(await rejectionOf({ 'M.tla': '---- MODULE M ----\nNext == \n====' })).toMatchObject({
         code: 'tla-syntax',
       });
-      expect(await refusal({ 'M.cfg': 'NEXT Nxt' })).toMatchObject({ code: 'cfg' });
-      expect(await refusal({ 'M.cfg': 'CONSTRAINT No' })).toMatchObject({
+      expect(await rejectionOf({ 'M.cfg': 'NEXT Nxt' })).toMatchObject({ code: 'cfg' });
+      expect(await rejectionOf({ 'M.cfg': 'CONSTRAINT No' })).toMatchObject({
         code: 'tlc-failed',
         message: expect.stringContaining('No'),
       });
-      expect(await refusal({}, { constants: new Map([['N', '1']]) })).toMatchObject({
+      expect(await rejectionOf({}, { constants: new Map([['N', '1']]) })).toMatchObject({
         code: 'unknown-constant',
       });
-      expect(await refusal({}, { module: 'Other' })).toMatchObject({ code: 'tla-unknown-module' });
+      expect(await rejectionOf({}, { module: 'Other' })).toMatchObject({ code: 'tla-unknown-module' });
     });
 
     it('stops on timeout and on abort', async () => {

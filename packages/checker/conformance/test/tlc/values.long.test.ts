@@ -147,7 +147,7 @@ const patterns: readonly Json[] = [
 ];
 
 /** The values as TLC writes them in an error trace. */
-const resembling: readonly Json[] = [
+const errorTraceValues: readonly Json[] = [
   0,
   1,
   -3,
@@ -197,7 +197,7 @@ Next == UNCHANGED <<n, x>>
 const cfg = 'CONSTANTS m1 = m1 m2 = m2 T_1 = T_1\nINIT Init\nNEXT Next\n';
 
 /**
- * The first event of each trace observes x with a pattern. Returns the indices of the values that TLC matches with it.
+ * For each trace, returns the indices of the values of x that TLC matches against the pattern in the first event.
  */
 async function matchingIndices(traces: readonly Trace[]): Promise<readonly (readonly number[])[]> {
   const model = modelOf('Values', { 'Values.tla': spec, 'Values.cfg': cfg });
@@ -216,8 +216,8 @@ function expected(pattern: Pattern): readonly number[] {
 // This event never matches, so the trace diverges after the pattern, if it gets that far.
 const neverMatches = { state: { n: -1 } };
 
-describe.skipIf(tlc === undefined)('TLC matches an observation with the values', { timeout: 60_000 }, () => {
-  it('that the other engines match, for every type', async () => {
+describe.skipIf(tlc === undefined)('pattern matching in TLC', { timeout: 60_000 }, () => {
+  it('agrees with the other engines for every type of value', async () => {
     const traces = await Promise.all(
       patterns.map((json) => traceOf({}, { state: { x: json } }, neverMatches)),
     );
@@ -231,9 +231,9 @@ describe.skipIf(tlc === undefined)('TLC matches an observation with the values',
     expect(count).toBeGreaterThan(130);
   });
 
-  it('that it prints that way in an error trace', async () => {
+  it('agrees with the other engines for values in the format of TLC error traces', async () => {
     const plain = await traceOf({}, { state: { x: 0 } }, neverMatches);
-    const traces = resembling.map((json): Trace => {
+    const traces = errorTraceValues.map((json): Trace => {
       const [first, ...rest] = plain.events as [Trace['events'][number]];
       return {
         ...plain,
@@ -241,7 +241,7 @@ describe.skipIf(tlc === undefined)('TLC matches an observation with the values',
       };
     });
     const actual = await matchingIndices(traces);
-    for (const [i, json] of resembling.entries()) {
+    for (const [i, json] of errorTraceValues.entries()) {
       expect(actual[i], JSON.stringify(json)).toEqual(expected({ type: 'resembles', json }));
     }
   });

@@ -12,7 +12,7 @@ const opened = { init: { open: true } };
 /** The verdict on a trace: `conforms`, or the number of events that match. */
 const verdict = ({ conforms, matched }: TlcTraceOutcome): string => (conforms ? 'conforms' : `${matched}`);
 
-/** Each case has the expected verdict, the header and the events. */
+/** Each case has a title, the expected verdict, the header and the events. */
 const cases: readonly (readonly [string, string, object, readonly object[]])[] = [
   ['parameters by name', 'conforms', opened, [write('a', 1), write('b', 3)]],
   ['parameters by position', 'conforms', opened, [{ action: 'Write', params: ['a', 1] }]],
@@ -25,7 +25,7 @@ const cases: readonly (readonly [string, string, object, readonly object[]])[] =
   ],
   ['a disabled action', '1', opened, [write('a', 1), { action: 'Forget', params: ['b'] }]],
   ['a guard conjoined with the action in Next', '0', opened, [write('a', 2)]],
-  ['another initial state', '0', { init: { open: false } }, [write('a', 1)]],
+  ['an initial state in which the action is disabled', '0', { init: { open: false } }, [write('a', 1)]],
   ['a nonexistent initial state', '0', { init: { open: 7 } }, [write('a', 1)]],
   ['any initial state', 'conforms', {}, [write('a', 1)]],
   ['a state outside of the constraint', '2', opened, [write('a', 1), write('a', 1), write('a', 1)]],
@@ -45,13 +45,13 @@ const cases: readonly (readonly [string, string, object, readonly object[]])[] =
     [{ action: 'Toggle' }, write('a', 1)],
   ],
   [
-    'the state immediately after the event',
+    'an observation that holds only after a later hidden step',
     '0',
     { ...opened, hidden: ['Toggle'] },
     [{ ...write('a', 1), state: { open: false } }],
   ],
   [
-    'a stuttering step or any step',
+    'events without an action, which match stuttering or any step',
     'conforms',
     opened,
     [{ state: { trace: { '#set': [] } } }, { state: { log: { a: [3] } } }],
@@ -70,14 +70,14 @@ const cases: readonly (readonly [string, string, object, readonly object[]])[] =
     ],
   ],
   [
-    'another record',
+    'a record with a missing field',
     '0',
     opened,
     [{ ...write('a', 1), state: { trace: { '#set': [{ node: 'a', key: 1 }] } } }],
   ],
   ['a value of another type', '0', opened, [{ ...write('a', 1), state: { open: 3 } }]],
-  ['a set for a function', '0', opened, [{ ...write('a', 1), state: { log: { '#set': [1] } } }]],
-  ['a function for a set', '0', opened, [{ ...write('a', 1), state: { trace: { a: 1 } } }]],
+  ['a set instead of a function', '0', opened, [{ ...write('a', 1), state: { log: { '#set': [1] } } }]],
+  ['a function instead of a set', '0', opened, [{ ...write('a', 1), state: { trace: { a: 1 } } }]],
   [
     'elements of other types',
     '0',
@@ -86,7 +86,7 @@ const cases: readonly (readonly [string, string, object, readonly object[]])[] =
   ],
   ['parameters of other types', '0', opened, [{ action: 'Write', params: [{ '#set': [] }, 'one'] }]],
   ['operators', 'conforms', opened, [{ ...write('a', 3), derived: { used: { '#set': [3] }, weight: 7 } }]],
-  ['another value of an operator', '0', opened, [{ ...write('a', 3), derived: { used: { '#set': [1] } } }]],
+  ['a wrong operator value', '0', opened, [{ ...write('a', 3), derived: { used: { '#set': [1] } } }]],
   [
     'an operator of an instance',
     'conforms',
@@ -118,7 +118,7 @@ const interval = (process: string, seq: number, start: number, end: number, even
   ...event,
 });
 
-const partial: typeof cases = [
+const partialOrderCases: typeof cases = [
   [
     'clocks that allow several orders',
     'conforms',
@@ -150,7 +150,7 @@ describe.skipIf((tlc as TlcRunner | undefined) === undefined)(
   { timeout: 60_000 },
   () => {
     it('validates all cases in one run', async () => {
-      const all = [...cases, ...partial];
+      const all = [...cases, ...partialOrderCases];
       const traces = await Promise.all(all.map(([, , header, events]) => traceOf(header, ...events)));
       const outcomes = await validateWithTlc({ ...storeModel(), traces, tlc });
       expect(outcomes.map((outcome, i) => `${all[i]?.[0]}: ${verdict(outcome)}`)).toEqual(
@@ -161,8 +161,8 @@ describe.skipIf((tlc as TlcRunner | undefined) === undefined)(
     it('reports the maximal cuts, their states and the first unmatched event', async () => {
       const forget = { action: 'Forget', params: ['b'] };
       const total = await traceOf({ hidden: ['Toggle'] }, write('a', 1), forget);
-      // q can come first, which disables p's event, or the other way round.
-      const order = await traceOf(
+      // The first events of p and q disable each other.
+      const partial = await traceOf(
         { ...opened, order: 'clock' },
         clock('q', 0, {}, { action: 'Toggle', state: { log: { a: [] } } }),
         clock('p', 0, {}, write('a', 3)),
@@ -170,7 +170,7 @@ describe.skipIf((tlc as TlcRunner | undefined) === undefined)(
       );
       const [totalOutcome, partialOutcome] = await validateWithTlc({
         ...storeModel(),
-        traces: [total, order],
+        traces: [total, partial],
         tlc,
       });
       const states = (outcome: TlcTraceOutcome | undefined): readonly (readonly string[])[] | undefined =>
@@ -193,7 +193,7 @@ describe.skipIf((tlc as TlcRunner | undefined) === undefined)(
         ['(a :> <<>> @@ b :> <<>>) {} FALSE'],
         ['(a :> <<3>> @@ b :> <<>>) {[by |-> Any, key |-> 3, node |-> a]} TRUE'],
       ]);
-      expect(partialOutcome?.first).toBe(order.events[1]);
+      expect(partialOutcome?.first).toBe(partial.events[1]);
     });
 
     it('lets constants override those of the cfg file', async () => {

@@ -42,6 +42,6 @@ it.skipIf(tlc === undefined).for(generators)(
     // Check all passing specifications in one TLC run, and separately only if that run fails.
     if (passing.length > 0 && !(await holdInTlc(passing)))
       for (const one of passing) if (!(await holdInTlc([one]))) mismatches.push(one.number);
-    expect(mismatches, `of ${all.length}, ${passing.length} of which hold`).toEqual([]);
+    expect(mismatches, `${passing.length} of ${all.length} specifications hold in Synod`).toEqual([]);
   },
 );
