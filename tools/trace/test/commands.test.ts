@@ -14,7 +14,7 @@ const noJava = { env: { PATH: '/nowhere', JAVA_HOME: undefined } };
 
 /** One run of each command on this repository: its arguments, its exit code, and a line of its output. */
 const runs: readonly (readonly [string, readonly string[], number, RegExp, RunOptions?])[] = [
-  // A real check takes a minute, so it is in certificate.long.test.ts.
+  // Only the error case: verifying a certificate takes a minute, so certificate.long.test.ts does that.
   ['certificate', ['MCPaxosTiny'], 2, /^synod: .*certificate.*$/m],
   ['specrefs', [], 0, /^[\d,]+ definitions/m],
   ['live', ['MCConsensusLive'], 0, /violated, lasso of 1 state +as expected$/m],
@@ -69,7 +69,7 @@ describe('smoke test of each command', () => {
   });
 
   it('covers every command', () => {
-    const nodes = [
+    const testedSeparately = [
       'check',
       'cluster',
       'ledger',
@@ -88,7 +88,7 @@ describe('smoke test of each command', () => {
       'status',
     ];
     const allCommands = program(() => {}).commands.map((command) => command.name());
-    expect(allCommands.toSorted()).toEqual([...runs.map(([name]) => name), ...nodes].toSorted());
+    expect(allCommands.toSorted()).toEqual([...runs.map(([name]) => name), ...testedSeparately].toSorted());
   });
 });
 
@@ -112,7 +112,7 @@ it.each([
 });
 
 describe('cluster commands', () => {
-  it('a node chooses a value, returns it to a query, and stores it in its ledger', async () => {
+  it('a node chooses a value, returns it to a query, and stores it in its write-ahead log', async () => {
     const nodes = await threeNodes();
     const address = `127.0.0.1:${nodes.ports[0]}`;
     const config = nodes.writeConfig('one.json', { nodes: [{ id: 'a1', address }] });

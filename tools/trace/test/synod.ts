@@ -32,6 +32,7 @@ export interface RunOptions {
   /** Environment variables to set. A value of undefined removes the variable. */
   readonly env?: NodeJS.ProcessEnv;
   readonly cwd?: string;
+  /** The CLI entry point. Defaults to the bundle. */
   readonly main?: string;
 }
 
@@ -144,8 +145,8 @@ export async function synodWith(
   let run: Run | undefined;
   await withFolder(async (tree) => {
     const copy = (folder: string): void => {
-      // The transcriptions need their sources, whose lines the CLI cites. The tools need only their unbundled compiled
-      // files.
+      // Library packages need their sources, because the CLI cites source lines. The tools need only their unbundled
+      // compiled files.
       const isTool = folder.startsWith('tools/');
       const excluded = isTool ? /\.d\.ts$|\.map$|\/dist\/bundle$/ : /\.d\.ts(?:\.map)?$/;
       for (const part of ['dist', ...(isTool ? [] : ['src']), 'package.json']) {

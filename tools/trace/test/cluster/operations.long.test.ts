@@ -41,7 +41,7 @@ describe('the files in deploy/', () => {
     expect([status, stderr]).toEqual([0, '']);
   });
 
-  it('start synod wherever npm has linked it', () => {
+  it('include a unit that finds synod on the PATH, wherever npm has linked it', () => {
     const unit = readFileSync(join(deploy, 'synod.service'), 'utf8');
     const [, env = '', ...command] = /^ExecStart=(\S+) (\S+) (\S+)/m.exec(unit) ?? [];
     expect(command).toEqual(['synod', 'serve']);
@@ -56,7 +56,7 @@ describe('the files in deploy/', () => {
     expect(stdout).toContain('synod serve');
   });
 
-  it('repeat the health check of the image in the compose file', () => {
+  it('use the same health check in the Containerfile and the compose file', () => {
     const check = /\["(?:CMD", ")?(node", "-e", "[^"]+)"\]/;
     const [image, compose] = ['Containerfile', 'compose.yaml'].map(
       (file) => check.exec(readFileSync(join(deploy, file), 'utf8'))?.[1],

@@ -7,7 +7,7 @@ import { freePorts } from '../../src/cluster/local/ports.js';
 import { baseEnv, main, type Run, synod } from '../synod.js';
 import { type SynodProcess, start } from './nodes.js';
 
-/** A section of the page, with its steps in order. */
+/** A section of docs/operations.md ("the page"), with its steps in order. */
 export interface Section {
   readonly heading: string;
   readonly steps: readonly Step[];
@@ -18,7 +18,7 @@ export type Step =
   | {
       readonly type: 'command';
       readonly line: string;
-      /** The member on whose machine it runs, if that matters. */
+      /** The member on whose machine the command runs, if the page specifies one. */
       readonly on: string | undefined;
       /** The output shown on the page, if any. */
       readonly shown: string | undefined;

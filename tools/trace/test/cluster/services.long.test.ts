@@ -133,7 +133,7 @@ it('the example in the documentation updates a key and receives the watch event'
   const code = /```js\n(import \{ connectStore \}.*?)```/su.exec(page)?.[1] ?? '';
   const file = join(dir, 'pears.mjs');
   const services = new URL('../../../../packages/cluster/services/dist/index.js', import.meta.url).href;
-  // A real store may be running at the page's addresses.
+  // Replace the page's addresses, because a real store may be listening on them.
   writeFileSync(
     file,
     code.replace("'synod/services'", `'${services}'`).replaceAll(/127\.0\.0\.1:750\d/g, address),

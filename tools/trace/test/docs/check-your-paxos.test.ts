@@ -30,7 +30,7 @@ describe('the guide to checking a Paxos implementation', () => {
     expect(result).toContain('Value = ["apple"]; Quorum = the majorities of Acceptor');
   });
 
-  it('shows how to order one log per node', async () => {
+  it('shows how to merge per-node logs by timestamp', async () => {
     const outputOf = (node: string): string =>
       log
         .split(/^/m)
@@ -42,13 +42,13 @@ describe('the guide to checking a Paxos implementation', () => {
     expect(result).not.toContain('no line matches');
   });
 
-  it('says how to allow the repeated promise', async () => {
+  it('relies on "repeatable", which the error suggests if a promise is logged twice', async () => {
     expect(await validate({ 'paxos.log': log }, { repeatable: undefined })).toMatch(
       /^exit 1.*repeated step\? paxos.log:4 .* as paxos.log:3\. .*"repeatable": \["Phase1b"\]/s,
     );
   });
 
-  it('prints the constants that cannot be inferred', async () => {
+  it('relies on "constants", which the error suggests if they cannot be inferred', async () => {
     expect(await validate({ 'paxos.log': log }, { constants: undefined })).toMatch(
       /^exit 2.*Add "constants":\{"Acceptor":\["node-1","node-2"\]\}/s,
     );
@@ -67,7 +67,7 @@ describe('the guide to checking a Paxos implementation', () => {
       ['node-3 prepare ballot=(2, 3)', 'node-2 promise ballot=(2, 3)', 'node-2 promise ballot=(1, 1)'],
     ],
     [
-      'a minority',
+      'a proposal without a quorum of promises',
       [
         'node-3 prepare ballot=(2, 3)',
         'node-3 promise ballot=(2, 3)',

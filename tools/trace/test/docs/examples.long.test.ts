@@ -50,9 +50,9 @@ describe('two-phase commit as separate processes', () => {
   }
 
   it.each([
-    ['one unable', ['--unable', 'p2']],
-    ['none able', ['--unable', 'p1', '--unable', 'p2', '--unable', 'p3']],
-  ])('conforms, %s', async (_, options) => {
+    ['one participant votes no', ['--unable', 'p2']],
+    ['all participants vote no', ['--unable', 'p1', '--unable', 'p2', '--unable', 'p3']],
+  ])('conforms when %s', async (_, options) => {
     expect(run(...options)).toEqual({ status: 0, stderr: '' });
     expect(readdirSync(out)).toHaveLength(4);
     expect(await validateLastRun()).toBe('conforms');

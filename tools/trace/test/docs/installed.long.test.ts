@@ -63,7 +63,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
 
   it('the example compiles, and its shorter tests pass', () => {
     expect(run('npx tsc -p .')).toEqual({ status: 0, output: '' });
-    // example-pages.long.test.ts runs all of them.
+    // example-pages.long.test.ts runs all of the example's tests.
     const { status, output } = run('npx vitest run test/coverage.test.ts test/property.test.ts');
     expect(output).toMatch(/^ +Tests {2}5 passed \(5\)$/m);
     expect(status).toBe(0);
@@ -82,14 +82,14 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
     expect(validation?.output).toContain('false: held[s] = b  (left is "bob", right is "alice")');
   });
 
-  it('the generated workflow asks for the source of synod, then passes, and fails with the bug', () => {
+  it('the generated workflow fails until SYNOD is set, then passes, and fails with the bug', () => {
     const workflow = join(project, '.github/workflows/synod.yml');
     const job = { folder: project };
     const text = readFileSync(workflow, 'utf8');
     expect(text.match(/^.*<-.*$/gm)).toHaveLength(1);
-    const unknown = runWorkflow(workflow, job);
-    expect(unknown.output).toContain('set SYNOD in this workflow');
-    expect([unknown.step, unknown.status === 0]).toEqual(['Install synod', false]);
+    const unconfigured = runWorkflow(workflow, job);
+    expect(unconfigured.output).toContain('set SYNOD in this workflow');
+    expect([unconfigured.step, unconfigured.status === 0]).toEqual(['Install synod', false]);
 
     writeFileSync(workflow, text.replace(/SYNOD: ""(?= # <-)/, `SYNOD: ${JSON.stringify(tarball)}`));
     const passing = runWorkflow(workflow, job);

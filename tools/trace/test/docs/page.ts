@@ -39,13 +39,13 @@ function createSandbox(from?: string): Sandbox {
   }
   for (const directory of [folder, bin]) mkdirSync(directory, { recursive: true });
   symlinkSync(sharedNodeModules(), join(scratch, 'node_modules'), 'dir');
-  const program = (name: string, line: string): void => {
+  const writeScript = (name: string, line: string): void => {
     writeFileSync(join(bin, name), `#!/bin/sh\n${line}\n`);
     chmodSync(join(bin, name), 0o755);
   };
-  program('synod', `exec "${process.execPath}" "${join(root, 'tools/trace/dist/bundle/main.js')}" "$@"`);
-  program('npx', 'exec "$@"');
-  program('npm', 'exit 0');
+  writeScript('synod', `exec "${process.execPath}" "${join(root, 'tools/trace/dist/bundle/main.js')}" "$@"`);
+  writeScript('npx', 'exec "$@"');
+  writeScript('npm', 'exit 0');
   const tools = join(root, 'node_modules', '.bin');
   // Rewrite repository paths in the output as they would appear from the original directory.
   const [actualRoot, expectedRoot] = [
@@ -149,7 +149,7 @@ function executePage(file: string, { run, folder }: Sandbox): string {
   );
 }
 
-/** Applies a diff whose lines a page shows in full. */
+/** Applies a diff block from a page: one hunk without a header, located by its text. */
 function applyDiff(text: string, change: string): string {
   const side = (omittedPrefix: string): string =>
     change

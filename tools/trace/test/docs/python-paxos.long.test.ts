@@ -16,12 +16,13 @@ import {
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../synod.js';
 
-const python = spawnSync('python3', ['-c', 'import sys; sys.exit(sys.version_info < (3, 9))']).status === 0;
-const skipNote = python ? '' : ' (skipped: needs Python 3.9 or later)';
+const hasPython =
+  spawnSync('python3', ['-c', 'import sys; sys.exit(sys.version_info < (3, 9))']).status === 0;
+const skipNote = hasPython ? '' : ' (skipped: needs Python 3.9 or later)';
 
 // example-pages.long.test.ts runs the README's commands. This file tests the claims that the README does not
 // demonstrate.
-describe.skipIf(!python)(`Paxos in Python${skipNote}`, () => {
+describe.skipIf(!hasPython)(`Paxos in Python${skipNote}`, () => {
   const example = join(root, 'examples/python-paxos');
   const scratch = mkdtempSync(join(tmpdir(), 'synod-python-'));
   const traces = join(scratch, 'traces');
@@ -45,7 +46,7 @@ describe.skipIf(!python)(`Paxos in Python${skipNote}`, () => {
     return stdout;
   };
   const scenario = (...args: readonly string[]): string => run(join(example, 'run.py'), ...args);
-  const driven = (...args: readonly string[]) =>
+  const createAdapter = (...args: readonly string[]) =>
     processAdapter('python3', ['-B', join(example, 'driven.py'), '--restart', ...args]);
 
   /** Validates all traces of the last run as one execution. */
@@ -57,7 +58,7 @@ describe.skipIf(!python)(`Paxos in Python${skipNote}`, () => {
     return checkTrace(joinTraces(await Promise.all(parts)), model, files).report;
   }
 
-  it.each(['calm', 'overtaken', 'restart', 'alone'])('conforms: %s', async (name) => {
+  it.each(['calm', 'overtaken', 'restart', 'alone'])('conforms in the scenario %s', async (name) => {
     expect(scenario(name)).toMatch(/^ballot \d, prepare: promised by a1/);
     expect(await validateLastRun()).toMatchObject({ verdict: 'conforms', warnings: [] });
   });
@@ -98,23 +99,23 @@ describe.skipIf(!python)(`Paxos in Python${skipNote}`, () => {
       'ignores-votes',
       'the implementation accepted Phase2a(1, v2), which the specification does not allow here',
     ],
-  ])('is detected by generated tests alone: %s', async (bug, reason) => {
-    const adapter = driven('--broken', bug);
+  ])('fails the generated tests with the seeded bug %s', async (bug, reason) => {
+    const adapter = createAdapter('--broken', bug);
     const { failure } = await driveBehaviours(model, adapter, behaviours);
     await adapter.close();
     expect(failure?.message).toContain(reason);
   });
 
-  it('conforms on every eighth state-covering behaviour and rejects all disabled steps', async () => {
+  it('conforms on every eighth behaviour of a state-covering test suite, and rejects all disabled steps', async () => {
     // `npm run trials` covers every transition.
-    const adapter = driven();
+    const adapter = createAdapter();
     const sample = behaviours.filter((_, index) => index % 8 === 0);
     const report = await driveBehaviours(model, adapter, sample);
     await adapter.close();
     expect(report).toMatchObject({ verdict: 'conforms', refusals: 4857 });
   });
 
-  it('has no seeded bug that neither the README nor this file tests', () => {
+  it('has only seeded bugs that the README or this file tests', () => {
     const known = [
       'votes-below-promise',
       'forgets-promise',

@@ -43,8 +43,8 @@ describe.each([
     commands.map((block) => [block.slice(2, block.indexOf('\n')), block.slice(block.indexOf('\n') + 1)]),
   )('shows what `%s` prints', { timeout: 300_000 }, async (command, shown) => {
     // Checking all models is slow, and other tests assert the same rows.
-    const isKnown = command === './synod check';
-    const [printed, expected] = isKnown
+    const isCheckCommand = command === './synod check';
+    const [printed, expected] = isCheckCommand
       ? [checkedTable.join('\n'), rowsOf(shown).join('\n')]
       : [withoutTimings(await output(command)), withoutTimings(shown)];
     expect(printed).toContain(expected);

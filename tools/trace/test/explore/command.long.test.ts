@@ -36,7 +36,7 @@ describe('synod explore', () => {
     expect([status, JSON.parse(stdout)]).toMatchObject([0, { distinct: 3921, threads }]);
   });
 
-  it('makes and lists only the selected checks', async () => {
+  it('runs and lists only the selected checks', async () => {
     expect(await lift('SPECIFICATION Spec INVARIANT NotHigh', '--check', 'none')).toMatchObject({
       status: 0,
     });
@@ -134,14 +134,14 @@ Lift: violation found
       stderr: 'synod: Lift: inconclusive: the number of states exceeds --limit\n',
     });
     expect(limited.stdout).toContain('states   1,001 distinct,');
-    const late = await lift('SPECIFICATION Endless', '--tier', 'values', '--timeout', '0.2');
-    expect(late).toMatchObject({
+    const timedOut = await lift('SPECIFICATION Endless', '--tier', 'values', '--timeout', '0.2');
+    expect(timedOut).toMatchObject({
       status: 2,
       stderr: 'synod: Lift: inconclusive: timed out after 0.2 seconds\n',
     });
   });
 
-  it('reduces symmetric acceptors and values with --symmetry', async () => {
+  it('applies symmetry reduction to acceptors and values with --symmetry', async () => {
     const { status, stdout } = await synod(['explore', 'MCPaxosTiny', '--symmetry']);
     expect(status).toBe(0);
     expect(stdout).toContain('MCPaxosTiny with symmetric constants: all states explored');

@@ -7,10 +7,14 @@ import { exploreCommand } from '../../src/checker/explore/handler.js';
 import type { Run } from '../synod.js';
 
 /** Runs `synod explore` in this process on a module with the variable x and the given definitions. */
-export async function explore(units: string, cfg: string, options: Partial<ExploreFlags> = {}): Promise<Run> {
+export async function explore(
+  definitions: string,
+  cfg: string,
+  options: Partial<ExploreFlags> = {},
+): Promise<Run> {
   const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-explore-'));
   const file = join(folder, 'M.tla');
-  const text = `---- MODULE M ----\nEXTENDS Naturals, Sequences, TLC\nVARIABLE x\n${units}\n====\n`;
+  const text = `---- MODULE M ----\nEXTENDS Naturals, Sequences, TLC\nVARIABLE x\n${definitions}\n====\n`;
   writeFileSync(file, text);
   writeFileSync(join(folder, 'M.cfg'), cfg);
   const out: string[] = [];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { explore } from './in-process.js';
 
-const units = `Init == x = 0
+const definitions = `Init == x = 0
 Up == x < 9 /\\ x' = x + 1
 Down == x = 3 /\\ x' = 0
 Next == Up \\/ Down
@@ -15,17 +15,17 @@ Live == <>(x = 9)`;
 const cfg = 'SPECIFICATION Spec INVARIANT Low CHECK_DEADLOCK FALSE';
 
 describe('synod explore --until', () => {
-  it('shows the shortest path to the state, and checks nothing else', async () => {
-    const { status, stdout } = await explore(units, cfg, { until: 'High' });
+  it('shows the shortest path to a target state, and checks nothing else', async () => {
+    const { status, stdout } = await explore(definitions, cfg, { until: 'High' });
     expect(status).toBe(0);
     expect(stdout).toMatch(
       /High is TRUE in the last[^]* 5\. Up\n {4}\/\\ x' = 4\n\nM: found a state where High is TRUE/,
     );
-    expect((await explore(units, cfg, { until: 'Parts' })).stdout).toContain(' 7. Up');
+    expect((await explore(definitions, cfg, { until: 'Parts' })).stdout).toContain(' 7. Up');
   });
 
   it('reports an unreachable state, in text and JSON', async () => {
-    const { status, stdout } = await explore(units, cfg, { until: 'Never', json: true });
+    const { status, stdout } = await explore(definitions, cfg, { until: 'Never', json: true });
     expect(status).toBe(1);
     expect(JSON.parse(stdout)).toMatchObject({
       exitCode: 1,
@@ -41,7 +41,7 @@ describe('synod explore --until', () => {
     ['Low', 'Never may be reachable without CONSTRAINT'],
     ['High', 'CONSTRAINT excludes every initial state, so nothing was checked'],
   ])('exits with 1 and warns under CONSTRAINT %s', async (constraint, warning) => {
-    const { stdout } = await explore(units, `${cfg} CONSTRAINT ${constraint}`, {
+    const { stdout } = await explore(definitions, `${cfg} CONSTRAINT ${constraint}`, {
       until: 'Never',
       json: true,
     });
@@ -55,20 +55,20 @@ describe('synod explore --until', () => {
   });
 
   it('rejects an unknown definition, one with parameters, and --always-possible', async () => {
-    await expect(explore(units, cfg, { until: 'Nothing' })).rejects.toThrow('has none named Nothing');
-    await expect(explore(units, cfg, { until: 'Of' })).rejects.toThrow('without parameters');
+    await expect(explore(definitions, cfg, { until: 'Nothing' })).rejects.toThrow('has none named Nothing');
+    await expect(explore(definitions, cfg, { until: 'Of' })).rejects.toThrow('without parameters');
     const conflicting = { until: 'High', alwaysPossible: 'High' };
-    await expect(explore(units, cfg, conflicting)).rejects.toThrow('cannot be combined with --until');
+    await expect(explore(definitions, cfg, conflicting)).rejects.toThrow('cannot be combined with --until');
   });
 });
 
 describe('synod explore --simulate', () => {
   it('shows the walk to a violation, and repeats it for the same seed', async () => {
     const options = { simulate: true, seed: 5, depth: 50 };
-    const { status, stdout } = await explore(units, cfg, options);
+    const { status, stdout } = await explore(definitions, cfg, options);
     expect(status).toBe(1);
     expect(stdout).toMatch(/invariant Low is violated[^]*x' = 7\n[^]*walks {4}1, [^]*--seed 5/);
-    const repeated = await explore(units, cfg, { ...options, json: true });
+    const repeated = await explore(definitions, cfg, { ...options, json: true });
     expect(JSON.parse(repeated.stdout)).toMatchObject({
       outcome: 'invariant',
       distinct: null,
@@ -76,9 +76,9 @@ describe('synod explore --simulate', () => {
     });
   });
 
-  it('never reports the model as checked', async () => {
+  it('never reports an invariant or property as checked, because random walks are not exhaustive', async () => {
     const live = 'SPECIFICATION Spec INVARIANT Low PROPERTY Live CHECK_DEADLOCK FALSE';
-    const satisfied = units.replace('Live == <>(x = 9)', 'Live == <>(x = 0)');
+    const satisfied = definitions.replace('Live == <>(x = 9)', 'Live == <>(x = 0)');
     const { status, stdout } = await explore(satisfied, live, { simulate: true, depth: 4, json: true });
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({
@@ -92,7 +92,7 @@ describe('synod explore --simulate', () => {
   });
 
   it('is inconclusive if no walk reaches the --until state', async () => {
-    const { status, stdout } = await explore(units, cfg, { simulate: true, until: 'Never', walks: 3 });
+    const { status, stdout } = await explore(definitions, cfg, { simulate: true, until: 'Never', walks: 3 });
     expect(status).toBe(2);
     expect(stdout).toContain('inconclusive: no random walk reached a state where Never is TRUE');
   });
@@ -104,18 +104,18 @@ describe('synod explore --simulate', () => {
     [{ simulate: true, alwaysPossible: 'Low' }, 'requires an exhaustive search'],
     [{ simulate: true, walks: 0 }, 'at least 1'],
   ])('rejects incompatible flags: %j', async (options, message) => {
-    await expect(explore(units, cfg, options)).rejects.toThrow(message);
+    await expect(explore(definitions, cfg, options)).rejects.toThrow(message);
   });
 });
 
 it('exits with 0 and warns if CONSTRAINT excludes every initial state', async () => {
-  const { status, stdout } = await explore(units, `${cfg} CONSTRAINT High`);
+  const { status, stdout } = await explore(definitions, `${cfg} CONSTRAINT High`);
   expect(status).toBe(0);
   expect(stdout).toContain('warning  CONSTRAINT excludes every initial state');
 });
 
 it('suggests other commands if there are too many states', async () => {
-  const { status, stdout } = await explore(units, cfg, { limit: 4 });
+  const { status, stdout } = await explore(definitions, cfg, { limit: 4 });
   expect(status).toBe(2);
   for (const part of [
     'M.tla --simulate',
@@ -125,7 +125,7 @@ it('suggests other commands if there are too many states', async () => {
   ]) {
     expect(stdout).toContain(part);
   }
-  const { stdout: json } = await explore(units, cfg, { limit: 4, json: true });
+  const { stdout: json } = await explore(definitions, cfg, { limit: 4, json: true });
   expect(JSON.parse(json).instead).toHaveLength(5);
-  expect((await explore(units, cfg)).stdout).not.toContain('--simulate');
+  expect((await explore(definitions, cfg)).stdout).not.toContain('--simulate');
 });

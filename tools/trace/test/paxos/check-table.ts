@@ -19,7 +19,7 @@ export const checkedTable: readonly string[] = [
   'MCReplicatedLog | 6,099 | 41,613 | 22 (237,861 values) | V(1) 41,613, V(2) 41,613, L 41,613, E 41,613, M 41,613 | 2 | T | conforms',
 ];
 
-/** These three take most of the time, so only `npm run test:all` checks them. */
+/** These three models account for most of the running time, so only `npm run test:all` checks them. */
 const large: ReadonlySet<string> = new Set(['MCVoting', 'MCVotingAll', 'MCReplicatedLog']);
 
 /** Runs `synod check` on the large models or on all others, and asserts that it prints the expected rows. */

@@ -8,7 +8,7 @@ import { expectChecked } from './check-table.js';
 const slow = { timeout: 120_000 };
 
 describe('synod check', () => {
-  // The others are in commands.test.ts.
+  // commands.test.ts checks the smaller models.
   it('finds that the largest committed models conform, and reports what was compared', {
     timeout: 600_000,
   }, async () => {
@@ -72,7 +72,7 @@ describe('a guard that is too strong', () => {
   };
 
   it(
-    'is reported with the shortest path, the state, each side and the conjunct in the code',
+    'is reported with the shortest path, the state, the three results and the conjunct in the code',
     slow,
     async () => {
       const { status, stdout } = await synodWith(change, ['check', 'MCPaxosTiny']);
@@ -175,7 +175,7 @@ describe('other bugs', () => {
   });
 });
 
-describe('when two sides agree and the third differs', () => {
+describe('when TLC and the TypeScript code agree, but the compiled specification differs', () => {
   it.each([
     {
       title: 'a compiler that mistranslates a comparison',

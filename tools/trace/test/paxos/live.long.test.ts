@@ -25,7 +25,7 @@ function parseModels(
   return (JSON.parse(text) as { models: ReturnType<typeof parseModels> }).models;
 }
 
-/** The conjuncts of a definition: the items of its outermost list. */
+/** The conjuncts of a definition: the items of its outermost conjunction list. */
 function conjuncts(file: string, definition: string): readonly string[] {
   const text = readFileSync(join(root, 'specs', file), 'utf8');
   const body = new RegExp(`^${definition} ==(.*?)\\n(?:\\n|=====)`, 'ms').exec(text)?.[1] ?? '';
@@ -41,10 +41,10 @@ function expectSameConjuncts(module: string, rows: readonly Row[] = []): void {
     const substituted = text?.replaceAll(/\bb\b/g, 'LiveBallot').replaceAll(/\bQ\b/g, 'LiveQuorum') ?? '';
     return `"${dropped}" \\notin Dropped => ${substituted}`;
   });
-  const higher = inModel.at(-1)?.replace('=> [][', '=> ');
+  const noHigherBallot = inModel.at(-1)?.replace('=> [][', '=> ');
   expect(conjuncts(`MC${module}Live.tla`, 'WeakenedLiveSpec')).toEqual([
     'Init',
-    `[][/\\ Next /\\ ${higher}`,
+    `[][/\\ Next /\\ ${noHigherBallot}`,
     ...inModel.slice(0, -1),
   ]);
 }
@@ -67,7 +67,7 @@ Counterexample without Next (Success is never reached):
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   });
 
-  it('confirms that Paxos needs every conjunct, in a model with lower and higher ballots', slow, async () => {
+  it('shows that Paxos needs each LiveSpec conjunct, given lower and higher ballots', slow, async () => {
     // Use one value. `npm run trials` uses two, which triples the number of states.
     let run: Run | undefined;
     await withProject(async (project) => {
@@ -119,7 +119,7 @@ Counterexample without Next (Success is never reached):
     ]);
   });
 
-  it('exits with 1 if Success does not follow', async () => {
+  it('exits with 1 if LiveSpec does not imply Success', async () => {
     const change = {
       package: 'consensus',
       file: 'definitions.js',
@@ -153,13 +153,13 @@ Counterexample without Next (Success is never reached):
       { from: 'LiveBallot = 0', to: 'LiveBallot = 1' },
     ],
     [
-      'no quorum',
+      'a LiveQuorum that is not a quorum',
       ['live', 'MCPaxosLive'],
       'LiveQuorum must be an element of Quorum',
       { from: 'LiveQuorum = {a1, a2}', to: 'LiveQuorum = {a1}' },
     ],
     [
-      'an operator',
+      'a constant that is overridden by an operator',
       ['live'],
       'is overridden by an operator',
       { from: 'Ballot = {0, 1}', to: 'Ballot <- Nat' },

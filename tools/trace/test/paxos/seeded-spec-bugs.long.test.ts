@@ -9,6 +9,7 @@ const root = resolve(import.meta.dirname, '../../../..');
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 
 interface SeededBug {
+  /** A description of the bug. */
   readonly mistake: string;
   /** The lines that override the module's cfg file. */
   readonly cfg: string;
@@ -100,7 +101,7 @@ it('the documentation lists each seeded bug with the properties that detect it',
   expect(rows.filter((row) => !docs.has(row))).toEqual([]);
 });
 
-it('three acceptors expose two commands in a forgotten slot, which two acceptors do not', {
+it('reusing a compacted slot violates Agreement with three acceptors (two are too few)', {
   timeout: 120_000,
 }, async () => {
   const lines = 'Forgotten <- NeverForgotten Acceptor = {a1, a2, a3} Quorum = {{a1, a2}, {a1, a3}, {a2, a3}}';

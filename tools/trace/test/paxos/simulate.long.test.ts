@@ -86,14 +86,14 @@ describe('synod simulate', { timeout: 120_000 }, () => {
   });
 
   it('records traces that validate accepts, with and without a model', async () => {
-    const [inModel, free] = [join(folder, 'model'), join(folder, 'free')];
+    const [inModel, withoutModel] = [join(folder, 'model'), join(folder, 'free')];
     await runSimulate({ seeds: '1..12', model: 'MCPaxosTiny', record: inModel });
-    await runSimulate({ seeds: '1..4', record: free });
-    expect(readdirSync(free)).toHaveLength(4);
+    await runSimulate({ seeds: '1..4', record: withoutModel });
+    expect(readdirSync(withoutModel)).toHaveLength(4);
     const validated = await synod(['validate', inModel]);
     expect(validated.stderr).toBe('');
     expect(validated.status).toBe(0);
-    expect((await synod(['validate', free, '--engine', 'model'])).status).toBe(0);
+    expect((await synod(['validate', withoutModel, '--engine', 'model'])).status).toBe(0);
   });
 
   it('shrinks a failing run, saves it and replays it', async () => {
@@ -117,7 +117,7 @@ describe('synod simulate', { timeout: 120_000 }, () => {
     expect(withCorrectProtocol.status).toBe(0);
   });
 
-  it('also finds a bug within a model', async () => {
+  it('also finds a bug when --model bounds the runs', async () => {
     const save = join(folder, 'found.ndjson');
     const [exitCode, text] = await runSimulate(
       { seeds: '1..2000', save, model: 'MCPaxosTiny', json: true },

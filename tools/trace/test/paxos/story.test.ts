@@ -77,7 +77,7 @@ describe('synod story rejects with a one-line error', () => {
     expect(stderr).toBe('synod: unknown story "duell" (did you mean duel?); run "synod story" for a list\n');
   });
 
-  it('an unknown branch, or a missing one if there are several', async () => {
+  it('an unknown branch (alternative ending), or no branch if the story has several', async () => {
     const names = storySchedules(leaderDies).map(({ name }) => name);
     expect(names).toContain('two-met');
     expect(await errorLine('leader-dies', { schedule: true })).toContain(names.join(', '));

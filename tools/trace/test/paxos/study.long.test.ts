@@ -13,7 +13,7 @@ const hasTlc = await findTlc({ offline: true }).then(
   () => false,
 );
 
-it.runIf(hasTlc)('exports a model without TypeScript through TLC, by name and by file', async () => {
+it.runIf(hasTlc)('exports a TLA+-only model with TLC, by name and by file', async () => {
   rmSync(join(project, 'traces'), { recursive: true });
   expect(await runInProject(project, 'export')).toEqual([
     0,

@@ -9,7 +9,7 @@ afterAll(() => rmSync(project, { recursive: true }));
 
 const line = (pattern: RegExp): unknown => expect.stringMatching(pattern);
 
-it('lists and explores a model without TypeScript in a subdirectory', async () => {
+it('lists and explores a TLA+-only model in a subdirectory', async () => {
   expect(await runInProject(project, 'models')).toContainEqual(
     line(/^MCLight +Light +4 .* Room = \{r1, r2\}/),
   );
@@ -38,8 +38,8 @@ it('finds where the specification differs from the export', async () => {
     expect.arrayContaining([2, line(/Light\.tla: has changed since MCLight was exported/)]),
   );
   // Make the export appear to match the edited module.
-  const sum = (text: string): string => createHash('sha256').update(text).digest('hex');
-  writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(sum(before), sum(after)));
+  const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
+  writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(sha256(before), sha256(after)));
   const [exitCode, ...output] = await runInProject(project, 'check');
   expect(exitCode).toBe(1);
   expect(output).toContainEqual(

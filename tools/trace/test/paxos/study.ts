@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { vi } from 'vitest';
 import { program } from '../../dist/program.js';
 
-/** Creates a temporary project with one exported model, which has no TypeScript and is in a subdirectory. */
+/** Creates a temporary project with one exported model, which has no TypeScript code and is in specs/study/. */
 export function studyProject(): string {
   const project = mkdtempSync(join(realpathSync(tmpdir()), 'synod-study-'));
   cpSync(new URL('../../fixtures/study', import.meta.url), project, { recursive: true });

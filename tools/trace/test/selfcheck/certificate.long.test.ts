@@ -24,7 +24,7 @@ function withCertificate(action: (folder: string, file: string) => Promise<void>
 }
 
 describe('synod certificate', () => {
-  it('accepts the certified code, and detects code with different states', slow, async () => {
+  it('accepts the certified code, and detects code whose reachable states differ', slow, async () => {
     await withCertificate(async (project) => {
       const { status, stdout, stderr } = await synod(['--project', project, 'certificate', 'MCPaxosTiny']);
       expect(status, stderr).toBe(0);

@@ -15,7 +15,7 @@ function edit(project: string, file: string, from: string, to: string): void {
 /** Strips the project directory from the paths in the output. */
 const relativize = (text: string, project: string): string => text.replaceAll(`${project}/`, '').trimEnd();
 
-const weaker = ['Paxos.tla', '/\\ m.bal >= maxBal[a]', '/\\ m.bal > maxBal[a]'] as const;
+const guardEdit = ['Paxos.tla', '/\\ m.bal >= maxBal[a]', '/\\ m.bal > maxBal[a]'] as const;
 
 describe('synod specrefs', () => {
   it('prints one line if the specifications and the code agree', slow, async () => {
@@ -26,7 +26,7 @@ describe('synod specrefs', () => {
 
   it('prints one line per mismatch', slow, async () => {
     await withProject(async (project) => {
-      edit(project, ...weaker);
+      edit(project, ...guardEdit);
       edit(project, 'Voting.tla', '/\\ b > maxBal[a]', '/\\ b >= maxBal[a]');
       const { status, stdout } = await synod(['--project', project, 'specrefs', '--table']);
       expect(status).toBe(1);
@@ -49,7 +49,7 @@ describe('synod specrefs', () => {
       expect((await synod(['--project', project, 'specrefs', '--write'])).status).toBe(0);
       expect(readFileSync(page, 'utf8')).toContain('[specs/Paxos.tla:114](../specs/Paxos.tla#L114)');
       rmSync(page);
-      edit(project, ...weaker);
+      edit(project, ...guardEdit);
       expect((await synod(['--project', project, 'specrefs', '--write'])).status).toBe(1);
       expect(() => readFileSync(page)).toThrow('ENOENT');
     });
@@ -62,7 +62,7 @@ describe('synod specrefs', () => {
       problems: [],
     });
     await withProject(async (project) => {
-      edit(project, ...weaker);
+      edit(project, ...guardEdit);
       const { status, stdout } = await synod(['--project', project, 'specrefs', '--json']);
       expect(status).toBe(1);
       expect(JSON.parse(stdout)).toMatchObject({
@@ -129,7 +129,7 @@ describe('a specification that has changed since its export', () => {
 
   it('mentions that there are further changes', slow, async () => {
     await withProject(async (project) => {
-      edit(project, ...weaker);
+      edit(project, ...guardEdit);
       edit(project, 'Paxos.tla', '/\\ m.bal > maxBal[a]\n', '/\\ m.bal # maxBal[a]\n');
       const { stderr } = await synod(['--project', project, 'check', 'MCPaxosOne']);
       expect(relativize(stderr, project)).toBe(

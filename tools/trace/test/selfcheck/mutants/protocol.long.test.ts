@@ -17,8 +17,8 @@ const project = fileURLToPath(new URL('../../../../..', import.meta.url));
 const command = (...args: string[]): Promise<Run> => synod(['mutants', '--protocol', ...args]);
 
 const bug = seededBugs.find(({ id }) => id === 'acceptor/promise-lower');
-const [hidden] = undetectableBugs;
-if (bug === undefined || hidden === undefined) throw new Error('the catalogue has changed');
+const [undetectable] = undetectableBugs;
+if (bug === undefined || undetectable === undefined) throw new Error('the catalogue has changed');
 
 describe('a run of protocol mutants', { timeout: 120_000 }, () => {
   const options = { host, project, seeds: 30, hidden: [] };
@@ -32,12 +32,12 @@ describe('a run of protocol mutants', { timeout: 120_000 }, () => {
     expect(one?.deployed).toEqual(two?.deployed);
   });
 
-  it('exits with 1 for a survivor, for an "undetectable" mutant that is killed, and for a witness that differs', async () => {
+  it('exits with 1 for a survivor, and for an "undetectable" mutant that is killed or behaves differently', async () => {
     const [patch] = bug.patches;
     const noOp = { ...bug, patches: [{ ...bug.patches[0], replace: patch?.find } as never] };
     const wronglyProved = { ...bug, proof: 'It cannot.' };
     const refuted = {
-      ...hidden,
+      ...undetectable,
       id: 'acceptor/votes-twice',
       patches: [{ file: 'acceptor.js', find: 'if (isDuplicate)', replace: 'if (false)' }],
     };
@@ -121,7 +121,7 @@ describe('synod mutants --protocol', { timeout: 120_000 }, () => {
     expect(status).toBe(2);
   });
 
-  it('matches the list in the documentation', () => {
+  it('generates the list in docs/seeded-bugs.md', () => {
     const page = readFileSync(new URL('../../../../../docs/seeded-bugs.md', import.meta.url), 'utf8');
     expect(page).toBe(protocolMarkdown());
   });

@@ -9,7 +9,7 @@ import {
 } from '@synod/mutants';
 import { beforeAll, describe, expect, it } from 'vitest';
 
-// The CLI provides the models. It is built before the tests run.
+// The host is the CLI module that provides the models. The CLI is built before the tests run.
 const host = new URL('../../../dist/selfcheck/mutants/host.js', import.meta.url).href;
 const project = new URL('../../../../..', import.meta.url).pathname;
 const all = await catalogue();
@@ -22,8 +22,8 @@ function mutant(id: string): Mutant {
 
 /** Creates a mutant outside the catalogue, at the location of an existing one but with different text. */
 function fake(id: string, text: string): Mutant {
-  const model = mutant(id);
-  return { ...model, id: `fake ${id}`, change: { ...model.change, text } };
+  const base = mutant(id);
+  return { ...base, id: `fake ${id}`, change: { ...base.change, text } };
 }
 
 function run(mutants: readonly Mutant[], options: Partial<RunOptions> = {}): Promise<Report> {
@@ -31,11 +31,11 @@ function run(mutants: readonly Mutant[], options: Partial<RunOptions> = {}): Pro
 }
 
 const guard = 'Paxos!Phase2b:m.bal>=→>';
-const strict = 'Consensus!Inv:s.chosen.size<=→<';
-const hidden = 'Consensus!Inv:s.chosen.size<=1→2';
-const equal = 'Voting!BallotAssumption:range(0,b)→without its last';
-const same = fake(guard, '(m.bal >= at(s.maxBal, a))');
-const sameWithWitness = fake(hidden, '(1)');
+const strictInvariant = 'Consensus!Inv:s.chosen.size<=→<';
+const needsWitness = 'Consensus!Inv:s.chosen.size<=1→2';
+const equivalent = 'Voting!BallotAssumption:range(0,b)→without its last';
+const noOp = fake(guard, '(m.bal >= at(s.maxBal, a))');
+const noOpWithWitness = fake(needsWitness, '(1)');
 const endless = fake(
   "Paxos!Phase1a:Send(s,{type:'1a',bal:b})→lost",
   "Send(s, { type: '1a', bal: s.msgs.size })",
@@ -44,18 +44,19 @@ const endless = fake(
 describe('running mutants', { timeout: 120_000 }, () => {
   let fullReport: Report;
 
-  // Use a single run, because each run reloads the models.
+  // Use a single run, because each run reloads the models. A witness is a targeted test that kills a mutant which
+  // survives every model.
   beforeAll(async () => {
-    const witness = witnesses.find((item) => item.mutants.includes(hidden));
+    const witness = witnesses.find((item) => item.mutants.includes(needsWitness));
     if (witness === undefined) throw new Error('the witnesses have changed');
-    const widened = { ...witness, mutants: [sameWithWitness.id, strict] };
+    const widened = { ...witness, mutants: [noOpWithWitness.id, strictInvariant] };
     const mutants = [
       mutant(guard),
-      mutant(hidden),
-      mutant(equal),
-      mutant(strict),
-      same,
-      sameWithWitness,
+      mutant(needsWitness),
+      mutant(equivalent),
+      mutant(strictInvariant),
+      noOp,
+      noOpWithWitness,
       endless,
     ];
     fullReport = await run(mutants, { witnesses: [...witnesses, widened] });
@@ -94,7 +95,7 @@ describe('running mutants', { timeout: 120_000 }, () => {
   });
 
   it('a mutant that no model kills is killed by its witness', () => {
-    const report = reportFor(hidden);
+    const report = reportFor(needsWitness);
     expect(exitCode(report)).toBe(0);
     expect(report.results.map(({ outcome }) => outcome)).toEqual([
       { type: 'equivalent', test: 'Inv: two values are chosen', specified: 'FALSE', damaged: 'TRUE' },
@@ -104,23 +105,23 @@ describe('running mutants', { timeout: 120_000 }, () => {
       call: 'Inv',
       constants: { Value: '{v1, v2, v3}' },
       state: { chosen: '{v1, v2}' },
-      mutants: expect.arrayContaining([hidden]),
+      mutants: expect.arrayContaining([needsWitness]),
       test: { file: 'packages/consensus/src/definitions.test.ts', title: 'Inv: two values are chosen' },
     });
   });
 
   it('for a mutant equivalent to the specification, the witness also mutates a definition that it depends on', () => {
-    const report = reportFor(equal);
+    const report = reportFor(equivalent);
     expect(report.results.map(({ outcome }) => outcome.type)).toEqual(['equivalent']);
     expect(report.results[0]?.witness?.beneath).toBe('Voting!BallotAssumption:forAll(range(0,b))→exists');
   });
 
   it.each([
-    ['a no-op mutant survives', same.id, { type: 'survived' }],
-    ['a no-op mutant survives even with a witness', sameWithWitness.id, { type: 'survived' }],
+    ['a no-op mutant survives', noOp.id, { type: 'survived' }],
+    ['a no-op mutant survives even with a witness', noOpWithWitness.id, { type: 'survived' }],
     [
       'a witness is obsolete if a model kills its mutant',
-      strict,
+      strictInvariant,
       { type: 'stale', by: { model: 'MCConsensus', kind: 'operator', what: 'Inv' } },
     ],
   ])('%s: exit code 1', (_, id, outcome) => {
@@ -129,7 +130,7 @@ describe('running mutants', { timeout: 120_000 }, () => {
     expect(exitCode(report)).toBe(1);
   });
 
-  it('a mutant with infinitely many states is killed by the first one that TLC does not have', () => {
+  it('a mutant with infinitely many states is killed at the first state that is not in the TLC graph', () => {
     expect(reportFor(endless.id).results.map(({ outcome }) => outcome)).toMatchObject([
       { type: 'caught', by: { model: 'MCPaxosOne', kind: 'step', what: 'Phase1a(1)' } },
     ]);
@@ -153,8 +154,8 @@ describe('running mutants', { timeout: 120_000 }, () => {
   });
 
   it('a witness can be a unit test file instead of a call', async () => {
-    const report = await run([mutant(hidden)], {
-      witnesses: [{ why: 'invariant', file: 'definitions.test.ts', mutants: [hidden] }],
+    const report = await run([mutant(needsWitness)], {
+      witnesses: [{ why: 'invariant', file: 'definitions.test.ts', mutants: [needsWitness] }],
     });
     expect(report.results).toMatchObject([
       {
@@ -170,8 +171,8 @@ describe('running mutants', { timeout: 120_000 }, () => {
   });
 
   it('a failure to load or run a check is never a kill: exit code 2', async () => {
-    const variant = (id: string, text = '2'): Mutant => ({ ...fake(hidden, text), id });
-    const base = mutant(hidden);
+    const variant = (id: string, text = '2'): Mutant => ({ ...fake(needsWitness, text), id });
+    const base = mutant(needsWitness);
     const topLevelMutant = (id: string, text: string): Mutant => ({
       ...base,
       id,
@@ -208,7 +209,7 @@ describe('running mutants', { timeout: 120_000 }, () => {
   it('a host that cannot open any model kills nothing', async () => {
     const source = `import { host as real } from '${host}';
       export const host = { model: async (...args) => ({ ...(await real.model(...args)), open() { throw new Error('down'); } }) };`;
-    const report = await run([mutant(strict)], {
+    const report = await run([mutant(strictInvariant)], {
       host: `data:text/javascript,${encodeURIComponent(source)}`,
     });
     expect(report.results.map(({ outcome }) => outcome.type)).toEqual(['undecided']);
