@@ -17,7 +17,7 @@ import { MultiPaxos } from './MultiPaxos/index.js';
 import { MultiPaxosLeader } from './MultiPaxosLeader/index.js';
 import { ReplicatedLog } from './ReplicatedLog/index.js';
 
-/** An operator, and a state in which a single conjunct of it is false. */
+/** An operator, and a state in which exactly one of its conjuncts is false. */
 type Row = readonly [title: string, operator: string, state: Variables];
 
 const commonRows: readonly Row[] = [

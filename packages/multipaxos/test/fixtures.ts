@@ -17,7 +17,7 @@ function constants(overrides: { readonly [name: string]: string } = {}): Constan
   return parseConfig(`CONSTANTS ${lines.join(' ')}`, 'test.cfg').constants as unknown as Constants;
 }
 
-/** The subset of those constants that a module declares. */
+/** The test model's constants, restricted to the names that a module declares. */
 export function constantsFor(
   names: readonly string[],
   overrides?: { readonly [name: string]: string },

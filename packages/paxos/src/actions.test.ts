@@ -39,7 +39,7 @@ describe('Send', () => {
     expect(Send(s, message(m1a(1)))).toEqual(state({ msgs: [m1a(0), m1a(1)] }).msgs);
   });
 
-  it('changes nothing if it was sent before', () => {
+  it('changes nothing if the message was already sent', () => {
     expect(Send(s, message(m1a(0)))).toBe(s.msgs);
   });
 });
@@ -81,12 +81,12 @@ describe('Phase1b', () => {
     ['Phase1b: a message that is not a 1a', m2a(1, 'v1')],
     ['Phase1b: a 1b from another acceptor', m1b('a2', 1)],
     ['Phase1b: a 2b from another acceptor', m2b('a2', 1, 'v1')],
-  ])('%s alone disables it: /\\ m.type = "1a"', (_, other) => {
+  ])('%s does not enable the action: /\\ m.type = "1a"', (_, other) => {
     expect(phase1b({ msgs: [other] })).toEqual([]);
     expect(phase1b({ msgs: [other, m1a(1)] })).toHaveLength(1);
   });
 
-  it.each([1, 2])('a promise of %i alone disables it: /\\ m.bal > maxBal[a]', (maxBal) => {
+  it.each([1, 2])('is disabled by a promise for ballot %i: /\\ m.bal > maxBal[a]', (maxBal) => {
     expect(phase1b({ maxBal: [maxBal, -1, -1], msgs: [m1a(1)] })).toEqual([]);
   });
 });
@@ -107,7 +107,7 @@ describe('Phase2a', () => {
     expect(phase2a(1, 'v1', [...promisesWithoutVotes, m1b('a3', 1)])).toHaveLength(3);
   });
 
-  it('an earlier proposal alone disables it: /\\ ~ \\E m \\in msgs : m.type = "2a" /\\ m.bal = b', () => {
+  it('is disabled by an earlier proposal in the same ballot: /\\ ~ \\E m \\in msgs : m.type = "2a" /\\ m.bal = b', () => {
     expect(phase2a(1, 'v1', [...promisesWithoutVotes, m2a(1, 'v1')])).toEqual([]);
     expect(phase2a(1, 'v1', [...promisesWithoutVotes, m2a(1, 'v2')])).toEqual([]);
     // Neither a proposal in another ballot nor a vote in this ballot disables it.
@@ -147,9 +147,19 @@ describe('Phase2a', () => {
       votedTwice,
       1,
     ],
-    ['Phase2a: the same with the acceptors swapped, lower ballot', 'v1', votedTwiceSwapped, 0],
-    ['Phase2a: the same with the acceptors swapped, higher ballot', 'v2', votedTwiceSwapped, 1],
-    ['Phase2a: a value that none of them voted for', 'v3', votedTwice, 0],
+    [
+      'Phase2a: the value comes from the lower ballot, with the acceptors swapped',
+      'v1',
+      votedTwiceSwapped,
+      0,
+    ],
+    [
+      'Phase2a: the value comes from the higher ballot, with the acceptors swapped',
+      'v2',
+      votedTwiceSwapped,
+      1,
+    ],
+    ['Phase2a: a value that no quorum member voted for', 'v3', votedTwice, 0],
   ])('%s', (_, v, msgs, successors) => {
     expect(phase2a(2, v, msgs)).toHaveLength(successors);
   });
@@ -181,14 +191,14 @@ describe('Phase2b', () => {
   });
 
   it.each([m1a(1), m1b('a2', 1), m2b('a2', 1, 'v1')])(
-    'a message that is not a 2a alone disables it: %s: /\\ m.type = "2a"',
+    'is not enabled by a message other than a 2a: %s: /\\ m.type = "2a"',
     (other) => {
       expect(phase2b({ msgs: [other] })).toEqual([]);
       expect(phase2b({ msgs: [other, m2a(1, 'v1')] })).toHaveLength(1);
     },
   );
 
-  it('a promise of a higher ballot alone disables it: /\\ m.bal >= maxBal[a]', () => {
+  it('is disabled by a promise for a higher ballot: /\\ m.bal >= maxBal[a]', () => {
     expect(phase2b({ maxBal: [2, -1, -1], msgs: [m2a(1, 'v1')] })).toEqual([]);
   });
 

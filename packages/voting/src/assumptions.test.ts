@@ -45,7 +45,7 @@ describe('Voting accepts valid constants', () => {
   it.each<[string, Assignment]>([
     ['majorities', {}],
     ['a single quorum of all acceptors', { Quorum: '{{a1, a2, a3}}' }],
-    ['weights', { Quorum: '{{a1}, {a1, a2}, {a1, a3}}' }],
+    ['weighted quorums', { Quorum: '{{a1}, {a1, a2}, {a1, a3}}' }],
     ['no ballots at all', { Ballot: '{}' }],
     ['one ballot', { Ballot: '{0}' }],
   ])('%s', (_, assignment) => {

@@ -37,9 +37,14 @@ describe('NoneOtherChoosableAt', () => {
       [0, 1, -1],
       true,
     ],
-    ['only one acceptor', ['{<<0, v1>>}', '{}', '{}'], [0, 0, -1], false],
+    [
+      'only one acceptor voted for v, and the others can still vote',
+      ['{<<0, v1>>}', '{}', '{}'],
+      [0, 0, -1],
+      false,
+    ],
     ['a quorum that voted for another value', ['{<<0, v2>>}', '{<<0, v2>>}', '{}'], [0, 0, 1], false],
-    ['no acceptor', none, [0, 0, 0], false],
+    ['no acceptor has voted, and all can still vote', none, [0, 0, 0], false],
   ])('%s', (_, votes, maxBal, expected) => {
     expect(NoneOtherChoosableAt(k, state(votes, maxBal), ballot(0), v1)).toBe(expected);
   });
@@ -50,8 +55,14 @@ describe('SafeAt', () => {
     ['ballot 0, whatever has happened', ['{<<0, v2>>}', '{<<0, v2>>}', '{}'], [0, 0, 0], 0, true],
     ['a quorum has promised', none, [1, 1, -1], 1, true],
     ['no acceptor has promised', none, [0, 0, 0], 1, false],
-    ['ballot 0 is closed, and ballot 1 open', none, [1, 1, -1], 2, false],
-    ['ballot 0 chose it, and ballot 1 is closed', ['{<<0, v1>>}', '{<<0, v1>>}', '{}'], [2, 2, 2], 2, true],
+    ['a quorum can no longer vote in ballot 0, but can in ballot 1', none, [1, 1, -1], 2, false],
+    [
+      'ballot 0 chose the value, and no acceptor can vote in ballot 1',
+      ['{<<0, v1>>}', '{<<0, v1>>}', '{}'],
+      [2, 2, 2],
+      2,
+      true,
+    ],
     ['ballot 0 chose another value', ['{<<0, v2>>}', '{<<0, v2>>}', '{}'], [2, 2, 2], 2, false],
   ])('%s', (_, votes, maxBal, b, expected) => {
     expect(SafeAt(k, state(votes, maxBal), ballot(b), v1)).toBe(expected);
@@ -80,7 +91,7 @@ describe('ShowsSafeAt', () => {
     expect(shows(votes, [1, 1, 1], 1, v2)).toBe(false);
   });
 
-  it('no member may have voted after it: /\\ \\A d \\in (c+1)..(b-1), a \\in Q : DidNotVoteAt(a, d)', () => {
+  it('no member may have voted in a ballot between c and b: /\\ \\A d \\in (c+1)..(b-1), a \\in Q : DidNotVoteAt(a, d)', () => {
     const votes: PerAcceptor = ['{<<0, v1>>}', '{<<1, v2>>}', '{}'];
     expect(shows(votes, [2, 2, 2], 2)).toBe(false);
     expect(shows(votes, [2, 2, 2], 2, v2)).toBe(true);

@@ -38,9 +38,13 @@ describe('chosen', () => {
   it.each([
     ['no acceptor has voted', ['{}', '{}', '{}'], '{}'],
     ['one acceptor is not a quorum', ['{<<0, v1>>}', '{}', '{}'], '{}'],
-    ['a quorum in different ballots', ['{<<0, v1>>}', '{<<1, v1>>}', '{}'], '{}'],
-    ['a quorum in one ballot', ['{}', '{<<2, v2>>}', '{<<2, v2>>}'], '{v2}'],
-    ['two ballots', ['{<<0, v1>>}', '{<<0, v1>>, <<1, v2>>}', '{<<1, v2>>}'], '{v1, v2}'],
+    ['a quorum has voted, but in different ballots', ['{<<0, v1>>}', '{<<1, v1>>}', '{}'], '{}'],
+    ['a quorum has voted in one ballot', ['{}', '{<<2, v2>>}', '{<<2, v2>>}'], '{v2}'],
+    [
+      'two ballots choose different values',
+      ['{<<0, v1>>}', '{<<0, v1>>, <<1, v2>>}', '{<<1, v2>>}'],
+      '{v1, v2}',
+    ],
   ] as const)('%s', (_, votes, expected) => {
     expect(key(chosen(k, state(votes, [2, 2, 2])))).toBe(expected);
   });

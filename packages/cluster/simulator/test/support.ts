@@ -16,16 +16,16 @@ export const shapes: Readonly<Record<string, Cluster>> = {
     proposers: ['p0', 'p1'],
     learners: ['p0', 'p1', 'l1'],
   }),
-  'five, one distinguished learner': clusterOf(five, {
+  'five acceptors, one distinguished learner': clusterOf(five, {
     proposers: ['p0', 'p1'],
     learners: ['p0', 'p1', 'l1'],
     learning: { type: 'distinguished', learner: 'l1' },
   }),
-  'weighted, a set of learners': clusterOf(three, {
+  'weighted quorums, a set of learners': clusterOf(three, {
     quorums: { type: 'weighted', weights: { a1: 2, a2: 1, a3: 1 } },
     learning: { type: 'set', learners: ['a1', 'a3'] },
   }),
-  'a grid': clusterOf(['a1', 'a2', 'a3', 'a4'], {
+  'grid quorums': clusterOf(['a1', 'a2', 'a3', 'a4'], {
     proposers: ['a1', 'a2'],
     learners: ['a1', 'a2'],
     quorums: {
@@ -72,8 +72,8 @@ export async function conforms(run: Run, order: 'total' | 'clock' = 'total'): Pr
 }
 
 /**
- * A learner's report may be placed at any point of a trace, which makes validation slow. In a total order, this merges
- * each report into the preceding step.
+ * A learner's report is an event without an action. It may be placed at any point of a trace, which makes validation
+ * slow. This merges each report into the preceding step in a total order, and drops the reports in vector clock order.
  */
 function events({ events }: Run, order: 'total' | 'clock'): Run['events'] {
   if (order === 'clock') return events.filter(({ action }) => action !== undefined);

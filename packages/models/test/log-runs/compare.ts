@@ -7,10 +7,10 @@ import { initialState } from '../../../multipaxos/src/window/state.js';
 import { apply, checkInvariants } from '../../../multipaxos/src/window/validator.js';
 import { allEvents, eventOf, type ModelBounds, textOf } from './events.js';
 
-/** The result of trying every event in every state on both the window and ReplicatedLog. */
+/** The result of trying every event in every state on both the slot window validator and ReplicatedLog. */
 export interface WindowComparison {
   readonly states: number;
-  /** Events that only one of them allows. */
+  /** Events on which the window and ReplicatedLog disagree. */
   readonly mismatches: readonly string[];
   /** The number of events that the window could not decide. */
   readonly inconclusive: number;
@@ -18,7 +18,7 @@ export interface WindowComparison {
   readonly soleGuards: ReadonlySet<string>;
 }
 
-/** The state graph of the transcription, which `synod check` compares with TLC's. */
+/** The state graph of ReplicatedLog's TypeScript transcription, which `synod check` compares with TLC's graph. */
 export function graphOf({ constants, ballots, slots, commands }: ModelBounds): StateGraph {
   const names = (items: readonly string[]) => set(items.map((name) => modelValue(name)));
   const system = instantiate(ReplicatedLog, {
@@ -38,8 +38,8 @@ export function graphOf({ constants, ballots, slots, commands }: ModelBounds): S
  *
  * @param spare the number of slots that the window keeps after all members have compacted them
  */
-export function compareWithGraph(sets: ModelBounds, graph: StateGraph, spare: number): WindowComparison {
-  const events = allEvents(sets);
+export function compareWithGraph(bounds: ModelBounds, graph: StateGraph, spare: number): WindowComparison {
+  const events = allEvents(bounds);
   const numbers = new Map(events.map((event, at) => [textOf(event), at]));
   const labels = graph.labels.map((label) => numbers.get(textOf(eventOf(label))) ?? -1);
   const [mismatches, soleGuards]: [string[], Set<string>] = [[], new Set()];
@@ -47,7 +47,7 @@ export function compareWithGraph(sets: ModelBounds, graph: StateGraph, spare: nu
   /** A shortest path to each visited state. */
   const paths = new Map<number, readonly LogEvent[]>(graph.initial.map((state) => [state, []]));
   for (const [number, path] of paths) {
-    const state = initialState(sets.constants, { spare, most: 100 });
+    const state = initialState(bounds.constants, { spare, most: 100 });
     for (const event of path) apply(state, event);
     const allowed = new Set<number>();
     for (let at = graph.offsets[number] ?? 0; at < (graph.offsets[number + 1] ?? 0); at += 1) {

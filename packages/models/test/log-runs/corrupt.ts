@@ -12,7 +12,7 @@ export function seededRandom(seed: number): (limit: number) => number {
   };
 }
 
-/** The events of a generated run, as they are read. */
+/** The events of a generated run, in the form that the trace reader returns. */
 export function runOf(options: RunOptions): readonly RecordedEvent[] {
   const counts = new Map<string, number>();
   return Array.from(generatedRun(options), (event) => {

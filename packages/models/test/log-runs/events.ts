@@ -35,7 +35,7 @@ export function allEvents({
   ];
 }
 
-/** `Phase2a(0, 1, v1)`: the same text for a step of the module and for the event that records it. */
+/** Formats an event like the label of the step that it records, such as `Phase2a(0, 1, v1)`. */
 export function textOf({ action, params }: LogEvent): string {
   const values: Readonly<Record<string, string | number>> = params;
   return `${action}(${formals[action].map((name) => values[name]).join(', ')})`;

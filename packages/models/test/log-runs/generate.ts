@@ -44,7 +44,9 @@ interface Node {
   /** Messages in flight: the sender's clock and the handler to run on delivery. */
   readonly inbox: { readonly clock: Record<string, number>; readonly onDelivery: () => void }[];
   seq: number;
+  /** The last executed slot. */
   done: number;
+  /** The last slot in the latest snapshot. */
   base: number;
 }
 

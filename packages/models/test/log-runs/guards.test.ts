@@ -6,7 +6,7 @@ import { compareWithGraph, graphOf } from './compare.js';
 import type { ModelBounds } from './events.js';
 import { root } from './root.js';
 
-/** One member with two ballots, and two members of which the first is a quorum by itself. */
+/** The first model has one member and two ballots. The second has two members, and a1 alone is a quorum. */
 const models: readonly ModelBounds[] = [
   {
     constants: { acceptors: ['a1'], quorums: [['a1']] },
@@ -22,14 +22,14 @@ const models: readonly ModelBounds[] = [
   },
 ];
 
-it('the slot window allows the same events as ReplicatedLog and reports its guards', () => {
-  const comparisons = models.flatMap((sets) => {
-    const graph = graphOf(sets);
-    return [compareWithGraph(sets, graph, 10), compareWithGraph(sets, graph, 0)];
+it('the slot window allows the same events as ReplicatedLog and reports the false guards', () => {
+  const comparisons = models.flatMap((bounds) => {
+    const graph = graphOf(bounds);
+    return [compareWithGraph(bounds, graph, 10), compareWithGraph(bounds, graph, 0)];
   });
   expect(comparisons.map(({ states }) => states)).toEqual([325, 325, 532, 532]);
   expect(comparisons.flatMap(({ mismatches }) => mismatches).slice(0, 3)).toEqual([]);
-  // Without spare slots, the window cannot check a new proposal for a slot that all members have compacted.
+  // If the window drops a slot as soon as all members have compacted it, it cannot check a new proposal for that slot.
   expect(comparisons.map(({ inconclusive }) => inconclusive)).toEqual([0, 66, 0, 0]);
   const text = readFileSync(join(root, 'specs/ReplicatedLog.tla'), 'utf8');
   const soleGuards = [...new Set(comparisons.flatMap((one) => [...one.soleGuards]))].toSorted();

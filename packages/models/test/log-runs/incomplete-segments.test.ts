@@ -16,7 +16,7 @@ function withoutMiddleSegment(remove: (file: string) => void): Script {
 test.each<[string, () => Script, string]>([
   ['a missing last configuration', () => fromStart().stop('a1'), 'configuration 2 (a1, a2, a3) are missing'],
   [
-    'a missing configuration after one without covered slots',
+    'a missing configuration after one whose traces have no slot in common',
     () => fromCheckpoints().stop('a1').configuration(3),
     'configuration 2 (a1, a2, a3) are missing',
   ],
@@ -64,7 +64,7 @@ test('no slot is covered in a configuration in which a member has no file', asyn
   expect([verdict, covered?.configuration, covered?.slots]).toEqual(['conforms', 1, undefined]);
 });
 
-test('--follow reports a first segment that arrives after its events were assumed', async () => {
+test('--follow reports a member’s first segment if it arrives after its unseen events were assumed', async () => {
   const vote = { b: 0, s: 2, v: '0.2' };
   const script = fromStart().event('a1', 'Phase2a', vote).event('a1', 'Phase2b', vote);
   // The file of a3 shows that it has not voted.
@@ -83,7 +83,7 @@ test('--follow reports a first segment that arrives after its events were assume
   expect(reason).toContain('this file arrived after the events that depend on it');
 });
 
-test('a checkpoint does not justify a vote that it shows was never cast', async () => {
+test('a vote is not assumed if the member’s checkpoint shows that it was never cast', async () => {
   const vote = { b: 3, s: 101, v: '3.101' };
   const outcome = (votes: readonly number[][]): Promise<string> =>
     fromCheckpoints({ maxBal: 4, votes })
@@ -94,7 +94,7 @@ test('a checkpoint does not justify a vote that it shows was never cast', async 
       .commit('a1', 'a2', 3, 103)
       .outcome();
   expect(await outcome([[102, 102, 3, 3]])).toBe('a1:4 v \\in Chosen(s)');
-  // A vote in a higher ballot may have replaced it.
+  // The vote in ballot 4 may have replaced a vote in ballot 3.
   expect(await outcome([[101, 101, 4, 3]])).toBe('conforms');
 });
 

@@ -73,12 +73,13 @@ export class Script {
     return this.event(member, 'Stop', { index: 1, number: this.#configuration + 1, members });
   }
 
-  /** Takes steps that are not recorded. */
+  /** Advances the member's clock by `events` steps without recording them. */
   skip(member: string, events: number): this {
     this.#clock(member)[members.indexOf(member)] = this.count(member) + events;
     return this;
   }
 
+  /** The member's own vector clock entry. */
   count(member: string): number {
     return this.#clock(member)[members.indexOf(member)] as number;
   }
@@ -107,7 +108,7 @@ export class Script {
     return this.choose(leader, follower, b, s).event(leader, 'Execute', { s, v: `${b}.${s}` });
   }
 
-  /** The first report that does not conform, or else the first one. */
+  /** Validates the segments. Returns the first report whose verdict is not `conforms`, or else the first report. */
   async validate(options: Partial<SegmentOptions> = {}): Promise<TraceReport> {
     const list = (): string[] => readdirSync(this.directory).map((name) => join(this.directory, name));
     const project = (): ReturnType<typeof openProject> =>
@@ -116,7 +117,7 @@ export class Script {
     return (reports.find(({ verdict }) => verdict !== 'conforms') ?? reports[0]) as TraceReport;
   }
 
-  /** The verdict, or the member, the line and the condition of the divergence. */
+  /** Returns `member:line condition` for a divergence, and the verdict otherwise. */
   async outcome(): Promise<string> {
     const { verdict, divergence } = await this.validate();
     const { event, conjuncts = [], message = '' } = divergence?.prefixes[0]?.next[0] ?? {};

@@ -5,7 +5,7 @@ const allows = '\\E Q \\in Quorum : Answered(b, Q) /\\ Allows(b, Q, s, v)';
 const proposed = '[type |-> "2a", bal |-> b, slot |-> s, val |-> v] \\in msgs';
 
 describe('after trusted checkpoints', () => {
-  test('the report has the covered range and the checkpoints', async () => {
+  test('the report lists the validated slot range and the trusted checkpoints', async () => {
     const script = fromCheckpoints().commit('a1', 'a2', 3, 101).commit('a1', 'a3', 3, 102);
     const { verdict, covered } = await script.validate();
     expect(verdict).toBe('conforms');
@@ -13,7 +13,7 @@ describe('after trusted checkpoints', () => {
     expect(covered?.trusted).toHaveLength(3);
   });
 
-  test('checkpoints alone do not conform', async () => {
+  test('checkpoints without events are inconclusive', async () => {
     expect(await fromCheckpoints().outcome()).toBe('could not tell');
   });
 
@@ -98,7 +98,7 @@ describe('a later checkpoint', () => {
     expect(await fromStart().header('a2', cause, state).outcome()).toBe(outcome);
   });
 
-  test('may have a vote that a crash left unrecorded, which then counts', async () => {
+  test('may contain a vote that a crash left unrecorded, and that vote counts towards a quorum', async () => {
     const vote = { b: 0, s: 2, v: '0.2' };
     const script = fromStart().event('a1', 'Phase2a', vote).event('a1', 'Phase2b', vote);
     script.header('a2', 'start', { maxBal: 0, votes: [[1, 2, 0, 0]] }).send('a2', 'a1');
@@ -109,12 +109,12 @@ describe('a later checkpoint', () => {
     });
   });
 
-  test('follows a gap if a peer has seen events that the file lacks', async () => {
+  test('is treated as following a trace gap if a peer has seen events that the file lacks', async () => {
     const script = fromStart().skip('a2', 1).send('a2', 'a1').header('a2', 'start', voted);
     expect((await script.commit('a1', 'a3', 0, 2).validate()).reason).toContain('events of a2 are missing');
   });
 
-  test('ends a gap, so that later violations are found', async () => {
+  test('ends a trace gap, so that later violations are found', async () => {
     const script = fromStart().skip('a2', 5).header('a2', 'gap', voted, { error: 'ENOSPC' });
     expect((await script.validate()).reason).toContain('could not write its trace (ENOSPC)');
     expect(await script.event('a1', 'Execute', { s: 2, v: '0.2' }).outcome()).toBe('a1:7 v \\in Chosen(s)');
@@ -162,7 +162,7 @@ test('--follow reads new files, and stops at a divergence', async () => {
 });
 
 describe('a read', () => {
-  /** Returns the fields of the Answer event. */
+  /** Records the arrival of a read (Ask), and returns the fields for its response (Answer). */
   const ask = (script: Script, member = 'a1', b = 0): object => ({
     b,
     asked: script.event(member, 'Ask', {}).count(member),
@@ -172,14 +172,14 @@ describe('a read', () => {
   const confirm = (script: Script, leader: string, follower: string, b: number): Script =>
     script.send(leader, follower).event(follower, 'Confirm', { b }).send(follower, leader);
 
-  test('conforms if a quorum confirms the leader between its arrival and the response', async () => {
+  test('conforms if a quorum confirms the leader between the request and the response', async () => {
     const script = fromStart();
     const answer = ask(script);
     const { covered } = await confirm(script, 'a1', 'a3', 0).event('a1', 'Answer', answer).validate();
     expect(covered).toMatchObject({ checked: { reads: 1 }, assumedEvents: 0, gaps: [] });
   });
 
-  test('needs a confirmation that is neither earlier nor still in transit', async () => {
+  test('diverges if the confirmation predates the request or is still in transit', async () => {
     const early = confirm(fromStart(), 'a1', 'a3', 0);
     expect(await early.event('a1', 'Answer', ask(early)).outcome()).toBe('a1:8 Confirmed');
     const late = fromStart();
@@ -217,7 +217,7 @@ describe('a read', () => {
   test.each<[string, (script: Script) => Script, object, string]>([
     ['a leader', (s) => s, {}, 'a2:5 Leads(read.bal)'],
     [
-      'a leader that has executed the reported slots',
+      'a leader that has executed the slots reported in phase 1',
       (s) => s.elect('a2', 'a3', 1),
       {},
       'a2:7 CaughtUp(read.bal)',

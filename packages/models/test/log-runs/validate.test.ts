@@ -165,7 +165,7 @@ describe('a run of the replicated log', () => {
     ]);
   });
 
-  it('is inconclusive if it returns to a slot outside the window', async () => {
+  it('is inconclusive if an event refers to a slot that the window has dropped', async () => {
     const { verdict, reason } = await validateChanged(
       (lines) => lines,
       {},

@@ -41,7 +41,7 @@ function countMatched(run: readonly RecordedEvent[]): number | undefined {
   }
 }
 
-describe('the slot window, compared with the compiled module with three acceptors', () => {
+describe('the slot window, compared with the compiled ReplicatedLog.tla for three acceptors', () => {
   let space: StateSpace;
 
   beforeAll(async () => {
@@ -89,7 +89,7 @@ describe('the slot window, compared with the compiled module with three acceptor
     expect(mismatches.slice(0, 3)).toEqual([]);
   });
 
-  it('agrees with the search over all orders on corrupted runs', async () => {
+  it('agrees on corrupted runs with the validator that searches all event orders', async () => {
     const mismatches: string[] = [];
     let diverging = 0;
     for (let seed = 0; seed < 60; seed += 1) {
@@ -107,11 +107,11 @@ describe('the slot window, compared with the compiled module with three acceptor
   });
 });
 
-it('allows the same events in all states of MCReplicatedLog', () => {
+it('the slot window allows the same events as MCReplicatedLog in all states', () => {
   const twoAcceptors = { acceptors: ['a1', 'a2'], quorums: [['a1', 'a2']] };
-  const sets = { constants: twoAcceptors, ballots: [0, 1], slots: [1, 2], commands: ['v1', 'noop'] };
-  const graph = graphOf(sets);
-  const [withSpare, withoutSpare] = [compareWithGraph(sets, graph, 10), compareWithGraph(sets, graph, 0)];
+  const bounds = { constants: twoAcceptors, ballots: [0, 1], slots: [1, 2], commands: ['v1', 'noop'] };
+  const graph = graphOf(bounds);
+  const [withSpare, withoutSpare] = [compareWithGraph(bounds, graph, 10), compareWithGraph(bounds, graph, 0)];
   expect([withSpare.states, withSpare.mismatches.slice(0, 3), withSpare.inconclusive]).toEqual([6099, [], 0]);
   // The leader of an old ballot proposes again for a slot that all members have compacted.
   expect([withoutSpare.states, withoutSpare.mismatches.slice(0, 3), withoutSpare.inconclusive]).toEqual([
@@ -121,7 +121,7 @@ it('allows the same events in all states of MCReplicatedLog', () => {
   ]);
 });
 
-it('validates a run of 100,000 slots with a window of a few thousand', async () => {
+it('validates a run of 100,000 slots with a window of a few thousand slots', async () => {
   const window = newWindow(constants, { spare: 100 });
   let maxSize = 0;
   let count = 0;

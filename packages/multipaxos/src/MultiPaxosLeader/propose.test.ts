@@ -21,6 +21,7 @@ function promise(acceptor: string, slot1 = none, slot2 = none): string {
   return `[type |-> "1b", acc |-> ${acceptor}, bal |-> 1, votes |-> <<${slot1}, ${slot2}, ${none}>>]`;
 }
 
+// A gap is a slot with no reported vote that precedes a slot with one.
 it.each<[string, string, readonly string[], boolean]>([
   ['Propose: only one of two quorums has promised', '1, 1, v1', [promise('a1'), promise('a2')], true],
   [

@@ -67,7 +67,7 @@ describe('a recorder on a file', () => {
     expect(readFileSync(path, 'utf8')).toBe(before);
   });
 
-  it('with sync rewrites the trace that it resumes', () => {
+  it('rewrites the resumed trace file if sync is set', () => {
     runOnce('A');
     const before = readFileSync(path, 'utf8');
     const { ino } = statSync(path);

@@ -98,7 +98,7 @@ describe('a recorder', () => {
     expect(reported).toEqual([11]);
   });
 
-  it('that is disabled does nothing', () => {
+  it('does nothing if it is disabled', () => {
     noRecorder.record({});
     noRecorder.receive({ a: -1 });
     noRecorder.flush();
@@ -112,7 +112,7 @@ it.each([
   [undefined, { midRun: true }],
   [{ host: 'h' }, { host: 'h', midRun: true }],
   ['note', { value: 'note', midRun: true }],
-])('marks a gap once, in the next event, and keeps its meta %j', (meta, marked) => {
+])('markGap marks only the next event, and keeps its meta %j', (meta, marked) => {
   let text = '';
   const sink = { write: (lines: string): void => void (text += lines), close: (): void => {} };
   const trace = recorder({ process: 'p', header: { trace: 1, spec: 'S' }, sink });

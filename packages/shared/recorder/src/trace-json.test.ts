@@ -56,7 +56,7 @@ it.each<[object, object]>([
     { state: { x: { '#set': [plain] }, y: { '#set': [plain] } } },
   ],
   [{ state: { x: { toJSON: () => map } } }, { state: { x: exact } }],
-])('marks a Map as complete only where it would be partial: %#', (line, expected) => {
+])('wraps a Map in #exact only where validation would treat it as a partial value: %#', (line, expected) => {
   expect(JSON.parse(traceJson(line))).toEqual(expected);
 });
 

@@ -6,7 +6,7 @@ import { type Recorder, recorder, resumeTrace, type Sink, type VectorClock } fro
 const header = { trace: 1, spec: 'P' } as const;
 const names = ['a1', 'constructor', 'p 0'];
 
-/** The next step of a process. Message numbers wrap around. */
+/** The next step of the process with index `of`. `message` is an index into the sent messages, modulo their number. */
 type Operation =
   | { readonly type: 'event'; readonly of: number; readonly lines: number }
   | { readonly type: 'send'; readonly of: number }
@@ -23,10 +23,10 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
   fc.record({ type: fc.constant('crash' as const), of: processIndex, lines: fc.nat(3), kept: fc.nat(400) }),
 );
 
-/** The explicit set of all events that happened before. A vector clock must describe the same set. */
+/** The explicit set of all events that happened before a given point. A vector clock must describe the same set. */
 type Predecessors = ReadonlySet<string>;
 
-/** A process: its file, and its memory until it crashes. */
+/** A simulated process: its trace file (`text`) and its in-memory state. */
 interface Process {
   text: string;
   /** The number of bytes that the next write accepts before the process crashes. */

@@ -15,7 +15,9 @@ Next == n < 3 /\ n' = n + 1
 Low == n < 2
 ====`;
 
-it('compares a plain directory with TLC, and exits with 1 on a disagreement', { timeout: 300_000 }, () => {
+it('compares Synod with TLC on a directory of models, and exits with 1 on a disagreement', {
+  timeout: 300_000,
+}, () => {
   const scratch = mkdtempSync(join(tmpdir(), 'synod-corpus-'));
   onTestFinished(() => rmSync(scratch, { recursive: true }));
   const [folder, cache] = [join(scratch, 'models'), join(scratch, 'tlc.json')];

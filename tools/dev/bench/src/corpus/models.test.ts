@@ -15,7 +15,7 @@ function folderWith(files: Readonly<Record<string, string>>): string {
   return folder;
 }
 
-const embedding =
+const moduleWithCfg =
   '---- MODULE Both ----\n====\n---- CONFIG Both ----\nINIT Init NEXT Next CHECK_DEADLOCK TRUE\n====';
 const pairs = (models: readonly CorpusModel[]): string[] =>
   models.map(({ name, module }) => `${name}: ${module}`);
@@ -24,7 +24,7 @@ it('pairs each cfg file of a plain directory with its module', () => {
   const names =
     'Queue.tla Queue.cfg QueueLive.cfg QueueLimit.tla Stack1.cfg StackA.tla sub/MC.cfg sub/Ring.tla';
   const empty = Object.fromEntries(names.split(' ').map((name) => [name, '']));
-  expect(pairs(findModels(folderWith({ ...empty, 'Both.tla': embedding }), new Map()))).toEqual([
+  expect(pairs(findModels(folderWith({ ...empty, 'Both.tla': moduleWithCfg }), new Map()))).toEqual([
     'Both.tla: Both.tla',
     'Queue: Queue.tla',
     'QueueLive: Queue.tla',
@@ -33,14 +33,14 @@ it('pairs each cfg file of a plain directory with its module', () => {
   ]);
 });
 
-it('takes explicit modules, and rejects unknown names', () => {
+it('uses the module specified for a model, and rejects unknown names', () => {
   const folder = folderWith({ 'A.cfg': '', 'A.tla': '', 'B.tla': '' });
   expect(pairs(findModels(folder, new Map([['A', 'B.tla']])))).toEqual(['A with B.tla: B.tla']);
   expect(() => findModels(folder, new Map([['C', 'B.tla']]))).toThrow('no model C');
   expect(() => findModels(folder, new Map([['A', 'C.tla']]))).toThrow('no C.tla');
 });
 
-it('takes only the models with a state count from manifests', () => {
+it('selects only the models for which the manifest lists a state count', () => {
   const models = [
     { path: 'specifications/x/Small.cfg', distinctStates: 3 },
     { path: 'specifications/x/Big.cfg' },
@@ -51,7 +51,7 @@ it('takes only the models with a state count from manifests', () => {
 });
 
 it('turns off the deadlock check of an embedded cfg', () => {
-  const [model] = findModels(folderWith({ 'Both.tla': embedding }), new Map()) as [CorpusModel];
+  const [model] = findModels(folderWith({ 'Both.tla': moduleWithCfg }), new Map()) as [CorpusModel];
   const { cfg } = withoutDeadlockCheck(model, folderWith({}));
   expect(parseConfig(readFileSync(cfg, 'utf8'))).toMatchObject({ init: 'Init', checkDeadlock: false });
 });

@@ -29,11 +29,11 @@ describe('classify', () => {
     ['a different state count', { ...holds, distinct: 6 }, holds, 'disagrees'],
     ['a different depth', { ...holds, depth: 4 }, holds, 'disagrees'],
     ['a different violation', violation('property', 'P'), violation('invariant', 'Q'), 'disagrees'],
-    ['a pass of rejected input', holds, error, 'disagrees'],
+    ['a pass on input that TLC rejects', holds, error, 'disagrees'],
     ['an error where TLC has a verdict', error, holds, 'disagrees'],
     ['an unchecked property', { ...holds, verdict: undefined }, holds, 'disagrees'],
-    ['a hang on rejected input', timeout, error, 'disagrees'],
-    ['a timeout of TLC', holds, timeout, 'not comparable'],
+    ['a hang on input that TLC rejects', timeout, error, 'disagrees'],
+    ['a TLC timeout', holds, timeout, 'not comparable'],
   ])('classifies %s', (_, synod, tlc, category) => {
     expect(classify(synod, tlc).category).toBe(category);
   });

@@ -10,7 +10,7 @@ test('benchmarks the log with real processes and leaves no files behind', () => 
   const folder = mkdtempSync(join(tmpdir(), 'synod-bench-test-'));
   try {
     const json = join(folder, 'result.json');
-    // On a busy machine, no request may complete within one second.
+    // Measure for two seconds, because a busy machine might not complete any request in one.
     const shortRun = ['--clients', '3', '--runs', '1', '--seconds', '2', '--warm-up', '1'];
     const { status, stdout } = spawnSync(
       process.execPath,

@@ -16,7 +16,7 @@ const page = layoutOf(readFileSync(new URL('../../../../../docs/performance.md',
 const linesNotInPage = (markdown: string): readonly string[] =>
   layoutOf(markdown).filter((line) => !page.includes(line));
 
-test('writes the checker table in the layout of the page, and shows goals only in the terminal', () => {
+test('writes the checker table in the layout of docs/performance.md, and shows goals only in the terminal', () => {
   const command = { command: 'node', arguments: [], cwd: '.', expectedOutput: /./ };
   const runs = [1, 2].map((seconds) => ({ seconds, peakBytes: 1e8, output: '' }));
   const benchmark = {
@@ -33,7 +33,7 @@ test('writes the checker table in the layout of the page, and shows goals only i
   expect(resultTable(results)).toMatch(/1\.00 +15 times faster +NOT MET$/);
 });
 
-test('writes the cluster results in the layout of the page', () => {
+test('writes the cluster results in the layout of docs/performance.md', () => {
   const workload = { name: '16, put', clients: 16 };
   const target = (name: TargetResults['name']): TargetResults => ({
     name,

@@ -22,7 +22,7 @@ const met = (goal: Goal): boolean | undefined =>
   summarizeBenchmark(benchmark(goal), runs(2, 1, 3), runs(20, 10)).met;
 
 describe('summarizeBenchmark', () => {
-  it('compares medians and keeps the highest peak', () => {
+  it('compares medians and keeps the highest peak memory', () => {
     const { ratio, subject, baseline, met } = summarizeBenchmark(benchmark(), runs(2, 1, 3), runs(20, 10));
     expect([ratio, subject.seconds.median, baseline?.seconds.median]).toEqual([7.5, 2, 15]);
     expect([subject.peakBytes, met]).toEqual([3000, undefined]);

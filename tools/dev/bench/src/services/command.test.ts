@@ -29,7 +29,7 @@ test('has separate goals for puts, gets and latency during a snapshot', () => {
   expect([met({ get: 50, put: 50 }), met({ get: 51 }), met({ put: 51 })]).toEqual([true, false, false]);
 });
 
-test('requires etcd-level throughput through the etcd API from 16 clients, at any CPU cost', () => {
+test('requires etcd-level throughput through the etcd API with 16 or more clients, at any CPU cost', () => {
   const resultsOf = (opsPerSecond: number, serverCpuUs: number) => {
     const loads = new Map([['x', [{ opsPerSecond, p50Ms: 1, p99Ms: 2, serverCpuUs, clientCpuUs: 5 }]]]);
     return { name: 'etcd', outageSeconds: [], loads } as const;
