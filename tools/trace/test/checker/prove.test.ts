@@ -100,7 +100,7 @@ describe('synod prove', { timeout: 120_000 }, () => {
   });
 
   it.each(bundledModules.filter(({ theorems }) => theorems !== undefined))(
-    'proves or lists every theorem of $module',
+    'lists every theorem of $module as proved or unproved',
     ({ module, theorems = [], open = [] }) => {
       const text = readFileSync(join(root, 'specs', `${module}.tla`), 'utf8');
       const names = Array.from(text.matchAll(/^THEOREM (\w+)/gm), ([, name]) => name);

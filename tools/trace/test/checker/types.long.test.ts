@@ -40,14 +40,14 @@ describe('synod types', () => {
     expect(status).toBe(0);
   });
 
-  it('writes the interface of an export to a file that compiles', async () => {
+  it('generates an interface from a TLC export, and the output file compiles', async () => {
     const out = join(folder, 'two-phase.ts');
     const { status, stdout } = await synod(['types', '--graph', `${example}/export`, '--out', out]);
     expect([status, stdout]).toEqual([0, '']);
     // Without the module, the parameter names are unknown.
     expect(readFileSync(out, 'utf8')).toContain('readonly CountYes: { readonly [parameter: string]: Json };');
-    const named = ['--spec', `${example}/TwoPhase.tla`, '--out', out];
-    expect((await synod(['types', '--graph', `${example}/export`, ...named])).status).toBe(0);
+    const specArgs = ['--spec', `${example}/TwoPhase.tla`, '--out', out];
+    expect((await synod(['types', '--graph', `${example}/export`, ...specArgs])).status).toBe(0);
     expect(readFileSync(out, 'utf8')).toMatch(/^export interface TwoPhase \{\n/);
     const tsc = spawnSync(
       join(root, 'node_modules/.bin/tsc'),

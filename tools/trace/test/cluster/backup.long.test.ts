@@ -43,7 +43,7 @@ it('backs up a store under load, and restores the backup as a new cluster', asyn
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const ports = await freePorts(3);
   const members = Object.fromEntries(ports.map((port, index) => [`a${index + 1}`, `127.0.0.1:${port}`]));
-  const [address = '', second = ''] = Object.values(members);
+  const [address = '', secondAddress = ''] = Object.values(members);
   const all = await Promise.all(Object.keys(members).map((id) => start(id, members, 'old')));
   const client = await connectStore(Object.values(members), { timeout: 3000 });
   onTestFinished(() => client.close());
@@ -95,13 +95,16 @@ it('backs up a store under load, and restores the backup as a new cluster', asyn
   await expect(client.put('one/1', '')).rejects.toMatchObject({ code: 'new-cluster' });
   await client.put('one/1', '');
 
-  // A second member joins, with a different disk than it had in the old cluster.
+  // A second member joins, with a different data directory from the one it had in the old cluster.
   const joining = start('a2', members, 'new');
   const log = await connectLog(address, { cluster: 'shop' });
   await expect
-    .poll(() => log.changeMembers({ type: 'add', id: 'a2', address: second }).then(() => 'added', String), {
-      timeout: 20_000,
-    })
+    .poll(
+      () => log.changeMembers({ type: 'add', id: 'a2', address: secondAddress }).then(() => 'added', String),
+      {
+        timeout: 20_000,
+      },
+    )
     .toBe('added');
   await log.close();
   expect((await joining).status().identity).toBe(first.status().identity);

@@ -28,6 +28,7 @@ export interface CappedMember {
 }
 
 export interface CappedOptions {
+  /** The limit on open file descriptors. */
   readonly descriptors?: number;
   /** Whether the member belongs to a cluster whose other members never start. */
   readonly lacksQuorum?: boolean;
@@ -103,7 +104,7 @@ export async function openSocket(port: number): Promise<Socket> {
   return socket;
 }
 
-/** Opens a native connection that reads nothing, but keeps sending keep-alives. */
+/** Opens a connection to the native-protocol port that reads nothing, but keeps sending keep-alives. */
 export async function nonReadingClient(port: number): Promise<Socket> {
   const socket = await openSocket(port);
   socket.write(encodeFrame({ type: 'hello', as: 'client', version: 1 }));

@@ -27,7 +27,7 @@ async function writeLedger(): Promise<void> {
   await ledger.close();
 }
 
-describe('synod ledger on the ledger of a node', () => {
+describe('synod ledger on the WAL of a single-decree node', () => {
   test('prints the records as text', async () => {
     await writeLedger();
     const { status, stdout, stderr } = await synod(['ledger', folder]);
@@ -59,7 +59,7 @@ instance "a \\"bill\\""
     });
   });
 
-  test('prints the configuration that the ledger was written under', async () => {
+  test('prints the configuration digest stored in the WAL', async () => {
     const configuration = 'f39e0cd0348f3021';
     await (await openLedger(folder, { cluster: 'synod', node: 'a1', configuration })).close();
     const owner = `node a1 of cluster synod (configuration ${configuration}), 0 records, 149 bytes`;
@@ -78,7 +78,7 @@ instance "a \\"bill\\""
     expect(shorter.stdout).not.toContain('4  voted');
   });
 
-  test('exits with 2 and the byte offset if the ledger is corrupt', async () => {
+  test('exits with 2 and the byte offset if the WAL is corrupt', async () => {
     await writeLedger();
     const bytes = readFileSync(file);
     bytes[199] = 0;
@@ -91,7 +91,7 @@ instance "a \\"bill\\""
     );
   });
 
-  test('with --verify, exits with 0 if it is intact, and with 1 and the byte offset if it is corrupt', async () => {
+  test('with --verify, exits with 0 if the WAL is intact, and with 1 and the byte offset if it is corrupt', async () => {
     await writeLedger();
     const intact = await synod(['ledger', folder, '--verify']);
     expect(intact).toMatchObject({ status: 0, stdout: expect.stringMatching(/4 records, .*\nintact: /) });
@@ -128,7 +128,7 @@ instance "a \\"bill\\""
   });
 });
 
-describe('synod ledger on the log of a member', () => {
+describe('synod ledger on the WAL of a replicated log member', () => {
   const open = (): Promise<LogStorage> =>
     openLogStorage({ folder, node: 'a1', cluster: clusterOf(['a1', 'a2', 'a3'], { name: 'shop' }) });
 

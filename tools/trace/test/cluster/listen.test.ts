@@ -1,5 +1,5 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { connect as call, createServer } from 'node:net';
+import { createConnection, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from '@synod/runtime';
@@ -17,7 +17,7 @@ it('a node can listen on an address other than its advertised one', async () => 
   writeFileSync(config, JSON.stringify({ cluster: 'parliament', nodes: [node] }));
   // Forward the port, as a router or a container runtime does.
   const router = createServer((from) => {
-    const to = call(listenPort, '127.0.0.1');
+    const to = createConnection(listenPort, '127.0.0.1');
     from.on('error', () => to.destroy()).pipe(to);
     to.on('error', () => from.destroy()).pipe(from);
   });

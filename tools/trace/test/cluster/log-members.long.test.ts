@@ -56,7 +56,7 @@ describe('a replicated log of real processes', () => {
     onTestFinished(() => members.signal(leader, 'SIGCONT'));
     const index = await propose(members, followers[0], 'without it');
     members.signal(leader, 'SIGCONT');
-    // The old leader's state is stale. A command proposed to it must be ordered after the others.
+    // The old leader's state is stale. A command proposed to it must be ordered after those committed during the pause.
     expect(await propose(members, leader, 'with it')).toBeGreaterThan(index);
     expect(await leaderOf(leader)).not.toBe(leader);
   });

@@ -18,7 +18,7 @@ import {
 } from './capped-member.js';
 
 const megabyte = Buffer.alloc(1_000_000);
-const large = { key: Buffer.from('large/'), rangeEnd: Buffer.from('large0') };
+const largeRange = { key: Buffer.from('large/'), rangeEnd: Buffer.from('large0') };
 
 async function connectClient({ address }: CappedMember): Promise<StoreClient> {
   const store = await connectStore([address]);
@@ -65,7 +65,7 @@ describe.runIf(process.platform === 'linux')('a member under a memory cap keeps 
     const member = await cappedMember();
     const store = await connectClient(member);
     await writeAndRead(store);
-    await flood(member, 40, requestFrames(2000, 'read', { type: 'range', ...large }));
+    await flood(member, 40, requestFrames(2000, 'read', { type: 'range', ...largeRange }));
     await waitUntil(
       member,
       async () => (await member.metric('synod_refused_connections', 'reason="slow"')) > 0,
@@ -76,7 +76,7 @@ describe.runIf(process.platform === 'linux')('a member under a memory cap keeps 
   it('while clients watch large values and read none', async () => {
     const member = await cappedMember();
     const store = await connectClient(member);
-    await flood(member, 30, requestFrames(50, 'subscribe', { type: 'watch', ...large }));
+    await flood(member, 30, requestFrames(50, 'subscribe', { type: 'watch', ...largeRange }));
     await waitUntil(member, async () => (await member.metric('synod_watches')) === 1500);
     const changes = store.watch({ prefix: 'large/' }, { revision: 1 });
     expect(await member.rejectOnExit(writeAndRead(store))).toBe(7);
@@ -98,7 +98,7 @@ describe.runIf(process.platform === 'linux')('a member under a memory cap keeps 
     expect(await member.rejectOnExit(store.get('key', { stale: true }))).toBeUndefined();
   });
 
-  it('after requests with false lengths', async () => {
+  it('after requests with forged length fields', async () => {
     const member = await cappedMember();
     const store = await connectClient(member);
     await store.put('opens', 'session 1');
@@ -110,20 +110,20 @@ describe.runIf(process.platform === 'linux')('a member under a memory cap keeps 
     expect(await member.rejectOnExit(writeAndRead(store))).toBe(7);
   });
 
-  it('while idle connections to all ports exceed its descriptors', async () => {
+  it('while idle connections to all ports exceed its file descriptor limit', async () => {
     const member = await cappedMember({ descriptors: 256 });
     const rejected = (port: string): Promise<number> =>
       member.metric('synod_connections_rejected_total', `port="${port}"`);
     const store = await connectClient(member);
     for (let n = 0; n < 300; n += 1) await nonReadingClient(member.ports.native);
-    // From then on these clients hold all slots. The silent sockets below would time out and free theirs.
+    // Wait until these clients hold all connection slots. The idle sockets below would time out and release theirs.
     await waitUntil(member, async () => (await rejected('native')) > 100);
     for (let n = 0; n < 300; n += 1) {
       await openSocket(member.ports.metrics);
       await openSocket(member.ports.etcd);
     }
     await expect(connectStore([member.address])).rejects.toThrow('too many connections (the limit is 144)');
-    // This is enough for a snapshot, which needs new descriptors.
+    // Write enough data to trigger a snapshot, which needs new file descriptors.
     for (let n = 0; n < 12; n += 1) expect(await member.rejectOnExit(writeAndRead(store))).toBe(7);
     await waitUntil(member, async () => (await member.metric('synod_snapshots_total')) > 0);
     expect((await synod(['status', '--config', member.config])).status).toBe(0);
@@ -131,7 +131,7 @@ describe.runIf(process.platform === 'linux')('a member under a memory cap keeps 
     for (const port of ['metrics', 'etcd']) expect(await rejected(port)).toBeGreaterThan(0);
   });
 
-  it('when watches on both ports reach maxWatches', async () => {
+  it('when watches on the native and etcd ports together reach maxWatches', async () => {
     const member = await cappedMember({ settings: { maxWatches: 2 } });
     const store = await connectClient(member);
     const etcdWatch = async (signal: AbortSignal): Promise<unknown> => {

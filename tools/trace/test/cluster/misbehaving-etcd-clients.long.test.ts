@@ -20,7 +20,7 @@ async function start() {
   const member = await cappedMember();
   const url = `http://127.0.0.1:${member.ports.etcd}`;
   const session = openSession(url);
-  /** Another client writes and reads 1 MB. It retries, because requests time out on an overloaded machine. */
+  /** Writes and reads 1 MB as a well-behaved client. Retries, because requests time out on an overloaded machine. */
   const work = async (): Promise<readonly string[]> => {
     const statuses = [
       await statusOf(session, 'Put', { key, value }),
@@ -37,8 +37,8 @@ async function start() {
   return { member, url, session, work, flood };
 }
 
-/** A connection's worth of gRPC calls with the same body. */
-function calls(count: number, path: string, body: Buffer, endStream: boolean): Buffer {
+/** Encodes the bytes of one HTTP/2 connection that makes `count` gRPC calls with the same body. */
+function encodeCalls(count: number, path: string, body: Buffer, endStream: boolean): Buffer {
   const frames = [http2Start];
   for (let id = 1; id < 2 * count; id += 2) {
     frames.push(grpcHeadersFrame(id, path));
@@ -54,13 +54,16 @@ describe.runIf(process.platform === 'linux')(
   () => {
     it('while clients leave large requests unfinished', async () => {
       const { member, work, flood } = await start();
-      await flood(10, calls(110, '/etcdserverpb.KV/Put', unfinishedMessage(1_000_000), false));
+      await flood(10, encodeCalls(110, '/etcdserverpb.KV/Put', unfinishedMessage(1_000_000), false));
       expect(await member.rejectOnExit(work())).toEqual(['0', '0']);
     });
 
     it('while clients request large values and read none', async () => {
       const { member, session, work, flood } = await start();
-      await flood(40, calls(200, '/etcdserverpb.KV/Range', frameMessage('RangeRequest', { key }), true));
+      await flood(
+        40,
+        encodeCalls(200, '/etcdserverpb.KV/Range', frameMessage('RangeRequest', { key }), true),
+      );
       await flood(2, Buffer.from(http1Post('kv/range', { key: key.toString('base64') }).repeat(600)));
       expect(await member.rejectOnExit(statusOf(session, 'Range', { key, keys_only: true }))).toBe('0');
       expect(await member.rejectOnExit(work())).toEqual(['0', '0']);
@@ -69,7 +72,7 @@ describe.runIf(process.platform === 'linux')(
     it('while clients watch large values on many streams and read none', async () => {
       const { member, work, flood } = await start();
       const watch = frameMessage('WatchRequest', { create_request: { key, start_revision: 1 } });
-      await flood(10, calls(120, '/etcdserverpb.Watch/Watch', watch, false));
+      await flood(10, encodeCalls(120, '/etcdserverpb.Watch/Watch', watch, false));
       expect(await member.rejectOnExit(work())).toEqual(['0', '0']);
     });
 

@@ -8,13 +8,13 @@ import { type Nodes, run, type SynodProcess, threeNodes } from './nodes.js';
 
 let nodes: Nodes;
 let started: readonly SynodProcess[];
-let metrics: number;
+let metricsPort: number;
 
 beforeAll(async () => {
   nodes = await threeNodes();
-  metrics = nodes.ports[3] as number;
+  metricsPort = nodes.ports[3] as number;
   started = await Promise.all([
-    nodes.start('a1', '--metrics', String(metrics)),
+    nodes.start('a1', '--metrics', String(metricsPort)),
     nodes.start('a2'),
     nodes.start('a3'),
   ]);
@@ -64,7 +64,7 @@ describe('nodes in separate processes', () => {
   });
 
   it('serve metrics', async () => {
-    const response = await fetch(`http://127.0.0.1:${metrics}/metrics`);
+    const response = await fetch(`http://127.0.0.1:${metricsPort}/metrics`);
     const text = await response.text();
     expect(text).toMatch(/^synod_actions_total\{action="Phase1b",node="a1"\} [1-9]/m);
     expect(text).toMatch(/^synod_sync_seconds_count\{node="a1"\} [1-9]/m);
@@ -92,19 +92,19 @@ describe('nodes in separate processes', () => {
 
 describe('invalid setups and requests', () => {
   it.each<readonly [string, () => Promise<readonly string[]> | readonly string[], RegExp]>([
-    ['the storage of a node that is running', () => nodes.args('a1'), /^synod: .*a1/],
+    ['the data directory of a running node', () => nodes.args('a1'), /^synod: .*a1/],
     [
       'a second node with the same id: its address is in use',
       () => nodes.args('a1', { data: join(nodes.folder, 'second') }),
       /^synod: .*127\.0\.0\.1:\d+/,
     ],
     [
-      'the storage of another node',
+      'the data directory of another node',
       async () => nodes.args('a1', { data: await createDataDir('a2') }),
       /^synod: .* belongs to a2, not to a1\. /,
     ],
     [
-      'the storage of another cluster',
+      'the data directory of another cluster',
       async () => {
         const config = nodes.writeConfig('other.json', { cluster: 'senate' });
         return nodes.args('a2', { data: await createDataDir('a2'), config });
@@ -112,7 +112,7 @@ describe('invalid setups and requests', () => {
       /^synod: .* belongs to cluster "parliament", .*"senate"/,
     ],
     [
-      'the storage of another configuration, whose ballots may belong to other nodes',
+      'a data directory from another configuration, whose ballots may belong to other nodes',
       async () => nodes.args('a2', { data: await createDataDir('a2', '0123456789abcdef') }),
       /^synod: .* was written with a different configuration of cluster "parliament": expected [0-9a-f]{16}, got 0123456789abcdef\. /,
     ],
@@ -125,7 +125,7 @@ describe('invalid setups and requests', () => {
       /^synod: .*apart\.json.* quorums \{a1\} and \{a2, a3\} do not intersect/,
     ],
     [
-      'a data directory below a file',
+      'a data directory whose parent is a regular file',
       () => {
         writeFileSync(join(nodes.folder, 'file'), '');
         return nodes.args('a1', { data: join(nodes.folder, 'file', 'data') });
@@ -150,7 +150,7 @@ describe('invalid setups and requests', () => {
       /the value is 70000 bytes, which exceeds the limit of 65536/,
     ],
     [
-      'an instance that is a path',
+      'an instance name that is a path',
       () => ['query', '--instance', '../x', '--config', nodes.config],
       /invalid instance name "\.\.\/x"/,
     ],

@@ -1,7 +1,7 @@
 import type { EventReport, MismatchReport, TraceReport } from '@synod/conformance';
 import { afterPhase2a, base, event } from './reports.js';
 
-/** Builds the events of one process, in a separate file. */
+/** Builds the events of one process, located in that process's own trace file. */
 function processEvents(
   process: string,
   from: number,
@@ -114,7 +114,7 @@ export const twoCuts: TraceReport = {
   },
 };
 
-/** Three long lanes, each with an unmatched event near its end. */
+/** Three long lanes (per-process event sequences), each with an unmatched event near its end. */
 export function longLanes(length = 1000): TraceReport {
   const processes = ['acceptor-1', 'acceptor-2', 'proposer-with-a-long-name'];
   const lanes = processes.map((process, lane) => ({

@@ -110,7 +110,7 @@ describe('GitHub annotations', () => {
     ['at the repository root', process.cwd(), 'bad.ndjson'],
     ['with an unknown repository root', '/no/such/folder', 'bad.ndjson'],
     ['outside the repository', import.meta.dirname, 'bad.ndjson'],
-  ])('resolve the path when the step runs %s', (_, workspace, file) => {
+  ])('resolve the path when the workflow step runs %s', (_, workspace, file) => {
     vi.stubEnv('GITHUB_WORKSPACE', workspace);
     const [line] = annotations([{ ...reports.inconclusive, files: ['bad.ndjson'], warnings: [] }]);
     vi.unstubAllEnvs();

@@ -1,7 +1,7 @@
 import type { DivergenceReport, EventReport, TraceReport } from '@synod/conformance';
 
-// Fixed reports, as Paxos and MCPaxosTiny would produce them, so that the formatting tests do not depend on the search
-// algorithm.
+// Hard-coded reports, modelled on validation against Paxos (MCPaxosTiny), so that the formatting tests do not depend
+// on the search algorithm.
 
 export const base: Omit<TraceReport, 'files' | 'events' | 'matched' | 'verdict'> = {
   spec: 'Paxos',
@@ -176,7 +176,7 @@ export const action: TraceReport = {
   },
 };
 
-/** A second value in one ballot. */
+/** Phase2a is enabled, but not for this ballot. */
 const otherValue = event(3, 'Phase2a', ['1', 'v2'], { text: 'Phase2a(b = 1)' });
 
 export const parameters: TraceReport = {

@@ -22,7 +22,7 @@ describe('the terminal report', () => {
     await expect(`${reportText(shown, plain)}\n`).toMatchFileSnapshot(`golden/${name}.txt`);
   });
 
-  it('is the same with colours', () => {
+  it('has the same text with and without colours', () => {
     const all = [reports.observation, twoCuts, reports.inconclusive];
     const coloured = reportText(all, pc.createColors(true));
     expect(coloured).toContain('\u001b[31mx Phase1b(a1)');
@@ -59,7 +59,7 @@ describe('the terminal report', () => {
     ]);
   });
 
-  it('starts with the prefix of the first unmatched event', () => {
+  it('starts with the prefix that precedes the first unmatched event', () => {
     const divergence = twoCuts.divergence as DivergenceReport;
     const other = { ...divergence, prefixes: divergence.prefixes.toReversed() };
     expect(reportText([{ ...twoCuts, divergence: other }], plain)).toBe(reportText([twoCuts], plain));
@@ -87,7 +87,7 @@ describe('the terminal report', () => {
   });
 });
 
-describe('the lanes', () => {
+describe('the per-process lanes', () => {
   const reportWithProcesses = (processes: number, text: string): TraceReport => {
     const lanes = Array.from({ length: processes }, (_, i) => ({
       process: `process-${i}`,
@@ -159,7 +159,7 @@ describe('the lanes', () => {
 });
 
 describe('standard error', () => {
-  it('has every warning, naming its file once', () => {
+  it('has one line per warning, which names the trace file exactly once', () => {
     expect(warningLines(reports.conforming)).toEqual([
       'good.ndjson: the parameters of Send were not compared; pass --spec FILE.tla',
     ]);

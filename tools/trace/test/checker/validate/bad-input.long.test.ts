@@ -18,7 +18,7 @@ const eventWith = (fields: string): string => `${fields.slice(0, -1)},"action":"
 /** Each case has a title, the trace's content, and the expected message without the file name. */
 const traces: readonly [string, readonly string[] | string | Uint8Array, string][] = [
   [
-    'a bad line',
+    'a malformed JSON line',
     [total, step, '{"action":"Phase1b","params":{"a":"a1"}', step],
     ':3: this line is not JSON, or it is truncated; expected one JSON object per line.',
   ],
@@ -73,7 +73,7 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
     ':3: seq: process p jumps from 0 (line 2) to 2; expected 1. Events are numbered from 0, without gaps or duplicates.',
   ],
   [
-    'a repeat in seq',
+    'a duplicate seq',
     [
       clocks,
       eventWith('{"process":"p","seq":0,"clock":{"p":1}}'),
@@ -105,7 +105,7 @@ const traces: readonly [string, readonly string[] | string | Uint8Array, string]
     ':2: clock: with "order": "clock", every event needs process, seq and clock.',
   ],
   [
-    'an end before the start',
+    'an interval that ends before it starts',
     [intervals, eventWith('{"process":"p","seq":0,"start":5,"end":4}')],
     ':2: start: 5 is after "end", which is 4.',
   ],
@@ -180,7 +180,7 @@ describe('a trace that cannot be read or compared', () => {
     errors = run.stderr.trimEnd().split('\n');
   }, slow.timeout);
 
-  it('exits with 2, one line on standard error and nothing on standard output', () => {
+  it('exits with 2, and prints one line per trace on standard error and nothing on standard output', () => {
     expect(run.status).toBe(2);
     expect(run.stdout).toBe('');
     expect(errors).toHaveLength(traces.length);
@@ -220,7 +220,7 @@ describe('input that cannot be validated at all', () => {
       `${join(root, 'traces/tlc/MCVoting')}: this graph is for a different specification: it has the variables votes, maxBal, but Paxos declares maxBal, maxVBal, maxVal, msgs.`,
     ],
     [
-      'a graph without steps',
+      'a graph without transitions',
       () => [good, '--graph', join(root, 'traces/tlc/MCPaxosTiny/states.txt.gz')],
       `${join(root, 'traces/tlc/MCPaxosTiny/states.txt.gz')}: cannot validate traces against this file: it has states, but no transitions. Run TLC with -dump dot,actionlabels to get a state graph.`,
     ],

@@ -12,7 +12,7 @@ const withBallots = (ballots: string): readonly string[] => [
 const lineFor = (text: string, name: string): string | undefined =>
   text.split('\n').find((line) => line.startsWith(`synod: ${name}:`) || line.startsWith(`${name} `));
 
-describe('ballots beyond the exported graph, with the TypeScript specification,', () => {
+describe('ballot ranges in the TypeScript specification (--engine model)', () => {
   let run: Run;
   let bounded: Run;
   beforeAll(async () => {
@@ -36,7 +36,7 @@ describe('ballots beyond the exported graph, with the TypeScript specification,'
     bounded = await validate(['plain.ndjson', 'absurd.ndjson', '--ballots', '4']);
   }, slow.timeout);
 
-  it('extend as far as the trace needs', () => {
+  it('extend beyond those of the exported graph if the trace needs more ballots', () => {
     expect(rows(run.stdout).slice(0, 2)).toEqual([
       'plain.ndjson Paxos MCPaxosTiny in TypeScript 8 8 model, ballots 0..5 conforms',
       'declared.ndjson Paxos MCPaxosTiny in TypeScript 8 8 model, ballots 0..6 conforms',
@@ -58,7 +58,7 @@ describe('ballots beyond the exported graph, with the TypeScript specification,'
     );
   });
 
-  it('are limited to what can be explored', () => {
+  it('are rejected if they are too large to explore', () => {
     expect(lineFor(run.stderr, 'much.ndjson')).toMatch(
       /^synod: much\.ndjson:1: the ballot range 0\.\.5000000 exceeds the limit of \d+ ballots\. .* with --ballots\.$/,
     );
@@ -82,7 +82,7 @@ describe('ballots beyond the exported graph, with the TypeScript specification,'
     expect(status).toBe(0);
   });
 
-  it('are rejected without --engine model', slow, async () => {
+  it('are rejected by the default engine if they differ from the model', slow, async () => {
     const { status, stderr } = await validate(['declared.ndjson']);
     expect(stderr).toBe(
       'synod: declared.ndjson:1: constants.Ballot: the trace has {0, 1, 2, 3, 4, 5, 6}, but MCPaxosTiny has {0, 1}. Use the model that the trace was recorded for, or --engine model, which takes the constants from the trace.\n',

@@ -25,7 +25,7 @@ function executedModules(args: readonly string[], folder: string, run: string): 
   return [...new Set(urls)];
 }
 
-it('validates with fewer than 170 modules, and without the TLA+ parser on the second run', () =>
+it('executes fewer than 170 JavaScript modules to validate a trace, and skips the TLA+ parser on the second run', () =>
   withFolder(async (folder) => {
     const args = ['validate', 'traces/executions/paxos-forgotten-promise.ndjson', '--model', 'MCPaxosTiny'];
     const parser = expect.stringContaining('/parse/module.js');

@@ -40,8 +40,8 @@ export function createFixture(): ValidateFixture {
   return {
     folder,
     write(name, content) {
-      const isText = typeof content === 'string' || content instanceof Uint8Array;
-      writeFileSync(join(folder, name), isText ? content : content.map((line) => `${line}\n`).join(''));
+      const isRawContent = typeof content === 'string' || content instanceof Uint8Array;
+      writeFileSync(join(folder, name), isRawContent ? content : content.map((line) => `${line}\n`).join(''));
       return name;
     },
     read: (name) => readFileSync(join(folder, name), 'utf8'),

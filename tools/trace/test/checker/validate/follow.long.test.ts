@@ -58,7 +58,7 @@ async function interrupted(args: readonly string[]): Promise<ProcessResult> {
 }
 
 const diverging = linesOf('paxos-forgotten-promise.ndjson');
-// This model opens faster.
+// The Consensus model loads faster than the Paxos model.
 const chosen = linesOf('consensus.ndjson');
 const chosenTwice = linesOf('consensus-two-values.ndjson');
 
@@ -84,18 +84,18 @@ describe('a growing trace', () => {
   });
 
   it('is followed into the new file after a rotation', slow, async () => {
-    const desk = join(import.meta.dirname, '../../cases/logfmt-lines');
+    const caseFolder = join(import.meta.dirname, '../../cases/logfmt-lines');
     write('Empty.tla', ['---- MODULE Empty ----', 'EXTENDS Desk', 'IsEmpty == seated = {}', '====']);
     write('Empty.cfg', ['CONSTANT User = {"ann", "ben"}', 'INIT Init', 'NEXT Next', 'INVARIANT IsEmpty']);
     const file = write('desk.log', ['msg=sat user=ann']);
     const { child, ended } = follow([
       file,
       '--map',
-      join(desk, 'map.json'),
+      join(caseFolder, 'map.json'),
       '--spec',
       'Empty.tla',
       '--library',
-      desk,
+      caseFolder,
     ]);
     // The warning about the invariant shows that the first file has been read.
     await once(child.stderr as NodeJS.ReadableStream, 'data');

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { root, synod } from '../../synod.js';
-import { createFixture, validate as inRepository, recorded, rows, slow } from './fixtures.js';
+import { createFixture, recorded, rows, slow, validate as validateInRepository } from './fixtures.js';
 
 const { write, read, validate } = createFixture();
 const conforming = readFileSync(join(root, recorded('consensus.ndjson')));
@@ -19,7 +19,7 @@ describe('standard input and gzip', () => {
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   });
 
-  it('standard input is named as such in messages', slow, async () => {
+  it('messages use "standard input" as the file name', slow, async () => {
     const { status, stdout } = await validate(['-'], { input: diverging });
     expect(status).toBe(1);
     expect(stdout.split('\n')[0]).toBe(
@@ -61,7 +61,7 @@ describe('a trace in the Informal Trace Format', () => {
     write('path.itf.json', stdout);
   }, slow.timeout);
 
-  it('conforms as synod graph writes it, with the spec and model engines', slow, async () => {
+  it('conforms when written by synod graph, with both the spec and model engines', slow, async () => {
     const { status, stdout } = await validate(['path.itf.json', '--model', 'MCPaxosTiny']);
     expect(rows(stdout)).toEqual(['path.itf.json Paxos MCPaxosTiny, compiled 12 12 spec conforms']);
     expect(status).toBe(0);
@@ -92,7 +92,7 @@ describe('a TLC error trace', () => {
   const errorTrace = (last: string): string =>
     `{"counterexample":{"action":[[[1,{"chosen":[]}],{"name":"Next","location":{"beginLine":30,"beginColumn":9,"endLine":31,"endColumn":38,"module":"Consensus"}},[2,{"chosen":${last}}]]],"state":[[1,{"chosen":[]}],[2,{"chosen":${last}}]]},"vars":["chosen"]}`;
 
-  it('conforms as TLC writes it, and diverges with an unreachable value', slow, async () => {
+  it('conforms if unmodified, and diverges if it contains an unreachable value', slow, async () => {
     const good = write('good.json', errorTrace('["v2"]'));
     const bad = write('bad.json', errorTrace('["v2","v3"]'));
     const { status, stdout } = await validate([good, bad, '--model', 'MCConsensus']);
@@ -119,7 +119,7 @@ describe('the example application logs', () => {
         string,
         string,
       ];
-      const { status, stdout, stderr } = await inRepository([
+      const { status, stdout, stderr } = await validateInRepository([
         good,
         wrong,
         '--map',

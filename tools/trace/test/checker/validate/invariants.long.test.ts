@@ -42,7 +42,7 @@ it('reports a violation at its line, in text, annotations and JUnit', slow, asyn
   expect(status).toBe(1);
 });
 
-it('stops following at a violation', slow, async () => {
+it('stops --follow at an invariant violation', slow, async () => {
   expect((await validate([overdrawn, '--spec', 'Till.tla', '--invariants', '--follow'])).status).toBe(1);
 });
 
@@ -64,7 +64,7 @@ it('evaluates invariants with TLC', slow, async () => {
   ]);
 });
 
-it('honours midRun with TLC', slow, async () => {
+it('reports a mismatch after a gap (midRun) as inconclusive with TLC', slow, async () => {
   const rejected = { action: 'Pay', params: [1], state: { cash: 2 } };
   const late = writeTrace('late.ndjson', [{ ...till, meta: { midRun: true } }, rejected]);
   const reports = await validateWithTlc([
@@ -76,7 +76,7 @@ it('honours midRun with TLC', slow, async () => {
   expect(reports.map(({ verdict }) => verdict)).toEqual(['could not tell', 'diverges']);
 });
 
-it('compares {} with TLC', { timeout: 180_000 }, async () => {
+it('compares an empty JSON object with TLA+ values under --engine tlc', { timeout: 180_000 }, async () => {
   const files = emptyObjectCases.map(({ header, events }, i) =>
     writeTrace(`shelf${i}.ndjson`, [{ trace: 1, spec: 'Shelf', ...header }, ...events]),
   );

@@ -10,14 +10,14 @@ const { folder, read, write, validate } = createFixture();
 /** For each start of a cluster, the members that write a trace. The disks survive from one start to the next. */
 type Runs = readonly (readonly string[])[];
 
-const both = ['a1', 'a2'];
+const bothMembers = ['a1', 'a2'];
 const engine = ['--model', 'MCPaxosTiny', '--engine', 'model'];
 
 async function runLog(
   name: string,
   members: readonly string[],
   runs: Runs,
-  compacts: boolean = false,
+  snapshotWhenUntraced: boolean = false,
 ): Promise<void> {
   const disks = members.map((id) => ({ id, data: memoryLogDisk() }));
   for (const traced of runs) {
@@ -42,7 +42,7 @@ async function runLog(
     }
     for (const log of logs) {
       await log.applied(await log.propose('command'));
-      if (!compacts || traced.length > 0) continue;
+      if (!snapshotWhenUntraced || traced.length > 0) continue;
       log.takeSnapshot();
       await expect.poll(() => log.status().snapshot, slow).toBeGreaterThan(0);
     }
@@ -51,12 +51,12 @@ async function runLog(
 }
 
 async function runNodes(name: string, runs: Runs): Promise<void> {
-  const cluster = clusterOf(both);
+  const cluster = clusterOf(bothMembers);
   const disk = memoryDisk();
   for (const traced of runs) {
-    const network = nodeNetwork(both);
+    const network = nodeNetwork(bothMembers);
     const nodes = await Promise.all(
-      both.map(async (id) =>
+      bothMembers.map(async (id) =>
         startNode({
           id,
           cluster,
@@ -82,7 +82,7 @@ describe('a replicated log', slow, () => {
   it.each([
     ['starts late', ['a1'], [[], ['a1']]],
     ['is switched off and on again', ['a1'], [['a1'], [], ['a1']]],
-    ['is never enabled on one member', both, [['a2']]],
+    ['is never enabled on one member', bothMembers, [['a2']]],
   ])('is inconclusive if tracing %s', async (title, members, runs) => {
     const name = `log ${title}`;
     await runLog(name, members, runs);
@@ -92,13 +92,16 @@ describe('a replicated log', slow, () => {
   it.each([
     ['late', [[], ['a1']]],
     ['resumed', [['a1'], [], ['a1']]],
-  ])('is inconclusive if a snapshot replaced the votes that a %s trace lacks', async (name, runs) => {
-    await runLog(name, ['a1'], runs, true);
-    await expectInconclusive([name]);
-  });
+  ])(
+    'is inconclusive if the votes missing from a %s trace were compacted into a snapshot',
+    async (name, runs) => {
+      await runLog(name, ['a1'], runs, true);
+      await expectInconclusive([name]);
+    },
+  );
 
-  it('conforms after a restart, and diverges if that trace is wrong', async () => {
-    await runLog('log', both, [both, both]);
+  it('conforms after a restart, and diverges if its trace is then altered', async () => {
+    await runLog('log', bothMembers, [bothMembers, bothMembers]);
     expect((await validate(['--together', 'log'])).status).toBe(0);
     write('log/a1.ndjson', read('log/a1.ndjson').replace(/("Execute".*"s":)1\b/, '$12'));
     expect((await validate(['--together', 'log'])).status).toBe(1);
@@ -107,8 +110,8 @@ describe('a replicated log', slow, () => {
 
 describe('single-decree nodes', slow, () => {
   it.each([
-    ['starts late', [[], both]],
-    ['is switched off and on again', [both, [], both]],
+    ['starts late', [[], bothMembers]],
+    ['is switched off and on again', [bothMembers, [], bothMembers]],
     ['is never enabled on one node', [['a2']]],
   ])('are inconclusive if tracing %s', async (title, runs) => {
     const name = `nodes ${title}`;
@@ -117,13 +120,13 @@ describe('single-decree nodes', slow, () => {
   });
 
   it('conform after a restart, and mark no gap', async () => {
-    await runNodes('nodes', [both, both]);
+    await runNodes('nodes', [bothMembers, bothMembers]);
     expect(read('nodes/law/a1.ndjson') + read('nodes/law/a2.ndjson')).not.toContain('midRun');
     expect((await validate(['--together', 'nodes/law', ...engine])).status).toBe(0);
   });
 });
 
-it('honours midRun in the header of any file, not only the first', slow, async () => {
+it('honours a gap marker (midRun) in the header of any file, not only the first', slow, async () => {
   const [header = ''] = linesOf('paxos-clock-forgotten-promise/a1.ndjson');
   const event = (process: string): string =>
     JSON.stringify({ process, seq: 0, clock: { [process]: 1 }, action: 'Phase2b', params: { a: process } });

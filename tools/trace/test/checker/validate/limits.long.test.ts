@@ -10,7 +10,7 @@ const impossible = '{"action":"Phase1a","params":{"b":1},"state":{"maxBal":{"a1"
 const failure = (message: string): object => ({ status: 2, stdout: '', stderr: `synod: ${message}\n` });
 
 describe('--max-frontier', () => {
-  it('stops when more states are possible, and reports the line', slow, async () => {
+  it('stops when the number of matching states exceeds the limit, and reports the line', slow, async () => {
     const trace = write('total.ndjson', [
       '{"trace":1,"spec":"Paxos","model":"MCPaxosTiny"}',
       '{"action":"Phase1a","params":{"b":0}}',
@@ -35,14 +35,14 @@ describe('--max-frontier', () => {
 
   it('bounds the (cut, state) pairs of a partial order', slow, async () => {
     const header = '{"trace":1,"spec":"Voting","model":"MCVoting","order":"clock"}';
-    // Whichever comes first determines which of the others are enabled.
-    const raise = (process: string, b: number): string =>
+    // These events are concurrent, and the one that is ordered first determines which of the others are enabled.
+    const increaseMaxBal = (process: string, b: number): string =>
       `{"process":"${process}","seq":0,"clock":{"${process}":1},"action":"IncreaseMaxBal","params":{"a":"a1","b":${b}}}`;
     const trace = write('partial.ndjson', [
       header,
-      raise('p', 0),
-      raise('q', 1),
-      raise('r', 2),
+      increaseMaxBal('p', 0),
+      increaseMaxBal('q', 1),
+      increaseMaxBal('r', 2),
       '{"process":"s","seq":0,"clock":{"p":1,"q":1,"r":1,"s":1},"action":"VoteFor","params":["a1",0,"v1"]}',
     ]);
     const { status, stderr } = await validate([trace, '--max-frontier', '1']);

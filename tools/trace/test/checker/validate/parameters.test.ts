@@ -50,24 +50,30 @@ const send = '\\E m \\in Message : Send(m)';
 
 describe('a trace whose parameters range over infinite sets', () => {
   it.each<[string, Case]>([
-    ['gives them by position', { next: go, events: [{ action: 'Go', params: [3, 4] }] }],
-    ['gives them by name, in any order', { next: go, events: [{ action: 'Go', params: { y: 4, x: 3 } }] }],
+    ['passes parameters by position', { next: go, events: [{ action: 'Go', params: [3, 4] }] }],
     [
-      'gives one, and the state determines the other',
+      'passes parameters by name, in any order',
+      { next: go, events: [{ action: 'Go', params: { y: 4, x: 3 } }] },
+    ],
+    [
+      'logs one parameter, and the state determines the other',
       { next: go, events: [{ action: 'Go', params: { y: 4 }, state: { at: [3, 4] } }] },
     ],
     [
-      'gives none, and the state determines both',
+      'logs no parameters, and the state determines both',
       { next: go, events: [{ action: 'Go', state: { at: [3, 4] } }] },
     ],
-    ['gives the state alone', { next: go, events: [{ state: { at: [3, 4] } }, { state: { at: [4, 4] } }] }],
-    ['determines a number through a sum', { next: add, events: [{ action: 'Add', state: { sum: 12 } }] }],
+    ['logs only the state', { next: go, events: [{ state: { at: [3, 4] } }, { state: { at: [4, 4] } }] }],
     [
-      'determines a number through a partial state',
+      'logs a sum from which the parameter can be inferred',
+      { next: add, events: [{ action: 'Add', state: { sum: 12 } }] },
+    ],
+    [
+      'logs a partial state from which a parameter can be inferred',
       { next: put, events: [{ action: 'Put', params: { k: 'b' }, state: { store: { b: 7 } } }] },
     ],
     [
-      'takes one from a set that depends on another, through definitions',
+      'has a parameter whose range depends on another parameter, through nested definitions',
       {
         definitions: 'Far(a, b) == a > 2 /\\ \\E c \\in {b} : Go(a, c)',
         next: '\\E x \\in Nat : \\E y \\in x..(x + 2000000) : Far(x, y)',
@@ -78,29 +84,29 @@ describe('a trace whose parameters range over infinite sets', () => {
       },
     ],
     [
-      'takes them from pairs',
+      'has parameters bound by a tuple pattern',
       { next: '\\E <<x, y>> \\in Nat \\X Nat : Go(x, y)', events: [{ action: 'Go', params: [3, 4] }] },
     ],
     [
-      'takes them from pairs in which one element indexes the other',
+      'omits tuple-bound parameters, one of which is the key at which the other is stored',
       {
         next: '\\E <<k, v>> \\in Keys \\X (0..3) : Put(k, v)',
         events: [{ action: 'Put', state: { store: { b: 2 } } }],
       },
     ],
     [
-      'has records, with the names of model values',
+      'passes a record that refers to a model value by name',
       { next: send, events: [{ action: 'Send', params: [{ type: 'tell', n: 3, to: 'a' }] }] },
     ],
     [
-      'has sets',
+      'passes a set',
       {
         next: '\\E m \\in SUBSET Nat : Send(m)',
         events: [{ action: 'Send', params: [{ '#set': [1, 2000000] }] }],
       },
     ],
     [
-      'has a set of several model values',
+      'passes a set of several model values',
       {
         next: '\\E m \\in SUBSET Keys : Send(m)',
         events: [{ action: 'Send', params: [{ '#set': ['a', 'c'] }] }],
@@ -122,14 +128,14 @@ describe('a trace whose parameters range over infinite sets', () => {
       },
     ],
     [
-      'gives a part of a function on integers',
+      'logs only part of a function with an integer domain',
       {
         next: '\\E m \\in [0..3 -> 0..10] : Send(m)',
         events: [{ action: 'Send', params: [{ '#map': [[0, 7]] }] }],
       },
     ],
     [
-      'determines a sequence element, then a value behind a guard',
+      'omits an appended sequence element, then a parameter that can be inferred only if a guard holds',
       {
         definitions: `Log(n) == at' = Append(at, n) /\\ UNCHANGED <<sum, store, sent>>\n${third}`,
         next: '\\E n \\in Nat : Log(n) \\/ Third(n)',
@@ -167,17 +173,17 @@ describe('a trace whose parameters range over infinite sets', () => {
       ['with these parameters', 'x, y \\in Nat', 'y: "four"'],
     ],
     [
-      'a guard',
+      'a false guard',
       { next: go, events: [{ action: 'Go', params: [0, 0] }] },
       ['with these parameters', 'at # <<x, y>>'],
     ],
     [
-      'a field of a record',
+      'an out-of-range record field',
       { next: send, events: [{ action: 'Send', params: [{ type: 'ask', n: -1 }] }] },
       ['with these parameters', 'm \\in Message'],
     ],
     [
-      'a value of a function on integers',
+      'an out-of-range value in a function with an integer domain',
       {
         next: '\\E m \\in [0..1 -> Nat] : Send(m)',
         events: [
@@ -197,7 +203,7 @@ describe('a trace whose parameters range over infinite sets', () => {
       ['with these parameters', 'm \\in [0..1 -> Nat]'],
     ],
     [
-      'a guard that protects the inference of the parameter',
+      'a false guard that precedes the expression from which the parameter is inferred',
       {
         definitions: third,
         next: '\\E n \\in Nat : Third(n)',
@@ -206,12 +212,12 @@ describe('a trace whose parameters range over infinite sets', () => {
       ['Third does not lead from this state to the logged state'],
     ],
     [
-      'the state that determines the parameter',
+      'a logged state that implies an out-of-range parameter',
       { next: add, events: [{ action: 'Add', state: { sum: 4 } }] },
       ['Add does not lead from this state to the logged state with any parameters', 'n: -1'],
     ],
     [
-      'the state after an enabled step',
+      'a wrong state after an enabled step',
       { next: go, events: [{ action: 'Go', params: [3, 4], state: { at: [3, 5] } }] },
       ['does not lead to the logged state', 'the trace has [3,5], the specification has <<3, 4>>'],
     ],

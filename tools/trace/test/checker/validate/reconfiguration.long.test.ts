@@ -57,7 +57,7 @@ async function verdicts(): Promise<readonly string[]> {
 
 beforeAll(runReconfiguration, 60_000);
 
-it('traces of two configurations are validated as two runs and as one log', async () => {
+it('validates each of two configurations against ReplicatedLog, and the reconfiguration against Members', async () => {
   expect(await verdicts()).toEqual([
     'ReplicatedLog: conforms',
     'ReplicatedLog: conforms',
@@ -65,7 +65,7 @@ it('traces of two configurations are validated as two runs and as one log', asyn
   ]);
 });
 
-it("detects members that do not start at the previous configuration's stop", async () => {
+it("detects a member whose start index does not match the previous configuration's stop command", async () => {
   const { files } = traceFiles([join(traces, 'configuration.2')]);
   const [file = ''] = files;
   const text = readFileSync(file, 'utf8');
@@ -74,7 +74,7 @@ it("detects members that do not start at the previous configuration's stop", asy
   writeFileSync(file, text);
 });
 
-it('is inconclusive if no trace records the stop', async () => {
+it('is inconclusive if no trace records the stop command', async () => {
   for (const file of traceFiles([traces]).files) {
     if (file.includes('configuration.2')) continue;
     const [header = '', ...events] = readFileSync(file, 'utf8').trimEnd().split('\n');

@@ -7,7 +7,7 @@ import { recorded, rows, slow, validate } from './fixtures.js';
 const folder = join(root, 'traces/executions');
 const readme = readFileSync(join(folder, 'README.md'), 'utf8');
 
-/** A row of the README: `files | options | verdict | shows`. */
+/** The rows of the README's table: `files | options | verdict | shows`. */
 const claims = Array.from(
   readme.matchAll(/^\| (\S+\.ndjson[^|]*) \|([^|]*)\| ([^|]+) \| ([^|]+) \|$/gm),
   ([, files = '', options = '', verdict = '', shows = '']) => ({
@@ -30,23 +30,23 @@ describe('the README of the recorded runs', () => {
 });
 
 describe('recorded runs without options', () => {
-  const single = claims.filter(({ options }) => options === '');
+  const withoutOptions = claims.filter(({ options }) => options === '');
   let run: Run;
   beforeAll(async () => {
-    run = await validate(single.flatMap(({ files }) => files.map(recorded)));
+    run = await validate(withoutOptions.flatMap(({ files }) => files.map(recorded)));
   }, slow.timeout);
 
-  it('are validated separately, and exit code 1 takes precedence', () => {
+  it('are validated separately, and a divergence (exit code 1) takes precedence over inconclusive results', () => {
     expect(run.status).toBe(1);
-    const inconclusive = single.filter(({ verdict }) => verdict === 'could not tell');
+    const inconclusive = withoutOptions.filter(({ verdict }) => verdict === 'could not tell');
     const lines = run.stderr.split('\n').slice(0, -1);
     expect(lines.map((text) => /^synod: (\S+):/.exec(text)?.[1])).toEqual(
       inconclusive.flatMap(({ files }) => files.map(recorded)),
     );
-    expect(rows(run.stdout)).toHaveLength(single.length);
+    expect(rows(run.stdout)).toHaveLength(withoutOptions.length);
   });
 
-  it.each(single)('$files: $verdict', ({ files: [file = ''], verdict }) => {
+  it.each(withoutOptions)('$files: $verdict', ({ files: [file = ''], verdict }) => {
     const row = rows(run.stdout).find((line) => line.startsWith(`${recorded(file)} `));
     const shown = verdict === 'could not tell' ? 'inconclusive' : verdict.replace(/ at line \d+$/, '');
     expect(row).toMatch(new RegExp(` spec ${shown}$`));

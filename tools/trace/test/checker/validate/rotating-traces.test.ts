@@ -35,6 +35,7 @@ test('a run with restarts and snapshots conforms, whichever of its oldest files 
   expect(checked?.resultDigests).toBeGreaterThan(250);
   expect(checked?.snapshotInstalls).toBeGreaterThan(0);
 
+  // Each base-3 digit of `choice` is the number of oldest files to omit for one member.
   for (let choice = 1; choice < 27; choice += 1) {
     const kept = ids.flatMap((id, i) => {
       const memberFiles = filesOf(files, id);
@@ -85,7 +86,7 @@ test('the files stay within their size limit', async () => {
   const files = members.files();
   for (const id of ids) {
     expect(filesOf(files, id)[0]).not.toContain('000001');
-    // A segment may exceed its share by one write.
+    // Each file may exceed its share of the size limit by one write.
     expect(filesOf(files, id).reduce((sum, file) => sum + statSync(file).size, 0)).toBeLessThan(
       65_536 + 9000,
     );

@@ -33,7 +33,11 @@ describe('a run of the replicated log', () => {
       [],
       [notesPath],
     ]);
-    const named = await separateReplicatedLogRuns([logPath], { ...options, spec: 'Log.tla' }, ambiguousFiles);
-    expect(named.runs).toEqual([]);
+    const withSpec = await separateReplicatedLogRuns(
+      [logPath],
+      { ...options, spec: 'Log.tla' },
+      ambiguousFiles,
+    );
+    expect(withSpec.runs).toEqual([]);
   });
 });

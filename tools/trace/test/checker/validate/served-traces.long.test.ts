@@ -12,7 +12,7 @@ import { freePorts } from '../../../src/cluster/local/ports.js';
 const dist = join(import.meta.dirname, '../../../dist');
 const ids = ['a1', 'a2', 'a3'];
 
-/** A replacement in a compiled module. */
+/** A text replacement that seeds a bug in a compiled module. */
 interface Patch {
   readonly file: string;
   readonly find: string;
@@ -93,7 +93,7 @@ async function tracedStore(): Promise<Store> {
 
 // Each test starts several processes, so they run in `npm run trials`.
 describe.runIf(process.env['SYNOD_SERVED_TRACES'] === '1')(
-  'members of synod serve',
+  'traces of synod serve processes',
   { timeout: 600_000 },
   () => {
     test('conform across crashes and a membership change, and their state digests are compared', async () => {

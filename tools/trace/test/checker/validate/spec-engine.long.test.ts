@@ -5,7 +5,7 @@ import { type Run, synod, withFolder } from '../../synod.js';
 
 const slow = { timeout: 60_000 };
 
-/** An unbounded queue: a new client can join at any time, so the state space is infinite. */
+/** A queue whose `served` counter grows without bound, so the state space is infinite. */
 const module = `---- MODULE Queue ----
 EXTENDS Naturals, Sequences
 CONSTANT Most
@@ -76,7 +76,7 @@ describe('synod validate --engine spec', slow, () => {
     expect(stdout).toMatch(/false: Len\(queue\) < Most .*Queue\.tla:7/);
   });
 
-  it('reports it for an action that no earlier step has taken', async () => {
+  it('reports the false conjunct of an action that has not occurred earlier in the trace', async () => {
     const { stdout } = await run(validateArgs(), { lines: [good[0] as object, { action: 'Serve' }] });
     expect(stdout).toMatch(/false: queue # <<>> .*Queue\.tla:11/);
   });
@@ -164,13 +164,13 @@ describe('synod validate --engine spec', slow, () => {
   });
 });
 
-describe('without a graph, the module is compiled', slow, () => {
+describe('other commands without --graph', slow, () => {
   const bounded = module.replace("served' = served + Head(queue)", "served' = Head(queue)");
 
   it.each<[string, readonly string[], RegExp]>([
     ['generate', ['--cover', 'actions'], /Join/],
     ['coverage', [], /1 trace/],
-  ])('by synod %s', async (command, extraArgs, pattern) => {
+  ])('synod %s compiles the module', async (command, extraArgs, pattern) => {
     const { status, stdout, stderr } = await run(
       (file) => [
         command,
@@ -188,7 +188,7 @@ describe('without a graph, the module is compiled', slow, () => {
     expect(stdout).toMatch(pattern);
   });
 
-  it('and --cfg alone is rejected', async () => {
+  it('--cfg without --spec is rejected', async () => {
     const { status, stderr } = await run((file) => [
       'generate',
       '--cover',

@@ -41,7 +41,7 @@ const graph = write(
   'tank.dot',
   dot((text) => text),
 );
-const plain = write(
+const graphWithoutParameters = write(
   'plain.dot',
   dot((text) => text.replace(/\(.*/, '')),
 );
@@ -70,7 +70,13 @@ const notCompared =
 
 describe('a graph without parameters', () => {
   it('warns once that parameters cannot be compared, and validates the rest', slow, async () => {
-    const { status, stdout, stderr } = await validate([good, '--graph', plain, '--tlc-output', tlcOutput]);
+    const { status, stdout, stderr } = await validate([
+      good,
+      '--graph',
+      graphWithoutParameters,
+      '--tlc-output',
+      tlcOutput,
+    ]);
     expect(stderr).toBe(`synod: warning: good.ndjson: ${notCompared}\n`);
     expect(rows(stdout)).toEqual(['good.ndjson Tank plain.dot 3 3 graph conforms']);
     expect(status).toBe(0);
@@ -78,18 +84,33 @@ describe('a graph without parameters', () => {
 
   it('is inconclusive with --strict, but a divergence still counts', slow, async () => {
     const wrong = write('wrong.ndjson', [header, '{"action":"Fill","params":{"n":2},"state":{"level":3}}']);
-    const strict = await validate([good, '--graph', plain, '--tlc-output', tlcOutput, '--strict']);
+    const strict = await validate([
+      good,
+      '--graph',
+      graphWithoutParameters,
+      '--tlc-output',
+      tlcOutput,
+      '--strict',
+    ]);
     expect(strict.stderr).toBe(
       `synod: warning: good.ndjson: ${notCompared}\nsynod: good.ndjson: ${notCompared}\n`,
     );
     expect({ status: strict.status, stdout: strict.stdout }).toEqual({ status: 2, stdout: '' });
-    const both = await validate([wrong, good, '--graph', plain, '--tlc-output', tlcOutput, '--strict']);
+    const both = await validate([
+      wrong,
+      good,
+      '--graph',
+      graphWithoutParameters,
+      '--tlc-output',
+      tlcOutput,
+      '--strict',
+    ]);
     expect(both.status).toBe(1);
   });
 });
 
 describe('a graph with parameters', () => {
-  it('compares them by position', slow, async () => {
+  it('compares parameters by position', slow, async () => {
     const positions = write('positions.ndjson', [
       header,
       '{"action":"Fill","params":[2]}',
@@ -110,7 +131,7 @@ describe('a graph with parameters', () => {
     ]);
   });
 
-  it('needs the module for their names', slow, async () => {
+  it('needs the module to compare parameters by name', slow, async () => {
     const withoutNames = await validate([overflow, '--graph', graph, '--tlc-output', tlcOutput]);
     expect(withoutNames.stderr).toBe(
       'synod: warning: over.ndjson: the parameters of Fill are not compared, because their names are unknown. Pass the module with --spec, or log them by position.\n',
@@ -140,8 +161,8 @@ describe('a graph with parameters', () => {
       '{"action":"Fill","params":{"n":1},"derived":{"Full":true}}',
       '{"action":"Drain","derived":{"Full":true}}',
     ]);
-    const named = ['--graph', graph, '--tlc-output', tlcOutput, '--spec', spec, '--cfg', cfg];
-    const { status, stdout, stderr } = await validate([overflow, full, ...named]);
+    const argsWithSpec = ['--graph', graph, '--tlc-output', tlcOutput, '--spec', spec, '--cfg', cfg];
+    const { status, stdout, stderr } = await validate([overflow, full, ...argsWithSpec]);
     expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
     expect(stdout).toMatch(
       /^over\.ndjson:3: .*\n  parameter mismatch: .*\n  false: level \+ n <= Most {2}at Tank\.tla:6\n      n: 2\n/,
@@ -172,9 +193,9 @@ full.ndjson:4: Drain does not lead to the logged state (2 of 3 events match)
       "synod: warning: more.ndjson: the trace's constants are not compared; pass the module's cfg file with --cfg.",
       '',
     ]);
-    const named = await validate([trace, '--graph', graph, '--spec', spec, '--cfg', cfg]);
-    expect({ status: named.status, stdout: named.stdout }).toEqual({ status: 2, stdout: '' });
-    expect(named.stderr).toBe(
+    const withCfg = await validate([trace, '--graph', graph, '--spec', spec, '--cfg', cfg]);
+    expect({ status: withCfg.status, stdout: withCfg.stdout }).toEqual({ status: 2, stdout: '' });
+    expect(withCfg.stderr).toBe(
       'synod: more.ndjson:1: constants.Most: the trace has 4, but tank.dot has 3. Validate the trace with the constants that it was recorded with (--cfg, or a different --model).\n',
     );
   });

@@ -26,7 +26,7 @@ describe('several files as one execution', () => {
     expectConforms(await validate([a1, a2, p0, '--together']));
   });
 
-  it('are inconclusive separately, because their clocks refer to each other', slow, async () => {
+  it('are inconclusive if validated separately, because their clocks refer to each other', slow, async () => {
     const { status, stdout, stderr } = await validate([a1, a2, p0]);
     expect(status).toBe(2);
     expect(stdout + stderr).toMatch(/a1\.ndjson:2.*p0/);
@@ -44,7 +44,7 @@ describe('several files as one execution', () => {
     );
   });
 
-  it('hide the actions that any of them hides', slow, async () => {
+  it('treat an action as hidden if any file declares it hidden', slow, async () => {
     const hidden = header.replace('"order"', '"hidden":["Phase1a","Phase2a"],"order"');
     // The proposer is not traced, so no clock may refer to it.
     const withoutProposer = (lines: readonly string[]) =>

@@ -9,12 +9,12 @@ import { onTestFinished } from 'vitest';
 
 export const ids = ['a1', 'a2', 'a3'];
 
-/** Three members of a log in one process, which record rotating traces in one directory. */
+/** Three in-process members of a replicated log that record rotating traces in a shared directory. */
 export interface TracedMembers {
   readonly directory: string;
   start(id: string, isTraced?: boolean): Promise<void>;
   stop(id: string): Promise<void>;
-  /** Executes commands one by one, each followed by a read, until all running members have applied them. */
+  /** Proposes `count` commands, each followed by a read, then waits until all running members have applied them. */
   write(count: number): Promise<void>;
   files(): readonly string[];
 }
