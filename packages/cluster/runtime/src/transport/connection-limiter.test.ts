@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { type ConnectionLimiter, createConnectionLimiter } from './connection-limiter.js';
 import type { LogLine } from './logging.js';
 
-/** With 64 descriptors, each overflow pool holds four sockets. */
+/** With 64 file descriptors, each port's overflow pool (for connections above the limit) holds four sockets. */
 const tinyLimiter = (): ConnectionLimiter => createConnectionLimiter(() => 64);
 
 async function listen(limiter: ConnectionLimiter, name: string) {
@@ -35,7 +35,7 @@ it.each([
   expect(createConnectionLimiter(() => descriptors).limit).toBe(limit);
 });
 
-it('an override cannot take the reserved descriptors, and can be removed', () => {
+it('a limit override cannot use the reserved file descriptors, and can be removed', () => {
   const limiter = createConnectionLimiter(() => 65_536);
   const removeHigh = limiter.override(100_000);
   expect(limiter.limit).toBe(65_536 - 1024 - 3 * 256);
@@ -46,7 +46,7 @@ it('an override cannot take the reserved descriptors, and can be removed', () =>
   expect(limiter.limit).toBe(32_768);
 });
 
-it('ports share the slots, and a closed connection frees its slot', async () => {
+it('all ports share the connection slots, and a closed connection frees its slot', async () => {
   const limiter = tinyLimiter();
   const [one, other] = [await listen(limiter, 'one'), await listen(limiter, 'other')];
   const first = await one.accept();

@@ -12,7 +12,7 @@ import {
 } from '../../src/index.js';
 import { fakeDisk, tracesOn } from './doubles.js';
 
-/** Three nodes in one process. Their ledgers outlive them. */
+/** Three nodes in one process. Their write-ahead logs survive restarts. */
 export interface TestCluster {
   readonly network: MemoryNetwork;
   readonly disk: MemoryDisk;
@@ -32,7 +32,7 @@ export const fastCluster: Cluster = clusterOf(['a1', 'a2', 'a3'], {
   timing: { retry: 20, tries: 2, backoff: { least: 1, most: 20 } },
 });
 
-/** @param files the files on the disk: `a1/ledger`, … */
+/** @param files the initial files on the disk: `a1/ledger`, … */
 export function createTestCluster(files: Iterable<readonly [string, Uint8Array]> = []): TestCluster {
   const sharedDisk = memoryDisk({ files });
   const network = memoryNetwork(fastCluster.acceptors, { cluster: fastCluster.name });

@@ -14,26 +14,27 @@ import {
 import { expect, onTestFinished, test } from 'vitest';
 import { unboundAddresses } from '../transport/nodes.js';
 
-// Custom ledgers and transports written for early releases, which had no ledger identities and no greetings.
+// Tests custom `Ledger` (WAL) and `Transport` implementations written for early releases, which had no WAL identities
+// and no identity handshake.
 
 const ids = ['a1', 'a2', 'a3'];
 const cluster = clusterOf(ids, { timing: { retry: 20, tries: 3, backoff: { least: 5, most: 50 } } });
 
 /** Keeps the records in a list, as an application might keep them in its database. */
 function listLedger(durable: LedgerEntry[]): Ledger {
-  let waiting: LedgerEntry[] = [];
+  let unsynced: LedgerEntry[] = [];
   return {
     entries: [...durable],
-    append: (entry) => void waiting.push(entry),
+    append: (entry) => void unsynced.push(entry),
     async sync() {
-      durable.push(...waiting);
-      waiting = [];
+      durable.push(...unsynced);
+      unsynced = [];
     },
     close: async () => {},
   };
 }
 
-/** Wraps a ledger, exposing only the members that early releases had. */
+/** Wraps a WAL, exposing only the properties that early releases had. */
 function wrappedLedger(ledger: Ledger): Ledger {
   return {
     entries: ledger.entries,
@@ -43,7 +44,7 @@ function wrappedLedger(ledger: Ledger): Ledger {
   };
 }
 
-/** Wraps a transport, exposing only the members that early releases had. */
+/** Wraps a transport, exposing only the properties that early releases had. */
 function wrappedTransport(inner: Transport): Transport {
   return {
     send: (to, envelope) => inner.send(to, envelope),
@@ -113,9 +114,9 @@ const propose = (node: RunningNode | undefined, instance: string, value: string)
   node?.ask({ type: 'propose', instance, value });
 
 test.each([
-  ['a custom ledger, in memory', inMemory, { ledger: () => listLedger([]) }],
-  ['a custom ledger, over TCP', overTcp, { ledger: () => listLedger([]) }],
-  ['a ledger that wraps another', inMemory, { ledger: wrappedLedger }],
+  ['a custom WAL, in memory', inMemory, { ledger: () => listLedger([]) }],
+  ['a custom WAL, over TCP', overTcp, { ledger: () => listLedger([]) }],
+  ['a WAL that wraps another', inMemory, { ledger: wrappedLedger }],
   ['a transport that wraps another, in memory', inMemory, { transport: wrappedTransport }],
   ['a transport that wraps another, over TCP', overTcp, { transport: wrappedTransport }],
 ])('a new cluster chooses a value although one node has %s', async (_, createFixture, custom) => {
@@ -124,7 +125,7 @@ test.each([
   expect(await propose(a1, 'law', 'olives')).toEqual({ type: 'chosen', val: 'olives' });
 });
 
-test('a node may switch to another kind of ledger with the same records', async () => {
+test('a node may switch to another WAL implementation with the same records', async () => {
   const { start } = inMemory();
   const [a1, a2, a3] = await Promise.all(ids.map((id) => start(id)));
   expect(await propose(a1, 'law', 'olives')).toEqual({ type: 'chosen', val: 'olives' });
@@ -137,7 +138,7 @@ test('a node may switch to another kind of ledger with the same records', async 
   expect(await propose(a1, 'decree', 'bread')).toEqual({ type: 'chosen', val: 'bread' });
 });
 
-test('a node that has lost its ledger is still detected by its peers', async () => {
+test('a node that has lost its WAL is still detected by its peers', async () => {
   const { start } = inMemory();
   const [a1] = await Promise.all([start('a1'), start('a2'), start('a3', { ledger: wrappedLedger })]);
   expect(await propose(a1, 'law', 'olives')).toEqual({ type: 'chosen', val: 'olives' });

@@ -22,7 +22,7 @@ export function fakeDisk(): FakeDisk {
   return { durable: [], gate: undefined, failure: undefined, traces: new Map() };
 }
 
-/** A ledger on that disk, which reports every operation. */
+/** A write-ahead log on a fake disk. It reports every operation to `record`. */
 export function ledgerOn(storage: FakeDisk, record: (event: string) => void = () => {}): Ledger {
   let appended: LedgerEntry[] = [];
   return {
@@ -43,7 +43,7 @@ export function ledgerOn(storage: FakeDisk, record: (event: string) => void = ()
   };
 }
 
-/** Traces on that disk, which keep the flushed lines. */
+/** A trace store that keeps the flushed lines on a fake disk. */
 export function tracesOn(
   storage: FakeDisk,
   process: NodeId,

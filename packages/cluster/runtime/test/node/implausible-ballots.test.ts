@@ -3,17 +3,17 @@ import { expect, it } from 'vitest';
 import { parseConfiguration, shortDigest } from '../../src/index.js';
 import { createTestCluster, fastCluster } from './cluster.js';
 
-const last = 2 ** 53 - 1;
+const maxBallot = 2 ** 53 - 1;
 
 it('no message with the maximum ballot or clock blocks an instance or a node', async () => {
   const messages: readonly Message[] = [
-    { type: '1a', bal: last },
-    { type: '1b', acc: 'a2', bal: last, mbal: last - 1, mval: 'Z' },
-    { type: '2a', bal: last, val: 'Z' },
-    { type: '2b', acc: 'a2', bal: last, val: 'Z' },
-    { type: 'rejected', bal: 0, maxBal: last },
-    { type: 'rejected', bal: last, maxBal: 0 },
-    { type: 'nothing', bal: last },
+    { type: '1a', bal: maxBallot },
+    { type: '1b', acc: 'a2', bal: maxBallot, mbal: maxBallot - 1, mval: 'Z' },
+    { type: '2a', bal: maxBallot, val: 'Z' },
+    { type: '2b', acc: 'a2', bal: maxBallot, val: 'Z' },
+    { type: 'rejected', bal: 0, maxBal: maxBallot },
+    { type: 'rejected', bal: maxBallot, maxBal: 0 },
+    { type: 'nothing', bal: maxBallot },
     { type: 'ask' },
     { type: 'finish' },
   ];
@@ -24,7 +24,11 @@ it('no message with the maximum ballot or clock blocks an instance or a node', a
   for (const [i, message] of messages.entries()) {
     for (const to of ['a1', 'a3']) {
       faulty.send(to, { instance: `law-${i}`, message });
-      faulty.send(to, { instance: `clock-${i}`, message, clock: { a1: last, a2: last, a3: last } });
+      faulty.send(to, {
+        instance: `clock-${i}`,
+        message,
+        clock: { a1: maxBallot, a2: maxBallot, a3: maxBallot },
+      });
     }
   }
   await faulty.stop();
@@ -43,14 +47,14 @@ it('no message with the maximum ballot or clock blocks an instance or a node', a
 });
 
 /**
- * A ledger from an early release. It has the instance `law` with a vote in ballot 0, and an instance in which the
+ * A WAL from an early release. It has the instance `law` with a vote in ballot 0, and an instance in which the
  * maximum ballot was promised.
  */
-const written =
+const legacyWalBase64 =
   'UgAAAG5qocg4WAVBeyJsZWRnZXIiOjEsImNsdXN0ZXIiOiJwYXJsaWFtZW50Iiwibm9kZSI6ImExIiwiY29uZmlndXJhdGlvbiI6IjE2MWQzZWQzMTUxMzdlNjkifQo1AAAAlAKm81nuT+97Imluc3RhbmNlIjoibGF3IiwicmVjb3JkIjp7InR5cGUiOiJiYWxsb3QiLCJiYWwiOjB9fQo2AAAA71ARqsD2VSV7Imluc3RhbmNlIjoibGF3IiwicmVjb3JkIjp7InR5cGUiOiJwcm9taXNlIiwiYmFsIjowfX0KQgAAAILzq7z8F/AMeyJpbnN0YW5jZSI6ImxhdyIsInJlY29yZCI6eyJ0eXBlIjoidm90ZSIsImJhbCI6MCwidmFsIjoib2xpdmVzIn19CkcAAAB9IP8NBO06VHsiaW5zdGFuY2UiOiJzdHVjayIsInJlY29yZCI6eyJ0eXBlIjoicHJvbWlzZSIsImJhbCI6OTAwNzE5OTI1NDc0MDk5MX19Cg==';
 
-it('ledgers with such a promise still open, and their nodes serve all other instances', async () => {
-  const ledger = Buffer.from(written, 'base64');
+it('a WAL with a promise of the maximum ballot still opens, and its node serves all other instances', async () => {
+  const ledger = Buffer.from(legacyWalBase64, 'base64');
   const { head, entries } = readLedger(ledger);
   const listed = fastCluster.acceptors.map((id, i) => ({ id, address: `127.0.0.1:${7001 + i}` }));
   const { cluster } = parseConfiguration(JSON.stringify({ cluster: 'parliament', nodes: listed }), 'file');

@@ -67,7 +67,7 @@ async function setup(): Promise<Fixture> {
   };
 }
 
-const old = { type: 'chosen', val: 'OLD' };
+const oldValueChosen = { type: 'chosen', val: 'OLD' };
 
 describe('an acceptor whose data directory was emptied', () => {
   it.each([[['a2', 'a3']], [['a3', 'a2']], [['a2', 'a1']], [['a3', 'a1', 'a2']]])(
@@ -77,7 +77,7 @@ describe('an acceptor whose data directory was emptied', () => {
       await start(...ids);
       expect(await propose('a1', 'FIRST', 'bill')).toMatchObject({ val: 'FIRST' });
       await stop('a3');
-      expect(await propose('a1', 'OLD')).toEqual(old);
+      expect(await propose('a1', 'OLD')).toEqual(oldValueChosen);
       await stop('a1', 'a2');
       await rm(folder('a2'), { recursive: true });
       await start(...order);
@@ -93,14 +93,14 @@ describe('an acceptor whose data directory was emptied', () => {
       });
       if (!order.includes('a1')) await start('a1');
       if (!order.includes('a3')) await start('a3');
-      expect(await Promise.all([response, answer])).toEqual([old, old]);
+      expect(await Promise.all([response, answer])).toEqual([oldValueChosen, oldValueChosen]);
     },
   );
 
   it('participates again when its original directory is restored', async () => {
     const { start, stop, propose, folder, running } = await setup();
     await start(...ids);
-    expect(await propose('a1', 'OLD')).toEqual(old);
+    expect(await propose('a1', 'OLD')).toEqual(oldValueChosen);
     await stop('a2');
     await cp(folder('a2'), folder('mounted'), { recursive: true });
     await rm(folder('a2'), { recursive: true });
@@ -113,14 +113,14 @@ describe('an acceptor whose data directory was emptied', () => {
     expect(await propose('a2', 'NEW', 'bill')).toMatchObject({ val: 'NEW' });
   });
 
-  it('is detected by its position if a stale copy is restored', async () => {
+  it('is detected by its WAL position if a stale copy is restored', async () => {
     const { start, stop, propose, folder, running } = await setup();
     await start(...ids);
     await propose('a2', 'A', 'bill');
     await stop('a2');
     await cp(folder('a2'), folder('copy'), { recursive: true });
     await start('a2');
-    expect(await propose('a2', 'OLD')).toEqual(old);
+    expect(await propose('a2', 'OLD')).toEqual(oldValueChosen);
     // Restart all nodes, so that none has the value in memory.
     await stop(...ids);
     await rm(folder('a2'), { recursive: true });
@@ -148,7 +148,7 @@ describe('a new cluster', () => {
       .poll(() => log.some(({ message = '' }) => warning.test(message)), { timeout: 60_000 })
       .toBe(true);
     await start('a3');
-    expect(await answer).toEqual(old);
+    expect(await answer).toEqual(oldValueChosen);
     // From now on a majority is enough, in any start order.
     await stop(...ids);
     await start('a3', 'a1');
@@ -156,14 +156,14 @@ describe('a new cluster', () => {
   });
 });
 
-describe('ledgers that predate identities', () => {
+describe('nodes whose WALs predate WAL identities', () => {
   const ledger = (id: NodeId): Uint8Array =>
     Buffer.concat([
       encodeLedgerHeader('synod', id),
       encodeEntry({ instance: 'law', record: { type: 'vote', bal: 3, val: 'OLD' } }),
     ]);
 
-  it('participate immediately, but a node without one does not', async () => {
+  it('participate immediately, but a node with no WAL does not', async () => {
     const disk = memoryDisk({ files: ['a1', 'a2'].map((id) => [join(id, 'ledger'), ledger(id)]) });
     const network = memoryNetwork(ids);
     const start = async (id: NodeId): Promise<RunningNode> => {
@@ -171,7 +171,7 @@ describe('ledgers that predate identities', () => {
       return startNode({ id, cluster, ledger: opened, transport: network.transport(id) });
     };
     const nodes = await Promise.all(['a1', 'a2'].map(start));
-    expect(await network.client('a1').propose('law', 'NEW')).toEqual(old);
+    expect(await network.client('a1').propose('law', 'NEW')).toEqual(oldValueChosen);
     const lost = await start('a3');
     await expect(lost.stopped).rejects.toMatchObject({ code: 'lost-ledger' });
     for (const node of nodes) await node.stop();

@@ -20,7 +20,7 @@ it('querying unused instances writes nothing and leaves no state', async () => {
   }
 });
 
-it('a query finds a value that may have been chosen, with a ballot if necessary', async () => {
+it('a query finds a value that may have been chosen, and starts a ballot if necessary', async () => {
   const ledger = (id: string, ...records: readonly LedgerRecord[]): readonly [string, Uint8Array] => {
     const entries = records.map((record) => encodeEntry({ instance: 'law', record }));
     return [
@@ -33,7 +33,7 @@ it('a query finds a value that may have been chosen, with a ballot if necessary'
     ledger('a2', { type: 'promise', bal: 1 }),
     ledger('a3', { type: 'promise', bal: 1 }),
   ]);
-  // The third node may have voted too, so only a ballot can decide.
+  // The third node may have voted too, so only a new ballot can determine the value.
   await start('a1', 'a2');
   expect(await network.client('a2').query('law')).toEqual({ type: 'chosen', val: 'K' });
 });

@@ -4,12 +4,12 @@ import { readdir, readFile, unlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 export async function lockByProcess(folder) {
-  const own = `lock.${process.pid}.${await startOf(process.pid)}.1`;
+  const own = `lock.${process.pid}.${await startTimeOf(process.pid)}.1`;
   await writeFile(join(folder, own), '', { flag: 'wx' });
   for (const name of await readdir(folder)) {
     const [, pid, started] = /^lock\.([1-9]\d*)\.([\w-]+)\.\d+$/.exec(name) ?? [];
     if (name === own || pid === undefined) continue;
-    if ((await startOf(pid)) === started) {
+    if ((await startTimeOf(pid)) === started) {
       await unlink(join(folder, own));
       throw new Error(`in use by process ${pid}`);
     }
@@ -18,7 +18,8 @@ export async function lockByProcess(folder) {
   return () => unlink(join(folder, own));
 }
 
-async function startOf(pid) {
+/** The start time of a process and the boot ID, or undefined if the process does not exist. */
+async function startTimeOf(pid) {
   try {
     const boot = await readFile('/proc/sys/kernel/random/boot_id', 'utf8');
     const stat = await readFile(`/proc/${pid}/stat`, 'utf8');

@@ -25,13 +25,13 @@ afterEach(() => {
 });
 
 interface StartOptions {
-  /** The command that starts the process. */
+  /** A command that wraps the process, such as `unshare`. */
   readonly wrapper?: readonly string[];
   /** Whether the process uses the lock of an older release. */
   readonly old?: boolean;
 }
 
-/** Opens the ledger in another process, which prints the result and waits. */
+/** Opens the WAL in another process, which prints the result and waits. */
 function start(bal: number, { wrapper = [], old = false }: StartOptions = {}): ChildProcess {
   const load = (path: string): string =>
     `await import(${JSON.stringify(new URL(path, import.meta.url).href)})`;
@@ -85,7 +85,7 @@ describe('across containers with separate PID namespaces', () => {
   const reason = mayUnshare ? '' : ' (skipped: unshare is not permitted here)';
 
   test.skipIf(!mayUnshare)(
-    `one holds the lock, and another gets it once the first is killed${reason}`,
+    `one process holds the lock, and another acquires it once the first is killed${reason}`,
     async () => {
       const first = start(1, { wrapper });
       // Each of them has PID 1.
@@ -99,7 +99,7 @@ describe('across containers with separate PID namespaces', () => {
     },
   );
 
-  test.skipIf(!mayUnshare)(`a lock based on the PID would admit both${reason}`, async () => {
+  test.skipIf(!mayUnshare)(`a PID-based lock would admit both processes${reason}`, async () => {
     expect(await outputOf(start(1, { wrapper, old: true }))).toEqual({ pid: 1, found: 0 });
     expect(await outputOf(start(2, { wrapper, old: true }))).toEqual({ pid: 1, found: 1 });
   });
@@ -121,16 +121,16 @@ describe('through other paths', () => {
 describe('a plain-file lock, from an older release or a file system without sockets', () => {
   const withoutSockets = (): Promise<never> => Promise.reject(new Error('EPERM'));
 
-  test('holds while its process runs, and a socket lock has a name that older releases honour', async () => {
-    const { pid, startTime: since } = await thisProcess();
-    const name = `lock.${pid}.${since}.1`;
+  test('is held while its process runs, and older releases honour a socket lock by its file name', async () => {
+    const { pid, startTime } = await thisProcess();
+    const name = `lock.${pid}.${startTime}.1`;
     writeFileSync(join(folder, name), '');
     await expect(lockFolder(folder)).rejects.toThrow(
       `${folder} is in use by process ${pid}: two nodes must not share a data directory. Stop that process (if it has exited or is not a node, remove ${name} from`,
     );
     rmSync(join(folder, name));
     const release = await lockFolder(folder);
-    expect(readdirSync(folder)).toEqual([expect.stringMatching(`^lock\\.${pid}\\.${since}\\.\\d+$`)]);
+    expect(readdirSync(folder)).toEqual([expect.stringMatching(`^lock\\.${pid}\\.${startTime}\\.\\d+$`)]);
     expect(await outputOf(start(1, { old: true }))).toMatchObject({
       message: expect.stringContaining(`could not be locked (in use by process ${pid})`),
     });
@@ -149,12 +149,12 @@ describe('a plain-file lock, from an older release or a file system without sock
     await expect(lockFolder(folder)).rejects.toMatchObject({ code: 'locked' });
     await expect(lockFolder(folder, withoutSockets)).rejects.toMatchObject({ code: 'locked' });
     await release();
-    const { startTime: since } = await thisProcess();
-    writeFileSync(join(folder, `lock.1.1${since}.1`), 'pid:[1]');
+    const { startTime } = await thisProcess();
+    writeFileSync(join(folder, `lock.1.1${startTime}.1`), 'pid:[1]');
     await expect(lockFolder(folder)).rejects.toThrow(/process 1 in another container: .* remove lock/);
     expect(readdirSync(folder)).toHaveLength(1);
     // The machine has rebooted since, so that process is gone.
-    rmSync(join(folder, `lock.1.1${since}.1`));
+    rmSync(join(folder, `lock.1.1${startTime}.1`));
     writeFileSync(join(folder, 'lock.1.1-00000000.1'), 'pid:[1]');
     await (await lockFolder(folder))();
     expect(readdirSync(folder)).toEqual([]);

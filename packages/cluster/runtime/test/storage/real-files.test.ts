@@ -29,7 +29,7 @@ afterEach(() => {
   rmSync(join(folder, '..', '..'), { recursive: true });
 });
 
-test('a ledger survives a torn write and a compaction', async () => {
+test('a WAL survives a torn write and a compaction', async () => {
   const ledger = await openLedger(folder, owner);
   for (let bal = 0; bal < 50; bal += 1) {
     ledger.append(vote(bal));
@@ -65,7 +65,7 @@ test('a file in place of the directory is an error', async () => {
   await expect(opened).rejects.toMatchObject({ code: 'disk-failed' });
 });
 
-test.runIf(process.platform === 'linux')('a directory that accepts no new entries is an error', async () => {
+test.runIf(process.platform === 'linux')('a data directory that cannot be created is an error', async () => {
   await expect(openLedger('/proc/synod/a1', owner)).rejects.toThrow(
     '/proc/synod/a1 could not be created (ENOENT)',
   );
@@ -112,7 +112,7 @@ test.runIf(process.platform === 'linux')(
       await expect(openLedger(folder, owner)).rejects.toThrow(`${folder} could not be created (EIO)`);
       expect(readdirSync(parent)).toEqual([]);
       failing = false;
-      for (const _ of ['made', 'there']) {
+      for (const _ of ['newly created', 'already exists']) {
         synced.length = 0;
         await (await openLedger(folder, owner)).close();
         expect(synced.slice(0, 3)).toEqual([join(parent, 'nodes'), parent, join(parent, '..')]);

@@ -136,7 +136,7 @@ describe('a client', () => {
     await expect(connected.status()).rejects.toMatchObject({ code: 'connection-lost' });
   });
 
-  it('is rejected as busy beyond the limit of concurrent requests', async () => {
+  it('gets a "busy" error above the limit on concurrent requests', async () => {
     const { transport } = await startServer({ limits: { requests: 2 } });
     transport.onRequest = () => new Promise(() => undefined);
     const connected = await client(transport.address);

@@ -4,7 +4,7 @@ import { connectedPair, rejectionCounts } from './connected-pair.js';
 import { rawSocket, startNode } from './nodes.js';
 
 it('at its connection limit, a node refuses clients but accepts peers and administrators', async () => {
-  const { n1, check, addresses } = await connectedPair({ limits: { connections: 1 } });
+  const { n1, expectConnected, addresses } = await connectedPair({ limits: { connections: 1 } });
   const { address } = n1.transport;
   n1.transport.onRequest = async () => ({ type: 'status', status: { up: true } });
   const first = await connect(address);
@@ -15,7 +15,7 @@ it('at its connection limit, a node refuses clients but accepts peers and admini
   });
   expect(rejectionCounts(n1)).toEqual({ 'too-many': 1 });
 
-  // More than any overflow pool holds.
+  // Open more sockets than fit in the overflow pool, which holds the connections above the limit.
   const oldest = await rawSocket(address);
   for (let n = 0; n < 260; n += 1) await rawSocket(address);
   await oldest.closed;
@@ -24,5 +24,5 @@ it('at its connection limit, a node refuses clients but accepts peers and admini
   const admin = await connect(address, { admin: true });
   onTestFinished(() => admin.close());
   expect([await admin.status(), await first.status()]).toEqual([{ up: true }, { up: true }]);
-  await check();
+  await expectConnected();
 });

@@ -4,24 +4,24 @@ import type { RuntimeError } from '../../src/error.js';
 import { formatAddress } from '../../src/transport/address.js';
 import { encodeFrame } from '../../src/transport/wire/codec.js';
 import { connectedPair, rejectionCounts } from './connected-pair.js';
-import { helloOf, makeNode, numbered, rawSocket, startNode, unboundAddresses } from './nodes.js';
+import { helloOf, makeNode, numberedMessage, rawSocket, startNode, unboundAddresses } from './nodes.js';
 
 const hello = encodeFrame(helloOf('n3'));
 
 describe('of two nodes with the same ID', () => {
   it('the second is rejected with a reason while the first is alive', async () => {
-    const { n1, addresses, check } = await connectedPair();
+    const { n1, addresses, expectConnected } = await connectedPair();
     const impostor = await startNode('n2', { ...addresses, n2: { host: '127.0.0.1', port: 0 } });
     const { fields } = await impostor.event('refused-by-other', { node: 'n1', reason: 'duplicate-id' });
     expect(fields['detail']).toMatch(
       /^Another process with the ID "n2" has a live connection to n1 from 127\.0\.0\.1:\d+\.$/,
     );
     expect(n1.transport.statistics.refused['duplicate-id']).toBeGreaterThan(0);
-    await check();
+    await expectConnected();
   });
 
   it('the second stops after repeated rejections, and the first continues', async () => {
-    const { n1, addresses, check } = await connectedPair();
+    const { n1, addresses, expectConnected } = await connectedPair();
     const second = makeNode('n2', { ...addresses, n2: { host: '127.0.0.1', port: 0 } });
     const failed = new Promise<RuntimeError>((resolve) => {
       second.transport.onFailure = resolve;
@@ -34,7 +34,7 @@ describe('of two nodes with the same ID', () => {
       ),
     });
     expect(n1.transport.statistics.refused['duplicate-id']).toBeGreaterThanOrEqual(5);
-    await check();
+    await expectConnected();
   });
 
   it('one that was admitted before keeps running, even if another takes its place', async () => {
@@ -48,7 +48,7 @@ describe('of two nodes with the same ID', () => {
     await n2.transport.start();
     await n2.event('connected', { node: 'n1' });
     await n1.transport.stop();
-    // The address of n1 now has a node that is connected to another n2.
+    // A fake node now listens on n1's address, and claims to be connected to another n2.
     const server = createServer((socket) => {
       socket
         .on('error', () => undefined)
@@ -70,7 +70,7 @@ describe('of two nodes with the same ID', () => {
     await dead.received.until(({ type }) => type === 'hello');
     // The connection is half-open: the other machine is gone and does not respond.
     const n3 = await startNode('n3', addresses);
-    n3.transport.send('n1', numbered(7));
+    n3.transport.send('n1', numberedMessage(7));
     const { from } = await n1.received.until(() => true);
     expect(from).toBe('n3');
     await dead.closed;

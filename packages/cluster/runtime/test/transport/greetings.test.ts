@@ -10,21 +10,21 @@ import {
   helloOf,
   type Inbox,
   makeNode,
-  numbered,
+  numberedMessage,
   rawSocket,
   type TestNode,
   unboundAddresses,
 } from './nodes.js';
 
-interface GreetingNode {
+interface ReceivedGreeting {
   readonly from: NodeId;
   readonly greeting: IdentityGreeting | undefined;
 }
 
-/** A node whose greeting reports its ledger position. */
+/** A node whose greeting (its identity handshake message) reports its WAL position. */
 function createGreetingNode(id: NodeId, addresses: Record<NodeId, Address>) {
   const node = makeNode(id, addresses);
-  const greetings: Inbox<GreetingNode> = createInbox();
+  const greetings: Inbox<ReceivedGreeting> = createInbox();
   const result = { ...node, greetings, position: 0 };
   node.transport.greeting = () => ({ identity: `${id}/1`, met: true, position: result.position });
   node.transport.onGreeting = (from, received) => greetings.push({ from, greeting: received });
@@ -46,22 +46,22 @@ it('a greeting is sent first, and again before the next message when it has chan
     n1.received.push({ from, envelope });
   };
   await listen(n1, 'n1', addresses);
-  n2.transport.send('n1', numbered(1));
+  n2.transport.send('n1', numberedMessage(1));
   await listen(n2, 'n2', addresses);
   await n1.received.until(({ envelope }) => envelope.message.type === '1a');
-  n2.transport.send('n1', numbered(2));
+  n2.transport.send('n1', numberedMessage(2));
   await n1.received.until(({ envelope: { message } }) => 'bal' in message && message.bal === 2);
   n2.position = 5;
   n2.transport.greet?.('n1');
-  n2.transport.send('n1', numbered(3));
+  n2.transport.send('n1', numberedMessage(3));
   await n1.received.until(({ envelope: { message } }) => 'bal' in message && message.bal === 3);
   expect(order).toEqual(['position 0', 'message', 'message', 'position 5', 'message']);
 });
 
-it('a node of protocol version 1 is dialled with that version, and understood', async () => {
+it('a peer with protocol version 1 is dialled with that version, and its messages are decoded', async () => {
   const addresses = unboundAddresses();
   // The old node rejects a hello of version 2, and closes the connection on an unknown frame.
-  const calls: Inbox<readonly DecodedFrame[]> = createInbox();
+  const connectionFrames: Inbox<readonly DecodedFrame[]> = createInbox();
   const server = createServer((socket) => {
     const reader = frameReader();
     const frames: DecodedFrame[] = [];
@@ -74,7 +74,7 @@ it('a node of protocol version 1 is dialled with that version, and understood', 
           if (frame.type === 'hello' && frame.version === 2) {
             socket.end(encodeFrame({ type: 'refused', reason: 'other-version', message: 'Version 1.' }));
           } else if (frame.type === 'hello') socket.write(encodeFrame(helloOf('n2')));
-          calls.push([...frames]);
+          connectionFrames.push([...frames]);
         }
       });
   });
@@ -83,8 +83,8 @@ it('a node of protocol version 1 is dialled with that version, and understood', 
   addresses['n2'] = { host: '127.0.0.1', port: (server.address() as { readonly port: number }).port };
   const n1 = createGreetingNode('n1', addresses);
   await listen(n1, 'n1', addresses);
-  n1.transport.send('n2', numbered(1));
-  const all = await calls.until((frames) => frames.some(({ type }) => type === 'envelope'));
+  n1.transport.send('n2', numberedMessage(1));
+  const all = await connectionFrames.until((frames) => frames.some(({ type }) => type === 'envelope'));
   expect(all).toMatchObject([{ type: 'hello', version: 1 }, { type: 'envelope' }]);
 
   // The old node's hello, and an envelope in its original encoding.

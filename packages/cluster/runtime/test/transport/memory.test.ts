@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { RuntimeError } from '../../src/error.js';
 import { memoryNetwork } from '../../src/transport/memory-network.js';
 import type { Envelope } from '../../src/transport/transport.js';
-import { createInbox, numbered } from './nodes.js';
+import { createInbox, numberedMessage } from './nodes.js';
 
 const nodes = ['n1', 'n2', 'n3'];
 
@@ -14,9 +14,9 @@ describe('nodes in one process', () => {
       readonly from: string;
       readonly envelope: Envelope;
     }>();
-    for (const sender of nodes) {
-      const transport = network.transport(sender);
-      transport.onReceive = (from, envelope) => receipts.push({ by: sender, from, envelope });
+    for (const receiver of nodes) {
+      const transport = network.transport(receiver);
+      transport.onReceive = (from, envelope) => receipts.push({ by: receiver, from, envelope });
       await transport.start();
     }
     const n1 = network.transport('n1');
@@ -25,8 +25,8 @@ describe('nodes in one process', () => {
     const sent: Envelope = { instance: 'law', message: { type: '2a', bal: 3, val: 'K' }, clock: { n1: 2 } };
     for (const to of nodes) n1.send(to, sent);
     expect(receipts.all).toEqual([]);
-    for (const sender of nodes) {
-      const { from, envelope } = await receipts.until((receipt) => receipt.by === sender);
+    for (const receiver of nodes) {
+      const { from, envelope } = await receipts.until((receipt) => receipt.by === receiver);
       expect(from).toBe('n1');
       expect(envelope).toEqual(sent);
       expect(envelope.message).not.toBe(sent.message);
@@ -49,17 +49,17 @@ describe('nodes in one process', () => {
     await n1?.start();
     await n2?.start();
     await n3?.start();
-    n1?.send('n2', numbered(1));
-    n1?.send('n3', numbered(2));
+    n1?.send('n2', numberedMessage(1));
+    n1?.send('n3', numberedMessage(2));
     await receipts.until((receipt) => receipt === 'n3 2');
-    n1?.send('n3', numbered(3));
+    n1?.send('n3', numberedMessage(3));
     await n3?.stop();
     const restarted = network.transport('n3');
     restarted.onReceive = (_from, { message }) => receipts.push(`again ${'bal' in message && message.bal}`);
-    n1?.send('n9', numbered(4));
-    n1?.send('n3', numbered(-4));
+    n1?.send('n9', numberedMessage(4));
+    n1?.send('n3', numberedMessage(-4));
     await restarted.start();
-    n1?.send('n3', numbered(5));
+    n1?.send('n3', numberedMessage(5));
     await receipts.until((receipt) => receipt === 'again 5');
     expect(receipts.all.filter((receipt) => receipt.startsWith('n'))).toEqual(['n3 2']);
     expect(n1?.statistics.dropped).toMatchObject({ 'unknown-node': 1, malformed: 1 });

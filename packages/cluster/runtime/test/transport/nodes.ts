@@ -163,6 +163,6 @@ export function helloOf(node: NodeId, nodeCluster: Cluster = cluster): NodeHello
 }
 
 /** A message that is identified by its ballot number. */
-export function numbered(bal: number): Envelope {
+export function numberedMessage(bal: number): Envelope {
   return { instance: 'law', message: { type: '1a', bal } };
 }

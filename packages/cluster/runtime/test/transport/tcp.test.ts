@@ -4,7 +4,7 @@ import type { Message } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
 import { RuntimeError } from '../../src/error.js';
 import { encodeFrame } from '../../src/transport/wire/codec.js';
-import { createInbox, makeNode, numbered, rawSocket, startNode, unboundAddresses } from './nodes.js';
+import { createInbox, makeNode, numberedMessage, rawSocket, startNode, unboundAddresses } from './nodes.js';
 
 describe('nodes over TCP', () => {
   it('deliver asynchronously to each other and to themselves', async () => {
@@ -22,7 +22,7 @@ describe('nodes over TCP', () => {
       expect(from).toBe('n1');
       expect(envelope).toEqual({ instance: 'law', message, clock: { n1: 3, n2: 0 } });
     }
-    n3.transport.send('n1', numbered(2));
+    n3.transport.send('n1', numberedMessage(2));
     const { from } = await n1.received.until(({ envelope }) => envelope.message.type === '1a');
     expect(from).toBe('n3');
     expect(n1.transport.statistics).toMatchObject({ sent: 3, received: 2 });
@@ -35,7 +35,7 @@ describe('nodes over TCP', () => {
     await n1.event('connected', { node: 'n2' });
     // Send in several turns of the event loop, each of which makes one write.
     for (let last = 99; last < 1000; last += 100) {
-      for (let bal = last - 99; bal <= last; bal += 1) n1.transport.send('n2', numbered(bal));
+      for (let bal = last - 99; bal <= last; bal += 1) n1.transport.send('n2', numberedMessage(bal));
       await n2.received.until(({ envelope }) => 'bal' in envelope.message && envelope.message.bal === last);
     }
     const order = n2.received.all.map(({ envelope }) => 'bal' in envelope.message && envelope.message.bal);
@@ -49,42 +49,42 @@ describe('nodes over TCP', () => {
     await n1.event('connected', { node: 'n2' });
     await first.transport.stop();
     await n1.event('disconnected', { node: 'n2' });
-    n1.transport.send('n2', numbered(7));
+    n1.transport.send('n2', numberedMessage(7));
     const second = await startNode('n2', addresses);
     const { envelope } = await second.received.until(() => true);
-    expect(envelope).toEqual(numbered(7));
+    expect(envelope).toEqual(numberedMessage(7));
     expect(n1.transport.statistics.reconnects).toBe(1);
     expect(first.received.all).toEqual([]);
   });
 
-  it('dial a node immediately when it has connected, regardless of the backoff', async () => {
+  it('dial a peer as soon as it connects to them, regardless of the backoff', async () => {
     const addresses = unboundAddresses();
     const n1 = await startNode('n1', addresses, { limits: { backoff: { least: 1e8, most: 1e8 } } });
     await n1.event('unreachable', { node: 'n2' });
     const n2 = await startNode('n2', addresses);
-    n1.transport.send('n2', numbered(7));
-    expect((await n2.received.until(() => true)).envelope).toEqual(numbered(7));
+    n1.transport.send('n2', numberedMessage(7));
+    expect((await n2.received.until(() => true)).envelope).toEqual(numberedMessage(7));
   });
 
   it('drop and count the oldest messages when a queue is full', async () => {
     const addresses = unboundAddresses();
-    const size = encodeFrame({ type: 'envelope', ...numbered(1) }).length;
+    const size = encodeFrame({ type: 'envelope', ...numberedMessage(1) }).length;
     const n1 = await startNode('n1', addresses, { limits: { queue: 10 * size } });
-    for (let bal = 0; bal < 100; bal += 1) n1.transport.send('n2', numbered(bal));
+    for (let bal = 0; bal < 100; bal += 1) n1.transport.send('n2', numberedMessage(bal));
     expect(n1.transport.statistics.dropped['queue-full']).toBe(90);
     const n2 = await startNode('n2', addresses);
     await n2.received.until(({ envelope }) => 'bal' in envelope.message && envelope.message.bal === 99);
     expect(n2.received.all.map(({ envelope }) => envelope)).toEqual(
-      Array.from({ length: 10 }, (_, index) => numbered(90 + index)),
+      Array.from({ length: 10 }, (_, index) => numberedMessage(90 + index)),
     );
   });
 
   it('drop and count messages that peers would reject', async () => {
     const addresses = unboundAddresses();
     const n1 = await startNode('n1', addresses, { limits: { frame: 1000 } });
-    n1.transport.send('n9', numbered(1));
-    n1.transport.send('n2', numbered(-1));
-    n1.transport.send('n1', numbered(0.5));
+    n1.transport.send('n9', numberedMessage(1));
+    n1.transport.send('n2', numberedMessage(-1));
+    n1.transport.send('n1', numberedMessage(0.5));
     n1.transport.send('n2', { instance: '', message: { type: 'ask' } });
     n1.transport.send('n2', { instance: 'law', message: { type: '2a', bal: 1, val: 'lone \uD800' } });
     n1.transport.send('n2', { instance: 'law', message: { type: '2a', bal: 1, val: 'x'.repeat(1000) } });
@@ -110,7 +110,7 @@ describe('nodes over TCP', () => {
     await n2.event('connected', { node: 'n1' });
     expect(open.size).toBeGreaterThan(3);
     const silent = await rawSocket(n1.transport.address);
-    n1.transport.send('n1', numbered(1));
+    n1.transport.send('n1', numberedMessage(1));
     await n1.transport.stop();
     await silent.closed;
     expect(n1.received.all).toEqual([]);

@@ -13,7 +13,7 @@ import { decodeFrame, encodeFrame } from '../../src/transport/wire/codec.js';
 import type { DecodedFrame } from '../../src/transport/wire/frame.js';
 import { frameReader } from '../../src/transport/wire/frame-reader.js';
 import { authority } from '../certificates.js';
-import { helloOf, numbered, startNode, type TestNode, unboundAddresses } from './nodes.js';
+import { helloOf, numberedMessage, startNode, type TestNode, unboundAddresses } from './nodes.js';
 
 const cluster = clusterOf(['a1', 'a2', 'a3'], { name: 'test' });
 
@@ -48,8 +48,8 @@ describe('nodes with certificates', () => {
     const addresses = unboundAddresses(cluster.acceptors);
     const a1 = await start('a1', addresses, ca.files('a1'));
     const a2 = await start('a2', addresses, ca.files('a2'));
-    a1.transport.send('a2', numbered(7));
-    expect((await a2.received.until(() => true)).envelope).toEqual(numbered(7));
+    a1.transport.send('a2', numberedMessage(7));
+    expect((await a2.received.until(() => true)).envelope).toEqual(numberedMessage(7));
     a2.transport.onRequest = () => Promise.resolve({ type: 'unknown' });
     const client = await connect(a2.transport.address, { tls: ca.files('client') });
     expect(await client.query('law')).toEqual({ type: 'unknown' });
@@ -93,23 +93,26 @@ describe('nodes with certificates', () => {
     });
   });
 
-  it.each([undefined, 'self.pem'])('also reject a resumed session, with %s', async (certificate) => {
-    const { transport } = await start('a1', unboundAddresses(cluster.acceptors), ca.files('a1'));
-    ca.run('openssl x509 -new -subj /CN=a1 -key a1.key -days 9 -out self.pem');
-    const read = (file: string): Buffer => readFileSync(join(folder, file));
-    const identity = certificate === undefined ? {} : { cert: read(certificate), key: read('a1.key') };
-    const options = { ...transport.address, ...identity, rejectUnauthorized: false };
-    const hello = encodeFrame({ type: 'hello', as: 'client', version: 1 });
-    const first = connectSecurely(options);
-    first.write(hello);
-    const answer = once(first, 'data');
-    const [session] = (await once(first, 'session')) as [Buffer];
-    expect(String(await answer)).toContain("a1 rejected the caller's certificate");
-    const second = connectSecurely({ ...options, session });
-    second.write(hello);
-    expect(String(await once(second, 'data'))).toContain("a1 rejected the caller's certificate");
-    expect(second.isSessionReused()).toBe(true);
-  });
+  it.each([undefined, 'self.pem'])(
+    'reject an untrusted client on a resumed TLS session too (certificate: %s)',
+    async (certificate) => {
+      const { transport } = await start('a1', unboundAddresses(cluster.acceptors), ca.files('a1'));
+      ca.run('openssl x509 -new -subj /CN=a1 -key a1.key -days 9 -out self.pem');
+      const read = (file: string): Buffer => readFileSync(join(folder, file));
+      const identity = certificate === undefined ? {} : { cert: read(certificate), key: read('a1.key') };
+      const options = { ...transport.address, ...identity, rejectUnauthorized: false };
+      const hello = encodeFrame({ type: 'hello', as: 'client', version: 1 });
+      const first = connectSecurely(options);
+      first.write(hello);
+      const answer = once(first, 'data');
+      const [session] = (await once(first, 'session')) as [Buffer];
+      expect(String(await answer)).toContain("a1 rejected the caller's certificate");
+      const second = connectSecurely({ ...options, session });
+      second.write(hello);
+      expect(String(await once(second, 'data'))).toContain("a1 rejected the caller's certificate");
+      expect(second.isSessionReused()).toBe(true);
+    },
+  );
 
   it('reject a peer whose certificate does not match its ID', async () => {
     const addresses = unboundAddresses(cluster.acceptors);
@@ -153,24 +156,25 @@ describe('nodes with certificates', () => {
   it('use new certificates for new connections, and keep the old ones if the new ones are invalid', async () => {
     const live = join(folder, 'live');
     const tls = { ca: join(folder, 'ca.pem'), cert: `${live}.pem`, key: `${live}.key` };
-    const put = (name: string): void => {
-      for (const end of ['pem', 'key']) copyFileSync(join(folder, `${name}.${end}`), `${live}.${end}`);
+    const install = (name: string): void => {
+      for (const extension of ['pem', 'key'])
+        copyFileSync(join(folder, `${name}.${extension}`), `${live}.${extension}`);
     };
-    put('a1');
+    install('a1');
     const a1 = await start('a1', unboundAddresses(cluster.acceptors), tls);
     a1.transport.onRequest = () => Promise.resolve({ type: 'unknown' });
-    const call = () => connect(a1.transport.address, { tls: ca.files('client') });
-    const before = await call();
+    const dial = () => connect(a1.transport.address, { tls: ca.files('client') });
+    const before = await dial();
     writeFileSync(tls.cert, 'nothing');
-    await (await call()).close();
+    await (await dial()).close();
     await logged(
       a1,
       'certificates-kept',
       /live\.pem does not contain a PEM certificate\. The previous certificates/,
     );
     ca.run('issue new serverAuth,clientAuth DNS:a1,IP:10.0.0.1');
-    put('new');
-    await expect(call()).rejects.toThrow(
+    install('new');
+    await expect(dial()).rejects.toThrow(
       /valid for CN=new, DNS:a1, IP Address:10\.0\.0\.1, not for host "127\.0\.0\.1"\.$/,
     );
     expect(await before.query('law')).toEqual({ type: 'unknown' });

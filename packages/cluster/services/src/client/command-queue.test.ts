@@ -23,7 +23,7 @@ test('a command that is cancelled while it is queued is never sent', async () =>
   const noop = (): void => {};
   const queue = new CommandQueue({ session: 1, send, timeoutMs: 300_000, onAlive: noop, onEnded: noop });
   let shouldSend = true;
-  // The first command fills the window, so the second waits.
+  // The first command fills the send window, so the second waits.
   const first = queue.run(new Uint8Array(5_000_000));
   const second = queue.run(encodeData('b'), () => shouldSend).catch((error: unknown) => error);
   shouldSend = false;

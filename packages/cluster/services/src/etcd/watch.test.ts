@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { run } from '../../test/applications.js';
+import { commandEntry } from '../../test/applications.js';
 import { memoryService } from '../../test/memory-service.js';
 import { encodeEntry } from '../protocol/entry.js';
 import { createWatchLimit } from '../server/client-limits.js';
@@ -50,7 +50,7 @@ function openStream(progressIntervalMs = 2 ** 30, responses?: ConnectionBudget) 
       send({ create_request: { ...decodeMessage('WatchCreate', Buffer.of()), ...options } }),
     execute: (command: object) => {
       sequence += 1;
-      machine.apply(sequence + 1, run(1, sequence, command, sequence - 1));
+      machine.apply(sequence + 1, commandEntry(1, sequence, command, sequence - 1));
     },
     slow: (isSlow: boolean) => {
       responder.unreadBytes = isSlow ? Infinity : 0;
@@ -66,7 +66,7 @@ function openStream(progressIntervalMs = 2 ** 30, responses?: ConnectionBudget) 
 const allKeys = { key: Buffer.of(0), range_end: Buffer.of(0) };
 const put = (key: string) => ({ type: 'put', key: Buffer.from(key), value: Buffer.from('v') });
 
-/** A revision so large that the store delivers it asynchronously if there are ten or more watchers. */
+/** A transaction so large that the store delivers its events asynchronously if there are ten or more watchers. */
 const largeTxn = { type: 'txn', success: Array.from({ length: 120 }, (_, i) => put(`k${i}`)) };
 
 const step = fc.constantFrom(
@@ -111,7 +111,7 @@ it('never reports progress ahead of the events, and sends each event once', asyn
       }
       await fixture.settled();
       fixture.call.onClose();
-      const due = (id: number, until: number) =>
+      const expectedEvents = (id: number, until: number) =>
         changes.slice(starts[id], until + 1).reduce((sum, count) => sum + count, 0);
       const counts = new Map<number, number>();
       for (const { watch_id: watchId, created, events, header } of fixture.received) {
@@ -122,9 +122,9 @@ it('never reports progress ahead of the events, and sends each event once', asyn
         if (events === undefined) progressCount += 1;
         // Clients resume after the revision of the last header, whether or not it came with events.
         for (const watchId of id === -1 ? counts.keys() : [id])
-          expect(counts.get(watchId)).toBe(due(watchId, header?.revision ?? 0));
+          expect(counts.get(watchId)).toBe(expectedEvents(watchId, header?.revision ?? 0));
       }
-      expect([...counts.values()]).toEqual(starts.map((_, id) => due(id, Infinity)));
+      expect([...counts.values()]).toEqual(starts.map((_, id) => expectedEvents(id, Infinity)));
     }),
     { numRuns: 40, endOnFailure: true },
   );
@@ -143,7 +143,7 @@ it('buffers nothing for a slow client, which gets "compacted" if the events are 
   expect(machine.subscriberCount()).toBe(0);
 });
 
-it('buffers little for many watches of a client that reads nothing', async () => {
+it('bounds the buffered events of a client that has many watches and reads nothing', async () => {
   const { watch, slow, execute, received, call } = openStream();
   for (let count = 0; count < 200; count += 1) watch(allKeys);
   const send = call.send.bind(call);
@@ -175,7 +175,7 @@ it('sends old events in batches of a thousand revisions, or more if they are sma
   expect(received.slice(1).map(({ events }) => events?.length)).toEqual([1000, 1000, 1500]);
 });
 
-it("delays a revision above the connection's limit while other watches hold too much excess", async () => {
+it('delays a revision larger than the per-connection limit while the total backlog of other watches is too large', async () => {
   const budget = new ResponseBudget({
     ...portLimits(),
     maxUnreadBytesPerConnection: 10_000,
@@ -217,7 +217,9 @@ describe('previous values at the compaction revision', () => {
     },
   };
   const cases = Object.keys(deletions).flatMap((cause) =>
-    ['open', 'slow', 'started later', 'moved by a snapshot'].map((watcher) => [watcher, cause] as const),
+    ['open', 'slow', 'started later', 'behind during a snapshot restore'].map(
+      (watcher) => [watcher, cause] as const,
+    ),
   );
 
   it.each(cases)('reach a watch that is %s, after %s', async (watcher, cause) => {
@@ -226,25 +228,25 @@ describe('previous values at the compaction revision', () => {
     for (const key of keys) execute({ ...put(key), lease: 1 });
     const revision = keys.length + 2;
     const native: StoreEvent[] = [];
-    const followNative = (): void => {
+    const watchNative = (): void => {
       const send = (reply: unknown) => native.push(...(reply as WatchReply).events) >= 0;
       machine.subscribe({ ...deleteAll, type: 'watch', revision, prevKv: true }, send, () => {});
     };
     const watch = () => fixture.watch({ ...allKeys, start_revision: revision, prev_kv: true });
     const isNativeOpen = watcher === 'open' || watcher === 'slow';
     if (watcher !== 'started later') watch();
-    if (isNativeOpen) followNative();
-    fixture.slow(watcher === 'slow' || watcher === 'moved by a snapshot');
+    if (isNativeOpen) watchNative();
+    fixture.slow(watcher === 'slow' || watcher === 'behind during a snapshot restore');
     deletions[cause]?.(fixture);
     expect(fixture.member.size()).toMatchObject({ revision, compacted: revision });
-    if (watcher === 'moved by a snapshot') {
+    if (watcher === 'behind during a snapshot restore') {
       const chunks: Buffer[] = [];
       for await (const chunk of machine.snapshot()) chunks.push(Buffer.from(chunk));
       await machine.restore(Readable.from(chunks));
     }
     await turn();
     if (watcher === 'started later') watch();
-    if (!isNativeOpen) followNative();
+    if (!isNativeOpen) watchNative();
     fixture.slow(false);
     await fixture.settled();
     while (native.length === 0) await turn();

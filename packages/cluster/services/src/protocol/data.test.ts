@@ -20,6 +20,6 @@ test.each([
       readonly x = 1;
     })(),
   ],
-])('rejects a %s by name, because MessagePack would lose it', (name, value) => {
+])('rejects a %s and names the type, because MessagePack would not preserve it', (name, value) => {
   expect(() => encodeData(value)).toThrow(`type ${name} cannot be serialized`);
 });

@@ -33,7 +33,7 @@ test('checks consistency early under heavy load, before the retained digests are
   }
 });
 
-test('enters the low-disk mode only if all members support it, and always leaves it', async () => {
+test('enters low-disk mode only if all members support it, but leaves it regardless', async () => {
   vi.useFakeTimers();
   try {
     const { sent, status, state } = leader();

@@ -6,7 +6,7 @@ it('defaults to heartbeats every 50 ms and an election after 300 to 600 ms', () 
   expect(electionOptions({})).toEqual({ tick: 50, timing });
 });
 
-it('rounds to ticks, and lets the election timeout follow the heartbeat interval', () => {
+it('rounds to ticks, and derives the default election timeout from the heartbeat interval', () => {
   expect(electionOptions({ heartbeatIntervalMs: 120, electionTimeoutMs: 4990 }).timing).toEqual({
     heartbeat: 2,
     electionTimeout: { min: 100, max: 200 },

@@ -81,7 +81,7 @@ it('reports a slow disk when half of its syncs are slow, and recovery when few a
   expect(disk.check()).toBe('cleared');
 });
 
-it('reports lag when a member takes 10 s to reach an earlier position of the leader', () => {
+it('reports lag when a member takes 10 s to reach an index that the leader reported earlier', () => {
   const detect = createLagDetector();
   const sample = (seconds: number, applied: number, leaderIndex?: number): unknown =>
     detect({ leaderIndex, applied, now: 1000 * seconds });
@@ -94,7 +94,7 @@ it('reports lag when a member takes 10 s to reach an earlier position of the lea
   expect(sample(15, 295, 900)).toBeUndefined();
   expect(sample(20, 299, 1500)).toBe('raised');
   expect([sample(25, 310, 2000), sample(30, 400, 2500)]).toEqual([undefined, undefined]);
-  // Without a leader, it is unknown whether it has caught up.
+  // Without a leader, it is unknown whether the member has caught up.
   expect(sample(40, 400)).toBeUndefined();
   expect(sample(45, 2600, 2600)).toBe('cleared');
   expect(sample(60, 2600, 2600)).toBeUndefined();

@@ -18,11 +18,11 @@ function createScheduler() {
   };
 }
 
-const free = { canSend: () => true };
+const uncongested = { canSend: () => true };
 
 it('expensive queries yield to the event loop, and connections take turns', async () => {
   const { executed, queueFor, query } = createScheduler();
-  const [greedy, other] = [queueFor(free), queueFor(free)];
+  const [greedy, other] = [queueFor(uncongested), queueFor(uncongested)];
   for (const name of ['a', 'b', 'c', 'd']) greedy.add(query(name, 50));
   other.add(query('other', 0));
   expect(executed).toEqual(['a']);
@@ -31,7 +31,7 @@ it('expensive queries yield to the event loop, and connections take turns', asyn
   await vi.waitFor(() => expect(executed).toEqual(['a', 'b', 'other', 'c', 'd']));
 });
 
-it('a response that does not fit is computed again only when it does, and delays no other connection', async () => {
+it('a response too large for the send buffer is recomputed only once it fits, and delays no other connection', async () => {
   const { executed, queueFor, query } = createScheduler();
   const flow = {
     space: 10,
@@ -43,7 +43,7 @@ it('a response that does not fit is computed again only when it does, and delays
     return flow.space < 100 ? 100 : 0;
   });
   slow.add(query('next', 0));
-  queueFor(free).add(query('other', 0));
+  queueFor(uncongested).add(query('other', 0));
   while (flow.canSend.mock.calls.length < 3) await turn();
   expect(executed).toEqual(['large', 'other']);
   flow.space = 100;
@@ -51,9 +51,9 @@ it('a response that does not fit is computed again only when it does, and delays
   expect(executed).toEqual(['large', 'other', 'large', 'next']);
 });
 
-it('a query whose response closes the connection is not among those that are cleared', async () => {
+it('if a response closes the connection, `clear` returns only the queries that have not run', async () => {
   const { executed, queueFor, query } = createScheduler();
-  const queue = queueFor(free);
+  const queue = queueFor(uncongested);
   const last = query('last', 0);
   let cleared: readonly Query[] | undefined;
   queue.add(query('slow', 50));

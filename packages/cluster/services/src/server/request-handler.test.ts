@@ -55,7 +55,7 @@ function connectClient() {
   return {
     service,
     query,
-    followers: subscribers,
+    subscribers,
     flow,
     disconnected,
     responses,
@@ -63,7 +63,7 @@ function connectClient() {
   };
 }
 
-it('rejects requests retryably when memory is exhausted, but still reports its status', async () => {
+it('rejects requests with a retryable error when memory is exhausted, but still reports its status', async () => {
   const { flow, responses, request } = connectClient();
   flow.isFull = true;
   for (const [id, type] of (['send', 'read', 'subscribe', 'status'] as const).entries())
@@ -72,7 +72,7 @@ it('rejects requests retryably when memory is exhausted, but still reports its s
 });
 
 it('drops the queued work of a closed connection, and releases its memory and watches', async () => {
-  const { service, query, followers: subscribers, flow, disconnected, responses, request } = connectClient();
+  const { service, query, subscribers, flow, disconnected, responses, request } = connectClient();
   flow.isCongested = true;
   await request('read', 1);
   await request('subscribe', 2);
@@ -83,7 +83,7 @@ it('drops the queued work of a closed connection, and releases its memory and wa
 });
 
 it('ends the watch of a congested client, which resubscribes later', async () => {
-  const { followers: subscribers, flow, responses, request } = connectClient();
+  const { subscribers, flow, responses, request } = connectClient();
   await request('subscribe', 1);
   const [send] = subscribers;
   expect(send?.('event')).toBe(true);
@@ -93,8 +93,8 @@ it('ends the watch of a congested client, which resubscribes later', async () =>
   expect([responses, subscribers.size]).toEqual([['1 result', '1 unavailable'], 0]);
 });
 
-it('a reused id replaces the earlier watch, and a large watch keeps its reservation', async () => {
-  const { followers: subscribers, flow, responses, request } = connectClient();
+it('a reused id replaces the earlier watch, and a large watch request keeps its memory reserved', async () => {
+  const { subscribers, flow, responses, request } = connectClient();
   await request('subscribe', 1);
   expect(flow.reserved).toBe(0);
   await request('subscribe', 1, 'x'.repeat(2000));

@@ -67,12 +67,12 @@ test('all members report the first command with different results, and the membe
 });
 
 test.each([
-  ['it predates the retained digests', 320, undefined, 0, { index: 125, isFirst: false }],
+  ['the divergence predates the retained digests', 320, undefined, 0, { index: 125, isFirst: false }],
   ['the diverged member has restarted', 198, 'a3', 150, { index: 150, isFirst: false }],
   ['another member has restarted', 198, 'a1', 150, { index: 100 }],
-  ['it is the first after a snapshot', 198, 'a3', 99, { index: 100 }],
+  ['the divergence is at the first index after a snapshot', 198, 'a3', 99, { index: 100 }],
 ])(
-  'reports an exact index only if it is certainly the first: %s',
+  'reports an index as exact only if it is known to be the first divergence: %s',
   async (_, count, restartedMember, snapshot, expected) => {
     const { append, divergences, restart } = createCluster(['a1', 'a2', 'a3'], (member, index) => ({
       results: member === 'a3' && index >= 100 ? 1_000_000 + index : index,

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { list } from '../../test/applications.js';
+import { listApplication } from '../../test/applications.js';
 import type { CommandContext, StateMachine } from './application.js';
 import { withShadowInstance } from './determinism-check.js';
 
@@ -23,7 +23,7 @@ function withCheck(create: () => unknown): {
 }
 
 test('detects an application that reads the clock, without changing its results', () => {
-  const { application, reports } = withCheck(() => list({ apply: () => Date.now() }));
+  const { application, reports } = withCheck(() => listApplication({ apply: () => Date.now() }));
   expect(application.apply('x', context)).toBe(Date.now());
   vi.advanceTimersByTime(100);
   expect(reports).toEqual([7]);
@@ -31,7 +31,7 @@ test('detects an application that reads the clock, without changing its results'
 
 test('accepts a deterministic application, although sessions and commands change before the replay', async () => {
   const { application, reports } = withCheck(() => {
-    const all = list();
+    const all = listApplication();
     return {
       ...all,
       apply(command: string[], { isOpen }: CommandContext) {
@@ -54,9 +54,9 @@ test('accepts a deterministic application, although sessions and commands change
   expect(reports).toEqual([]);
 });
 
-test('an exception from `ended` reaches the caller, and is not thrown again in a timer', () => {
+test('an exception from the `ended` hook reaches the caller, and is not thrown again in a timer', () => {
   const { application, reports } = withCheck(() => {
-    const all = list();
+    const all = listApplication();
     return {
       ...all,
       ended() {
@@ -70,20 +70,21 @@ test('an exception from `ended` reaches the caller, and is not thrown again in a
   expect(reports).toEqual([]);
 });
 
-/** Keeps votes in the structure that `empty` creates, and serializes it naively as JSON. */
-function votes<State>(
-  empty: (stored?: never) => State,
+/** A state machine that keeps votes in the structure that `createState` returns, and snapshots it naively as JSON. */
+function votingMachine<State>(
+  createState: (stored?: never) => State,
   vote: (all: State, name: string) => unknown,
   count: (all: State) => unknown = () => 0,
 ): () => Partial<StateMachine<string>> {
   return () => {
-    let all = empty();
+    let all = createState();
     return {
       apply: (name) => vote(all, name),
       query: () => count(all),
       snapshot: () => [JSON.stringify(all)],
       async restore(chunks) {
-        for await (const chunk of chunks) all = empty(JSON.parse(Buffer.from(chunk).toString()) as never);
+        for await (const chunk of chunks)
+          all = createState(JSON.parse(Buffer.from(chunk).toString()) as never);
       },
     };
   };
@@ -102,7 +103,7 @@ class Tally {
 test.each<[string, () => Partial<StateMachine<string>>, readonly unknown[]]>([
   [
     'a Map',
-    votes(
+    votingMachine(
       (stored = [] as never) => new Map<string, number>(Object.entries(stored)),
       (all, name) => all.set(name, (all.get(name) ?? 0) + 1).get(name),
     ),
@@ -110,7 +111,7 @@ test.each<[string, () => Partial<StateMachine<string>>, readonly unknown[]]>([
   ],
   [
     'a Set that only queries reveal',
-    votes(
+    votingMachine(
       (stored = [] as never) => new Set<string>(Object.values(stored)),
       (all, name) => void all.add(name),
       (all) => all.size,
@@ -119,7 +120,7 @@ test.each<[string, () => Partial<StateMachine<string>>, readonly unknown[]]>([
   ],
   [
     'a Date',
-    votes(
+    votingMachine(
       (stored: { at: Date } = { at: new Date(5) }) => stored,
       ({ at }) => at.getTime(),
     ),
@@ -127,7 +128,7 @@ test.each<[string, () => Partial<StateMachine<string>>, readonly unknown[]]>([
   ],
   [
     'an undefined element',
-    votes(
+    votingMachine(
       (stored: unknown[] = []) => stored,
       (all) => all.push(undefined) > 1 && all[0] === undefined,
     ),
@@ -135,7 +136,7 @@ test.each<[string, () => Partial<StateMachine<string>>, readonly unknown[]]>([
   ],
   [
     'an instance of a class',
-    votes(
+    votingMachine(
       (stored?: Tally) => stored ?? new Tally(),
       (all) => all.add(),
     ),
@@ -143,7 +144,7 @@ test.each<[string, () => Partial<StateMachine<string>>, readonly unknown[]]>([
   ],
   [
     'a BigInt',
-    votes(
+    votingMachine(
       (stored: { count: unknown } = { count: 0 }) => stored,
       (all) => String((all.count = 7n)),
     ),
@@ -151,7 +152,7 @@ test.each<[string, () => Partial<StateMachine<string>>, readonly unknown[]]>([
   ],
   [
     'nothing',
-    votes(
+    votingMachine(
       (stored?: Tally) => new Tally(stored),
       (all) => all.add(),
       (all) => all.votes,

@@ -12,7 +12,7 @@ const MiB = 1_048_576;
 const limits = { ...defaultLimits, frame: 64 * MiB, queue: 128 * MiB, patience: 60_000, heartbeat: 60_000 };
 
 /** Connects a client that reads nothing until the test resumes it. */
-async function clientOf(memory: ClientMemory) {
+async function connectClient(memory: ClientMemory) {
   const server = createServer();
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const socket = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => {});
@@ -45,40 +45,40 @@ it('heavy clients together stay within the request budget, and leave room for a 
   const memory = clientMemory(8 * MiB);
   const granted: number[] = [];
   for (let n = 0; n < 6; n += 1) {
-    const { flow } = await clientOf(memory);
+    const { flow } = await connectClient(memory);
     let count = 0;
     while (flow.reserve(MiB)) count += 1;
     granted.push(count);
   }
   expect(granted).toEqual([3, 2, 1, 0, 0, 0]);
-  expect((await clientOf(memory)).flow.reserve(100_000)).toBe(true);
+  expect((await connectClient(memory)).flow.reserve(100_000)).toBe(true);
 });
 
 it('a released request makes room for the next', async () => {
-  const { flow } = await clientOf(clientMemory(8 * MiB));
+  const { flow } = await connectClient(clientMemory(8 * MiB));
   expect([flow.reserve(4 * MiB), flow.reserve(4 * MiB)]).toEqual([true, false]);
   flow.release(4 * MiB);
   expect(flow.reserve(4 * MiB)).toBe(true);
 });
 
-it('too many unfinished bytes close the connection that stalled first, with the reason', async () => {
+it('when partial frames exceed the budget, the connection that stalled first is closed with a reason', async () => {
   const memory = clientMemory(MiB);
   const frame = encodeFrame({ type: 'bytes', bytes: Buffer.alloc(900_000) });
-  const clients = [await clientOf(memory), await clientOf(memory), await clientOf(memory)] as const;
+  const clients = [await connectClient(memory), await connectClient(memory), await connectClient(memory)] as const;
   for (const client of clients) await client.send(frame.subarray(0, -1));
   expect(clients.map(({ connection }) => connection.isOpen)).toEqual([false, true, true]);
   expect(String(await once(clients[0].socket, 'data'))).toContain(
     'unfinished requests of all clients exceed',
   );
-  // Finished frames no longer count.
+  // Complete frames no longer count against the budget.
   for (let n = 0; n < 3; n += 1)
     await clients[2].send(Buffer.concat([frame.subarray(-1), frame.subarray(0, -1)]));
   expect(clients.map(({ connection }) => connection.isOpen)).toEqual([false, true, true]);
 });
 
-it('unread responses hold back large responses to others, but not small ones, until they are read', async () => {
+it('one client's unread responses delay large responses to other clients, but not small ones', async () => {
   const memory = clientMemory(32 * MiB);
-  const [slow, other] = [await clientOf(memory), await clientOf(memory)];
+  const [slow, other] = [await connectClient(memory), await connectClient(memory)];
   slow.respond(32 * MiB);
   expect([slow.flow.canSend(1), other.flow.canSend(MiB), other.flow.canSend(1000)]).toEqual([
     false,
@@ -92,7 +92,7 @@ it('unread responses hold back large responses to others, but not small ones, un
 
 it('at the hard limit, the connection with the most unread bytes is closed', async () => {
   const memory = clientMemory(MiB);
-  const [largest, other] = [await clientOf(memory), await clientOf(memory)];
+  const [largest, other] = [await connectClient(memory), await connectClient(memory)];
   largest.respond(1.5 * MiB);
   other.respond(MiB);
   expect(await largest.closed).toMatchObject({ reason: 'slow' });
@@ -101,7 +101,7 @@ it('at the hard limit, the connection with the most unread bytes is closed', asy
 
 it('a connection that stops reading is closed only when memory is short', async () => {
   const memory = clientMemory(100 * MiB);
-  const stalled = await clientOf(memory);
+  const stalled = await connectClient(memory);
   const sweep = async (): Promise<void> => {
     await turn();
     memory.sweep();

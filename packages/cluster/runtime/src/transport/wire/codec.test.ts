@@ -56,8 +56,8 @@ describe('a frame', () => {
     }
     for (const value of withAnotherField(example)) {
       // Vector clocks and statuses may have any keys, so only an invalid value is rejected there.
-      const free = example.type === 'response' && JSON.stringify(value).includes('"c":true,"another"');
-      expect(decode(value).type === 'malformed', JSON.stringify(value)).toBe(!free);
+      const isAllowed = example.type === 'response' && JSON.stringify(value).includes('"c":true,"another"');
+      expect(decode(value).type === 'malformed', JSON.stringify(value)).toBe(!isAllowed);
     }
   });
 
@@ -92,7 +92,7 @@ describe('a frame', () => {
     expect(decode(envelopeOf({ type: '1a', bal: 2 ** 53 - 1 }))).toMatchObject({
       message: { bal: 2 ** 53 - 1 },
     });
-    // The float negative zero.
+    // A 1a message whose ballot is the float -0.
     const float = Buffer.from('82a474797065a23161a362616ccb8000000000000000', 'hex');
     const bytes = Buffer.concat([
       Buffer.from('83a474797065a8656e76656c6f7065a8696e7374616e6365a36c6177a76d657373616765', 'hex'),
@@ -167,12 +167,12 @@ describe('invalid bytes', () => {
     );
   });
 
-  // The message shows whether the frame was rejected before or after any allocation.
+  // The error message shows whether the frame was rejected before or after any allocation.
   it.each([
-    ['an array of 4 billion', 'ddffffffff', /too many fields/],
-    ['a map of 4 billion', 'dfffffffff', /too many fields/],
-    ['a string of 4 billion', 'dbffffffff', /Insufficient data/],
-    ['bytes of 4 billion', 'c6ffffffff', /Insufficient data/],
+    ['an array of 4 billion elements', 'ddffffffff', /too many fields/],
+    ['a map of 4 billion entries', 'dfffffffff', /too many fields/],
+    ['a string of 4 billion bytes', 'dbffffffff', /Insufficient data/],
+    ['a binary value of 4 billion bytes', 'c6ffffffff', /Insufficient data/],
     ['an extension', 'c70101ff', /ext length/],
     ['an array', '91c0', /array length/],
     ['empty input', '', /MessagePack/],
@@ -214,7 +214,7 @@ describe('invalid bytes', () => {
   });
 });
 
-it('a node cannot be named __proto__, because no frame could hold its clock', () => {
+it('a node cannot be named __proto__, because that name cannot be encoded as a vector clock key', () => {
   const cluster = clusterOf(['a1', '__proto__']);
   const options = { id: 'a1', cluster, addresses: {} };
   expect(() => validateTcpOptions(options, new Set(cluster.acceptors))).toThrow('key in a vector clock');

@@ -14,8 +14,8 @@ it('accepts everything that the encoder writes', () => {
 });
 
 it.each([
-  ['false array lengths', 'dd01c9c380'.repeat(100), 'truncated'],
-  ['a false map length', 'df01c9c380a161', 'truncated'],
+  ['array lengths that exceed the input', 'dd01c9c380'.repeat(100), 'truncated'],
+  ['a map length that exceeds the input', 'df01c9c380a161', 'truncated'],
   ['millions of empty maps', `dd002dc6c0${'80'.repeat(3_000_000)}`, 'more than 2000000'],
   ['deep nesting', `${'91'.repeat(1000)}00`, 'nested'],
 ])('rejects %s', (_, hex, problem) => {

@@ -100,19 +100,19 @@ function createMember(maxBytes?: number) {
   return { service, member, start, apply, fill, compact, pins: () => member.state().history.pins.size };
 }
 
-async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await turn();
+async function until(condition: () => boolean): Promise<void> {
+  while (!condition()) await turn();
 }
 
-describe('results', () => {
-  const keys = 2600;
-  const span = fc
+describe('the results of large reads', () => {
+  const keyCount = 2600;
+  const wideRange = fc
     .tuple(fc.nat(600), fc.nat(600))
-    .map(([low, high]) => ({ key: keyAt(low), range_end: keyAt(keys - high) }));
+    .map(([low, high]) => ({ key: keyAt(low), range_end: keyAt(keyCount - high) }));
   const range = fc
     .record({
-      span: fc.oneof(
-        { arbitrary: span, weight: 4 },
+      keyRange: fc.oneof(
+        { arbitrary: wideRange, weight: 4 },
         { arbitrary: fc.nat(20).map((i) => ({ key: keyAt(1000 + i) })), weight: 1 },
       ),
       sort_target: fc.constantFrom('KEY', 'KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'),
@@ -123,7 +123,7 @@ describe('results', () => {
       keys_only: fc.boolean(),
       count_only: fc.constantFrom(false, false, false, true),
     })
-    .map(({ span: keyRange, ...options }) => ({ request_range: { ...keyRange, ...options } }));
+    .map(({ keyRange, ...options }) => ({ request_range: { ...keyRange, ...options } }));
   const put = fc.record({ key: fc.nat(20).map((i) => keyAt(1000 + i)), prev_kv: fc.boolean() });
   const deletion = fc
     .tuple(fc.integer({ min: 1021, max: 1500 }), fc.nat(1200), fc.boolean())
@@ -131,10 +131,10 @@ describe('results', () => {
   const write = fc.oneof(fc.record({ request_put: put }), fc.record({ request_delete_range: deletion }));
   const flat = fc.array(fc.oneof(range, write), { minLength: 1, maxLength: 3 });
   const nested = flat.map((success) => [{ request_txn: { success } }]);
-  const whole = [{ request_range: all }];
+  const readAllKeys = [{ request_range: all }];
   const transaction = fc.oneof(
-    fc.array(range, { minLength: 1, maxLength: 3 }).map((ranges) => [...ranges, ...whole]),
-    fc.tuple(flat, fc.oneof(flat, nested)).map((parts) => [...parts.flat(), ...whole]),
+    fc.array(range, { minLength: 1, maxLength: 3 }).map((ranges) => [...ranges, ...readAllKeys]),
+    fc.tuple(flat, fc.oneof(flat, nested)).map((parts) => [...parts.flat(), ...readAllKeys]),
   );
 
   function commandOf(op: Incoming<'RequestOp'>): OperationV2 {
@@ -188,8 +188,8 @@ describe('results', () => {
   /** The nth change of a fixed history, in which keys are created, overwritten and deleted out of order. */
   const change = (n: number): CommandV2 =>
     n % 5 === 4
-      ? { type: 'delete', key: keyAt((n * 31) % keys) }
-      : { type: 'put', key: keyAt((n * 7919) % (keys - 1)), value: Buffer.from(String(n % 97)) };
+      ? { type: 'delete', key: keyAt((n * 31) % keyCount) }
+      : { type: 'put', key: keyAt((n * 7919) % (keyCount - 1)), value: Buffer.from(String(n % 97)) };
 
   it('equal those of the state machine, although the store is changed and compacted between all steps', async () => {
     let interleaved = 0;
@@ -259,7 +259,7 @@ describe('results', () => {
   });
 });
 
-describe('the budget', () => {
+describe('the memory budget for range reads', () => {
   /** A member whose budget fits two large responses of 3 MB each, with a manual clock. */
   function createConstrainedMember() {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
@@ -280,7 +280,7 @@ describe('the budget', () => {
   const connection = () => new ConnectionBudget(new ResponseBudget(portLimits()));
   const rejection = (reason: string) => ({ code: 8, error: expect.stringMatching(`${reason}.*paginate`) });
 
-  it('makes large reads wait, but not small ones, until a cancelled call returns its memory', async () => {
+  it('makes large reads wait, but not small ones, until a cancelled call releases its memory', async () => {
     const fixture = createConstrainedMember();
     const [first] = [await fixture.stall(), await fixture.stall()];
     expect(Buffer.concat(first.chunks).length).toBeLessThan(mebibyte / 2);
@@ -330,7 +330,7 @@ describe('the budget', () => {
     expect(fixture.member.size().keys).toBe(3000);
   });
 
-  it('lets calls wait for as long as the queue moves', async () => {
+  it('does not time out waiting calls while the queue makes progress', async () => {
     const fixture = createConstrainedMember();
     const busy = [await fixture.stall(), await fixture.stall()];
     for (const { call } of busy) call.stalledSince = undefined;
@@ -343,7 +343,7 @@ describe('the budget', () => {
     for (const { response } of [next, last]) expect((await response).kvs).toHaveLength(3000);
   });
 
-  it('keeps the responses and the waiting calls of a connection that is being read, but not forever', async () => {
+  it('keeps the stalled responses and waiting calls of a client that is still reading, but not forever', async () => {
     const fixture = createConstrainedMember();
     const slow = connection();
     const [first] = [await fixture.stall(slow), await fixture.stall(connection())];
@@ -421,7 +421,7 @@ describe('the budget', () => {
     ['Range', all],
     ['Range', { ...all, sort_target: 'VALUE' }],
     ['Hash', {}],
-  ] as const)('is returned when %s is cancelled, and no further step runs', async (name, request) => {
+  ] as const)('is released when %s is cancelled, and no further step runs', async (name, request) => {
     const fixture = createMember();
     fixture.fill(3000, 10);
     const { call, chunks, response } = fixture.start(name, request);

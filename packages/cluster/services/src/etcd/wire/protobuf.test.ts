@@ -39,7 +39,7 @@ const scalars: Record<string, fc.Arbitrary<unknown>> = {
 };
 for (const [name, values] of Object.entries(enumerations)) scalars[name] = fc.constantFrom(...values);
 
-/** Messages with some of their fields, and at most one of a oneof. */
+/** Generates messages with a random subset of their fields, and at most one member of a oneof. */
 function messageOf(name: MessageName, depth = 0): fc.Arbitrary<object> {
   const [plain, choices]: [[string, fc.Arbitrary<unknown>][], fc.Arbitrary<object>[]] = [[], []];
   for (const [field, [, declared, oneof]] of Object.entries<FieldDefinition>(messages[name])) {
@@ -110,7 +110,7 @@ describe('binary format', () => {
       { request_put: { key: b('a'), value: b('b') } },
     ],
     [
-      'saturates a revision',
+      'clamps a revision to the largest safe integer',
       'RevisionRequest',
       '08ffffffffffffffff7f',
       { revision: Number.MAX_SAFE_INTEGER },
@@ -149,14 +149,14 @@ describe('JSON format', () => {
   });
 
   it.each<[string, MessageName, string, RegExp]>([
-    ['a repeated name', 'RangeRequest', '{"limit": 1, "limit": 2}', /duplicate/],
-    ['both spellings of a name', 'RangeRequest', '{"keys_only": true, "keysOnly": true}', /duplicate/],
+    ['a duplicate field name', 'RangeRequest', '{"limit": 1, "limit": 2}', /duplicate/],
+    ['both spellings of a field name', 'RangeRequest', '{"keys_only": true, "keysOnly": true}', /duplicate/],
     ['two members of a oneof', 'Compare', '{"version": 1, "value": "YQ=="}', /oneof/],
     ['a large fraction', 'Lease', '{"ID": 9007199254740995.5}', /integer/],
     ['text after base64 padding', 'PutRequest', '{"value": "YQ==AAAAAAAA"}', /value must be base64/],
     ['an unterminated string', 'PutRequest', `{"key": "${'\\"'.repeat(200_000)}`, /JSON/],
     [
-      'a long wrong value, briefly',
+      'a long invalid value, with a short error message',
       'PutRequest',
       `{"lease": "${'x'.repeat(9999)}"}`,
       /^PutRequest.lease.{0,200}$/,
@@ -172,7 +172,7 @@ describe('JSON format', () => {
   });
 });
 
-describe('transaction guards', () => {
+describe('transaction limits', () => {
   const tooMany = expect.objectContaining({
     code: 3,
     message: 'etcdserver: too many operations in txn request',
