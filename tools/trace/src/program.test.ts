@@ -48,7 +48,7 @@ describe('help', () => {
   });
 
   it.each(visible.filter((command) => command.name() !== 'help'))(
-    'of $_name has a summary and valid examples',
+    'for $_name has a summary and valid examples',
     async (command) => {
       expect(command.summary()).toMatch(/^[a-z].*[^.]$/);
       expect(Object.keys(summaries)).toContain(command.helpGroup());
@@ -70,12 +70,15 @@ describe('help', () => {
     },
   );
 
-  it.each([synod, ...visible])('of $_name fits 60 columns and names no file of the repository', (command) => {
-    const help = renderHelp(command, 60);
-    const lines = help.split(/^Examples?:$/m)[0]?.split('\n') ?? [];
-    expect(lines.filter((line) => line.length > 60)).toEqual([]);
-    expect(help.replace(/^Manual: .*$/m, '')).not.toMatch(/\b(?:docs|specs|traces|tools|packages)\//);
-  });
+  it.each([synod, ...visible])(
+    'for $_name fits in 60 columns and mentions no repository paths',
+    (command) => {
+      const help = renderHelp(command, 60);
+      const lines = help.split(/^Examples?:$/m)[0]?.split('\n') ?? [];
+      expect(lines.filter((line) => line.length > 60)).toEqual([]);
+      expect(help.replace(/^Manual: .*$/m, '')).not.toMatch(/\b(?:docs|specs|traces|tools|packages)\//);
+    },
+  );
 });
 
 describe('help examples', () => {
@@ -96,7 +99,7 @@ describe('help examples', () => {
   });
 });
 
-it('the usage of ledger shows both a directory and --crash-test', () => {
+it('the usage of "synod ledger" shows both the <path> form and the --crash-test form', () => {
   const help = visible.find((command) => command.name() === 'ledger')?.helpInformation();
   expect(help).toMatch(
     /^Usage: synod ledger \[options\] <path>\n {7}synod ledger --crash-test \[options\]\n\n/,
@@ -104,7 +107,7 @@ it('the usage of ledger shows both a directory and --crash-test', () => {
 });
 
 describe('synod kv', () => {
-  it('accepts --base64 in every subcommand, and lists it in those that handle values', () => {
+  it('accepts --base64 in every subcommand, and shows it in the help of those that handle values', () => {
     const commands = visible.find((command) => command.name() === 'kv')?.commands ?? [];
     expect(commands.filter(({ options }) => !options.some(({ long }) => long === '--base64'))).toEqual([]);
     const unlisted = commands.filter((command) => !renderHelp(command, 80).includes('--base64'));

@@ -20,7 +20,7 @@ function staticImports(file: string): ReadonlySet<string> {
   return visited;
 }
 
-/** The bundle file that contains a compiled file. esbuild marks each with a comment. */
+/** The chunk that contains a compiled module. esbuild precedes each module with a comment that gives its path. */
 const chunkContaining = (file: string): string =>
   readdirSync(folder).find((name) =>
     readFileSync(join(folder, name), 'utf8').includes(`// tools/trace/dist/${file}.js\n`),
@@ -42,7 +42,7 @@ describe('the CLI bundle', () => {
     expect(staticImports(chunkContaining('selfcheck/mutants/handler'))).not.toContain('acorn');
   });
 
-  it('does not load the transcribed specifications or the liveness checker to validate a trace', () => {
+  it('does not load the TypeScript specifications or the liveness checker to validate a trace', () => {
     const chunks = [...staticImports(chunkContaining('checker/validate/handler'))].filter((name) =>
       name.startsWith('./'),
     );

@@ -5,7 +5,7 @@ import { synod } from './synod.js';
 
 /**
  * A regression case: a small specification or trace that once got a wrong result. If synod rejects an input that TLC
- * handles, the case checks that it says so, and `rationale` records TLC's result.
+ * handles, the case checks the error message, and `rationale` records TLC's result.
  */
 interface Case {
   readonly command: string;

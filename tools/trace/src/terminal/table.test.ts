@@ -19,7 +19,7 @@ MCConsensus       4  2 in 8 values         none above                     2  0.8
 MCPaxosTiny   3,921  22 in 247,023 values  V 22,994, V!C 22,994           2  6.2 s  diverges`);
 });
 
-it('in a narrow terminal, each row becomes short lines, with or without colour', () => {
+it('in a narrow terminal, each row is split into short lines, with or without colour', () => {
   const narrow = `\
 MCConsensus  conforms
   states 4, operators 2 in 8 values
@@ -48,7 +48,7 @@ it('a cell wider than the terminal wraps between words', () => {
   expect(table).toBe('One\n  constants Value = {v1};\n  Acceptor = {a1}');
 });
 
-it('a list is printed as is, and in a narrow terminal each first cell gets its own line', () => {
+it('a list is printed as is, and in a narrow terminal the first cell of each row gets its own line', () => {
   const list = [
     ['no, 4  ', 'violated after four steps'],
     ['endless', 'a run can continue forever with no outcome'],

@@ -25,13 +25,13 @@ function withTempProject(work: (project: TempProject) => Promise<void>): Promise
   return withFolder((folder) => {
     for (const part of ['specs', 'traces/tlc/MCConsensus'])
       cpSync(join(root, part), join(folder, part), { recursive: true });
-    const sides = join(folder, 'sides');
+    const cacheDirectory = join(folder, 'sides');
     return work({
       async output(args) {
         const run = await synod(['--project', folder, ...args], { env: { SYNOD_CACHE: folder } });
         return `${run.status}\n${run.stdout}${run.stderr}`.replaceAll(/[\d.]+ s\b/g, '');
       },
-      cacheFiles: () => readdirSync(sides).map((name) => join(sides, name)),
+      cacheFiles: () => readdirSync(cacheDirectory).map((name) => join(cacheDirectory, name)),
       change: (file, edit) =>
         writeFileSync(join(folder, file), edit(readFileSync(join(folder, file), 'latin1')), 'latin1'),
     });

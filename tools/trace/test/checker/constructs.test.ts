@@ -21,7 +21,7 @@ async function resultFor(name: string, { generated }: Outcome): Promise<object> 
   const { status, stdout, stderr } = await synod(args, { cwd: folder });
   if (status === 2) return { status, refusal: stderr };
   const report = JSON.parse(stdout);
-  // The generated count may be unknown.
+  // If synod does not report the number of generated states, use TLC's.
   return {
     ...report,
     status,

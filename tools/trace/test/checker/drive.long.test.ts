@@ -11,7 +11,7 @@ async function drive(options: readonly string[], ...bugArgs: readonly string[]):
 const randomOptions = ['--random', '8', '--seed', '3', '--length', '30'];
 
 describe('synod drive', () => {
-  it('passes an implementation in another language and reports the number of steps', async () => {
+  it('accepts a conforming implementation in another language and reports the number of steps', async () => {
     const { status, stdout, stderr } = await drive(randomOptions);
     expect(stderr).toBe('');
     expect(status).toBe(0);
@@ -50,7 +50,7 @@ describe('synod drive', () => {
     expect(wrong.stdout).toContain('(6 of 7 events match)');
   });
 
-  it('prints the same as JSON', async () => {
+  it('reports a divergence as JSON', async () => {
     const { status, stdout } = await drive(
       ['--cover', 'actions', '--json'],
       '--broken',

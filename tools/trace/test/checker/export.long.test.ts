@@ -116,9 +116,9 @@ describe('synod export --spec', () => {
 
   it.each([
     ['a missing --out', { spec }, [], /--out/],
-    ['a bundled model as well', { spec, out }, ['MCPaxosTiny'], /either --spec or a model name/],
+    ['--spec together with a bundled model', { spec, out }, ['MCPaxosTiny'], /either --spec or a model name/],
     ['two cfg files', { spec, out, cfg: 'a.cfg', config: 'b.cfg' }, [], /--config is an alias of --cfg/],
-    ['an option for bundled models', { spec, out, compare: true }, [], /--compare/],
+    ['an option that applies only to bundled models', { spec, out, compare: true }, [], /--compare/],
     ['a file that is not a module', { spec: join(root, 'README.md'), out }, [], /\.tla/],
     ['a missing module', { spec: join(folder, 'None.tla'), out }, [], /None\.tla|cannot be read/],
     [

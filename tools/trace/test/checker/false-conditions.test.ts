@@ -9,7 +9,7 @@ import { synod } from '../synod.js';
 /** The values of variables, primed variables, bound names and the fields of the current event. */
 type Values = Readonly<Record<string, number>>;
 
-/** A condition in TLA+, and the same condition in JavaScript as an oracle that shares nothing with the explainer. */
+/** A condition in TLA+, and the same condition in JavaScript as an oracle that shares no code with the checker. */
 type Condition = readonly [text: string, holds: (get: (name: string) => number) => boolean];
 
 const guards: readonly Condition[] = [
@@ -20,13 +20,13 @@ const guards: readonly Condition[] = [
   ['~(m = 2)', (get) => get('m') !== 2],
   ['x % 2 = 0', (get) => get('x') % 2 === 0],
 ];
-const afterStep: readonly Condition[] = [
+const primedConditions: readonly Condition[] = [
   ["x' >= y", (get) => get("x'") >= get('y')],
   ["y' # m", (get) => get("y'") !== get('m')],
 ];
 const oracle = new Map<string, Condition[1]>([
   ...guards,
-  ...afterStep,
+  ...primedConditions,
   ['v < 3', (get) => get('v') < 3],
   ['k # m', (get) => get('k') !== get('m')],
   ['Log[l].action = name', (get) => get('action') === get('name')],
@@ -45,7 +45,7 @@ const action = fc
     fc.array(formula, { minLength: 1, maxLength: 2 }),
     fc.constantFrom("y' = x", 'UNCHANGED y', "y' = (y + 1) % 4"),
     fc.subarray(
-      afterStep.map(([text]) => text),
+      primedConditions.map(([text]) => text),
       { maxLength: 1 },
     ),
   )
@@ -110,7 +110,7 @@ function expectFalse(conjuncts: readonly Conjunct[], known: Values, context: str
   }
 }
 
-it('validate reports only false conditions, for the witness that the event recorded', async () => {
+it('validate reports only conditions that are false, with m bound to the value that the event logged', async () => {
   let diverging = 0;
   for (const [index, sample] of samples.entries()) {
     writeFiles(sample, index);
@@ -128,7 +128,7 @@ it('validate reports only false conditions, for the witness that the event recor
   expect(diverging).toBeGreaterThan(20);
 }, 60_000);
 
-it('explore reports only false conditions, for the action that the event recorded', async () => {
+it('explore reports only conditions that are false, and only for the action that the event logged', async () => {
   let unmatched = 0;
   for (const [index, sample] of samples.entries()) {
     writeFiles(sample, index);

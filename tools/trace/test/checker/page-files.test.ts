@@ -15,7 +15,7 @@ it('an explicit cfg file replaces the default one', () => {
   expect(names).toEqual(['MCTwoPhase.tla', 'MCRaft.cfg', 'TwoPhase.tla']);
 });
 
-it('a name selects a story or a model, and a mistyped name is rejected', () => {
+it('a name selects a narrated scenario (story) or a model, and a mistyped name is rejected', () => {
   expect(contentOf(['duel'])).toEqual({ place: 'stories/duel' });
   expect(contentOf(['MCPaxosTiny'])).toEqual({ place: 'specification/MCPaxosTiny' });
   expect(() => contentOf(['MCPaxosTny'])).toThrow(

@@ -48,7 +48,7 @@ it('the report of a liveness violation has the property, the loop and the reason
   });
 });
 
-it('the report of a mapped log has the diverging line as it was logged', async () => {
+it('the report of a log validated with --map has the diverging line as it was logged', async () => {
   const { judged: results } = await reportOf(
     'validate',
     'app.log',

@@ -50,7 +50,7 @@ it('allows a command with an unknown outcome to take effect, but not a rejected 
 
 it.each<readonly [string, readonly Outcome[], string[]]>([
   [
-    'always the same',
+    'never changes',
     [
       ['read', null],
       ['propose', 'A', 'A'],
@@ -60,7 +60,7 @@ it.each<readonly [string, readonly Outcome[], string[]]>([
     [],
   ],
   [
-    'another',
+    'changes',
     [
       ['propose', 'A', 'A'],
       ['read', 'B'],
@@ -68,15 +68,15 @@ it.each<readonly [string, readonly Outcome[], string[]]>([
     ['"read" by c.0 returned "B", expected "A"'],
   ],
   [
-    'lost',
+    'is lost',
     [
       ['propose', 'A', 'A'],
       ['read', null],
     ],
     ['"read" by c.0 returned null, expected "A"'],
   ],
-  ['not a proposed value', [['propose', 'C', 'A']], ['"propose" by c.0 returned "C", expected "A"']],
-])('checks a chosen value that is %s', async (_, responses, failures) => {
+  ['was never proposed', [['propose', 'C', 'A']], ['"propose" by c.0 returned "C", expected "A"']],
+])('checks a history in which the chosen value %s', async (_, responses, failures) => {
   expect((await check('names', ...responses)).failures).toEqual(
     failures.map((failure) => `names k: ${failure}`),
   );

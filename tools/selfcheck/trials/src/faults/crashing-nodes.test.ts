@@ -26,7 +26,7 @@ function write(...records: readonly LedgerRecord[]): void {
   checkWal('a1');
 }
 
-describe('the ledger check after a kill', () => {
+describe('the WAL check after a node is killed', () => {
   it('accepts increasing promises', () => {
     write({ type: 'promise', bal: 1 });
     write({ type: 'promise', bal: 1 }, { type: 'promise', bal: 4 });
@@ -42,7 +42,7 @@ describe('the ledger check after a kill', () => {
     ]);
   });
 
-  it('reports a corrupt ledger', () => {
+  it('reports a corrupt WAL', () => {
     writeFileSync(join(folder, 'a1', 'ledger'), 'this is not a valid write-ahead log!!\n'.repeat(9));
     checkWal('a1');
     expect(failures).toHaveLength(1);

@@ -21,7 +21,7 @@ test('the WAL loses nothing after a crash or an I/O error, even while it is rewr
   expect(failed.tried).toBeGreaterThan(20);
 });
 
-test('detects a storage that acknowledges writes before they are durable', async () => {
+test('detects a storage layer that acknowledges writes before they are durable', async () => {
   const acknowledgesEarly: typeof walStorage = {
     ...walStorage,
     async write(disk, records, written, rest) {

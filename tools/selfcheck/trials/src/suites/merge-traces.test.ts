@@ -7,7 +7,7 @@ const line = (process: string, clock: object, fields: object): string =>
   JSON.stringify({ process, seq: 0, clock, ...fields });
 
 describe('mergeTraces', () => {
-  it('orders events causally, drops a torn line and declares the values', () => {
+  it('orders events causally, drops a torn line and lists the observed values in the header', () => {
     const vote = line('a1', { a1: 1, a2: 1 }, { action: 'Phase2b', state: { maxVal: { a1: 'A' } } });
     const proposal = line('a2', { a2: 1 }, { action: 'Phase2a', params: { b: 0, v: 'A' } });
     const promise = line('a3', { a3: 9 }, { action: 'Phase1b', state: { maxVal: { a3: 'None' } } });

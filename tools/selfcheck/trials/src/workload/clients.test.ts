@@ -6,7 +6,7 @@ const empty = Buffer.alloc(0);
 
 type Change = readonly [key: string, revision: number, version: number];
 
-/** Watches a fake store that emits these changes, and returns the watcher's problems. */
+/** Watches a fake store that emits these changes, and returns the problems that the watcher reports. */
 function watchProblems(changes: readonly Change[]): Promise<readonly string[]> {
   async function* watch(): AsyncGenerator<WatchResponse, void, undefined> {
     for (const [key, revision, version] of [...changes, ['r/end', 99, 1] as const]) {

@@ -20,8 +20,8 @@ async function instances(body: string, constantValues: { readonly [name: string]
     text: undefined,
     config,
   });
-  const taken = result.instances.map(({ action, parameters }) => `${action}(${parameters.join(', ')})`);
-  return { ...result, taken };
+  const labels = result.instances.map(({ action, parameters }) => `${action}(${parameters.join(', ')})`);
+  return { ...result, labels };
 }
 
 const init = 'Init == x = 0 /\\ y = {}';
@@ -29,59 +29,59 @@ const init = 'Init == x = 0 /\\ y = {}';
 describe('instancesOf', () => {
   it('instantiates each action with each argument tuple', async () => {
     const {
-      taken,
+      labels,
       instances: all,
       stateDependent,
     } = await instances(`${init}
 Set(n, b) == x' = b /\\ y' = {n}
 Reset == x' = 0 /\\ UNCHANGED y
 Next == Reset \\/ \\E n \\in Node, b \\in 0..1 : Set(n, b)`);
-    expect(taken).toEqual(['Set(a1, 0)', 'Set(a1, 1)', 'Set(a2, 0)', 'Set(a2, 1)', 'Reset()'].toSorted());
+    expect(labels).toEqual(['Set(a1, 0)', 'Set(a1, 1)', 'Set(a2, 0)', 'Set(a2, 1)', 'Reset()'].toSorted());
     expect(stateDependent).toEqual([]);
     expect(all.find(({ parameters }) => parameters.join() === 'a2,1')?.formula).toBe(
       '(\\E n \\in Node, b \\in (0 .. 1) : ((n = a2 /\\ b = 1) /\\ Set(n, b)))',
     );
   });
 
-  it('preserves guards and dependent bounds', async () => {
-    const { taken, instances: all } = await instances(`${init}
+  it('preserves guards, and quantifier bounds that depend on an outer parameter', async () => {
+    const { labels, instances: all } = await instances(`${init}
 Go(b, c) == x' = b + c /\\ UNCHANGED y
 Next == x < 5 /\\ \\E b \\in 1..2 : \\E c \\in b..2 : Go(b, c)`);
-    expect(taken).toEqual(['Go(1, 1)', 'Go(1, 2)', 'Go(2, 2)']);
+    expect(labels).toEqual(['Go(1, 1)', 'Go(1, 2)', 'Go(2, 2)']);
     expect(all[0]?.formula).toContain('(x < 5)');
   });
 
   it('descends into composite actions, such as PlusCal processes', async () => {
-    const { taken } = await instances(`${init}
+    const { labels } = await instances(`${init}
 Begin(self) == x = 0 /\\ x' = 1 /\\ UNCHANGED y
 End(self) == x = 1 /\\ x' = 0 /\\ y' = y \\cup {self}
 Process(self) == Begin(self) \\/ End(self)
 Next == \\E self \\in Node : Process(self)`);
-    expect(taken.toSorted()).toEqual(['Begin(a1)', 'Begin(a2)', 'End(a1)', 'End(a2)']);
+    expect(labels.toSorted()).toEqual(['Begin(a1)', 'Begin(a2)', 'End(a1)', 'End(a2)']);
   });
 
   it('supports strings, records, sets and expressions as arguments', async () => {
-    const { taken } = await instances(`${init}
+    const { labels } = await instances(`${init}
 Tell(m, k) == x' = k /\\ UNCHANGED y
 Next == \\E m \\in [type : {"a", "b c"}], S \\in SUBSET Node : Tell(m, Cardinality(S))`);
-    expect(taken).toContain('Tell([type |-> "b c"], 2)');
-    expect(taken).toHaveLength(6);
+    expect(labels).toContain('Tell([type |-> "b c"], 2)');
+    expect(labels).toHaveLength(6);
   });
 
   it.each([
-    // Keep is inside these bounds too, but its argument does not depend on them.
+    // Keep is also in the scope of these quantifiers, but its argument does not depend on them.
     ['a variable', 'Next == \\E n \\in y : Drop(n)'],
     ['an interval bounded by a variable', 'Next == \\E n \\in 1..x : Drop(n)'],
     ['an operator that uses a variable', 'Rest == Node \\ y\nNext == \\E n \\in Rest : Drop(n)'],
     ['an argument that uses a variable', 'Next == \\E n \\in Node : Drop(x)'],
     ['an infinite set', 'Next == \\E n \\in Nat : Drop(n)'],
   ])('omits parameters that range over %s', async (_, next) => {
-    const { taken, stateDependent } = await instances(`${init}
+    const { labels, stateDependent } = await instances(`${init}
 Drop(n) == y' = y \\ {n} /\\ UNCHANGED x
 Keep(n) == UNCHANGED <<x, y>>
 ${next} \\/ (\\E k \\in Node : Keep(k))`);
     expect(stateDependent).toEqual(['Drop']);
-    expect(taken.toSorted()).toEqual(['Drop()', 'Keep(a1)', 'Keep(a2)']);
+    expect(labels.toSorted()).toEqual(['Drop()', 'Keep(a1)', 'Keep(a2)']);
   });
 
   it('omits parameters if the constants are unknown', async () => {
@@ -93,15 +93,15 @@ ${next} \\/ (\\E k \\in Node : Keep(k))`);
   });
 
   it('omits parameters from all occurrences of an action if one cannot be enumerated', async () => {
-    const { taken } = await instances(`${init}
+    const { labels } = await instances(`${init}
 Drop(n) == y' = y \\ {n} /\\ UNCHANGED x
 Next == \\/ \\E n \\in y : Drop(n)
         \\/ \\E n \\in Node : x = 0 /\\ Drop(n)`);
-    expect(taken).toEqual(['Drop()', 'Drop()']);
+    expect(labels).toEqual(['Drop()', 'Drop()']);
   });
 
   it('uses Next itself if it has no named subactions', async () => {
-    const { taken } = await instances(`${init}\nNext == x' = x /\\ y' = y`);
-    expect(taken).toEqual(['Next()']);
+    const { labels } = await instances(`${init}\nNext == x' = x /\\ y' = y`);
+    expect(labels).toEqual(['Next()']);
   });
 });

@@ -34,7 +34,7 @@ async function run(files: readonly string[], options: Partial<HistoryOptions> = 
   return [...lines, `exit code ${exitCode}`].join('\n');
 }
 
-const stale = `1\t:invoke\t:write\t<b>
+const staleReadHistory = `1\t:invoke\t:write\t<b>
 1\t:ok\t:write\t<b>
 2\t:invoke\t:write\t7
 2\t:ok\t:write\t7
@@ -43,7 +43,10 @@ const stale = `1\t:invoke\t:write\t<b>
 `;
 
 it('reports and draws the offending response in a UTF-16 file with CRLF line endings', async () => {
-  const utf16 = file('stale.txt', Buffer.from(`\uFEFF${stale.replaceAll('\n', '\r\n')}`, 'utf16le'));
+  const utf16 = file(
+    'stale.txt',
+    Buffer.from(`\uFEFF${staleReadHistory.replaceAll('\n', '\r\n')}`, 'utf16le'),
+  );
   const svgFile = join(folder, 'wrong.svg');
   expect(await run([utf16], { picture: svgFile })).toBe(
     `stale.txt:5: not linearizable: process 1: read → "<b>" cannot be linearized
@@ -57,7 +60,7 @@ exit code 1`,
 });
 
 it('notes that the counterexample may not be minimal if minimization times out', async () => {
-  const timedOut = file('hurried.txt', stale);
+  const timedOut = file('hurried.txt', staleReadHistory);
   expect(await run([timedOut])).toContain(
     'these 2 operations cannot be linearized, regardless of the others:',
   );
@@ -70,7 +73,7 @@ it('notes that the counterexample may not be minimal if minimization times out',
 });
 
 it('checks the remaining files if one is unreadable, and reports inconclusive results', async () => {
-  const good = file('good.txt', stale.replace(/<b>\n$/, '7\n'));
+  const good = file('good.txt', staleReadHistory.replace(/<b>\n$/, '7\n'));
   const zero = file('zero.txt', '1 :invoke :read nil\n1 :ok :read 0\n');
   expect(await run([join(folder, 'none.edn'), good, zero])).toBe(
     `synod: none.edn: No such file.
@@ -82,7 +85,7 @@ exit code 2`,
   expect(await run([zero], { initial: 'nil' })).toContain('exit code 1');
 });
 
-it('shares one timeout between both checks if the initial value is unspecified', async () => {
+it('shares one timeout between the checks for initial values nil and 0 if --initial is omitted', async () => {
   const early = file('early.txt', '1 :invoke :read nil\n1 :ok :read 0\n');
   const timeoutsPassed = async (clockStepMs: number): Promise<readonly (number | undefined)[]> => {
     vi.mocked(checkLinearizability).mockClear();

@@ -84,7 +84,7 @@ it.each([
   ['a tarball in the repository', 'file:vendor/synod.tgz', './packages/app/vendor/synod.tgz'],
   ['a path outside the repository', 'file:../../../synod.tgz', ''],
   ['an absolute path, as pnpm writes it', 'file:/home/ann/synod.tgz', ''],
-])('sets the source of synod in the workflow: %s', (_, version, source) => {
+])('sets the package spec from which the workflow installs synod: %s', (_, version, source) => {
   const app = 'packages/app';
   mkdirSync(join(repository, app), { recursive: true });
   if (version !== undefined)
@@ -106,7 +106,7 @@ it.each([
   ['file:vendor/synod.tgz', undefined, false],
   ['^1.2.0', undefined, false],
 ])(
-  'prints the allow-git hint for npm 12 only if needed: %s with %j in .npmrc: %s',
+  'prints the allow-git hint for npm 12 only if needed: dependency %s, .npmrc %j, hint printed: %s',
   (version, npmrc, printsHint) => {
     writeFile('app/package.json', JSON.stringify({ dependencies: { synod: version } }));
     if (npmrc !== undefined) writeFile('.npmrc', npmrc);

@@ -89,7 +89,7 @@ describe('cachePath', () => {
     (['expected', 'compiled'] as const).map((side: CacheableSide) => cachePath(project, entry, side));
   const inExport = (file: string): string => join(root, 'traces', 'tlc', 'MCPaxosOne', file);
 
-  it('depends on file contents and the side, but not on the location of the project', async () => {
+  it('differs between the TLC export and the compiled specification, but does not depend on the project location', async () => {
     const [expected, compiled] = paths();
     expect(expected).not.toBe(compiled);
     const bundledProject = await openProject(undefined);
@@ -103,10 +103,10 @@ describe('cachePath', () => {
     ["the export's manifest", () => appendFileSync(inExport('manifest.json'), ' '), [false, true]],
     ['a module', () => appendFileSync(join(root, 'specs', 'Voting.tla'), ' '), [true, false]],
     ['another model', () => writeFileSync(join(root, 'specs', 'MCOther.tla'), ''), [true, false]],
-  ])('changes when %s changes', (_, change, same) => {
+  ])('changes only for the affected cache entry when %s changes', (_, change, isUnchanged) => {
     const before = paths();
     change();
-    expect(paths().map((path, i) => path === before[i])).toEqual(same);
+    expect(paths().map((path, i) => path === before[i])).toEqual(isUnchanged);
   });
 
   it('changes with the query', () => {

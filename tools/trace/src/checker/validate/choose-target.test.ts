@@ -20,13 +20,13 @@ describe('a diverging trace', () => {
     target = choice.target as Target;
   });
 
-  it('is reported with suggested remedies', () => {
+  it('is reported with a shrunk trace', () => {
     const report = reportTrace(execution.trace, target, execution.files, options);
     expect(report).toMatchObject({ verdict: 'diverges', warnings: [] });
     expect(report.divergence?.shrunk?.events).toHaveLength(2);
   });
 
-  it('still diverges if the search for remedies times out', () => {
+  it('is still reported as diverging if shrinking times out', () => {
     let checks = 0;
     // The deadline is checked once for each of the two events.
     const expired = (): boolean => ++checks > 2;

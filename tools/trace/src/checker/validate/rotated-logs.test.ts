@@ -7,7 +7,7 @@ it.each([
   ['a.log a.log-20260302 a.log-20260301.gz', 'a.log-20260301.gz a.log-20260302 a.log'],
   ['a-2026-03-01.log a-2026-03-02.log a.log', 'a-2026-03-01.log a-2026-03-02.log a.log'],
   ['node.1 node.2', 'node.1 | node.2'],
-])('reads %s as %s', (files, expected) => {
+])('groups and orders the files %s as %s', (files, expected) => {
   const logs = groupRotatedLogs(files.split(' '));
   expect(logs.map((log) => log.files.join(' ')).join(' | ')).toBe(expected);
   expect(logs.flatMap(({ warning }) => warning ?? [])).toEqual([]);
@@ -20,6 +20,6 @@ it('keeps an explicit order, and warns if it is unusual', () => {
   ]);
 });
 
-it('rejects a gap', () => {
+it('rejects a gap in the rotation numbers', () => {
   expect(() => groupRotatedLogs(['a.log.3', 'a.log.1', 'a.log'])).toThrow('a.log.2 is missing');
 });

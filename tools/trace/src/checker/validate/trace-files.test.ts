@@ -19,7 +19,7 @@ function write(...names: readonly string[]): void {
   }
 }
 
-describe('a directory expands to its traces', () => {
+describe('expanding a directory', () => {
   write(
     'run.ndjson',
     'b/run.jsonl',
@@ -38,7 +38,7 @@ describe('a directory expands to its traces', () => {
   const inFolder = (files: readonly string[]): readonly string[] =>
     files.map((file) => relative(folder, file));
 
-  it('with any trace extension, without duplicates, in a deterministic order', () => {
+  it('lists each file with a trace extension once, in a deterministic order', () => {
     expect(inFolder(expanded.files)).toEqual([
       'a.txt',
       'run.ndjson',
@@ -51,7 +51,7 @@ describe('a directory expands to its traces', () => {
     expect(inFolder(expanded.skipped)).toEqual(['node_modules', 'notes.md', 'b/run.csv']);
   });
 
-  it.each([false, true])('except files whose content is not a trace (together: %s)', async (together) => {
+  it.each([false, true])('skips files whose content is not a trace (together: %s)', async (together) => {
     const results = await readExecutions(expanded.files, {
       together,
       ambiguousFiles: expanded.ambiguousFiles,
@@ -63,7 +63,7 @@ describe('a directory expands to its traces', () => {
     );
   });
 
-  it('and it is an error if no file is a trace', async () => {
+  it('reports errors instead of skipping if no file is a trace', async () => {
     const file = join(folder, 'a/report.json');
     const results = await readExecutions([file], { ambiguousFiles: new Set([file]) });
     expect(separateNonTraces(results)).toEqual({ executions: results, skipped: [] });

@@ -73,7 +73,7 @@ describe('a command run under a lock', () => {
     'is terminated with all its descendants when the lock is lost',
     async () => {
       const loss = new AbortController();
-      // timeout starts a new process group.
+      // timeout(1) starts a new process group.
       const script = `cd ${folder}; timeout 60 sh -c 'echo $$ > inner; sleep 60'; echo > next`;
       const run = runUnderLock({ token: 7, lost: loss.signal }, 'job', ['sh', '-c', script]);
       const inner = await waitForFile('inner');
@@ -86,12 +86,12 @@ describe('a command run under a lock', () => {
   );
 
   it.runIf(process.platform !== 'win32').each([
-    ['alone', 'SIGTERM', 1],
-    ['with its group', 'SIGINT', -1],
-    // timeout starts a new process group and forwards the signals that it receives.
-    ['with its group, below timeout', 'SIGINT', -1, 'timeout', '60'],
+    ['only', 'SIGTERM', 1],
+    ['and its process group', 'SIGINT', -1],
+    // timeout(1) starts a new process group and forwards the signals that it receives.
+    ['and its process group, when wrapped in timeout(1)', 'SIGINT', -1, 'timeout', '60'],
   ] as const)('receives a signal sent to synod %s: %s', async (_, signal, pidSign, ...wrapper) => {
-    // The command waits long enough for a duplicate signal to arrive, then exits with the count.
+    // The command waits long enough for a duplicate signal to arrive, then exits with the signal count.
     const count = `let n = 0; process.on('${signal}', () => ++n > 1 || setTimeout(() => process.exit(n), 300));`;
     const command = [
       ...wrapper,
@@ -111,7 +111,7 @@ describe('a command run under a lock', () => {
     await once(child.stdout, 'data');
     process.kill(pidSign * (child.pid ?? 0), signal);
     const [signals] = await exited;
-    // How often timeout forwards a signal depends on timing, so in that case check only that it arrives.
+    // How often timeout(1) forwards a signal depends on timing, so in that case check only that it arrives.
     expect(wrapper.length === 0 ? signals : Math.min(signals, 1)).toBe(1);
   });
 });

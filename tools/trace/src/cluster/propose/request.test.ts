@@ -3,7 +3,7 @@ import { memoryDisk, openLedger, startNode, tcpTransport } from '@synod/runtime'
 import { expect, it, onTestFinished } from 'vitest';
 import { sendToAnyNode } from './request.js';
 
-it('reports on a timeout which peers a node of a new cluster is waiting for', async () => {
+it('after a timeout, reports the peers that a bootstrapping node is waiting for', async () => {
   const cluster = clusterOf(['a1', 'a2', 'a3']);
   const unusedAddress = { host: '127.0.0.1', port: 0 };
   const transport = tcpTransport({

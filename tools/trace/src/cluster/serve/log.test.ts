@@ -16,7 +16,7 @@ const events = ['runtime', 'log', 'services'].flatMap((name) => {
       const text = readFileSync(join(folder, file), 'utf8');
       return Array.from(text.matchAll(/event: '([\w-]+)'/g), ({ 1: event = '', index }) => ({
         event,
-        around: text.slice(index, text.indexOf('}', text.indexOf('fields', index)) + 30),
+        source: text.slice(index, text.indexOf('}', text.indexOf('fields', index)) + 30),
       }));
     });
 });
@@ -26,7 +26,7 @@ it('every log event has a readable message', () => {
   const detail = 'the reason';
   const fields = { node: 'a2', detail, reason: 'reason', leader: 'a2', ballot: 3 };
   const withoutMessage = events
-    .filter(({ around: source }) => !/\bmessage\b/.test(source))
+    .filter(({ source }) => !/\bmessage\b/.test(source))
     .map(({ event }) => event)
     .filter((event) => formatLogLine('a1', { level: 'info', event, fields }).includes(`: ${event}`));
   expect(withoutMessage).toEqual([]);

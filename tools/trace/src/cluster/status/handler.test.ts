@@ -101,7 +101,7 @@ it('has a short label for each state', () => {
   ]);
 });
 
-it('shows versions only if they differ from that of a clone, but always in JSON', () => {
+it('hides the version column if all members run a development build (0.0.0), but keeps the version in JSON', () => {
   const showsVersions = (...programs: readonly string[]): boolean => {
     const health = assessHealth(programs.map((program, i) => member(`a${i + 1}`, { program })));
     expect(JSON.parse(statusJson(health)).members[0].status.program).toBe(programs[0]);
@@ -147,15 +147,25 @@ it('is healthy only if every member can serve linearizable reads and there is no
   ]);
   const waiting = { configuration: 0, leader: undefined, ballot: -1 };
   const withAddresses = member('a2', { addresses: { a2: 'a2:7501', a3: 'a3:7501', a5: 'old:7501' } });
-  // A waiting node lists the members in its configuration file, which may be out of date.
-  const all = { ...waiting, addresses: { a2: 'a2:7501', a3: 'a3:7501', a4: 'a4:7501' } };
-  expect(problemTexts([withAddresses, member('a3', all), member('a4', all), member('a5', waiting)])).toEqual([
+  // A node that is waiting to join reports the members from its configuration file, which may be out of date.
+  const waitingWithAddresses = { ...waiting, addresses: { a2: 'a2:7501', a3: 'a3:7501', a4: 'a4:7501' } };
+  expect(
+    problemTexts([
+      withAddresses,
+      member('a3', waitingWithAddresses),
+      member('a4', waitingWithAddresses),
+      member('a5', waiting),
+    ]),
+  ).toEqual([
     'a3 is waiting to be added: run "synod member replace a3"',
     'a4 is waiting to be added: run "synod member add a4 a4:7501"',
     'a5 is waiting to be added: run "synod member replace a5 a5:7501"',
   ]);
-  const [waits] = assessHealth([withAddresses, member('a3', all)], ' --config synod.json').problems;
-  expect(waits?.text).toMatch(/"synod member replace a3 --config synod.json"$/);
+  const [firstProblem] = assessHealth(
+    [withAddresses, member('a3', waitingWithAddresses)],
+    ' --config synod.json',
+  ).problems;
+  expect(firstProblem?.text).toMatch(/"synod member replace a3 --config synod.json"$/);
   const size = { revision: 1, compacted: 0, keys: 1, history: 0, historyQuota: 1 };
   const full = { ...member('a2'), store: { ...size, bytes: 0.95 * gib, quota: gib } };
   expect(problemTexts([full])).toEqual(['the store is nearly full: 1.0 GB of 1.1 GB used']);

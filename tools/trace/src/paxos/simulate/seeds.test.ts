@@ -22,17 +22,17 @@ function fakePool(size: number, failing: readonly number[], finished: number[] =
   };
 }
 
-const runWithPool = (count: number, failing: readonly number[]): Promise<Outcome> =>
+const runWithPool = (poolSize: number, failing: readonly number[]): Promise<Outcome> =>
   runSeeds(
     { from: 1, to: 1010 },
-    fakePool(count, failing),
+    fakePool(poolSize, failing),
     { stopped: () => false, onRuns: () => undefined },
     emptyTally,
   );
 
 it('runs every seed, whatever the pool size', async () => {
-  for (const count of [1, 2, 7]) {
-    expect(await runWithPool(count, [])).toMatchObject({
+  for (const poolSize of [1, 2, 7]) {
+    expect(await runWithPool(poolSize, [])).toMatchObject({
       tally: { runs: 1010 },
       failedSeed: undefined,
       stopped: false,
@@ -42,8 +42,8 @@ it('runs every seed, whatever the pool size', async () => {
 });
 
 it('reports the lowest failing seed and counts no later runs', async () => {
-  for (const count of [1, 2, 7]) {
-    expect(await runWithPool(count, [180, 60, 300, 1010])).toMatchObject({
+  for (const poolSize of [1, 2, 7]) {
+    expect(await runWithPool(poolSize, [180, 60, 300, 1010])).toMatchObject({
       tally: { runs: 60 },
       failedSeed: 60,
       stopped: false,

@@ -56,7 +56,7 @@ describe('bad input exits with 2 and a one-line error', () => {
     expect(stderr).toMatch(/^synod: [^\n]*\n$/);
   });
 
-  it('no countable trace: one line per trace', slow, async () => {
+  it('only unreadable traces, with one error line for each', slow, async () => {
     const { status, stdout, stderr } = await coverage(['cut.ndjson']);
     expect(stderr).toBe(
       'synod: cut.ndjson:2: this line is not JSON, or it is truncated; expected one JSON object per line.\n',

@@ -47,7 +47,7 @@ shortest path to an uncovered transition of each action
     expect(steps).toEqual({ total: 6, taken: 2, perhaps: 0 });
   });
 
-  it('accepts several files of one execution, and a mapped application log', slow, async () => {
+  it('accepts several files of one execution, and an application log with --map', slow, async () => {
     const model = ['--model', 'MCPaxosTiny', '--json'];
     const clock = await coverage([recorded('paxos-clock'), '--together', ...model], { cwd: root });
     const report = JSON.parse(clock.stdout) as CoverageReport;
@@ -146,7 +146,7 @@ describe('thresholds', () => {
     expect(JSON.parse(read('missed.json'))).toHaveProperty('steps.taken', 2);
   });
 
-  it('are reported on standard error, one line each', slow, async () => {
+  it('that are not met are reported on standard error, one line each', slow, async () => {
     const all = ['--min-actions', '100', '--min-steps', '100', '--min-states', '100'];
     const { status, stdout, stderr } = await coverage(['on-off.ndjson', ...all, '--json']);
     expect(stderr.match(/^synod: (?:actions|steps|states): /gm)).toHaveLength(3);

@@ -12,8 +12,8 @@ async function writeReport(file: string, ...traces: readonly string[]): Promise<
   return parseReport(read(file));
 }
 
-describe('merging', () => {
-  it('reports, with or without new traces, equals counting all traces in one run', slow, async () => {
+describe('merging reports', () => {
+  it('gives the same result as one run over all traces, even if new traces are added', slow, async () => {
     await writeReport('1.json', 'on-off.ndjson');
     await writeReport('2.json', 'break.ndjson', 'dim.ndjson');
     const combined = withoutFresh(
@@ -46,38 +46,38 @@ describe('merging', () => {
   });
 });
 
-describe('a report that cannot be merged', () => {
+describe('--merge exits with 2 for a report', () => {
   const good = (): Promise<CoverageReport> => writeReport('good.json', 'on.ndjson');
   const cases: readonly [string, () => string | object, RegExp][] = [
     [
-      'because it is for another graph',
+      'that is for another graph',
       async () => ({ ...(await good()), graph: 'f'.repeat(64) }),
       /a different graph than lamp/,
     ],
-    ['because it has another version', async () => ({ ...(await good()), coverage: 2 }), /version 2/],
-    ['because it is not a report', () => ({ some: 'thing' }), /not a coverage report/],
-    ['because it is not an object', () => [1], /not a coverage report/],
-    ['because it is a trace', () => '{"trace":1}\n{"action":"On"}\n', /List traces before --merge/],
-    ['because it is empty', () => '', /not a JSON object/],
+    ['that has another format version', async () => ({ ...(await good()), coverage: 2 }), /version 2/],
+    ['that is not a coverage report', () => ({ some: 'thing' }), /not a coverage report/],
+    ['that is not a JSON object', () => [1], /not a coverage report/],
+    ['that is actually a trace', () => '{"trace":1}\n{"action":"On"}\n', /List traces before --merge/],
+    ['that is empty', () => '', /not a JSON object/],
     [
-      'because a set is too short',
+      'whose bitset is too short',
       async () => ({ ...(await good()), sets: { ...(await good()).sets, stepsTaken: '' } }),
       /stepsTaken/,
     ],
     [
-      'because its counts contradict its sets',
+      'whose counts contradict its bitsets',
       async () => ({ ...(await good()), steps: { total: 6, taken: 5, perhaps: 0 } }),
       /taken/,
     ],
     [
-      'because it has an unknown action',
+      'that has an unknown action',
       async () => ({ ...(await good()), sets: { ...(await good()).sets, actionsTaken: ['X'] } }),
       /"X"/,
     ],
-    ['because its traces field is missing', async () => ({ ...(await good()), traces: undefined }), /traces/],
+    ['whose traces field is missing', async () => ({ ...(await good()), traces: undefined }), /traces/],
   ];
 
-  it.each(cases)('%s exits with 2 and a one-line error', slow, async (_, build, message) => {
+  it.each(cases)('%s', slow, async (_, build, message) => {
     const content = await Promise.resolve(build());
     write('bad.json', typeof content === 'string' ? content : JSON.stringify(content));
     const { status, stdout, stderr } = await coverage(['on.ndjson', '--merge', 'bad.json']);
@@ -86,13 +86,13 @@ describe('a report that cannot be merged', () => {
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
   });
 
-  it('because it is missing exits with 2', slow, async () => {
+  it('that does not exist', slow, async () => {
     const { status, stderr } = await coverage(['--merge', 'gone.json']);
     expect(stderr).toMatch(/^synod: gone\.json: Cannot read the report: [^\n]*\n$/);
     expect(status).toBe(2);
   });
 
-  it('because it has no traces exits with 2', slow, async () => {
+  it('that has no traces', slow, async () => {
     const report = await good();
     const none = { total: 0, taken: 0, perhaps: 0 };
     const empty = {
@@ -117,7 +117,7 @@ describe('a report that cannot be merged', () => {
   });
 });
 
-/** Drops `fresh`, which depends on the traces counted earlier in the same run. */
+/** Drops `fresh`, each trace's count of newly covered transitions, which depends on the earlier traces in the run. */
 function withoutFresh(report: CoverageReport): object {
   const sorted = report.traces.toSorted((a, b) => ((a.files[0] ?? '') < (b.files[0] ?? '') ? -1 : 1));
   return { ...report, traces: sorted.map(({ fresh: _, ...trace }) => trace) };

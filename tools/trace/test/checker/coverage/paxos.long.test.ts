@@ -66,11 +66,11 @@ describe('coverage of MCPaxosTiny by the recorded executions', () => {
       'Phase2b(a3)',
     ]);
     expect(coverage.steps.perhaps).toHaveLength(42);
-    // The leaders' steps are hidden, but every behaviour needs them.
+    // The leaders' actions are not traced, but count as covered because every matching behaviour takes them.
     expect(coverage).toMatchObject({ exact: true, actions: { taken: actions, perhaps: [] } });
   });
 
-  it('includes only steps common to all orders if intervals overlap', async () => {
+  it('includes only steps common to all orders if the time intervals of events overlap', async () => {
     const coverage = await measureCoverage('paxos-interval');
     // The two promises can occur in either order, giving two possible steps each. a2's vote must precede a1's.
     expect(labels(coverage)).toEqual([

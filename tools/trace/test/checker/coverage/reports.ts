@@ -5,8 +5,8 @@ export function coveredTrace(name: string, overrides: Partial<CoveredTrace> = {}
   return { files: [name], events: 4, verdict: 'conforms', steps: 4, fresh: 0, exact: true, ...overrides };
 }
 
-/** A report with every case: actions that are covered, possibly covered, uncovered, and covered by an unknown step. */
-export const mixed: CoverageReport = {
+/** A report with every case: actions that are covered, possibly covered, uncovered, and covered by an unidentified transition. */
+export const mixedReport: CoverageReport = {
   coverage: 1,
   spec: 'Commit',
   against: 'commit.dot',

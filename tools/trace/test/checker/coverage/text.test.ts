@@ -1,12 +1,12 @@
 import { noColours } from '@synod/conformance/text';
 import { describe, expect, it } from 'vitest';
 import { coverageText } from '../../../src/checker/coverage/text.js';
-import { coveredTrace, mixed } from './reports.js';
+import { coveredTrace, mixedReport } from './reports.js';
 
-const text = (report = mixed, all = false): string => coverageText(report, all, noColours);
+const text = (report = mixedReport, all = false): string => coverageText(report, all, noColours);
 
 describe('the text report', () => {
-  it('lists totals, uncovered actions, per-action counts, behaviours to missing steps, and traces', () => {
+  it('lists totals, uncovered actions, per-action counts, paths to uncovered transitions, and traces', () => {
     expect(text()).toBe(`\
 commit.dot   total  covered     %  possibly
 actions          4        2  50.0         1
@@ -33,7 +33,7 @@ shortest path to an uncovered transition of each action
   it('omits empty sections at full coverage', () => {
     const count = { total: 3, taken: 3, perhaps: 0 };
     const full = {
-      ...mixed,
+      ...mixedReport,
       actions: count,
       steps: count,
       states: count,
@@ -53,7 +53,7 @@ Ask               3        3  100.0         0
 1 trace: 1 conforms`);
   });
 
-  it('shows about ten lines of behaviours, none wider than 100 columns, and all with --all', () => {
+  it('limits the paths to about ten lines unless --all is given, and wraps them at 100 columns', () => {
     const label = (n: number): string => `Receive(process${n}, message)`;
     const missing = [2, 3, 8, 9, 10, 11].map((length) => ({
       action: 'Receive',
@@ -63,7 +63,7 @@ Ask               3        3  100.0         0
       perhaps: false,
     }));
     const behaviours = (all: boolean): string[] => {
-      const [, after = ''] = text({ ...mixed, missing }, all).split('transition of each action\n');
+      const [, after = ''] = text({ ...mixedReport, missing }, all).split('transition of each action\n');
       return after.slice(0, after.indexOf('\n\n')).split('\n');
     };
     const truncated = behaviours(false);
@@ -76,16 +76,19 @@ Ask               3        3  100.0         0
     }
   });
 
-  it('always shows the first behaviour in full, and truncates overlong labels', () => {
+  it('always shows the first path in full, and truncates overlong labels', () => {
     const behaviour = Array.from({ length: 60 }, (_, index) => `Step(${index}, ${'x'.repeat(200)})`);
-    const long = text({ ...mixed, missing: [{ action: 'Step', behaviour, from: 0, to: 1, perhaps: false }] });
+    const long = text({
+      ...mixedReport,
+      missing: [{ action: 'Step', behaviour, from: 0, to: 1, perhaps: false }],
+    });
     expect(long).toContain('Step(59, xxx');
     expect(Math.max(...long.split('\n').map((line) => line.length))).toBeLessThanOrEqual(110);
   });
 
   it('escapes control characters from the input', () => {
     const traces = [coveredTrace('a.ndjson', { fresh: 1 })];
-    const report = text({ ...mixed, traces, against: 'a\u001b[31m.dot', missing: [] });
+    const report = text({ ...mixedReport, traces, against: 'a\u001b[31m.dot', missing: [] });
     expect(report).not.toContain('\u001b');
     expect(report).toContain('a\\u001b[31m.dot');
   });

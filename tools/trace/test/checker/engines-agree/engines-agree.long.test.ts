@@ -18,8 +18,9 @@ import { type EngineResult, oracleResult, parseTrace, searchResult, tlcResult } 
 import { openSubject, type Subject } from './subjects.js';
 
 // Differential test on mutated traces. All engines must agree on the verdict, the number of matched events, the first
-// unmatched event, and every maximal cut with its states. `SYNOD_AGREE=1000` sets the number of traces and gives all of
-// them to every engine; by default, the slow engines get only the smaller ones.
+// unmatched event, and every maximal cut (a conforming prefix that cannot be extended) with its possible states.
+// `SYNOD_AGREE=1000` sets the number of traces and gives all of them to every engine; by default, the slow engines get
+// only the smaller ones.
 const countOverride = process.env['SYNOD_AGREE'];
 const count = Number(countOverride ?? 200);
 const slowEngineCases = 50;
@@ -38,7 +39,7 @@ interface OracleCase {
   readonly example: Case;
   readonly trace: Trace;
   readonly expected: EngineResult;
-  /** The number of (cut, state) pairs. */
+  /** The number of (cut, state) pairs that the oracle visited, as a measure of the size of the case. */
   readonly pairs: number;
 }
 
@@ -51,7 +52,7 @@ function smallCases(oracleCases: readonly OracleCase[], max: number): readonly O
 
 describe.each([
   { model: 'MCPaxosTiny', share: 0.75, hidden: 2, inTypeScript: true },
-  // With both of its actions hidden, every state would be possible at every point.
+  // With both of MCVoting's actions hidden, every state would be possible at every point.
   { model: 'MCVoting', share: 0.1, hidden: 1, inTypeScript: true },
   { model: 'MCConsensus', share: 0.07, hidden: 1, inTypeScript: true },
   { model: 'Jobs', share: 0.08, hidden: 2, inTypeScript: false },
@@ -73,7 +74,7 @@ describe.each([
 
   it('vary in order, verdict, point of divergence and number of maximal cuts', () => {
     const bad = oracleCases.filter(({ expected }) => !expected.conforms);
-    if (countOverride !== undefined) console.log(table(model, oracleCases));
+    if (countOverride !== undefined) console.log(formatStatistics(model, oracleCases));
     expect(bad.length / oracleCases.length).toBeGreaterThan(0.25);
     expect(bad.length / oracleCases.length).toBeLessThan(0.85);
     expect(new Set(oracleCases.map(({ trace }) => trace.header.order)).size).toBe(3);
@@ -162,7 +163,7 @@ function comparable(actual: EngineResult | string): readonly unknown[] {
 }
 
 /** Formats statistics about a model's traces. */
-function table(model: string, oracleCases: readonly OracleCase[]): string {
+function formatStatistics(model: string, oracleCases: readonly OracleCase[]): string {
   const rows = ['total', 'clock', 'interval'].map((order) => {
     const withOrder = oracleCases.filter(({ trace }) => trace.header.order === order);
     const bad = withOrder.filter(({ expected }) => !expected.conforms);
@@ -172,7 +173,7 @@ function table(model: string, oracleCases: readonly OracleCase[]): string {
         ({ trace, expected }) => Math.floor((10 * expected.matched) / trace.events.length) === decile,
       ),
     );
-    return `${order}: ${withOrder.length} traces, ${bad.length} diverge, ${withSeveralCuts.length} at several cuts; by the part that is matched: ${deciles.map(({ length }) => length).join(' ')}`;
+    return `${order}: ${withOrder.length} traces, ${bad.length} diverge, ${withSeveralCuts.length} at several cuts; by decile of events matched: ${deciles.map(({ length }) => length).join(' ')}`;
   });
   return [model, ...rows].join('\n  ');
 }

@@ -20,9 +20,9 @@ export interface EngineResult {
   readonly conforms: boolean;
   readonly matched: number;
   readonly first: number | undefined;
-  /** The events of each maximal cut, sorted. */
+  /** The events of each maximal cut (a conforming prefix that cannot be extended), sorted. */
   readonly maximal: readonly string[];
-  /** The graph state numbers that are possible after each cut, before any hidden step. */
+  /** For each cut, the graph indexes of the states that are possible after it, before any hidden step. */
   readonly states: readonly string[];
 }
 
@@ -66,7 +66,7 @@ export function tlcResult(
   return { conforms, matched, ...normalizeCuts(trace, orderEvents(trace), first, maximal, stateNumber) };
 }
 
-/** Replaces events with their line indexes and states with their graph numbers. */
+/** Replaces events with their line indexes and states with their indexes in the graph. */
 function normalizeCuts<S>(
   { events }: Trace,
   { logs }: EventOrder,

@@ -14,7 +14,7 @@ export interface Subject {
   /** Input for the random trace generator. */
   readonly sampled: SampledSpec;
   readonly graph: StateGraph;
-  /** The TypeScript transcription, if there is one. */
+  /** The TypeScript version of the specification, if there is one. */
   readonly system: TransitionSystem | undefined;
   /** The directory with the modules. TLC is given `module` and the cfg file of the same name. */
   readonly folder: string;

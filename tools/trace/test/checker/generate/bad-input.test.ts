@@ -12,7 +12,7 @@ write('trace.ndjson', '{"trace":1,"spec":"A"}\n{"action":"A"}\n');
 mkdirSync(join(folder, 'used'));
 write('used/notes.txt', 'mine');
 
-const line = ['--graph', 'line.dot', '--cover', 'steps'];
+const validArgs = ['--graph', 'line.dot', '--cover', 'steps'];
 
 describe('bad input exits with 2 and a one-line error', () => {
   it.each<[string, readonly string[], string | RegExp]>([
@@ -29,7 +29,7 @@ describe('bad input exits with 2 and a one-line error', () => {
     ],
     [
       'a model and a graph',
-      [...line, '--model', 'MCPaxosTiny'],
+      [...validArgs, '--model', 'MCPaxosTiny'],
       'specify either --model or --graph, not both',
     ],
     ['an unknown model', ['--cover', 'steps', '--model', 'MCPaxosTinny'], /did you mean MCPaxosTiny\?$/],
@@ -55,31 +55,31 @@ describe('bad input exits with 2 and a one-line error', () => {
       ['--graph', 'stuck.dot', '--cover', 'steps'],
       'stuck.dot: cannot generate behaviours: no initial state of the graph has an outgoing transition',
     ],
-    ['a length of zero', [...line, '--max-length', '0'], /--max-length.* a positive integer/],
-    ['a fractional length', [...line, '--max-length', '1.5'], /--max-length.* a positive integer/],
+    ['a length of zero', [...validArgs, '--max-length', '0'], /--max-length.* a positive integer/],
+    ['a fractional length', [...validArgs, '--max-length', '1.5'], /--max-length.* a positive integer/],
     [
       'an invalid --observe',
-      [...line, '--out', 'new', '--observe', 'some'],
+      [...validArgs, '--out', 'new', '--observe', 'some'],
       /Allowed choices are all, changed, none/,
     ],
     [
       '--observe without --out',
-      [...line, '--observe', 'all'],
+      [...validArgs, '--observe', 'all'],
       '--observe requires --out: it selects the variables in the written traces',
     ],
     [
       'a non-empty output directory',
-      [...line, '--out', 'used'],
+      [...validArgs, '--out', 'used'],
       'used: the directory must be new or empty, but it contains notes.txt; remove it, or choose another with --out',
     ],
     [
       'a file as the output directory',
-      [...line, '--out', 'line.dot'],
+      [...validArgs, '--out', 'line.dot'],
       'line.dot: --out must be a directory, but this is a file',
     ],
     [
       'an output directory below a file',
-      [...line, '--out', 'line.dot/new'],
+      [...validArgs, '--out', 'line.dot/new'],
       /^line\.dot\/new: Cannot write to the directory: ENOTDIR/,
     ],
   ])('%s', slow, async (_, args, message) => {

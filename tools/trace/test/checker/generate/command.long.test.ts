@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { slow } from '../validate/fixtures.js';
-import { createGenerateFixture, dumpOf, edge, twoPhase } from './fixtures.js';
+import { createGenerateFixture, dumpOf, edge, twoPhaseExport } from './fixtures.js';
 
 const { folder, write, files, lines, run } = createGenerateFixture();
 
@@ -21,9 +21,9 @@ describe('synod generate', () => {
     ['states', 'all'],
     ['states', 'changed'],
     ['actions', 'none'],
-  ])('writes conforming traces that cover all %s and observe %s variables', slow, async (cover, observe) => {
+  ])('writes conforming traces that cover all %s, with --observe %s', slow, async (cover, observe) => {
     const out = `${cover}-${observe}`;
-    const args = ['--graph', twoPhase, '--cover', cover, '--observe', observe, '--out', out];
+    const args = ['--graph', twoPhaseExport, '--cover', cover, '--observe', observe, '--out', out];
     const { status, stdout, stderr } = await run('generate', ...args);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     const count = { steps: 394, states: 126, actions: 1 }[cover] ?? 0;
@@ -31,7 +31,7 @@ describe('synod generate', () => {
     expect(files(out).length).toBe(count);
     expect(files(out).at(-1)).toBe(last);
     expect(stdout).toContain(`written to ${out}: 0001.ndjson${count === 1 ? '' : ` to ${last}`}\n`);
-    await expectAllConform(out, '--graph', twoPhase);
+    await expectAllConform(out, '--graph', twoPhaseExport);
   });
 
   it('writes traces of a bundled model with named parameters', slow, async () => {
@@ -55,14 +55,14 @@ describe('synod generate', () => {
   });
 
   it(
-    "names a graph's parameters if the module is given, and can record changed variables only",
+    'names the action parameters if --spec is given with --graph, and can record changed variables only',
     slow,
     async () => {
-      const spec = ['--spec', join(twoPhase, '../TwoPhase.tla')];
+      const spec = ['--spec', join(twoPhaseExport, '../TwoPhase.tla')];
       await run(
         'generate',
         '--graph',
-        twoPhase,
+        twoPhaseExport,
         '--cover',
         'actions',
         '--observe',
@@ -79,7 +79,7 @@ describe('synod generate', () => {
           state: expect.not.objectContaining({ coordinator: 'waiting' }),
         },
       ]);
-      await expectAllConform('named', '--graph', twoPhase, ...spec);
+      await expectAllConform('named', '--graph', twoPhaseExport, ...spec);
     },
   );
 
@@ -103,7 +103,7 @@ describe('synod generate', () => {
       },
       ...[2, 2, 3, 2].map((n) => ({ state: { n } })),
     ]);
-    // An initial state without successors is covered by an observation.
+    // An initial state without successors is covered by an event that only records the state.
     expect(lines('bare-states/0002.ndjson').slice(1)).toEqual([{ state: { n: 1 } }]);
   });
 

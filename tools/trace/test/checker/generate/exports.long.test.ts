@@ -4,7 +4,7 @@ import type { StateGraph } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../synod.js';
 import { slow } from '../validate/fixtures.js';
-import { twoPhase } from './fixtures.js';
+import { twoPhaseExport } from './fixtures.js';
 
 /** Returns the transitions that the behaviours take, after checking that each exists in the graph. */
 function stepsTaken(
@@ -45,9 +45,9 @@ describe('generation from TLC exports', () => {
     ['MCVoting', voting, 'actions', 2, 3, 1],
     ['MCConsensus', consensus, 'steps', 3, 3, 3],
     ['MCConsensus', consensus, 'states', 4, 3, 3],
-    ['two-phase commit', twoPhase, 'steps', 1_005, 2_766, 394],
-    ['two-phase commit', twoPhase, 'states', 416, 918, 126],
-    ['two-phase commit', twoPhase, 'actions', 6, 6, 1],
+    ['two-phase commit', twoPhaseExport, 'steps', 1_005, 2_766, 394],
+    ['two-phase commit', twoPhaseExport, 'states', 416, 918, 126],
+    ['two-phase commit', twoPhaseExport, 'actions', 6, 6, 1],
   ])('%s (%s): all %s are covered with the minimum number of events', slow, async (...row) => {
     const [, folder, cover, total, events, behaviours] = row;
     const { graph } = await openGraph(folder);
@@ -65,17 +65,23 @@ describe('generation from TLC exports', () => {
     expect({ steps: taken, states: visited, actions }[cover].size).toBe(total);
   });
 
-  it.each([10, 16, 20, 43])('MCPaxosTiny with behaviours of at most %d steps', slow, async (maxLength) => {
-    const { graph } = await openGraph(tiny);
-    const generated = generateBehaviours(graph, { cover: 'steps', maxLength });
-    expect(Math.max(...generated.behaviours.map(({ steps }) => steps.length))).toBeLessThanOrEqual(maxLength);
-    expect(stepsTaken(graph, generated).size).toBe(generated.covered);
-    expect(generated.uncovered.length).toBe(graph.targets.length - generated.covered);
-    expect(generated.uncovered.every(({ needs = 0 }) => needs > maxLength)).toBe(true);
-  });
+  it.each([10, 16, 20, 43])(
+    'MCPaxosTiny: a limit of %d steps is respected, and only deeper transitions stay uncovered',
+    slow,
+    async (maxLength) => {
+      const { graph } = await openGraph(tiny);
+      const generated = generateBehaviours(graph, { cover: 'steps', maxLength });
+      expect(Math.max(...generated.behaviours.map(({ steps }) => steps.length))).toBeLessThanOrEqual(
+        maxLength,
+      );
+      expect(stepsTaken(graph, generated).size).toBe(generated.covered);
+      expect(generated.uncovered.length).toBe(graph.targets.length - generated.covered);
+      expect(generated.uncovered.every(({ needs = 0 }) => needs > maxLength)).toBe(true);
+    },
+  );
 
   it.each([20, 43])(
-    'MCPaxosTiny: behaviours of at most %d steps cover all transitions within 1.3 times the lower bound',
+    'MCPaxosTiny: behaviours of at most %d steps cover all transitions with under 1.3 times the lower bound on events',
     slow,
     async (maxLength) => {
       const { graph } = await openGraph(tiny);

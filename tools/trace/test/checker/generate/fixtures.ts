@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll } from 'vitest';
 import { type Run, root, synod } from '../../synod.js';
 
-export const twoPhase: string = join(root, 'examples/two-phase-commit/export');
+export const twoPhaseExport: string = join(root, 'examples/two-phase-commit/export');
 
 /** A temporary directory in which commands run. It is removed after the test file. */
 export interface GenerateFixture {
@@ -31,7 +31,7 @@ export function createGenerateFixture(): GenerateFixture {
   };
 }
 
-/** Builds a TLC dump with states 0, 1, 2, … of one variable n. The first `initial` states are initial. */
+/** Builds a TLC state graph dump (DOT) with states 0, 1, 2, … of one variable n. The first `initial` states are initial. */
 export function dumpOf(states: number, initial: number, edges: readonly string[]): string {
   const nodes = Array.from({ length: states }, (_, n) =>
     n < initial ? `${n + 1} [label="n = ${n}",style = filled]` : `${n + 1} [label="n = ${n}"];`,
@@ -45,7 +45,7 @@ export function dumpOf(states: number, initial: number, edges: readonly string[]
   return [...header, ...nodes, ...edges, '{rank = same; 1;}', '}', '}', ''].join('\n');
 }
 
-/** Builds a transition of a dump. Without `label`, it is unnamed. */
+/** Builds the DOT edge for a transition. Without `label`, the transition has no action name. */
 export function edge(from: number, to: number, label?: string): string {
   const attributes = label === undefined ? '' : ` [label="${label}",color="black",fontcolor="black"]`;
   return `${from + 1} -> ${to + 1}${attributes};`;

@@ -11,8 +11,8 @@ import { createGenerateFixture } from './fixtures.js';
 const { folder, files } = createGenerateFixture();
 const writer = pathToFileURL(join(root, 'tools/trace/dist/checker/generate/output-folder.js')).href;
 
-describe('an unfinished output directory', () => {
-  it.each([['new'], ['existing']])('leaves nothing behind after SIGINT (%s)', slow, (name) => {
+describe('writing an output directory', () => {
+  it.each([['new'], ['existing']])('leaves nothing behind after SIGINT (%s directory)', slow, (name) => {
     if (name === 'existing') mkdirSync(join(folder, name));
     const before = files('.');
     const script = `

@@ -110,19 +110,23 @@ describe('synod graph reports a one-line error for', () => {
       [join(root, 'LICENSE')],
       /LICENSE: This is not a state graph or an error trace in a known format/,
     ],
-    ['a graph as a trace', [paxosOne, '--to', 'itf'], /MCPaxosOne: An ITF file holds a single trace.*--path/],
+    [
+      '--to itf on a graph without --path',
+      [paxosOne, '--to', 'itf'],
+      /MCPaxosOne: An ITF file holds a single trace.*--path/,
+    ],
     [
       'an unknown state',
       [paxosOne, '--to', 'itf', '--path', '25'],
       /state 25 does not exist; states are numbered from 0 to 24/,
     ],
     [
-      'a path without steps',
+      '--path on a file without transitions',
       [fixture('Val-tlc174.dump'), '--to', 'itf', '--path', '1'],
       /does not contain transitions/,
     ],
     [
-      'a path without initial states',
+      '--path on a file without initial states',
       [fixture('ConST-tlc173.out'), '--to', 'itf', '--path', '1'],
       /does not identify the initial states/,
     ],

@@ -75,7 +75,7 @@ async function openError(path: string, options: OpenGraphOptions = {}): Promise<
 }
 
 describe('an export directory', () => {
-  it.each(models)('%s: round-trips through both formats', { timeout: 60_000 }, async (model) => {
+  it.each(models)('%s: round-trips through NDJSON and JSON', { timeout: 60_000 }, async (model) => {
     const exported = await openGraph(exportOf(model));
     const manifest = JSON.parse(readFileSync(join(exportOf(model), 'manifest.json'), 'utf8')) as {
       module: string;
@@ -143,7 +143,7 @@ describe("TLC's console output", () => {
   });
 });
 
-describe('the output of the TLC run', () => {
+describe('the TLC output given with --tlc-output', () => {
   const graph = (): string => file(fixture('ConL-tlchead.dot'), 'graph.dot');
 
   it('confirms that a graph is complete', async () => {
@@ -216,7 +216,7 @@ describe('the cfg file', () => {
     ['ConV-tlchead.dot', 'ConV.cfg', /ConV\.cfg:\d+:\d+: VIEW Vw merges/],
     ['Val-tlc174.dump', 'ConV.cfg', /VIEW Vw merges/],
     ['ConST-tlc173.out', 'ConS.cfg', /SYMMETRY Sym merges/],
-  ])('reveals that %s is not exact', async (name, cfg, message) => {
+  ])('reveals that SYMMETRY or VIEW merged states in %s', async (name, cfg, message) => {
     expect(await openError(join(fixtures, name), { cfg: join(fixtures, cfg) })).toMatch(message);
   });
 

@@ -39,10 +39,10 @@ describe('docs/state-graph-format.md', () => {
     block.slice(2, block.indexOf('\n')),
     block.slice(block.indexOf('\n') + 1),
   ]);
-  const python = spawnSync('python3', ['--version']).status === 0;
+  const hasPython = spawnSync('python3', ['--version']).status === 0;
 
   it.each(commands)('shows what `%s` prints', { timeout: 60_000 }, (command = '', shown = '') => {
-    if (command.includes('python3') && !python) return;
+    if (command.includes('python3') && !hasPython) return;
     expect(output(command)).toBe(shown);
   });
 
@@ -93,7 +93,7 @@ describe('the schema', () => {
 
   it.each([
     ['a state without values', state, { state: 0 }],
-    ['a state with a wrong number', state, { state: -1, values: {} }],
+    ['a state with a negative ID', state, { state: -1, values: {} }],
     ['a value with an unknown tag', state, { state: 0, values: { x: { '#bag': [] } } }],
     ['a value that is not an integer', state, { state: 0, values: { x: 0.5 } }],
     ['a step without a target', step, { from: 0 }],
@@ -108,7 +108,7 @@ describe('Graphviz', () => {
     'packages/checker/tla/fixtures/Lab-tlchead.dot',
     'packages/checker/tla/fixtures/Val-tlc174.dump',
     'traces/tlc/MCPaxosOne',
-  ])('draws %s, every state and step once', { timeout: 60_000 }, async (file) => {
+  ])('draws %s with one node per state and one edge per transition', { timeout: 60_000 }, async (file) => {
     const exported: ExportedGraph = await openGraph(join(root, file));
     const graphviz = await Graphviz.load();
     const drawn = graphviz.layout([...dotText(exported)].join(''), 'dot_json', 'dot');
