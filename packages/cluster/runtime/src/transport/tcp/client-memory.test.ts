@@ -64,7 +64,11 @@ it('a released request makes room for the next', async () => {
 it('when partial frames exceed the budget, the connection that stalled first is closed with a reason', async () => {
   const memory = clientMemory(MiB);
   const frame = encodeFrame({ type: 'bytes', bytes: Buffer.alloc(900_000) });
-  const clients = [await connectClient(memory), await connectClient(memory), await connectClient(memory)] as const;
+  const clients = [
+    await connectClient(memory),
+    await connectClient(memory),
+    await connectClient(memory),
+  ] as const;
   for (const client of clients) await client.send(frame.subarray(0, -1));
   expect(clients.map(({ connection }) => connection.isOpen)).toEqual([false, true, true]);
   expect(String(await once(clients[0].socket, 'data'))).toContain(
@@ -76,7 +80,7 @@ it('when partial frames exceed the budget, the connection that stalled first is 
   expect(clients.map(({ connection }) => connection.isOpen)).toEqual([false, true, true]);
 });
 
-it('one client's unread responses delay large responses to other clients, but not small ones', async () => {
+it("one client's unread responses delay large responses to other clients, but not small ones", async () => {
   const memory = clientMemory(32 * MiB);
   const [slow, other] = [await connectClient(memory), await connectClient(memory)];
   slow.respond(32 * MiB);
