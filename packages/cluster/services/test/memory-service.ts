@@ -19,11 +19,11 @@ export interface MemoryService {
   readonly machine: SessionStateMachine;
   /** All entries of the log. */
   readonly entries: readonly Entry[];
-  /** Called before each entry. If it throws, the entry is lost. */
+  /** Called before each entry is appended. If it throws, the entry is lost. */
   before: (entry: Entry) => void;
   /** Called with the outcome of each entry. It may delay or change the response. */
   after: (entry: Entry, outcome: Outcome) => Promise<Outcome> | Outcome;
-  /** Overrides of the member's status. With `waitsFor`, linearizable reads fail. */
+  /** Overrides of the member's status. If `waitsFor` is set (still bootstrapping), linearizable reads fail. */
   status: Partial<ServiceStatus>;
   readonly dial: Dial;
   /** The number of bytes sent to clients. */
@@ -81,7 +81,7 @@ export function memoryService(create: () => unknown): MemoryService {
         channel.onClose('cut');
       };
       connections.add(close);
-      // A message arrives in a later turn, and is lost if the connection is dropped first.
+      // A message arrives in a later event-loop turn, and is lost if the connection is dropped first.
       const later = (arrive: () => void): void => {
         setImmediate(() => {
           if (!disconnected.signal.aborted) arrive();

@@ -5,11 +5,11 @@ import { type StoreClient, store } from '../src/index.js';
 import { createStoreClient, type StoreService } from '../src/store/client/connect.js';
 import { type MemoryService, memoryService, runTimers, runTimersUntil } from './memory-service.js';
 
-/** A store at one address, which a restored cluster can replace. */
+/** A store and its client. A restored cluster can replace the store at the same address. */
 interface ReplaceableStore {
   readonly client: StoreClient;
   service: MemoryService;
-  /** Replaces it with a new, empty cluster. */
+  /** Replaces the store with a new, empty cluster. */
   readonly restore: () => void;
 }
 
@@ -76,7 +76,7 @@ describe('when a new cluster has replaced the old one', () => {
     expect((await runTimers(fixture.client.range({ prefix: '' }))).count).toBe(0);
   });
 
-  it('a command still fails after a lock was acquired, which retries by itself', async () => {
+  it('the first command still fails if an earlier lock acquisition has retried automatically', async () => {
     const { client, restore } = replaceableStore();
     await runTimers(client.put('order', '7'));
     restore();

@@ -12,7 +12,7 @@ const addresses = { a1: 'h1', a2: 'h2', a3: 'h3' };
 interface Cluster {
   /** The status of each member. */
   readonly statuses: Record<string, Partial<ServiceStatus>>;
-  /** The response to `confirm`: a configuration and a ballot, none if the member is paused, or `unavailable`. */
+  /** The response to `confirm`: a configuration and a ballot, or `unavailable`. A `paused` member sends none. */
   confirmation: readonly [configuration: number, ballot: number] | 'paused' | 'unavailable';
   /** The requests received, each as "member type". */
   requests: string[];
@@ -22,6 +22,7 @@ interface Cluster {
 
 /** Three members. a1 believes that it leads in ballot 7 of configuration 2. */
 function cluster(): Cluster {
+  // `glances` advertises support for reads in which the client itself confirms the leader with a quorum.
   const common = { identity: 'c', addresses, glances: true } as const;
   const fake: Cluster = {
     statuses: Object.fromEntries(Object.keys(addresses).map((member) => [member, { member, ...common }])),
@@ -107,7 +108,7 @@ it('a client that reads frequently contacts the leader and a second member concu
   const leader = createMemberConnection(await fake.dial('h1'));
   expect(await readRepeatedly(reader, leader)).toEqual(['ReadIndex', 'confirmed']);
   fake.requests = [];
-  // The second member may be behind, and not have seen the ballot.
+  // The second member may lag, and may not have seen the leader's ballot yet.
   fake.confirmation = [2, 4];
   expect(await readRepeatedly(reader, leader, 2)).toEqual(['confirmed']);
   const other = [...fake.open].find((member) => member !== 'a1');
@@ -143,23 +144,23 @@ it.each([
 
 it.each<[string, (fake: Cluster) => void]>([
   [
-    'run an earlier version',
+    'the followers run an earlier version',
     ({ statuses }) => Object.assign(statuses, { a2: { member: 'a2' }, a3: { member: 'a3' } }),
   ],
   [
-    'have a leader of an earlier version',
+    'the leader runs an earlier version',
     ({ statuses }) => Object.assign(statuses['a1'] as object, { glances: undefined }),
   ],
   [
-    'belong to another cluster',
+    'the followers belong to another cluster',
     ({ statuses }) => ['a2', 'a3'].map((id) => Object.assign(statuses[id] as object, { identity: 'new' })),
   ],
   [
-    'are too many for two to be a quorum',
+    'two members are not a quorum',
     ({ statuses }) =>
       Object.assign(statuses['a1'] as object, { addresses: { ...addresses, a4: 'h4', a5: 'h5' } }),
   ],
-])('contacts only the leader if the members %s', async (_, change) => {
+])('contacts only the leader if %s', async (_, change) => {
   const fake = cluster();
   change(fake);
   const reader = createQuorumReader(fake.dial);

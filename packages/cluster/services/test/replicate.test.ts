@@ -2,11 +2,11 @@ import { type MemoryLogDisk, memoryLogDisk, memoryNetwork } from '@synod/log';
 import { type ReplicateOptions, replicate, type ServiceMember, type StateMachine } from '@synod/services';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Divergence } from '../src/protocol/status.js';
-import { list } from './applications.js';
+import { listApplication } from './applications.js';
 
 type Member = ServiceMember<string, unknown, string, unknown>;
 
-/** Starts members in one process. */
+/** Returns a function that starts a member of a three-member, in-process cluster. */
 function cluster(): (
   id: string,
   application?: () => StateMachine<string>,
@@ -15,14 +15,14 @@ function cluster(): (
   const members = ['a1', 'a2', 'a3'];
   const network = memoryNetwork(members);
   const disks = new Map<string, MemoryLogDisk>(members.map((id) => [id, memoryLogDisk()]));
-  return async (id, application = list, options = {}) => {
+  return async (id, application = listApplication, options = {}) => {
     const member = await replicate(application as never, {
       id,
       members,
       transport: network.transport(id),
       data: disks.get(id) ?? memoryLogDisk(),
       tick: 10,
-      // Half a minute, so that a slow machine does not cause a timeout.
+      // 3000 ticks are 30 s, so that a slow machine does not cause a timeout.
       timing: { requestTimeout: 3000 },
       check: false,
       log: () => {},
@@ -37,9 +37,9 @@ test('all members report the member whose results diverge', async () => {
   const start = cluster();
   const options = { compareEvery: 0 };
   const [a1, a2] = await Promise.all([
-    start('a1', list, options),
-    start('a2', list, options),
-    start('a3', () => list({ apply: (text) => (text === 'y' ? 'mine' : text) }), options),
+    start('a1', listApplication, options),
+    start('a2', listApplication, options),
+    start('a3', () => listApplication({ apply: (text) => (text === 'y' ? 'mine' : text) }), options),
   ]);
   const divergences = Promise.all(
     [a1, a2].map(
@@ -61,7 +61,10 @@ test('all members report the member whose results diverge', async () => {
 test('if only two of three members of a new cluster have started, errors name the third', async () => {
   const start = cluster();
   const options = { timeout: 50, timing: { requestTimeout: 5 } };
-  const [a1] = await Promise.all([start('a1', list, options), start('a2', list, options)]);
+  const [a1] = await Promise.all([
+    start('a1', listApplication, options),
+    start('a2', listApplication, options),
+  ]);
   const message = expect.stringMatching(/Try again later\. A new cluster .* a1 is still waiting for .*a3\./);
   await expect(a1.execute('x')).rejects.toMatchObject({ code: 'not-executed', message });
   await expect(a1.read('')).rejects.toMatchObject({ code: 'not-executed', message });
@@ -69,7 +72,8 @@ test('if only two of three members of a new cluster have started, errors name th
 
 test('mutating the reply of a local read does not change the state', async () => {
   const texts: string[] = [];
-  const create = (): StateMachine<string> => list({ apply: (text) => texts.push(text), query: () => texts });
+  const create = (): StateMachine<string> =>
+    listApplication({ apply: (text) => texts.push(text), query: () => texts });
   const start = cluster();
   const [a1] = await Promise.all([start('a1', create), start('a2'), start('a3')]);
   await a1.execute('x');
@@ -86,7 +90,7 @@ test('a member that cannot restore its snapshot stops with a clear message', asy
   await a1.stop();
   await expect(a1.execute('y')).rejects.toMatchObject({ code: 'not-executed' });
   const restarted = await start('a1', () =>
-    list({
+    listApplication({
       restore() {
         throw new Error('format 7 is unknown');
       },
@@ -99,7 +103,7 @@ test('a member that cannot restore its snapshot stops with a clear message', asy
 test.each([
   ['synchronously', () => JSON.parse('')],
   [
-    'in the middle',
+    'mid-stream',
     async function* () {
       yield 'half';
       throw new Error('no more');
@@ -107,7 +111,11 @@ test.each([
   ],
 ])('a member that cannot take a snapshot stops with a clear message: %s', async (_, snapshot) => {
   const start = cluster();
-  const [a1] = await Promise.all([start('a1', () => list({ snapshot })), start('a2'), start('a3')]);
+  const [a1] = await Promise.all([
+    start('a1', () => listApplication({ snapshot })),
+    start('a2'),
+    start('a3'),
+  ]);
   await a1.execute('x');
   a1.takeSnapshot();
   await expect(a1.stopped).rejects.toThrow('failed to create a snapshot: ');
@@ -120,7 +128,7 @@ test('a member that stops fails its pending commands with outcome-unknown', asyn
   await Promise.all([a2.stop(), a3.stop()]);
   const waiting = a1.execute('y');
   waiting.catch(() => {});
-  // By then the command is in the log of a1.
+  // By then the command is in a1's log.
   await new Promise((resolve) => void setTimeout(resolve, 20));
   await a1.stop();
   await expect(waiting).rejects.toMatchObject({ code: 'outcome-unknown' });
@@ -137,7 +145,7 @@ test('a member whose application cannot take a snapshot warns, and loses no data
     onTestFinished(() => member.stop().catch(() => {}));
     return member as unknown as Member;
   };
-  const broken = await startSingle(() => list({ snapshot: () => [1 as unknown as string] }));
+  const broken = await startSingle(() => listApplication({ snapshot: () => [1 as unknown as string] }));
   expect(warned.mock.calls[0]?.[0]).toContain('"snapshot" must return an array');
   await broken.execute('x');
   broken.takeSnapshot();
@@ -145,6 +153,6 @@ test('a member whose application cannot take a snapshot warns, and loses no data
   expect(warned.mock.calls[1]?.[0]).toContain('this member has stopped: the state machine failed');
   await expect(broken.execute('y')).rejects.toThrow('this member has stopped: the state machine failed');
   await expect(broken.read('')).rejects.toThrow('this member has stopped: the state machine failed');
-  const fixed = await startSingle(list);
+  const fixed = await startSingle(listApplication);
   expect(await fixed.read('')).toBe('x');
 });

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { encodeEntry } from '../src/protocol/entry.js';
 import { restoreBackup } from '../src/restore-backup.js';
 import { createStateMachine } from '../src/state/machine.js';
-import { list, run } from './applications.js';
+import { commandEntry, listApplication } from './applications.js';
 
 let dir: string;
 let file: string;
@@ -20,7 +20,7 @@ afterEach(() => rmSync(dir, { recursive: true }));
 
 const key = (text: string): Buffer => Buffer.from(text);
 
-/** A store with a deleted key, a leased key and a plain key. */
+/** Writes a backup of a store with a deleted key, a leased key and a plain key. */
 async function writeBackup(): Promise<void> {
   const state = createStateMachine(store() as never);
   const commands = [
@@ -30,7 +30,7 @@ async function writeBackup(): Promise<void> {
     { type: 'delete', key: key('deleted') },
   ];
   state.apply(1, encodeEntry({ type: 'open', ttl: 60_000 }));
-  for (const [i, command] of commands.entries()) state.apply(i + 2, run(1, i + 1, command));
+  for (const [i, command] of commands.entries()) state.apply(i + 2, commandEntry(1, i + 1, command));
   const writer = await createBackup(file, { cluster: 'shop', node: 'a3', configuration: 4, index: 5 });
   for await (const chunk of state.snapshot()) await writer.write(Buffer.from(chunk as Uint8Array));
   await writer.commit();
@@ -61,21 +61,21 @@ test('a restored cluster closes all sessions and reuses no revision', async () =
   const restored = await restore();
   expect(restored).toMatchObject({ from: { cluster: 'shop', index: 5 }, configuration: 2, sessions: 1 });
   const first = await startRestored();
-  const values = async (member: StoreMember, revision?: number): Promise<unknown> => {
+  const keysAt = async (member: StoreMember, revision?: number): Promise<unknown> => {
     const all = { key: key('\0'), rangeEnd: key('\0') };
     const reply = await member.read({ type: 'range', ...all, revision });
     return 'kvs' in reply ? reply.kvs.map((kv) => String(kv.key)) : reply;
   };
-  expect(await values(first)).toEqual(['kept']);
-  expect(await values(first, 4)).toEqual(['deleted', 'kept', 'leased']);
-  // The backup ends at revision 5. The old cluster may have used later ones for other changes.
+  expect(await keysAt(first)).toEqual(['kept']);
+  expect(await keysAt(first, 4)).toEqual(['deleted', 'kept', 'leased']);
+  // The backup ends at revision 5. The old cluster may have used later revisions for other changes.
   for (const revision of [6, 600])
-    await expect(values(first, revision)).rejects.toMatchObject({ code: 'compacted' });
+    await expect(keysAt(first, revision)).rejects.toMatchObject({ code: 'compacted' });
   expect(first.status()).toMatchObject({ configuration: 2, identity: restored.identity, cluster: 'new' });
   const result = await first.execute({ type: 'put', key: key('new'), value: key('z') });
   expect(result.revision).toBeGreaterThan(1_000_000_000);
   await first.stop();
-  expect(await values(await startRestored())).toEqual(['kept', 'new']);
+  expect(await keysAt(await startRestored())).toEqual(['kept', 'new']);
 });
 
 test('rejects a directory with data, a corrupt backup and a backup of another application', async () => {
@@ -83,9 +83,9 @@ test('rejects a directory with data, a corrupt backup and a backup of another ap
   await restore();
   await expect(restore()).rejects.toThrow('a1 already contains member data (configuration.2)');
   rmSync(data, { recursive: true });
-  await expect(restoreBackup(list as never, file, { id: 'a1', data, address: '' })).rejects.toThrow(
-    'failed to restore a snapshot',
-  );
+  await expect(
+    restoreBackup(listApplication as never, file, { id: 'a1', data, address: '' }),
+  ).rejects.toThrow('failed to restore a snapshot');
   const bytes = readFileSync(file);
   writeFileSync(file, bytes.with(300, 7));
   await expect(restore()).rejects.toThrow(/corrupt at byte \d+: .*\. This backup cannot be restored/);

@@ -4,7 +4,7 @@ import type { StateMachine } from '../src/index.js';
 import { encodeEntry } from '../src/protocol/entry.js';
 import { clientOf, memoryService, runTimers, runTimersUntil, turn } from './memory-service.js';
 
-/** Records every command, and returns the number of earlier ones. */
+/** A state machine that appends each command to a list, and returns its index. */
 function list(): StateMachine<string, number, null, readonly string[]> {
   const all: string[] = [];
   return {
@@ -48,7 +48,7 @@ describe('the commands of a session', () => {
     );
   });
 
-  it('leave no cached results that the client has acknowledged', async () => {
+  it('have their cached results discarded once the client acknowledges them', async () => {
     const service = memoryService(list);
     const client = clientOf(service);
     await runTimers(Promise.all(names(600).map((command) => client.execute(command))));
@@ -64,10 +64,10 @@ describe('many sessions of one client', () => {
     const service = memoryService(list);
     const client = clientOf(service);
     // The log processes one entry every 10 ms.
-    let free = 0;
+    let busyUntil = 0;
     service.after = async (_, outcome) => {
-      free = Math.max(free, performance.now()) + 10;
-      const time = free - performance.now();
+      busyUntil = Math.max(busyUntil, performance.now()) + 10;
+      const time = busyUntil - performance.now();
       await new Promise((resolve) => void setTimeout(resolve, time));
       return outcome;
     };
@@ -78,7 +78,7 @@ describe('many sessions of one client', () => {
     expect(service.entries.length).toBeLessThan(180);
   });
 
-  it('end individually when the log has ended some of them', async () => {
+  it('end independently when the cluster closes some of them', async () => {
     const service = memoryService(list);
     const client = clientOf(service);
     const sessions = await runTimers(Promise.all(names(5).map(() => client.openSession(1000))));
@@ -89,7 +89,7 @@ describe('many sessions of one client', () => {
     expect(ended()).toEqual([false, true, false, true, false]);
   });
 
-  it('are not delayed behind large commands', async () => {
+  it('are not delayed by a backlog of large commands', async () => {
     const service = memoryService(list);
     const client = clientOf(service);
     await runTimers(client.execute('a'));
@@ -139,8 +139,8 @@ it('subscribe rejects a query that is passed instead of a function', async () =>
   });
 });
 
-describe('the end of a session', () => {
-  it('reports for each command whether it executed, and retries none in the next session', async () => {
+describe('session termination', () => {
+  it('the client reports whether each command executed, and retries none in the next session', async () => {
     const service = memoryService(list);
     const client = clientOf(service);
     await runTimers(client.execute('a'));
@@ -163,7 +163,7 @@ describe('the end of a session', () => {
     expect(service.machine.query(null)).toEqual(['a', 'b', 'd']);
   });
 
-  it('is known to the client no later than to the log', async () => {
+  it('the client detects expiry no later than the cluster does', async () => {
     const service = memoryService(list);
     const client = clientOf(service);
     const session = await runTimers(client.openSession(1000));
@@ -185,7 +185,7 @@ describe('the end of a session', () => {
     expect(performance.now() - (sent[1] as number)).toBeGreaterThan(990);
   });
 
-  it('is signalled in time even if the session was slow to open', async () => {
+  it('expiry is signalled on time even if the session was slow to open', async () => {
     const service = memoryService(list);
     let sent = 0;
     service.before = ({ type }) => {
@@ -205,7 +205,7 @@ describe('the end of a session', () => {
     expect(endedAt - sent).toBeLessThanOrEqual(1005);
   });
 
-  it('lets no later command overtake those that the log may still execute', async () => {
+  it('a new command does not overtake earlier ones that may still execute', async () => {
     const service = memoryService(list);
     const client = clientOf(service);
     await runTimers(client.execute('a'));
@@ -215,7 +215,7 @@ describe('the end of a session', () => {
       throw new Error('no leader');
     };
     const earlier = client.execute('b');
-    // The client considers the session ended by now. The log still has it, because a new leader restarts the TTL.
+    // The client considers the session ended by now. The cluster does not, because a new leader restarts the TTL.
     const startedAt = performance.now();
     await runTimersUntil(() => performance.now() > startedAt + 11_000);
     // The next retry of "b" comes a little later.
@@ -226,7 +226,7 @@ describe('the end of a session', () => {
     expect(service.machine.query(null)).toEqual(['a', 'b', 'c']);
   });
 
-  it('may be further away than the longest timer, but the TTL must be a valid duration', async () => {
+  it('the TTL may exceed the maximum timer delay, but must be a valid duration', async () => {
     const client = clientOf(memoryService(list));
     const timers = [vi.spyOn(globalThis, 'setTimeout'), vi.spyOn(globalThis, 'setInterval')];
     const session = await runTimers(client.openSession(200 * 86_400_000));
@@ -237,7 +237,7 @@ describe('the end of a session', () => {
       await expect(client.openSession(ttl)).rejects.toMatchObject({ code: 'bad-request' });
   });
 
-  it('is not postponed by keep-alives if opening it timed out', async () => {
+  it('no keep-alives are sent for a session if opening it timed out', async () => {
     const service = memoryService(list);
     const client = clientOf(service, { timeout: 100 });
     service.after = async (_, outcome) => {
@@ -250,7 +250,7 @@ describe('the end of a session', () => {
     expect(service.entries).toMatchObject([{ type: 'open' }]);
   });
 
-  it('comes with an error that names the missing member if a new cluster has not finished bootstrapping', async () => {
+  it('errors name the missing member if a new cluster has not finished bootstrapping', async () => {
     const service = memoryService(list);
     const client = clientOf(service, { timeout: 100 });
     service.status = { role: 'follower', leader: undefined, waitsFor: 'a3' };
@@ -263,7 +263,7 @@ describe('the end of a session', () => {
       expect(reason).toMatchObject({ code: 'not-executed', message });
   });
 
-  it('does not block `close` when the cluster gives no results', async () => {
+  it('`close` does not hang when the cluster returns no results', async () => {
     const service = memoryService(list);
     const client = clientOf(service);
     await runTimers(client.execute('a'));
@@ -272,7 +272,7 @@ describe('the end of a session', () => {
     const startedAt = performance.now();
     await runTimers(client.close());
     expect(performance.now() - startedAt).toBeLessThan(3000);
-    // There is no `outcome` to wait for, because it can never be determined.
+    // The error has no `outcome` promise, because the outcome can never be determined.
     expect(await result).toMatchObject({
       code: 'outcome-unknown',
       message: expect.stringContaining('Read the state'),
@@ -280,7 +280,7 @@ describe('the end of a session', () => {
     expect(await result).not.toHaveProperty('outcome');
   });
 
-  it('reports a command that never reached the log as not executed', async () => {
+  it('a command that never reached the log is reported as not executed', async () => {
     const service = memoryService(list);
     const client = clientOf(service);
     await runTimers(client.execute('a'));

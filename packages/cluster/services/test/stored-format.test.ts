@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { decodeData, encodeData } from '../src/protocol/data.js';
 import { decodeEntry, type Entry, encodeEntry } from '../src/protocol/entry.js';
 import { createStateMachine, type SessionStateMachine } from '../src/state/machine.js';
-import { run } from './applications.js';
+import { commandEntry } from './applications.js';
 
-/** Log entries as version 1 wrote them, with their meanings. These must never change. */
+/** Log entries as version 1 wrote them, with their decoded values. These must never change. */
 const entries: readonly (readonly [hex: string, entry: Entry])[] = [
   ['01000000002710', { type: 'open', ttl: 10_000 }],
   ['01000000001388', { type: 'open', ttl: 5000 }],
@@ -44,7 +44,7 @@ const entries: readonly (readonly [hex: string, entry: Entry])[] = [
   ],
 ];
 
-/** The snapshot of version 1 after these entries. */
+/** The snapshot that version 1 wrote after applying `entries`. */
 const snapshot =
   'AAAAUYSmZm9ybWF0AahzZXNzaW9uc5GVAc0nEAUCkZICxByBpmFuc3dlcoKkdHlwZaNwdXSocmV2aXNpb24DpWVuZGVkkZICAKZkaWdlc3TOBdwgNAAAADuFpmZvcm1hdAGocmV2aXNpb24EqWNvbXBhY3RlZAClcXVvdGHOQAAAAKxoaXN0b3J5UXVvdGHOBAAAAAAAAH4BAAAABQAAAAYAAAAAAAIAAAAAAAIAAAAAAAEAAAAAAAJsdW5jaG9saXZlcwEAAAAGAAAABQAAAAAAAwAAAAAAAwAAAAAAAQAAAAAAAGRpbm5lcmJyZWFkAgAAAAUAAAAAAAAAAAAAAAAAAAAEAAAAAAAAAAAAAAAAbHVuY2gAAAAA';
 
@@ -79,7 +79,7 @@ test('restores a snapshot of version 1, and continues its sessions', async () =>
     kvs: [{ value: Buffer.from('bread'), modRevision: 3 }],
   });
   expect([...state.ended]).toEqual([[2, 0]]);
-  const command = run(1, 2, 'anything: it ran before');
+  const command = commandEntry(1, 2, 'anything: it ran before');
   state.apply(12, command);
   const outcome = state.outcomeOf(12, command);
   expect(outcome.type === 'answered' && decodeData(outcome.answer)).toEqual({
@@ -102,7 +102,7 @@ test('a restored state produces the same snapshot bytes as the other members', a
         : index % 50 === 1
           ? { type: 'compact', revision: index / 2 }
           : { type: 'put', key, value: key, lease: 1 };
-    const entry = run(1, index - 9, command, index - 12);
+    const entry = commandEntry(1, index - 9, command, index - 12);
     state.apply(index, entry);
     other.apply(index, entry);
     if (index % 40 === 0) other = await restoreFrom(await snapshotBytes(other));

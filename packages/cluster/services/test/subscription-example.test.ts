@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { StateMachine } from '../src/index.js';
-import { list } from './applications.js';
+import { listApplication } from './applications.js';
 import { clientOf, memoryService } from './memory-service.js';
 
 it('the subscription example from the documentation delivers changes across lost connections', async () => {
@@ -13,7 +13,7 @@ it('the subscription example from the documentation delivers changes across lost
   const { withSubscriptions } = (await import(`data:text/javascript,${encodeURIComponent(code)}`)) as {
     readonly withSubscriptions: (create: () => StateMachine<string>) => () => unknown;
   };
-  const service = memoryService(withSubscriptions(() => list()));
+  const service = memoryService(withSubscriptions(() => listApplication()));
   const client = clientOf(service);
   const received: unknown[] = [];
   for await (const texts of client.subscribe(() => undefined)) {

@@ -6,7 +6,7 @@ import { encodeEntry } from '../src/protocol/entry.js';
 import { createService } from '../src/server/service.js';
 import { createStateMachine } from '../src/state/machine.js';
 import { storeV2 } from '../src/store/state-machine.js';
-import { run } from './applications.js';
+import { commandEntry } from './applications.js';
 import { runTimers } from './memory-service.js';
 import { randomCommands } from './store/random-commands.js';
 
@@ -37,7 +37,7 @@ const v2Commands: readonly (readonly [object, string])[] = [
   [{ type: 'revoke', id: '7' }, 'type is no command of the store.'],
 ];
 
-/** A state machine with session 1 open, and a counter as its log. */
+/** A state machine with session 1 open. There is no log: `propose` applies each entry at the next index. */
 function createFixture() {
   const state = createStateMachine(storeV2() as never);
   let [index, sequence] = [0, 0];
@@ -47,7 +47,7 @@ function createFixture() {
     return index;
   };
   propose(encodeEntry({ type: 'open', ttl: 1000 }));
-  const entryOf = (command: object) => run(1, (sequence += 1), command);
+  const entryOf = (command: object) => commandEntry(1, (sequence += 1), command);
   const execute = (command: object) => {
     const entry = entryOf(command);
     const outcome = state.outcomeOf(propose(entry), entry);
@@ -59,26 +59,26 @@ function createFixture() {
 it('behaves like earlier versions until the log records that all members have upgraded', () => {
   const { state, propose, execute } = createFixture();
   for (const [command, message] of v2Commands) {
-    expect(state.needsUpgrade(run(1, 0, command)), message).toBe(true);
+    expect(state.needsUpgrade(commandEntry(1, 0, command)), message).toBe(true);
     expect(execute(command)).toEqual({ refused: { code: 'bad-request', message } });
   }
   for (const command of [put, txn(put), condition('version', 1), null])
-    expect(state.needsUpgrade(run(1, 0, command))).toBe(false);
+    expect(state.needsUpgrade(commandEntry(1, 0, command))).toBe(false);
   propose(encodeEntry({ type: 'upgrade' }));
   for (const [command] of v2Commands) expect(execute(command)).toHaveProperty('answer');
 });
 
-it('returns the same results as the previous version, byte for byte, because members of both compare them', () => {
+it('returns the same results as the previous version, byte for byte, because mixed-version clusters compare results', () => {
   const { state, propose } = createFixture();
   for (const [i, command] of [...randomCommands(6000)].entries()) {
     if (i === 4000) propose(encodeEntry({ type: 'low-disk', isLowDisk: true }));
-    propose(run(1, i + 1, command, i));
+    propose(commandEntry(1, i + 1, command, i));
   }
   // The result digest and the revision that the store of commit 7b32222d reaches.
   expect([state.digest, state.query({ type: 'status' })]).toMatchObject([561_596_269, { revision: 799 }]);
 });
 
-it('rejects such a command in the low-disk mode, as earlier versions do', () => {
+it('rejects a version 2 command in low-disk mode until the upgrade, as earlier versions do', () => {
   const { propose, execute } = createFixture();
   propose(encodeEntry({ type: 'low-disk', isLowDisk: true }));
   expect(execute({ type: 'renew', id: '7' })).toMatchObject({ refused: { code: 'no-room' } });
@@ -88,6 +88,7 @@ it('rejects such a command in the low-disk mode, as earlier versions do', () => 
 
 it('upgrades for the first command that needs it, but not while a member runs an earlier version', async () => {
   const { state, propose, entryOf } = createFixture();
+  // `ledger` is the highest WAL record version that all members support. Upgrades need version 3.
   const status = { ledger: 2 };
   const log = {
     propose: async (entry: Uint8Array) => propose(entry),
@@ -107,7 +108,7 @@ it('upgrades for the first command that needs it, but not while a member runs an
   expect([await result(txn(txn(put))), state.isUpgraded]).toMatchObject([{ answer: { revision: 3 } }, true]);
 });
 
-it('immediately takes a snapshot that earlier versions reject, and passes the determinism check with leases', async () => {
+it('takes a snapshot on upgrade (which earlier versions reject), and passes the determinism check with leases', async () => {
   const [id, members] = ['a1', ['a1']];
   const transport = memoryNetwork(members).transport(id);
   const member = await replicate(storeV2, {

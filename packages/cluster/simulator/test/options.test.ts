@@ -34,7 +34,7 @@ test.each([
   expect(call).toThrow(new RegExp(`^${name} has no option "`));
 });
 
-test("a log node accepts a peer's handshake, and stops when a sync fails", () => {
+test("a replicated log node accepts a peer's handshake, and stops when a sync fails", () => {
   const world = openLogWorld(clusterOf(['a1', 'a2']));
   const [first, second] = [world.node('a1'), world.node('a2')];
   first.greeted(second);

@@ -36,11 +36,12 @@ export interface ReadAdapter {
 
 /**
  * The model's single read: the client's state, and the acceptors that have confirmed the ballot. If there is a leader
- * when the read starts, it also sends a heartbeat, and the acceptors' responses are kept for it.
+ * when the read starts, it also sends a heartbeat, and the acceptors' responses are held for later delivery.
  */
 interface Read {
   readonly call: ReadState['read']['call'];
   readonly bal: number;
+  /** The most slots that any leader had executed when the read started; after it completes, its result. */
   readonly seen: number;
   /** The number of commands that the leader had executed when it read its state. */
   readonly ran?: number;
@@ -92,7 +93,7 @@ export function readAdapter(model: LogModel, open: typeof openReplica): ReadAdap
   };
 }
 
-/** Delivers a ballot's promises to its leader, and returns it if it then leads. Its re-proposals go to its outbox. */
+/** Delivers a ballot's promises to its leader, and queues any re-proposals. Returns the leader if phase 1 completes. */
 function completePhase1({ leaders, network }: World, bal: number): Leader | undefined {
   const leader = leaders[bal];
   if (leader === undefined) return undefined;
@@ -200,8 +201,8 @@ function readState(world: ReadWorld): boolean {
 }
 
 /**
- * The client has enough confirmations. If the leader also ran a ReadIndex round, it must reach the same decision in its
- * current state.
+ * Completes the read if the client has a quorum of confirmations. If the leader also ran a ReadIndex round, it must
+ * reach the same decision in its current state.
  */
 function completeRead(world: ReadWorld): boolean {
   const { read, leaders, acceptors } = world;

@@ -11,12 +11,12 @@ const bounds = { acceptors, quorums: [acceptors], lastBallot: 1, lastSlot: 1, no
 it('the replicas take the enabled steps of Reads.tla and reject the disabled ones', async () => {
   const model = await openSpecification({ graph: resolve(root, 'traces/tlc/MCReads') });
   const { behaviours } = generateBehaviours(model.graph(), { cover: 'steps' });
-  const coveredActions = new Set<string>();
+  const coveredTransitions = new Set<string>();
   const { failure, refusals } = await driveBehaviours(model, readAdapter(bounds, openReplica), behaviours, {
-    onStep: (from, { label, to }) => void coveredActions.add(`${from} ${to} ${label.key}`),
+    onStep: (from, { label, to }) => void coveredTransitions.add(`${from} ${to} ${label.key}`),
   });
   // On failure, this shows the steps that lead to it.
   expect([...(failure?.labels ?? []), failure?.message]).toEqual([undefined]);
-  expect(coveredActions.size).toBe(model.graph().targets.length);
+  expect(coveredTransitions.size).toBe(model.graph().targets.length);
   expect(refusals).toBeGreaterThan(1000);
 });

@@ -29,7 +29,7 @@ describe('determinism', () => {
       '987fa801566a66935417d93fe8dac875daeb285b473d5b38dd34533c33ef367f',
     ],
     [
-      'without failed syncs and lost ledgers',
+      'without failed syncs and lost WALs',
       new Set(faultNames.filter((fault) => fault !== 'failed-sync' && fault !== 'lost-ledger')),
       '2d8bf5445097a6c67d1d3adc422883121e0e559d38b7a79ae718be927e52a7a7',
       'a4bf2b271203822b28cd28e3d70368b34c1a237f4e9621a74264a2e9f28dbaf2',
@@ -110,7 +110,7 @@ describe.each(Object.entries(shapes))('with all faults, in the cluster: %s', (_,
     }
   });
 
-  it('the whole mapped state conforms at every step', async () => {
+  it('the full state, under the refinement mapping, conforms at every step', async () => {
     for (const seed of seeds(2)) expect(await conforms(run(seed, { cluster, observe: 'all' }))).toBe(true);
   });
 

@@ -16,7 +16,7 @@ const storyNamed = (name: string): Story => {
   return story;
 };
 
-/** Transforms every claim of a story, including those in branches. */
+/** Transforms every claim (checked assertion) of a narrated scenario, including its alternative continuations. */
 function withClaims(
   story: Story,
   change: (part: Part & { type: 'claim' }) => Part & { type: 'claim' },
@@ -77,7 +77,7 @@ describe('claims are checked against the run', () => {
     });
   }
 
-  it('the duel repeats with a ballot offset of 2 and no other', () => {
+  it('the state of the duelling proposers repeats with all ballots shifted by 2, and by no other offset', () => {
     for (const offset of [0, 1, 3, 4]) {
       const story = withClaims(storyNamed('duel'), (part) =>
         part.text.startsWith('The state has repeated')

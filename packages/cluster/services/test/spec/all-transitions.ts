@@ -20,7 +20,7 @@ export async function expectAllTransitions(name: string, adapter: Adapter): Prom
   expect(refusals).toBeGreaterThan(0);
 }
 
-/** A copy of the state machine that was restored from its snapshot. */
+/** Copies a state machine by taking a snapshot and restoring it. */
 export async function restoredCopy(
   state: SessionStateMachine,
   application: StateMachine,

@@ -3,7 +3,7 @@ import { decodeData } from '../../src/protocol/data.js';
 import { encodeEntry } from '../../src/protocol/entry.js';
 import type { StateMachine } from '../../src/state/application.js';
 import { createStateMachine, type SessionStateMachine } from '../../src/state/machine.js';
-import { list, run } from '../applications.js';
+import { commandEntry, listApplication } from '../applications.js';
 import { expectAllTransitions, restoredCopy } from './all-transitions.js';
 
 /** The constants of MCSessions.cfg. */
@@ -15,7 +15,7 @@ const maxIndex = 5;
 const entries: { readonly [action: string]: (...params: number[]) => Uint8Array } = {
   Open: () => encodeEntry({ type: 'open', ttl: 1 }),
   Run: (session = 0, number = 0, ackedSequence = 0) =>
-    run(session, number, `${session}.${number}`, ackedSequence),
+    commandEntry(session, number, `${session}.${number}`, ackedSequence),
   Renew: (session = 0) => encodeEntry({ type: 'renew', sessions: [session] }),
   Close: (session = 0) => encodeEntry({ type: 'close', session }),
   Expire: (session = 0, activity = 0) => encodeEntry({ type: 'expire', sessions: [{ session, activity }] }),
@@ -23,7 +23,7 @@ const entries: { readonly [action: string]: (...params: number[]) => Uint8Array 
 };
 
 it('the state machine takes every step of Sessions.tla, and no other', async () => {
-  const application = list as unknown as () => StateMachine;
+  const application = listApplication as unknown as () => StateMachine;
   let state: SessionStateMachine;
   let index = 0;
   let observed = {};
@@ -35,7 +35,7 @@ it('the state machine takes every step of Sessions.tla, and no other', async () 
     },
     async step(action, params, expected) {
       const parameters = params as unknown as number[];
-      // The model's bound; and a session's id must be the index of the entry that opens it.
+      // Stay within the model's bound. Also, a session's id must be the index of the entry that opens it.
       if (index === maxIndex || (action === 'Open' && parameters[0] !== index + 1)) return false;
       // Restore from a snapshot before each step, to check that snapshots lose nothing.
       if (expected !== undefined) state = await restoredCopy(state, application());

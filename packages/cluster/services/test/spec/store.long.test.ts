@@ -7,7 +7,7 @@ import type { StateMachine } from '../../src/state/application.js';
 import { createStateMachine, type SessionStateMachine } from '../../src/state/machine.js';
 import type { KeyValue, Operation, RangeReply, StoreCommand, StoreResult } from '../../src/store/commands.js';
 import { store } from '../../src/store/state-machine.js';
-import { run } from '../applications.js';
+import { commandEntry } from '../applications.js';
 import { expectAllTransitions, restoredCopy } from './all-transitions.js';
 
 /** The constants of MCStore.cfg. */
@@ -18,7 +18,7 @@ const maxRevision = 4;
 const open = encodeEntry({ type: 'open', ttl: 1 });
 
 const bytes = (text: number): Buffer => Buffer.from(String(text));
-const upTo = (last: number): Uint8Array => bytes(last + 1);
+const rangeEndAfter = (last: number): Uint8Array => bytes(last + 1);
 
 /**
  * The command of each action. Each value is the revision that writes it, which distinguishes old values from new ones.
@@ -34,20 +34,20 @@ function commandOf(action: string, [first = 0, second = 0]: readonly number[], n
     case 'Put':
       return put(first, second) as StoreCommand;
     case 'Delete':
-      return { type: 'delete', key: bytes(first), rangeEnd: upTo(second) };
+      return { type: 'delete', key: bytes(first), rangeEnd: rangeEndAfter(second) };
     case 'Txn':
       return {
         type: 'txn',
         compare: [{ key: bytes(1), target: 'mod', result: '=', value: first }],
         success: keys.map((key) => put(key, 0)),
-        failure: [{ type: 'delete', key: bytes(1), rangeEnd: upTo(2) }],
+        failure: [{ type: 'delete', key: bytes(1), rangeEnd: rangeEndAfter(2) }],
       };
     default:
       return { type: 'compact', revision: first };
   }
 }
 
-/** The store in its state machine, with a client session and one session for each lease. */
+/** Runs the store inside a session state machine, with one client session and one session per lease. */
 class StoreDriver {
   #machine: SessionStateMachine = createStateMachine(store() as StateMachine);
   readonly #client: number;
@@ -72,7 +72,7 @@ class StoreDriver {
     }
     this.#sequence += 1;
     const command = commandOf(action, parameters, this.revision + 1);
-    const entry = run(this.#client, this.#sequence, command, this.#sequence - 1);
+    const entry = commandEntry(this.#client, this.#sequence, command, this.#sequence - 1);
     const outcome = this.#machine.outcomeOf(this.#append(entry), entry);
     if (outcome.type !== 'answered') throw new Error(`the outcome is ${outcome.type}`);
     const result = decodeData(outcome.answer) as Result;
@@ -90,7 +90,7 @@ class StoreDriver {
 
   /** The keys at a revision, or undefined if it is compacted. */
   #at(revision: number): unknown {
-    const query = { type: 'range', key: bytes(1), rangeEnd: upTo(2), revision };
+    const query = { type: 'range', key: bytes(1), rangeEnd: rangeEndAfter(2), revision };
     try {
       const { kvs } = this.#machine.query(query) as RangeReply;
       return keys.map((key) => toSpecValue(kvs.find((kv) => bytes(key).equals(kv.key))));
@@ -129,7 +129,7 @@ it('the store takes every step of Store.tla, and no other', async () => {
       observed = driver.observe();
     },
     async step(action, parameters, expected) {
-      // The model's bound.
+      // Stay within the model's bound.
       if (driver.revision === maxRevision && action !== 'Compact') return false;
       // Restore from a snapshot before every fourth step, to check that snapshots lose nothing.
       if (expected !== undefined) steps += 1;

@@ -73,8 +73,11 @@ const txnOf = <Part>(part: fc.Arbitrary<Part>, maxLength: number) =>
     success: fc.array(part, { maxLength }),
     failure: fc.array(part, { maxLength }),
   });
-const plain = fc.oneof(put, deletion, query);
-const txn = fc.oneof(txnOf(plain, 4), txnOf(fc.oneof(plain, txnOf(fc.oneof(plain, txnOf(plain, 1)), 2)), 2));
+const leafOperation = fc.oneof(put, deletion, query);
+const txn = fc.oneof(
+  txnOf(leafOperation, 4),
+  txnOf(fc.oneof(leafOperation, txnOf(fc.oneof(leafOperation, txnOf(leafOperation, 1)), 2)), 2),
+);
 const command: fc.Arbitrary<CommandV2> = fc.oneof(
   { weight: 2, arbitrary: fc.record({ type: fc.constant('grant' as const), id, ttl: fc.nat() }) },
   { weight: 1, arbitrary: fc.record({ type: fc.constant('revoke' as const), id }) },

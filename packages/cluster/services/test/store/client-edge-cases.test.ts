@@ -20,7 +20,7 @@ describe('a client of the store', () => {
     for (const key of 'abc') await runTimers(client.put(key, ''));
     expect(await runTimers(client.delete({ from: 'b', to: '' }))).toMatchObject({ deleted: 0 });
     expect((await runTimers(client.range({ from: '', to: '' }))).count).toBe(0);
-    // The etcd convention, which `prefixEnd` also uses.
+    // As in etcd, a range end of '\0' means no upper bound. `prefixEnd` uses the same convention.
     expect(texts((await runTimers(client.range({ from: 'b', to: '\0' }))).kvs)).toBe('bc');
   });
 
@@ -113,7 +113,7 @@ describe('a client of the store', () => {
     expect(service.entries).toEqual([]);
   });
 
-  it('lists all pages at one revision, also if that is the latest', async () => {
+  it('lists all pages at one revision, even when asked for the latest', async () => {
     const revisions: unknown[] = [];
     const kvs = [{ key: Buffer.from('k') } as StoredKeyValue];
     const range: ReadRange<StoredKeyValue> = async ({ revision }) => {
@@ -137,7 +137,7 @@ describe('a client of the store', () => {
     await expect(runTimers(client.compact(9))).rejects.toMatchObject({ code: 'future-revision' });
   });
 
-  it('reports no remaining TTL for a revoked lease, and opens none after it is closed', async () => {
+  it('reports no remaining TTL for a revoked lease, and grants no lease after the client is closed', async () => {
     const client = storeClientOf(memoryService(store));
     const lease = await runTimers(client.lease(60_000));
     expect((await runTimers(lease.timeToLive())).left).toBeGreaterThan(50_000);

@@ -17,13 +17,13 @@ describe('a watch', () => {
   it('ends immediately when its signal is aborted, even if no member responds', async () => {
     const service = memoryService(store);
     service.status = { waitsFor: 'a2' };
-    const end = new AbortController();
+    const controller = new AbortController();
     const pendingReads = [undefined, 1].map((revision) =>
-      storeClientOf(service).watch('key', { revision, signal: end.signal }).next(),
+      storeClientOf(service).watch('key', { revision, signal: controller.signal }).next(),
     );
     for (let turns = 0; turns < 5; turns += 1) await turn();
-    end.abort();
-    // No time passes.
+    controller.abort();
+    // The fake timers are not advanced.
     for (const next of pendingReads) expect(await next).toEqual({ done: true, value: undefined });
   });
 

@@ -7,7 +7,7 @@ import { readWholeRange, withRevisionFilters } from '../../src/store/pagination.
 import { storeV2 } from '../../src/store/state-machine.js';
 import { memoryService, storeClientOf } from '../memory-service.js';
 
-/** Two clients of an upgraded store. */
+/** Two clients of a store that has been upgraded to accept version 2 commands, and the service itself. */
 function clients() {
   const service = memoryService(store);
   service.machine.apply(0, encodeEntry({ type: 'upgrade' }));
@@ -51,7 +51,7 @@ it('does not confuse lease ids with session ids', async () => {
   await expect(client.put('a', '1', { keepValue: true })).rejects.toThrow('an empty value');
 });
 
-it('runs nested transactions, whose comparisons see the state before the outermost one', async () => {
+it('runs nested transactions, whose comparisons see the state from before the outermost transaction', async () => {
   const [client] = clients();
   await client.put('old', '1');
   const inner = {

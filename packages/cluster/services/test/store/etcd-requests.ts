@@ -19,13 +19,13 @@ export function requests(count: number): readonly Request[] {
   const arrayOf = <T>(bound: number, make: () => T): readonly T[] =>
     Array.from({ length: randomBelow(bound) }, make);
   const optional = (field: Json): Json => (randomBelow(3) === 0 ? field : {});
-  const span = (ends: readonly string[], oneIn = 2): Json => ({
+  const keyRange = (ends: readonly string[], oneIn = 2): Json => ({
     key: pick(keys),
     ...(randomBelow(oneIn) === 0 && { range_end: pick(ends) }),
   });
   const put = (): Json => ({ key: pick(keys), value: pick(values), ...optional({ prev_kv: true }) });
   const range = (revision: number): Json => ({
-    ...span([...keys, base64('\0')]),
+    ...keyRange([...keys, base64('\0')]),
     ...optional({ revision: Math.max(0, revision + 1 - randomBelow(12)) }),
     ...optional({ limit: randomBelow(4) }),
     ...optional({ keys_only: true }),
@@ -33,7 +33,7 @@ export function requests(count: number): readonly Request[] {
     // etcd does not define the order of ties when sorting by anything but the key.
     ...optional({ sort_target: 'KEY', sort_order: pick(['ASCEND', 'DESCEND']) }),
   });
-  const deletion = (ends = keys): Json => ({ ...span(ends, 7), ...optional({ prev_kv: true }) });
+  const deletion = (ends = keys): Json => ({ ...keyRange(ends, 7), ...optional({ prev_kv: true }) });
   const operation = (revision: number): Json => {
     const kind = randomBelow(3);
     if (kind === 0) return { request_put: put() };
@@ -50,7 +50,7 @@ export function requests(count: number): readonly Request[] {
       { target: 'MOD', mod_revision: recent },
       { target: 'LEASE', lease: randomBelow(2) },
     ]);
-    return { ...span(keys), ...operand, result: pick(['EQUAL', 'NOT_EQUAL', 'LESS', 'GREATER']) };
+    return { ...keyRange(keys), ...operand, result: pick(['EQUAL', 'NOT_EQUAL', 'LESS', 'GREATER']) };
   };
   const request: Request = (revision) => {
     const kind = randomBelow(40);
@@ -71,11 +71,11 @@ const errors = {
   'duplicate-key': /duplicate key/,
 };
 
-const numbers = new Set(['count', 'deleted', 'create_revision', 'mod_revision', 'version', 'lease']);
+const numericFields = new Set(['count', 'deleted', 'create_revision', 'mod_revision', 'version', 'lease']);
 
 /**
- * Normalizes an etcd response to what it says about the store. etcd writes numbers as strings, and omits default
- * values.
+ * Normalizes an etcd response for comparison: keeps only the header's revision, maps error messages to codes, and
+ * parses the numbers that etcd encodes as strings. etcd omits default values.
  */
 export function normalizeResponse(response: unknown): unknown {
   if (Array.isArray(response)) return response.map(normalizeResponse);
@@ -85,7 +85,7 @@ export function normalizeResponse(response: unknown): unknown {
     return Object.entries(errors).find(([, pattern]) => pattern.test(message))?.[0] ?? message;
   const fields = Object.entries(rest).map(([name, value]) => [
     name,
-    numbers.has(name) ? Number(value) : normalizeResponse(value),
+    numericFields.has(name) ? Number(value) : normalizeResponse(value),
   ]);
   const revision = header === undefined ? {} : { revision: Number((header as Json)['revision']) };
   return { ...revision, ...Object.fromEntries(fields) };

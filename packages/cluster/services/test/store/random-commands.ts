@@ -1,4 +1,4 @@
-/** A fixed pseudo-random sequence of commands: valid ones, invalid ones, and those that need an upgrade. */
+/** A fixed pseudo-random sequence of commands: valid, invalid, and valid only after a store upgrade. */
 export function* randomCommands(count: number): Generator {
   let seed = 1;
   const randomBelow = (limit: number) => (seed = (seed * 48_271) % 2_147_483_647) % limit;

@@ -8,7 +8,7 @@ import { ReferenceStore } from './reference-store.js';
 
 type Store = ReturnType<typeof store>;
 
-it('behaves like the reference model, also on members that were restored from a snapshot', async () => {
+it('behaves like the reference model, including on members that were restored from a snapshot', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), expectMatchesModel),
     // Each run has about thirty commands, and shrinking a failure would take minutes.
@@ -20,13 +20,13 @@ async function expectMatchesModel(steps: readonly Step[]): Promise<void> {
   const model = new ReferenceStore(new Set([7, 8]));
   const first = store();
   const watchers: Watcher[] = [];
-  let copy: PendingSnapshot = { chunks: first.snapshot(), since: [] };
+  let snapshot: PendingSnapshot = { chunks: first.snapshot(), laterCommands: [] };
   for (const [i, action] of [...steps, { type: 'copy' as const }].entries()) {
     const index = 100 + i;
     if (action.type === 'subscribe') watchers.push(new Watcher(first, model, action));
     else if (action.type === 'copy') {
-      // The commands since the snapshot ran before its chunks are read, and must not appear in them.
-      const other = await restoreFrom(copy);
+      // The snapshot's chunks are read only now. They must not reflect commands that ran after it was taken.
+      const other = await restoreFrom(snapshot);
       for (const query of [
         { type: 'status' },
         { type: 'lease', lease: 7 },
@@ -35,9 +35,9 @@ async function expectMatchesModel(steps: readonly Step[]): Promise<void> {
         { ...allKeys, revision: model.compacted },
       ] as const)
         expectSame(other.query(query), first.query(query));
-      copy = { chunks: first.snapshot(), since: [] };
+      snapshot = { chunks: first.snapshot(), laterCommands: [] };
     } else if (action.type === 'range' || action.type === 'filtered-range') {
-      // These revisions count backwards from the next one.
+      // A non-zero generated revision is relative: 1 is the next revision, 2 the current one, and so on.
       const rangeQuery = {
         ...action,
         revision: action.revision && Math.max(1, model.revision + 2 - action.revision),
@@ -47,9 +47,9 @@ async function expectMatchesModel(steps: readonly Step[]): Promise<void> {
         model.query(rangeQuery),
       );
     } else {
-      const expected = action.type === 'end' ? model.end(action.lease) : model.apply(action, index);
+      const expected = action.type === 'end' ? model.endLease(action.lease) : model.apply(action, index);
       expectSame(run(first, action, index), expected);
-      copy.since.push({ command: action, index, expected });
+      snapshot.laterCommands.push({ command: action, index, expected });
       const { compacted, history, historyQuota } = first.query({ type: 'status' }) as StoreStatus;
       expectSame(compacted === model.revision || history <= historyQuota, true);
       model.compacted = compacted;
@@ -67,17 +67,17 @@ type LeaseEnd = { readonly type: 'end'; readonly lease: number };
 /** An unread snapshot, and the commands after it. */
 interface PendingSnapshot {
   readonly chunks: ReturnType<Store['snapshot']>;
-  readonly since: {
+  readonly laterCommands: {
     readonly command: CommandV2 | LeaseEnd;
     readonly index: number;
     readonly expected: unknown;
   }[];
 }
 
-async function restoreFrom({ chunks, since }: PendingSnapshot): Promise<Store> {
+async function restoreFrom({ chunks, laterCommands }: PendingSnapshot): Promise<Store> {
   const member = store();
   await member.restore(rechunk(chunks));
-  for (const { command, index, expected } of since) expectSame(run(member, command, index), expected);
+  for (const { command, index, expected } of laterCommands) expectSame(run(member, command, index), expected);
   return member;
 }
 
@@ -106,7 +106,7 @@ function attempt(work: () => unknown): unknown {
 interface WatchSpec {
   readonly range: KeyRange;
   readonly revision: number;
-  /** It unsubscribes after this many replies. */
+  /** The watcher unsubscribes after this many replies. */
   readonly repliesPerSubscription: number;
 }
 

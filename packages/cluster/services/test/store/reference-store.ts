@@ -27,12 +27,12 @@ export class ReferenceStore {
   revision = 1;
   compacted = 0;
   quota = Number.POSITIVE_INFINITY;
-  readonly open: ReadonlySet<number>;
-  /** The sessions of the detached leases. */
+  readonly openSessions: ReadonlySet<number>;
+  /** The session of each detached lease (one that outlives its client), by lease ID. */
   readonly detachedLeases: Map<string, number> = new Map();
 
   constructor(open: ReadonlySet<number>) {
-    this.open = open;
+    this.openSessions = open;
   }
 
   /** A key as of a revision. */
@@ -48,7 +48,7 @@ export class ReferenceStore {
     return latest;
   }
 
-  all(range: KeyRange, revision: number): KeyValue[] {
+  keyValuesIn(range: KeyRange, revision: number): KeyValue[] {
     const keys: Uint8Array[] = [];
     for (const { key } of this.changes)
       if (isInRange(key, range) && !keys.some((other) => equal(other, key))) keys.push(key);
@@ -59,7 +59,7 @@ export class ReferenceStore {
 
   range(query: AnyRange & RevisionBounds, now: number): StoreResult {
     const { revision = 0, limit = 0, sort = 'key', descending = false, keysOnly, countOnly } = query;
-    const inRange = this.all(query, revision === 0 ? now : revision);
+    const inRange = this.keyValuesIn(query, revision === 0 ? now : revision);
     const count = inRange.length;
     const filtered = inRange.filter(
       ({ modRevision: mod, createRevision: create }) =>
@@ -97,7 +97,7 @@ export class ReferenceStore {
   }
 
   holds({ target, result, value, ...range }: ComparisonV2, revision: number): boolean {
-    const matches = this.all(range, revision);
+    const matches = this.keyValuesIn(range, revision);
     if (matches.length === 0 && target === 'value') return false;
     const fieldByName = {
       value: 'value',
@@ -136,11 +136,11 @@ export class ReferenceStore {
         return { type: 'grant', revision, ttl: command.ttl };
       case 'revoke':
         if (!this.detachedLeases.has(command.id)) return 'lease-not-found';
-        this.end(this.detachedLeases.get(command.id) ?? 0);
+        this.endLease(this.detachedLeases.get(command.id) ?? 0);
         this.detachedLeases.delete(command.id);
         return { type: 'revoke', revision: this.revision };
       default:
-        return runsOf(command as OperationV2).some(writesTwice)
+        return executionPaths(command as OperationV2).some(writesTwice)
           ? 'duplicate-key'
           : this.run(command as OperationV2);
     }
@@ -152,8 +152,8 @@ export class ReferenceStore {
     const succeeds = ({ compare: all }: TransactionV2): boolean =>
       all.every((entry) => this.holds(entry, before));
     const branchOf = (txn: TransactionV2) => (succeeds(txn) ? txn.success : (txn.failure ?? []));
-    const plain = (entry: OperationV2): PlainOperation[] =>
-      entry.type === 'txn' ? branchOf(entry).flatMap(plain) : [entry];
+    const flatten = (entry: OperationV2): PlainOperation[] =>
+      entry.type === 'txn' ? branchOf(entry).flatMap(flatten) : [entry];
     const execute = (operation: OperationV2): StoreResult => {
       if (operation.type === 'txn') {
         const responses = branchOf(operation).map(execute);
@@ -161,21 +161,21 @@ export class ReferenceStore {
       }
       if (operation.type === 'put') {
         const prevKv = operation.prevKv === true ? this.at(operation.key, next) : undefined;
-        this.changes.push({ revision: next, ...this.put(operation) });
+        this.changes.push({ revision: next, ...this.resolvePut(operation) });
         this.revision = next;
         return { type: 'put', revision: next, prevKv };
       }
       if (operation.type !== 'delete') return this.range(operation, this.revision);
-      const prevKvs = this.all(operation, next);
+      const prevKvs = this.keyValuesIn(operation, next);
       for (const { key } of prevKvs) this.changes.push({ revision: next, key, value: undefined, lease: 0 });
       if (prevKvs.length > 0) this.revision = next;
       const result = { type: 'delete', revision: this.revision, deleted: prevKvs.length } as const;
       return operation.prevKv === true ? { ...result, prevKvs } : result;
     };
-    return this.rejection(plain(outermost)) ?? execute(outermost);
+    return this.rejection(flatten(outermost)) ?? execute(outermost);
   }
 
-  private put({
+  private resolvePut({
     key,
     value,
     lease = 0,
@@ -205,16 +205,17 @@ export class ReferenceStore {
       }
       const old = this.at(operation.key, this.revision);
       if (old === undefined && [operation.value, operation.lease].includes('keep')) return 'key-not-found';
-      const put = this.put(operation);
-      if (put.lease !== 0 && put.leaseId === undefined && !this.open.has(put.lease)) return 'lease-not-found';
+      const put = this.resolvePut(operation);
+      if (put.lease !== 0 && put.leaseId === undefined && !this.openSessions.has(put.lease))
+        return 'lease-not-found';
       growth += size(put) - size(old);
     }
-    const totalBytes = this.all(all, this.revision).reduce((sum, kv) => sum + size(kv), 0);
+    const totalBytes = this.keyValuesIn(allKeys, this.revision).reduce((sum, kv) => sum + size(kv), 0);
     return growth > 0 && totalBytes + growth > this.quota ? 'no-space' : undefined;
   }
 
-  end(lease: number): void {
-    const keys = this.all(all, this.revision).filter((kv) => kv.lease === lease);
+  endLease(lease: number): void {
+    const keys = this.keyValuesIn(allKeys, this.revision).filter((kv) => kv.lease === lease);
     if (keys.length > 0) this.revision += 1;
     for (const { key } of keys)
       this.changes.push({ revision: this.revision, key, value: undefined, lease: 0 });
@@ -244,14 +245,14 @@ export class ReferenceStore {
   }
 }
 
-const all: KeyRange = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
+const allKeys: KeyRange = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
 
 /** All sequences of plain operations that could run, for any outcome of the comparisons. */
-function runsOf(operation: OperationV2): PlainOperation[][] {
+function executionPaths(operation: OperationV2): PlainOperation[][] {
   if (operation.type !== 'txn') return [[operation]];
   return [operation.success, operation.failure ?? []].flatMap((part) =>
     part.reduce<PlainOperation[][]>(
-      (runs, entry) => runs.flatMap((run) => runsOf(entry).map((rest) => run.concat(rest))),
+      (runs, entry) => runs.flatMap((run) => executionPaths(entry).map((rest) => run.concat(rest))),
       [[]],
     ),
   );
@@ -269,8 +270,8 @@ function writesTwice(operations: readonly PlainOperation[]): boolean {
 
 function isInRange(key: Uint8Array, { key: first, rangeEnd = new Uint8Array() }: KeyRange): boolean {
   if (rangeEnd.length === 0) return equal(key, first);
-  const isLast = rangeEnd.length === 1 && rangeEnd[0] === 0;
-  return Buffer.compare(key, first) >= 0 && (isLast || Buffer.compare(key, rangeEnd) < 0);
+  const isOpenEnded = rangeEnd.length === 1 && rangeEnd[0] === 0;
+  return Buffer.compare(key, first) >= 0 && (isOpenEnded || Buffer.compare(key, rangeEnd) < 0);
 }
 
 function equal(a: Uint8Array, b: Uint8Array): boolean {

@@ -30,8 +30,8 @@ beforeAll(async () => {
 async function drive(
   options: DriveLogOptions,
   maxBehaviours?: number,
-): Promise<DriveReport & { readonly coveredActions: number }> {
-  const coveredActions = new Set<string>();
+): Promise<DriveReport & { readonly coveredTransitions: number }> {
+  const coveredTransitions = new Set<string>();
   const bounds = { acceptors, quorums: [acceptors], lastBallot: 1, lastSlot: 2, noop: 'noop' };
   const report = await driveBehaviours(
     model,
@@ -39,10 +39,10 @@ async function drive(
     behaviours.slice(0, maxBehaviours),
     {
       shrink: false,
-      onStep: (from, { label, to }) => void coveredActions.add(`${from} ${to} ${label.key}`),
+      onStep: (from, { label, to }) => void coveredTransitions.add(`${from} ${to} ${label.key}`),
     },
   );
-  return { ...report, coveredActions: coveredActions.size };
+  return { ...report, coveredTransitions: coveredTransitions.size };
 }
 
 describe('model-based test of the replicas against MCMultiPaxosLeader', () => {
@@ -51,7 +51,7 @@ describe('model-based test of the replicas against MCMultiPaxosLeader', () => {
     const report = await drive({ restart: true }, 5);
     expect(report.failure?.message).toBeUndefined();
     expect(report).toMatchObject({ verdict: 'conforms', left: 0, warnings: [] });
-    expect(report.coveredActions).toBeGreaterThan(150);
+    expect(report.coveredTransitions).toBeGreaterThan(150);
     expect(report.refusals).toBeGreaterThan(500);
   });
 

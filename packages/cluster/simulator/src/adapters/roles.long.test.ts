@@ -33,20 +33,20 @@ beforeAll(async () => {
 });
 
 /**
- * Drives the roles through behaviours that cover MCPaxosTiny, or through the first `maxBehaviours` of them. `taken` is
- * the number of distinct transitions covered.
+ * Drives the roles through behaviours that cover MCPaxosTiny, or through the first `maxBehaviours` of them. The report
+ * includes the number of distinct transitions covered.
  */
 async function drive(
   options: DriveRolesOptions,
   maxBehaviours?: number,
-): Promise<DriveReport & { readonly coveredActions: number }> {
-  const coveredActions = new Set<string>();
+): Promise<DriveReport & { readonly coveredTransitions: number }> {
+  const coveredTransitions = new Set<string>();
   const adapter = rolesAdapter({ acceptors, quorums, lastBallot: 1 }, options);
   const report = await driveBehaviours(model, adapter, behaviours.slice(0, maxBehaviours), {
     shrink: false,
-    onStep: (from, { label, to }) => void coveredActions.add(`${from} ${to} ${label.key}`),
+    onStep: (from, { label, to }) => void coveredTransitions.add(`${from} ${to} ${label.key}`),
   });
-  return { ...report, coveredActions: coveredActions.size };
+  return { ...report, coveredTransitions: coveredTransitions.size };
 }
 
 describe('model-based test of the roles against MCPaxosTiny', () => {
@@ -54,7 +54,7 @@ describe('model-based test of the roles against MCPaxosTiny', () => {
   it('takes enabled steps and rejects disabled ones, with a restart before each step', async () => {
     const report = await drive({ restart: true }, 40);
     expect(report).toMatchObject({ verdict: 'conforms', behaviours: 40, left: 0, warnings: [] });
-    expect(report.coveredActions).toBeGreaterThan(400);
+    expect(report.coveredTransitions).toBeGreaterThan(400);
     expect(report.refusals).toBeGreaterThan(100);
   });
 });

@@ -15,7 +15,7 @@ const deliver = (from: string, to: string, type: string, bal?: number): Move => 
   ...(bal === undefined ? {} : { bal }),
 });
 
-/** Applies moves, and asserts that each is enabled. */
+/** Creates a simulated cluster and applies the moves (scheduler steps), asserting that each is enabled. */
 function worldAfter(moves: readonly Move[], options: Parameters<typeof openWorld>[1] = {}): World {
   const world = openWorld(cluster, options);
   for (const move of moves) expect([move, world.apply(move)]).toEqual([move, true]);
@@ -29,7 +29,7 @@ const actions = (world: World): readonly (string | undefined)[] =>
 const unsyncedPromise: readonly Move[] = [propose, sync('a1'), deliver('a1', 'a2', '1a')];
 
 describe('effects wait for the sync', () => {
-  it('trace events and messages', () => {
+  it('trace events and messages are held until the sync', () => {
     const world = worldAfter([propose]);
     expect(actions(world)).toEqual([]);
     expect(world.messages).toEqual([]);
@@ -40,7 +40,7 @@ describe('effects wait for the sync', () => {
     expect(world.node('a1').waiting).toBe(0);
   });
 
-  it('timers', () => {
+  it('timers start only after the sync', () => {
     expect(worldAfter([propose]).node('a1').timer('proposer')).toBeUndefined();
     expect(
       worldAfter([propose, sync('a1')])
@@ -94,13 +94,13 @@ describe('a crash', () => {
     }
   });
 
-  it('between ledger and trace: the action is traced on restart', () => {
+  it('between the WAL sync and the trace write: the action is traced on restart', () => {
     const crashed = worldAfter([...unsyncedPromise, { move: 'crash', node: 'a2', between: 'ledger' }]);
     expect(actions(crashed)).toEqual(['Phase1a']);
     expect(actions(restarted({ between: 'ledger' }))).toEqual(['Phase1a', 'Phase1b']);
   });
 
-  it('between trace and send: the action is traced once, and nothing is sent', () => {
+  it('between the trace write and the send: the action is traced once, and nothing is sent', () => {
     const crashed = worldAfter([...unsyncedPromise, { move: 'crash', node: 'a2', between: 'trace' }]);
     expect(actions(crashed)).toEqual(['Phase1a', 'Phase1b']);
     expect(crashed.messages.map(({ to }) => to)).toEqual(['a1', 'a3']);
@@ -131,7 +131,7 @@ describe('a failed sync', () => {
   const crash: Move = { move: 'crash', node: 'a2' };
   const restart: Move = { move: 'restart', node: 'a2' };
 
-  it('leaves records that are readable but not durable until the ledger is rewritten', () => {
+  it('leaves records that are readable but not durable until the WAL is rewritten', () => {
     const world = worldAfter([...unsyncedPromise, failed]);
     expect(world.node('a2').records()).toEqual([{ type: 'promise', bal: 0 }]);
     expect(world.node('a2').disk.durable).toBeLessThan(world.node('a2').disk.length);
@@ -181,7 +181,7 @@ describe('a failed sync', () => {
     expect(violations).toEqual([]);
   });
 
-  it('violates agreement if recovery only retries the sync instead of rewriting the ledger', () => {
+  it('violates agreement if recovery only retries the sync instead of rewriting the WAL', () => {
     const { violations } = worldAfter(conflictingProposals, {
       protocol: { ...productionProtocol, replaceSteps: ['sync'] },
     }).run();
@@ -240,7 +240,7 @@ it('onMove reports the result of every move', () => {
   expect(results[2]?.[1].message).toEqual({ type: '1a', bal: 0 });
 });
 
-it('a corrupt ledger stops the node', () => {
+it('a corrupt WAL stops the node', () => {
   const readLedger: typeof productionProtocol.readLedger = (bytes) => ({
     ...productionProtocol.readLedger(bytes),
     rest: 'damaged',

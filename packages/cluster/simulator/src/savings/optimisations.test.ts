@@ -18,14 +18,14 @@ describe("the measured savings match the protocol's analysis", () => {
 
   it('rejections: a proposer does not wait for a timeout', () => {
     const { retry, tries, backoff } = defaultTiming;
-    const rest = backoff.least / messageDelayMs + 4;
-    expect(rejections?.with.delays).toBe(2 + rest);
-    expect(rejections?.without.delays).toBe((tries * retry) / messageDelayMs + rest);
+    const retryDelays = backoff.least / messageDelayMs + 4;
+    expect(rejections?.with.delays).toBe(2 + retryDelays);
+    expect(rejections?.without.delays).toBe((tries * retry) / messageDelayMs + retryDelays);
     // One node is down: it receives messages but sends none.
-    const ballot = broadcast + 3 + broadcast + 4 * broadcast;
-    expect(rejections?.with.messages).toBe(broadcast + 3 + ballot);
+    const ballotMessages = broadcast + 3 + broadcast + 4 * broadcast;
+    expect(rejections?.with.messages).toBe(broadcast + 3 + ballotMessages);
     // The proposer's requests for promises and its learner's requests for votes go unanswered.
-    expect(rejections?.without.messages).toBe(2 * tries * broadcast + ballot);
+    expect(rejections?.without.messages).toBe(2 * tries * broadcast + ballotMessages);
   });
 
   it('a single phase 1 is amortized over ten commands', () => {
@@ -36,13 +36,13 @@ describe("the measured savings match the protocol's analysis", () => {
     });
   });
 
-  it('sending votes to all learners saves one delay and costs more messages', () => {
+  it('sending votes to all learners saves one message delay and costs more messages', () => {
     expect(learners?.without).toEqual({ messages: 5 * broadcast, delays: 5 });
     expect(learners?.with).toEqual({ messages: 3 * broadcast + allToAll, delays: 4 });
   });
 
   it('smaller quorums: the leader needs only the vote of the nearby node', () => {
-    // Phase 1 and the first command go to all nodes. The three distant nodes are three delays away.
+    // Phase 1 and the first command go to all nodes. The three distant nodes are three message delays away.
     const first = 4 * broadcast;
     expect(quorums?.without).toEqual({ messages: (first + 9 * 2 * 2) / 10, delays: (6 + 10 * 6) / 10 });
     expect(quorums?.with).toEqual({ messages: (first + 9 * 2) / 10, delays: (6 + 10 * 2) / 10 });

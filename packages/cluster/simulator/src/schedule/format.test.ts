@@ -30,9 +30,9 @@ it.each([
     learning: { type: 'set', learners: ['a1'] },
   }),
   clusterOf(['a1', 'a2'], { quorums: { type: 'explicit', quorums: [['a1']] } }),
-])('a schedule round-trips', (of) => {
+])('a schedule round-trips', (original) => {
   for (const seed of [undefined, 17]) {
-    const schedule = { cluster: of, moves: moves.slice(0, 2), ...(seed === undefined ? {} : { seed }) };
+    const schedule = { cluster: original, moves: moves.slice(0, 2), ...(seed === undefined ? {} : { seed }) };
     expect(readSchedule(scheduleText(schedule))).toEqual(schedule);
   }
 });

@@ -3,7 +3,7 @@ import { reduce, without } from './shrink.js';
 
 const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, i) => i);
 
-it('without removes a range', () => {
+it('without() removes a range', () => {
   expect(without([1, 2, 3, 4], 1, 2)).toEqual([1, 4]);
 });
 
@@ -26,7 +26,7 @@ it('reduce returns a 1-minimal list, even if items can only be removed in pairs'
   for (const i of result.keys()) expect(even(without(result, i, 1))).toBe(false);
 });
 
-it('reduce continues from the list that the attempt returns', () => {
+it('reduce continues from the list that its callback returns', () => {
   const result = reduce(numbers(20), (candidate) =>
     candidate.includes(5) ? candidate.filter((item) => item <= 5) : undefined,
   );

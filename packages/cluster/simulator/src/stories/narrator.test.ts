@@ -98,7 +98,7 @@ describe('narrateSchedule', () => {
     expect(narrate([deliver('a1', 'a2', '1a', 0), sync('a1'), { move: 'restart', node: 'a1' }])).toEqual([]);
   });
 
-  it('shows ledger entries in the parliament vocabulary', () => {
+  it('shows WAL records as ledger entries in the terminology of "The Part-Time Parliament"', () => {
     const moves = [...started, deliver('a1', 'a2', '1a', 0), sync('a2')];
     expect(narrate(moves, { words: 'parliament' })).toEqual([
       'a1 wants to pass "A", and calls an election: NextBallot(0). Ledger entry: I called ballot 0.',

@@ -16,15 +16,16 @@ import {
   successor,
 } from './world.js';
 
+// specs/study has TLA+ models of candidate consensus algorithms. A program is a model's TypeScript implementation.
 const dir = resolve(import.meta.dirname, '../../../../../specs/study');
 
-interface Entry {
+interface Algorithm {
   readonly model: string;
   readonly fails: { readonly [property: string]: number | 'endless' };
 }
 
 const { algorithms } = JSON.parse(readFileSync(`${dir}/study.json`, 'utf8')) as {
-  readonly algorithms: readonly Entry[];
+  readonly algorithms: readonly Algorithm[];
 };
 
 const keysOf = (value: TlaValue | undefined): readonly string[] =>
@@ -90,7 +91,7 @@ function firstDifference(graph: StateGraph, system: StudySystem): unknown {
   return undefined;
 }
 
-/** These models are too large or have no program. Their programs are shared with models that are tested. */
+/** Each of these models either has no program, or is too large and shares its program with a tested model. */
 const skippedModels = new Set([
   'MajorityThreeValues',
   'MajorityOfFour',

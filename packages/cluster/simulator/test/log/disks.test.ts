@@ -90,7 +90,7 @@ describe('retrying a failed sync', () => {
 
   it('is safe if the node rewrites its WAL on restart', () => expectLog(play(replaceSteps), nodes, ['a']));
 
-  it('loses a vote that others rely on if it does not', () => {
+  it('loses a vote that others rely on if the node does not rewrite its WAL', () => {
     expect(play([]).world.journal.violations).toMatchObject([{ type: 'durability' }]);
   });
 });

@@ -26,7 +26,7 @@ it('a stale snapshot that arrives after a leader change is ignored', () => {
   const sent = (): readonly (number | undefined)[] =>
     scenario.world.network.flights.flatMap(({ message }) => (message.type === 'state' ? [message.slot] : []));
   expect(sent()).toContain(10);
-  // The leader crashes. Its successor has the whole log, and catches the lagging node up batch by batch.
+  // The leader crashes. Its successor has the whole log, and sends it to the lagging node batch by batch.
   scenario.world.apply({ move: 'crash', node: old });
   scenario.run(60);
   expect(scenario.leader()).not.toBe(old);
@@ -62,17 +62,17 @@ it('a permanently slow follower neither delays commands nor prevents compaction'
     scenario.paused[isPaused ? 'add' : 'delete'](slow);
     scenario.propose(other, command);
     scenario.run(1);
-    // Commands do not wait for it.
+    // Commands do not wait for the slow follower.
     expect([command, scenario.outcome(command)]).toEqual([command, 'executed']);
     if (i % 10 === 9) for (const node of nodes) scenario.world.apply({ move: 'snapshot', node });
-    // The other nodes do not retain the log for it.
+    // The other nodes do not retain the log for the slow follower.
     maxRecords = Math.max(
       maxRecords,
       ...[leader, other].map((node) => scenario.world.node(node).replica.checkpoint().length),
     );
   }
   expect(maxRecords).toBeLessThan(40);
-  // It catches up through snapshots.
+  // The slow follower catches up through snapshots.
   const installed = scenario.world.journal.events.filter(({ action }) => action === 'Install');
   expect(installed.map(({ process }) => process)).toEqual(installed.map(() => slow));
   expect(installed.length).toBeGreaterThan(3);

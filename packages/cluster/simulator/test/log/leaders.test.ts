@@ -27,7 +27,7 @@ it('a deposed leader that resumes after a pause serves neither reads nor writes'
   scenario.propose(next, 'second');
   scenario.run(2);
   const ballots = scenario.ballots();
-  // It still considers itself the leader, and a client submits a linearizable read.
+  // The old leader has not noticed that it was deposed, and a client submits a linearizable read.
   expect(scenario.world.node(old).replica.status.role).toBe('leading');
   scenario.paused.delete(old);
   scenario.world.apply({ move: 'read', node: old });
@@ -43,18 +43,18 @@ it('a deposed leader that resumes after a pause serves neither reads nor writes'
 
 it('a node that returns from a partition does not depose a healthy leader', () => {
   const { scenario, old, followers } = withLeader();
-  const [lost, other] = followers;
+  const [isolated, other] = followers;
   const ballots = scenario.ballots();
-  for (const node of [old, other]) scenario.blocked.add(`${lost}>${node}`).add(`${node}>${lost}`);
+  for (const node of [old, other]) scenario.blocked.add(`${isolated}>${node}`).add(`${node}>${isolated}`);
   scenario.run(100);
-  // At first the partition heals except for the link from the leader to this node.
+  // At first the partition heals except for the link from the leader to the isolated node.
   scenario.blocked.clear();
-  scenario.blocked.add(`${old}>${lost}`);
+  scenario.blocked.add(`${old}>${isolated}`);
   scenario.run(40);
   scenario.blocked.clear();
   scenario.run(40);
   expect([scenario.leader(), scenario.ballots()]).toEqual([old, ballots]);
-  scenario.propose(lost, 'second');
+  scenario.propose(isolated, 'second');
   scenario.run(3);
   expectLog(scenario, nodes, ['first', 'second']);
 });
@@ -63,7 +63,7 @@ it('a partial partition does not make two nodes depose each other repeatedly', (
   const { scenario, old, followers } = withLeader();
   const [partitioned, bridge] = followers;
   const ballots = scenario.ballots();
-  // Both nodes can reach only the third one.
+  // The leader and one follower cannot reach each other, but both can reach the other follower.
   scenario.blocked.add(`${old}>${partitioned}`).add(`${partitioned}>${old}`);
   const commands = Array.from({ length: 20 }, (_, i) => `c${i}`);
   for (const command of commands) {

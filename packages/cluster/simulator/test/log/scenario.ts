@@ -24,10 +24,13 @@ export function expectLog({ world }: Scenario, ids: readonly string[], commands:
 /** A three-node cluster, n1 to n3, with controls for scripted faults. */
 export interface Scenario {
   readonly world: LogWorld;
-  /** Blocked links, such as `n1>n2`. The next three fields list paused processes, hanging disks and failing disks. */
+  /** Blocked links, such as `n1>n2`. */
   readonly blocked: Set<string>;
+  /** Nodes whose process is paused. */
   readonly paused: Set<string>;
+  /** Nodes whose disk syncs hang. */
   readonly hanging: Set<string>;
+  /** Nodes whose disk syncs fail. */
   readonly failing: Set<string>;
   /** Message types that are held in flight. */
   readonly held: Set<string>;

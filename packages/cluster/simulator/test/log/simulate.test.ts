@@ -30,7 +30,7 @@ const losesState: LogProtocol = {
 };
 
 describe('simulateLog', () => {
-  it('conforms with all faults and with none', () => {
+  it('conforms to the specification, with all faults enabled and with none', () => {
     for (let seed = 1; seed <= 8; seed += 1) expectConforms(run(seed));
     const faultFree = run(1, { faults: noFaults, cluster: clusterOf([...nodes, 'n4', 'n5']) });
     expectConforms(faultFree);
@@ -46,17 +46,17 @@ describe('simulateLog', () => {
   });
 
   it('detects a replica that loses its votes, and shrinks the run', () => {
-    const isForgotten = ({ violations }: LogRun): boolean => violations[0]?.type === 'durability';
+    const violatesDurability = ({ violations }: LogRun): boolean => violations[0]?.type === 'durability';
     let seed = 1;
-    while (!isForgotten(run(seed, { protocol: losesState }))) seed += 1;
+    while (!violatesDurability(run(seed, { protocol: losesState }))) seed += 1;
     const candidate = run(seed, { protocol: losesState });
-    const { run: short } = shrinkLog(candidate, isForgotten, { protocol: losesState, replays: 300 });
+    const { run: short } = shrinkLog(candidate, violatesDurability, { protocol: losesState, replays: 300 });
     expect(short.violations[0]?.message).toMatch(/^n\d had (?:voted for|promised) .* but restarted with/);
     expect(short.schedule.moves.length).toBeLessThan(100);
   });
 });
 
-describe('the election check', () => {
+describe('the election liveness check', () => {
   const faults = new Set(['crash', 'slow-disk'] as const);
   const withInputs = (change: (input: LogInput) => readonly LogInput[]): LogProtocol => ({
     ...productionLogProtocol,
