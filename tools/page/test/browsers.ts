@@ -30,7 +30,7 @@ export function launch({ name, path = '' }: (typeof browsers)[number]): Promise<
     headless: true,
     timeout: timeoutMs,
     args: name === 'chrome' ? ['--no-sandbox', '--disable-background-networking'] : [],
-    // The driver disables this policy by default, which would let the tests pass when the page fails for users.
+    // Puppeteer disables the strict origin policy by default, which would let the tests pass when the page fails for users.
     extraPrefsFirefox: { 'security.fileuri.strict_origin_policy': true, 'app.normandy.enabled': false },
   });
 }

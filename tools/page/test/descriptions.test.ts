@@ -45,8 +45,8 @@ it('explains a broken promise, and points to the promise and to the vote that br
 });
 
 /**
- * Lays out a trace with its folds closed. `visible` has the line number of each row, and the negated length of each
- * fold.
+ * Lays out a trace with all folds (collapsible ranges of steps) closed. `visible` has the line number of each visible
+ * step, and the negated length of each fold.
  */
 async function layOutFolded(text: string, modelSource: Parameters<typeof validateTraceFiles>[1]) {
   const result = await validateTraceFiles([{ name: 'log', bytes: Buffer.from(text) }], modelSource);
@@ -92,7 +92,7 @@ it('keeps the cause of a divergence visible for any specification, and omits sta
   ]);
 });
 
-it('reports that a trace is allowed only if it conforms', async () => {
+it('words the verdict differently for a conforming and an inconclusive trace', async () => {
   const { report, steps, allowed } = await validate('paxos.ndjson');
   expect(verdictText(report)).toBe('The trace conforms to Paxos (7 events).');
   expect(steps).toHaveLength(allowed);
@@ -102,8 +102,8 @@ it('reports that a trace is allowed only if it conforms', async () => {
 
 it('explains a proposal of an unsafe value', async () => {
   const { report, ...result } = await validate('paxos-other-value.ndjson');
-  const board = toBallotState(stateAfter({ report, ...result }, result.allowed) ?? {});
-  expect(report.divergence && explainDivergence(report.divergence, board).text).toBe(
+  const ballotState = toBallotState(stateAfter({ report, ...result }, result.allowed) ?? {});
+  expect(report.divergence && explainDivergence(report.divergence, ballotState).text).toBe(
     'Ballot 1 proposed v2 although a promise reported a vote for another value.',
   );
 });
@@ -142,7 +142,7 @@ it('replays a schedule in a simulated cluster', () => {
   expect(ballots).toBe(2);
 });
 
-it('plays every branch of every story to its end', () => {
+it('plays every story to its end, including each alternative ending', () => {
   for (const story of stories) {
     for (const name of [undefined, ...storyBranches(story).map((branch) => branch.name)]) {
       const items = storyItems(story, name);

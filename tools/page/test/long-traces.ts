@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
- * The forgotten-promise trace with 600 stuttering steps after each event. Line n of the original becomes line 601 * (n
- * - 2) + 2.
+ * The forgotten-promise trace with 600 stuttering steps after each event.
+ * Line n of the original becomes line 601 * (n - 2) + 2.
  */
 export function longForgottenPromise(): string {
   const file = join(import.meta.dirname, '../../../traces/executions/paxos-forgotten-promise.ndjson');

@@ -34,7 +34,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
   });
   afterAll(async () => browser.close());
 
-  it('explains the forgotten-promise trace and its location', async () => {
+  it('explains the divergence in the forgotten-promise trace, and shows its location', async () => {
     const { page, errors } = await open(browser, '#logs');
     await expectText(page, 'a2 voted in ballot 0 after it had promised ballot 1.');
     await expectText(page, 'Paxos.tla:117');
@@ -61,7 +61,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'Enabled steps');
     await press(page, 'Find counterexample');
     await expectText(page, 'Agreement is violated.');
-    // The graph also labels the remaining value with text.
+    // A state in which only one value can still be decided has a text label as well as a colour.
     await press(page, 'Reset');
     await page.waitForSelector('.valence-graph text');
   });
@@ -80,7 +80,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'Step 2, Phase2b(a1), is not enabled');
   });
 
-  it('gives the verdict on a trace with many ballots without waiting for suggestions', async () => {
+  it('gives the verdict on a trace with many ballots without waiting for the search for missing events', async () => {
     const { page, errors } = await open(browser, '');
     await drop(page, {
       'run.ndjson': readFileSync(join(import.meta.dirname, 'many-ballots.ndjson'), 'utf8'),
@@ -109,9 +109,9 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     });
     await expectText(page, 'No enabled step changes the state.');
     await press(page, 'Edit');
-    const type = async (name: string, up: number, text: string): Promise<void> => {
+    const type = async (name: string, linesUp: number, text: string): Promise<void> => {
       await (await page.waitForSelector(`[aria-label="${name}"]`))?.click();
-      for (let line = 0; line < up; line++) await page.keyboard.press('ArrowUp');
+      for (let line = 0; line < linesUp; line++) await page.keyboard.press('ArrowUp');
       await page.keyboard.press('End');
       await page.keyboard.type(text);
     };
@@ -160,10 +160,10 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'A is chosen.');
     const saved = await page.evaluate(async () => {
       const captured = new Promise<string>((resolve) => {
-        const make = URL.createObjectURL.bind(URL);
+        const createObjectURL = URL.createObjectURL.bind(URL);
         URL.createObjectURL = (blob) => {
           void (blob as Blob).text().then(resolve);
-          return make(blob);
+          return createObjectURL(blob);
         };
       });
       [...document.querySelectorAll('button')]
@@ -196,7 +196,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'm3: Phase2b(');
   });
 
-  it('plays a story and lets the user leave it', async () => {
+  it('plays a story and lets the user take over the simulation', async () => {
     const { page } = await open(browser, '#stories/duel');
     await expectText(page, 'Duelling proposers livelock.');
     await page.keyboard.press('ArrowRight');
@@ -309,8 +309,8 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
     const { page } = await open(browser, '#logs');
     const outcomes = await page.evaluate(async (url) => {
-      const work = `fetch(${JSON.stringify(url)}).then(() => postMessage('sent'), () => postMessage('refused'))`;
-      const worker = new Worker(URL.createObjectURL(new Blob([work])));
+      const workerScript = `fetch(${JSON.stringify(url)}).then(() => postMessage('sent'), () => postMessage('refused'))`;
+      const worker = new Worker(URL.createObjectURL(new Blob([workerScript])));
       const fromWorker = new Promise((resolve) =>
         worker.addEventListener('message', ({ data }) => resolve(data)),
       );

@@ -87,7 +87,7 @@ describe('generated specifications and traces', () => {
   );
   const cases = fc.record({
     names: fc.uniqueArray(awkwardNames, { minLength: 2, maxLength: 3 }),
-    // The page treats the names of Paxos specially, so another specification that uses them must still work.
+    // The page special-cases Paxos's action and variable names. Other specifications that use them must still work.
     action: fc.constantFrom('Take', 'Phase1a', 'Phase1b', 'Phase2a', 'Phase2b', 'VoteFor'),
     count: fc.constantFrom('count', 'maxBal'),
     log: fc.constantFrom('log', 'msgs', 'votes'),
@@ -152,7 +152,7 @@ describe('a trace', () => {
   it('may have a parameter that is not an identifier', async () => {
     const { html } = await open({ ...deskFiles, 'run.ndjson': deskTrace(sit('node-1'), sit('node-2')) });
     expect(headingOf(html)).toBe('Line 3 diverges from the specification: Sit(node-2).');
-    // The page does not have the specification of an embedded report.
+    // The view gets only the report, without the specification, so it cannot offer to explore the model.
     expect(html).not.toContain('Explore from here');
   });
 
@@ -165,7 +165,7 @@ describe('a trace', () => {
     expect(html).toContain(`m.bal<b>${ballot}</b>`);
   });
 
-  it('has a lane for each of its processes, and none without them', async () => {
+  it('has one lane per process, and no lanes if its events name no process', async () => {
     const lanes = async (...events: readonly unknown[]) =>
       traceRows((await open({ ...deskFiles, 'run.ndjson': deskTrace(...events) })).result, undefined).map(
         ({ lane }) => lane,
@@ -174,7 +174,7 @@ describe('a trace', () => {
     expect(await lanes(sit('node-1'), sit('node-2'))).toEqual(['', '']);
   });
 
-  it('that violates an invariant names it, and marks the step', async () => {
+  it('that violates an invariant is shown with the name of the invariant and the violating step', async () => {
     const cfg = `${deskCfg} INVARIANT Empty`;
     const { html } = await open({ ...deskFiles, 'Desk.cfg': cfg, 'run.ndjson': deskTrace(sit('node-1')) });
     expect([headingOf(html), redRows(html)]).toEqual(['Empty is violated at line 2.', [2]]);

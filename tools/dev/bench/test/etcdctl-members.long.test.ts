@@ -39,14 +39,14 @@ const rowOf = ({ id, address, etcd }: MemberInfo): readonly unknown[] => [
  */
 async function awaitMemberList(
   ctl: Etcdctl,
-  places: readonly MemberInfo[],
+  members: readonly MemberInfo[],
 ): Promise<(member: MemberInfo) => string> {
   return vi.waitFor(async () => {
     const rows = (await tableOf(ctl, 'member list')).toSorted((a, b) =>
       String(a[2]).localeCompare(String(b[2])),
     );
-    expect(rows).toEqual(places.map(rowOf));
-    return (member: MemberInfo) => rows[places.indexOf(member)]?.[0] ?? '';
+    expect(rows).toEqual(members.map(rowOf));
+    return (member: MemberInfo) => rows[members.indexOf(member)]?.[0] ?? '';
   }, waitOptions);
 }
 
@@ -70,15 +70,15 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
     const hashes = async (): Promise<readonly unknown[]> =>
       (await tableOf(ctl, 'endpoint hashkv')).map(([, hash]) => hash);
     // A member may lag briefly.
-    const agreed = (): Promise<unknown> =>
+    const awaitCommonHash = (): Promise<unknown> =>
       vi.waitFor(async () => {
         const all = await hashes();
         expect(all).toEqual(initial.map(() => all[0]));
         return all[0];
       }, waitOptions);
-    const before = await agreed();
+    const before = await awaitCommonHash();
     await ctl('put fig 2');
-    await vi.waitFor(async () => expect(await agreed()).not.toBe(before), waitOptions);
+    await vi.waitFor(async () => expect(await awaitCommonHash()).not.toBe(before), waitOptions);
     expect((await tableOf(ctl, 'endpoint hashkv --rev=2')).map(([, hash]) => hash)).toEqual([
       before,
       before,
@@ -97,7 +97,7 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
     }, waitOptions);
   });
 
-  it('adds, promotes, moves and removes members', async () => {
+  it('adds, promotes, updates and removes members', async () => {
     const members = await startCluster(1);
     const [first, second, third, spare] = [...members.initial, ...members.spares] as [
       MemberInfo,
@@ -182,16 +182,16 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
 
   it('requires a client certificate with TLS, and rejects user and role commands', async () => {
     const { initial, folder } = await startCluster(1, { isSecure: true });
-    const authority = `--cacert=${join(folder, 'ca.pem')}`;
+    const caOption = `--cacert=${join(folder, 'ca.pem')}`;
     const ctl = etcdctlAt(
       initial,
-      authority,
+      caOption,
       `--cert=${join(folder, 'cert.pem')}`,
       `--key=${join(folder, 'key.pem')}`,
     );
     await expectPrinted(ctl, ['put fig 1', 'OK'], ['member list', /, https:\/\/[\d.:]+, false$/]);
     // etcdctl retries until its timeout.
-    for (const options of [[authority], []])
+    for (const options of [[caOption], []])
       await expectPrinted(etcdctlAt(initial, ...options, '--dial-timeout=2s', '--command-timeout=2s'), [
         'put fig 2',
         /^Error: .*\n\[\d\]$/,

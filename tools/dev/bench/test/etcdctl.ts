@@ -8,7 +8,7 @@ export interface RunningCommand {
   readonly child: ChildProcess;
   /** Waits until the whole output matches. */
   expectOutput(expected: string | RegExp, timeout?: number): Promise<string>;
-  /** Resolves with the output. After a failure, the error and the exit code in brackets follow. */
+  /** Resolves with stdout and stderr, followed by the exit code in brackets if the command failed. */
   readonly ended: Promise<string>;
 }
 

@@ -24,7 +24,7 @@ import {
   waitOptions,
 } from './cluster.js';
 
-/** An event printed by ../etcd/recipes. */
+/** An event printed by the Go clients in ../etcd/recipes. `history` names the workload that it belongs to. */
 type RecordedEvent = HistoryEvent & { readonly history: string };
 
 interface Kv {
@@ -33,7 +33,7 @@ interface Kv {
   readonly modRevision: number;
 }
 
-/** Three accounts. A transfer returns the previous balances of the two that it changes. */
+/** Three accounts. A transfer returns the previous balances of the two accounts involved. */
 const bank: Model<readonly number[]> = {
   name: 'bank',
   init: [0, 0, 0],
@@ -55,8 +55,8 @@ const models = {
 } as Record<string, Model>;
 
 /**
- * The number of further calls that must succeed before a member is killed, and again before it restarts. `expiry` is
- * excluded, because a lease takes seconds to expire.
+ * The number of calls per workload that must succeed before a member is killed, and again before it restarts.
+ * `expiry` is excluded, because a lease takes seconds to expire.
  */
 const callsPerStage = { keys: 30, leasing: 30, ordering: 30, stm: 10, mutex: 10, election: 10, leader: 10 };
 
@@ -102,7 +102,7 @@ const checkHistory = (name: string, events: readonly RecordedEvent[]): string =>
   return verdict.type === 'not-linearizable' ? drawText(verdict) : verdict.type;
 };
 
-/** The changes that a mirror received, in order. */
+/** The changes that a mirror (a client of etcd's `mirror` package) received, in order. */
 const changesOf = (name: string): readonly Kv[] =>
   responses('mirror').flatMap(({ process, f, value }) =>
     process === name && f === 'change' ? (value as Kv[]) : [],
@@ -110,7 +110,7 @@ const changesOf = (name: string): readonly Kv[] =>
 
 describe.skipIf(!hasGo)(`etcd's Go packages, while members are killed${goSuffix}`, () => {
   const cleanups: (() => unknown)[] = [];
-  afterAll(() => Promise.all(cleanups.map((end) => end())));
+  afterAll(() => Promise.all(cleanups.map((cleanup) => cleanup())));
   beforeAll(async () => {
     const program = buildGoProgram('recipes');
     const members = await startEtcdCluster(3);

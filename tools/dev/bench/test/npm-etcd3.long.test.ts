@@ -96,11 +96,11 @@ it('elects the next candidate when the leader resigns', async () => {
 });
 
 it('loses no update in conflicting transactions', async () => {
-  const count = (client: Etcd3) =>
+  const increment = (client: Etcd3) =>
     client
       .stm({ retries: 100 })
       .transact(async (stm) => stm.put('count').value(((await stm.get('count').number()) ?? 0) + 1));
-  await Promise.all([ada, bob].flatMap((client) => Array.from({ length: 5 }, () => count(client))));
+  await Promise.all([ada, bob].flatMap((client) => Array.from({ length: 5 }, () => increment(client))));
   expect(await ada.get('count').number()).toBe(10);
 });
 

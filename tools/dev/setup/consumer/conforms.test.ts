@@ -52,7 +52,7 @@ it('validates traces against a state graph', async () => {
   expect([...labels]).toEqual(['Flip']);
 });
 
-it('drives a program and finds the shortest behaviour that it violates', async () => {
+it('runs model-based tests on a program, and shrinks a failure to the shortest behaviour', async () => {
   const { writeFileSync } = await import('node:fs');
   writeFileSync('Flip.tla', module);
   writeFileSync('Flip.cfg', 'INIT Init NEXT Flip');

@@ -1,4 +1,5 @@
-// Enforces the dependency rules of ARCHITECTURE.md. Every selection throws when it is empty, so a move cannot disable a rule.
+// Enforces the dependency rules of ARCHITECTURE.md. A file pattern that matches nothing throws, so moving files
+// cannot silently disable a rule.
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import ts from 'typescript6';
@@ -36,7 +37,10 @@ const allowedDependencies: Record<string, string> = {
   'packages/cluster/services': 'runtime log',
 };
 
-/** For each group, the groups that it may import. The refinements and `models` are directly under `packages`. */
+/**
+ * For each group of packages, the groups that it may import. The TLA+ transcriptions and `models` are directly
+ * under `packages`.
+ */
 const allowedGroups: Record<string, RegExp> = {
   'packages/shared': /^packages\/shared$/,
   'packages/checker': /^packages\/(?:checker|shared)$/,
@@ -66,7 +70,7 @@ interface Import {
   readonly kind: 'static' | 'dynamic' | 'type';
 }
 
-// Vitest wraps the module in a proxy, which is too slow to go through for every node.
+// Vitest wraps the module in a proxy, which is too slow to access for every AST node.
 const {
   forEachChild,
   isCallExpression,
@@ -222,7 +226,7 @@ it('the CLI loads the self-check packages only on demand', () => {
     }
   };
   visit((target) => target.startsWith('tools/selfcheck/'));
-  // A command.ts is loaded for the help, so it must not be among them either.
+  // Every command.ts is loaded to print the help, so it must not load a self-check package eagerly.
   const isSelfCheckHandler = (file: string) =>
     /^tools\/trace\/src\/selfcheck\/.*(?<!\/command\.ts)$/.test(file);
   expect([...eager].filter((file) => !isSelfCheckHandler(file))).toEqual([

@@ -38,7 +38,7 @@ it('Turborepo uses the pinned pnpm when npm starts it', () => {
   expect(`pnpm@${manifestOf('tools/dev/setup').devDependencies.pnpm}`).toBe(manifestOf('.').packageManager);
 });
 
-describe('in a copy of the clone', () => {
+describe('in a copy of the repository', () => {
   let copy = '';
 
   beforeAll(() => {

@@ -50,7 +50,7 @@ describe('breakingChanges', () => {
     expect(breakingChanges(before, api(options, output))).toEqual([`lib: run${problem}`]);
   });
 
-  it('reports a removed export, and rejects an empty record', () => {
+  it('reports a removed export, and rejects an empty baseline', () => {
     const empty: Api = { exports: {}, types: {} };
     expect(breakingChanges(before, empty)).toEqual(['lib: run is no longer exported']);
     expect(() => breakingChanges(empty, before)).toThrow('no exports');

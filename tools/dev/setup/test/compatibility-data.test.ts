@@ -21,7 +21,7 @@ async function read(member: StoreMember, revision?: number): Promise<unknown> {
   return 'kvs' in reply ? reply.kvs.map(({ key, value }) => `${String(key)}=${String(value)}`) : reply;
 }
 
-describe.each(recorded<MemberSample>('member.json'))('the member sample of %s', (_, sample) => {
+describe.each(recorded<MemberSample>('member.json'))('the sample member data written by %s', (_, sample) => {
   it('has a snapshot, a log, sessions, leases and etcd metadata', () => {
     expect(Object.keys(sample.files).join()).toMatch(/segment\..*snapshot\..*backup/);
     const { sessions, leases, notes, revisions } = sample.member;
@@ -34,7 +34,7 @@ describe.each(recorded<MemberSample>('member.json'))('the member sample of %s', 
     const { member, restored } = await readMemberSample(thisClone, sample.files);
     const { size, ...content } = sample.member;
     expect(member).toEqual({ ...content, size: expect.objectContaining(size) });
-    // Only the latest state is compared, because 4f5dd073 discarded the history when it restored a backup.
+    // Only the latest state is compared, because release 4f5dd073 discarded the history when it restored a backup.
     const { history: _history, compacted: _compacted, ...latest } = sample.restored.size;
     expect(restored).toEqual({
       ...sample.restored,
@@ -45,7 +45,7 @@ describe.each(recorded<MemberSample>('member.json'))('the member sample of %s', 
 });
 
 // store.json holds a backup and a data directory. The backup was taken at revision 5, after `put pears 12`, `put pears 11`,
-// `put plums 3` and `delete pears`. The directory was restored from it by the same version, which then ran `put figs 7`.
+// `put plums 3` and `delete pears`. The same version then restored the backup into the directory and ran `put figs 7`.
 describe.each(recorded<Files>('store.json'))('a store written by %s', (version, files) => {
   const compacted = { code: 'compacted' };
 
@@ -61,20 +61,20 @@ describe.each(recorded<Files>('store.json'))('a store written by %s', (version, 
       await expect(read(member, 6)).rejects.toMatchObject(compacted);
     }));
 
-  it('opens after that version restored it', () =>
+  it('opens from a data directory that the same version restored from a backup', () =>
     withScratch(async (scratch) => {
       unpack(files, scratch.folder);
       const member = await openMember(thisClone, join(scratch.folder, 'restored'), scratch);
       expect(await read(member)).toEqual(['figs=7', 'plums=3']);
       expect(await member.read({ type: 'status' })).toMatchObject({ compacted: 1_000_000_005 });
       await expect(read(member, 6)).rejects.toMatchObject(compacted);
-      // 4f5dd073 discarded the history when it restored a backup.
+      // Release 4f5dd073 discarded the history when it restored a backup.
       const old = await read(member, 2).catch((error: unknown) => error);
       expect(old).toMatchObject(version === '0773d21a' ? ['pears=12'] : compacted);
     }));
 });
 
-it('a single-decree node keeps the values that were chosen under 661145b', () =>
+it('a single-decree node keeps the values that were chosen with version 661145b', () =>
   withScratch(async ({ folder, defer }) => {
     unpack(nodeSample(), folder);
     const cluster = clusterOf(['a1'], { name: 'promises' });

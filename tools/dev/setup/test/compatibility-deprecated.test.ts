@@ -22,7 +22,7 @@ it('a TCP transport always counts TLS refusals', () => {
   expectTypeOf<RefusalCounts['tls' | 'certificate']>().toEqualTypeOf<number>();
 });
 
-it('witnesses have their call, state and test', () => {
+it('a mutant witness keeps its call, state and test fields', () => {
   const witness: Result['witness'] = witnesses.find(({ mutants }) =>
     mutants.includes('Consensus!Inv:s.chosen.size<=1→2'),
   );

@@ -23,7 +23,7 @@ function temporaryFolder(): string {
 }
 
 describe.each(['0773d21a', '4f5dd073'])('a coverage report written by %s', (version) => {
-  // 0773d21a ordered the steps of Lock differently, and also the states of Clocks.
+  // Version 0773d21a used a different order for the steps of Lock and for the states of Clocks.
   it.each(['Lock', 'Clocks'])('covers the same states and steps of %s', slow, async (name) => {
     const coverage = async (...args: string[]): Promise<CoverageReport> => {
       const run = await synod(['coverage', '--spec', sample(`inputs/${name}.tla`), '--json', ...args]);
@@ -49,7 +49,7 @@ describe.each(['0773d21a', '4f5dd073'])('a coverage report written by %s', (vers
   });
 });
 
-describe('the files written by 661145b', () => {
+describe('the files written by version 661145b', () => {
   const file = (name: string): string => sample(`releases/661145b/${name}`);
   const text = (name: string): string => readFileSync(file(name), 'utf8');
 
@@ -62,8 +62,8 @@ describe('the files written by 661145b', () => {
       /actions/,
     ],
     ['a schedule', ['simulate', '--replay', file('schedule.ndjson')], /./],
-  ])('%s is read by the CLI', async (_, words, expected) => {
-    expect(await synod(words)).toMatchObject({ status: 0, stdout: expect.stringMatching(expected) });
+  ])('%s is read by the CLI', async (_, args, expected) => {
+    expect(await synod(args)).toMatchObject({ status: 0, stdout: expect.stringMatching(expected) });
   });
 
   it('a trace is read', async () => {

@@ -4,7 +4,7 @@ import { readStandaloneFields } from '../compatibility/json-fields.js';
 import { missingNames, type Names, recorded } from '../compatibility/releases.js';
 
 it.each(recorded<Names>('json-fields.json'))(
-  'standalone commands keep the JSON fields of %s',
+  'commands that need no cluster keep the JSON fields of release %s',
   async (_, fields) => {
     expect(missingNames(fields, await readStandaloneFields(thisClone))).toEqual([]);
   },

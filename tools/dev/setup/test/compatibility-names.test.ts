@@ -12,7 +12,7 @@ describe.each([
   ['error codes', 'error-codes.json', readErrorCodes],
   ['configuration fields', 'configuration.json', readConfigurationFields],
 ])('%s', (_, file, read) => {
-  it.each(recorded<Names>(file))('of %s still exist', async (_, names) => {
+  it.each(recorded<Names>(file))('of release %s still exist', async (_, names) => {
     expect(missingNames(names, await read(thisClone))).toEqual([]);
   });
 });
@@ -29,29 +29,29 @@ describe('running servers', () => {
     });
   });
 
-  it('every command with --json has a case, so the next release records it', async () => {
+  it('every command with --json has a test case, so its fields are recorded for the next release', async () => {
     const cases = [...standaloneCases, ...Object.keys(observed.json)];
-    expect(withoutCase(await readCommands(thisClone), cases)).toEqual([]);
+    expect(uncoveredJsonCommands(await readCommands(thisClone), cases)).toEqual([]);
   });
 });
 
 it.each(recorded<Names>('commands.json'))(
-  'the record of %s has the JSON of every command',
+  'the baseline of release %s has the JSON fields of every command',
   (release, commands) => {
     const standalone = new Map(recorded<Names>('json-fields.json')).get(release);
     const servers = new Map(recorded<ServerRecord>('servers.json')).get(release);
-    expect(withoutCase(commands, Object.keys({ ...standalone, ...servers?.json }))).toEqual([]);
+    expect(uncoveredJsonCommands(commands, Object.keys({ ...standalone, ...servers?.json }))).toEqual([]);
   },
 );
 
-/** The commands that accept `--json` and are run by none of these command lines. */
-function withoutCase(commands: Names, cases: readonly string[]): readonly string[] {
+/** The commands that accept `--json` but do not appear in `cases`, a list of command lines. */
+function uncoveredJsonCommands(commands: Names, cases: readonly string[]): readonly string[] {
   const withJson = Object.keys(commands).filter((name) => commands[name]?.includes('--json'));
   expect(withJson).not.toEqual([]);
   return withJson.filter((name) => !cases.some((line) => `synod ${line} `.startsWith(`${name} `)));
 }
 
-it('a check reports a missing name, and rejects an empty or absent record', () => {
+it('the compatibility check reports a missing name, and rejects an empty or absent baseline', () => {
   expect(missingNames({ kv: ['get', 'put'], lock: ['list'] }, { kv: ['get'] })).toEqual([
     'kv: put',
     'lock: list',

@@ -44,7 +44,7 @@ it('the documentation has no broken links', () => {
   expect(all.flatMap(brokenLinks)).toEqual([]);
 });
 
-it('the tour of the replicated log names and quotes existing code', () => {
+it('docs/replication.md refers to and quotes only code that exists', () => {
   const page = 'docs/replication.md';
   const text = read(page);
   const links = [...text.matchAll(/\[`([^`]+)`\]\(([^)#]+\.(?:ts|tla))\)/g)];

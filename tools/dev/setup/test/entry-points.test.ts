@@ -15,7 +15,7 @@ it('every recommended entry point exists', () => {
   expect(entries.map(({ name }) => name)).toEqual(expect.arrayContaining([...recommendedEntryPoints]));
 });
 
-it.each(entries)('$name states its tier in the comment that editors show', ({ name, folder, types }) => {
+it.each(entries)('$name states its API tier in its package doc comment', ({ name, folder, types }) => {
   const declarations = readFileSync(join(root, folder, types), 'utf8');
   const [header = ''] = /^\/\*\*.*?\*\//s.exec(declarations) ?? [];
   expect(header).toContain('@packageDocumentation');

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { packageFolders } from '../packages.mjs';
 
-// `pnpm trials faults` checks that the tests detect each of these bugs.
+// `pnpm trials faults` checks that the tests detect each seeded bug ("fault") in faults.json.
 
 interface Fault {
   readonly file: string;

@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { synod as synodHere } from '../../../trace/test/synod.js';
+import { synod as synodInProcess } from '../../../trace/test/synod.js';
 import type { Api } from '../compatibility/api.js';
 import { readCommands } from '../compatibility/commands.js';
 import { missingNames, type Names, recorded } from '../compatibility/releases.js';
@@ -25,7 +25,7 @@ import { packRootPackage } from './tarballs.js';
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-install-'));
 const home = join(folder, 'home');
 const slow = { timeout: 900_000 };
-/** `pnpm trials` sets `SYNOD_INSTALL=all`, which adds yarn and another module resolution. */
+/** `pnpm trials` sets `SYNOD_INSTALL=all`, which also tests yarn and `nodenext` module resolution. */
 const isFullRun = process.env['SYNOD_INSTALL'] === 'all';
 const { packageManager, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   packageManager: string;
@@ -72,7 +72,7 @@ const npmExec = (program: string, ...args: string[]): string[] => [
 
 const countConforming = (output: string): number => output.match(/^MC.* conforms$/gm)?.length ?? 0;
 
-/** The small models with a committed export. Other tests check the larger ones in the clone. */
+/** The small models whose TLC state graph is committed. Other tests check the larger ones in the repository. */
 const models = (
   JSON.parse(readFileSync(join(root, 'specs/models.json'), 'utf8')) as {
     models: readonly { name: string; committed: boolean; byName?: boolean; distinct: number }[];
@@ -88,7 +88,7 @@ const filesIn = (folder: string): readonly string[] =>
 async function missingIn(project: string): Promise<readonly string[]> {
   const commands = await readCommands(join(project, 'node_modules/synod'));
   const missing = recorded<Names>('commands.json').flatMap(([, names]) => missingNames(names, commands));
-  // The entry points for test tools need their peers; the consumer test covers them.
+  // The entry points for test tools need their peer dependencies; the consumer test covers them.
   const entries = recorded<Api>('api.json')
     .flatMap(([, api]) => Object.entries(api.exports))
     .filter(([entry]) => !/vitest|fast-check/.test(entry));
@@ -107,7 +107,7 @@ describe('from the tarball, with npm,', () => {
     runWithEmptyHome(join(project, 'node_modules/.bin/synod'), args, project);
 
   beforeAll(async () => {
-    // installed.long.test.ts covers version 4 of these.
+    // installed.long.test.ts covers version 4 of both peer dependencies.
     const peers = ['vitest@5', 'fast-check@5'];
     project = await projectWith('npm', 'npm', ['install', '--no-audit', '--no-fund', tarball, ...peers]);
     for (const name of ['typescript', '@types/node']) {
@@ -197,10 +197,10 @@ describe('from the tarball, with npm,', () => {
   });
 
   it('the help mentions only files that are installed', slow, async () => {
-    // In this process, because there are many commands.
+    // Run the CLI in this process, because there are too many commands to spawn a process for each.
     const main = join(project, 'node_modules/synod/dist/trace/dist/bundle/main.js');
     const help = async (...args: string[]): Promise<string> =>
-      (await synodHere([...args, '--help'], { main, cwd: project })).stdout;
+      (await synodInProcess([...args, '--help'], { main, cwd: project })).stdout;
     const output = await help();
     const commands = Array.from(output.matchAll(/^ {2}([a-z]+)(?: |$)/gm), ([, name = '']) => name);
     expect(commands).toContain('check');
@@ -316,21 +316,25 @@ const installMethods: [string, string, () => string[]][] = [
 describe.each(installMethods.filter(([, name]) => isFullRun || name !== 'yarn'))(
   'from %s',
   (_, name, args) => {
-    // The files are the same as above, where all models are checked.
-    it('synod check finds that the models conform, and nothing released is missing', slow, async () => {
-      const project = await projectWith(name, 'npm', args());
-      const synod = join(project, 'node_modules/.bin/synod');
-      const { status, output } = await runWithEmptyHome(
-        synod,
-        ['check', 'MCPaxosOne', 'MCMultiPaxosOne'],
-        project,
-      );
-      expect(countConforming(output), output).toBe(2);
-      expect(status).toBe(0);
-      expect(await missingIn(project)).toEqual([]);
-      const size = await run('du', ['-sm', join(project, 'node_modules')]);
-      expect(Number.parseInt(size.output, 10)).toBeLessThan(60);
-      expect(existsSync(join(project, 'node_modules/@synod'))).toBe(false);
-    });
+    // Two models suffice: the npm tarball test above checks all of them with the same files.
+    it(
+      'synod check finds that the models conform, and no released export, command or option is missing',
+      slow,
+      async () => {
+        const project = await projectWith(name, 'npm', args());
+        const synod = join(project, 'node_modules/.bin/synod');
+        const { status, output } = await runWithEmptyHome(
+          synod,
+          ['check', 'MCPaxosOne', 'MCMultiPaxosOne'],
+          project,
+        );
+        expect(countConforming(output), output).toBe(2);
+        expect(status).toBe(0);
+        expect(await missingIn(project)).toEqual([]);
+        const size = await run('du', ['-sm', join(project, 'node_modules')]);
+        expect(Number.parseInt(size.output, 10)).toBeLessThan(60);
+        expect(existsSync(join(project, 'node_modules/@synod'))).toBe(false);
+      },
+    );
   },
 );

@@ -92,12 +92,16 @@ describe('in an empty project', () => {
     await (isFullRun ? installWithNpm(project) : install(project));
   }, 300_000);
 
-  it("the packages compile in strict mode, and the portable ones without Node's types", slow, async () => {
-    for (const config of ['tsconfig.portable.json', 'tsconfig.json', 'tsconfig.tests.json']) {
-      const { status, output } = await run(bin('tsc'), ['-p', config], project);
-      expect(status, output).toBe(0);
-    }
-  });
+  it(
+    "the packages compile in strict mode, and the platform-independent ones also without Node's types",
+    slow,
+    async () => {
+      for (const config of ['tsconfig.portable.json', 'tsconfig.json', 'tsconfig.tests.json']) {
+        const { status, output } = await run(bin('tsc'), ['-p', config], project);
+        expect(status, output).toBe(0);
+      }
+    },
+  );
 
   it('each package works', slow, async () => {
     const { status, output } = await run(process.execPath, ['dist/main.js'], project);
@@ -154,7 +158,7 @@ describe('in an empty project', () => {
   });
 });
 
-/** The project's own development dependencies. */
+/** The development dependencies of the consumer project. */
 const tools = ['@types/node', 'fast-check', 'vitest', 'z3-solver'];
 
 /** Imitates npm: unpacks the tarballs into node_modules, and links the external dependencies that they declare. */
@@ -196,7 +200,7 @@ async function installWithNpm(project: string): Promise<void> {
     overrides: Object.fromEntries(packed.map(({ name }) => [name, `$${name}`])),
   };
   writeFileSync(join(project, 'package.json'), JSON.stringify(manifest));
-  // Install scripts are enabled, so one that needs more than npm fails here.
+  // Install scripts are enabled, so a script that needs any tool besides npm fails here.
   const { status, output } = await run(
     'npm',
     ['install', '--prefer-offline', '--no-audit', '--no-fund'],

@@ -10,7 +10,10 @@ const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclud
   .split('\n')
   .filter((file) => file !== '' && existsSync(join(root, file)));
 
-/** The tracked and new files whose path matches. Throws if there are none, because a rule would then pass without checking anything. */
+/**
+ * The tracked and untracked (but not ignored) files whose path matches. Throws if there are none, so that no test
+ * passes vacuously.
+ */
 export function repositoryFiles(pattern: RegExp): readonly string[] {
   const matching = files.filter((file) => pattern.test(file));
   if (matching.length === 0) throw new Error(`no file matches ${pattern}`);

@@ -15,12 +15,12 @@ const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as
 };
 
 describe('the root package', () => {
-  it('has the version, entry points and dependencies of all packages; "npm run api" writes them', () => {
+  it('has the version, entry points and dependencies of all packages (update with "npm run api")', () => {
     const { version, exports, dependencies } = manifest;
     expect({ version, exports, dependencies }).toEqual(rootManifest(root));
   });
 
-  it('contains only dependencies of the command line, because installation from a git URL builds no others', () => {
+  it('contains only packages that the CLI depends on, because installation from a git URL builds no others', () => {
     const packages = new Map(publishedPackages(root).map((pkg) => [pkg.manifest.name, pkg.manifest]));
     const built = new Set(['@synod/trace']);
     // Iterating a set also visits the elements added meanwhile.

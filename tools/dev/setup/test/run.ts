@@ -16,7 +16,7 @@ export const bin = (name: string): string => join(root, 'node_modules', '.bin', 
 const defaultTimeoutMs = 400_000;
 
 /**
- * Runs a program without npm's script environment, and returns its output. If it times out, its whole process group is
+ * Runs a program without the `npm_*` environment variables, and returns its output. If it times out, its whole process group is
  * killed and listed in the output, to show which process hung.
  */
 export async function run(

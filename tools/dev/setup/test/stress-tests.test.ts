@@ -11,13 +11,13 @@ function runScript(...args: readonly string[]): { status: number | null; stdout:
   return spawnSync(process.execPath, [script, ...args], { encoding: 'utf8', cwd: join(script, '..') });
 }
 
-it('a stress test is listed with its seed and the command that repeats it', () => {
+it('a stress test is listed with its seed and the command that reproduces it', () => {
   const { status, stdout } = runScript('--list', '--seed', '7', 'simulate');
   expect(stdout).toMatch(/^simulate +\.\/synod simulate --seeds 7\.\.10006\n/);
   expect(status).toBe(0);
 });
 
-it('an unknown name, option or seed is rejected in one line', () => {
+it('an unknown name or option, or an invalid seed, is rejected with a one-line error', () => {
   for (const args of [['nothing'], ['--seed', 'x'], ['--lits']]) {
     const { status, stdout, stderr } = runScript(...args);
     expect({ status, stdout }, args.join(' ')).toEqual({ status: 2, stdout: '' });
@@ -36,7 +36,7 @@ it('a stress test whose program is missing is reported as skipped, and does not 
   expect(status).toBe(2);
 });
 
-// Vitest passes if at least one of its filters matches.
+// Vitest passes as long as one filter matches, so a stale filter would go unnoticed.
 it('every test filter of a stress test selects a file', () => {
   const commands = runScript('--list').stdout.matchAll(/vitest run --mode all (.*)/g);
   const filters = [...commands].flatMap(([, names = '']) => names.split(' '));

@@ -8,7 +8,7 @@ export interface Tarball {
   readonly file: string;
 }
 
-/** Where {@link packAll} puts the published packages. */
+/** The tarballs that {@link packAll} writes to `folder`, one per published package. */
 export function tarballs(folder: string): readonly Tarball[] {
   return publishedPackages(root).map(({ manifest: { name, version } }) => ({
     name,

@@ -47,13 +47,13 @@ describe('the mutant catalogue', () => {
   });
 
   it.each([
-    ['Paxos!Phase2a:m.mbal>=→<=#2', 'the highest replaced by the lowest'],
+    ['Paxos!Phase2a:m.mbal>=→<=#2', 'the lowest vote is selected instead of the highest'],
     ['Paxos!Phase2a:k.Quorum→one acceptor', 'a quorum replaced by one acceptor'],
-    ['Paxos!Phase2b:except(s.maxVal,a,m.val)→s.maxVal', 'maxVBal without maxVal'],
-    ['Paxos!Send:including(s.msgs,m)→what is new', 'a union forgotten'],
-    ['Voting!ShowsSafeAt:c+1→c', 'a step too few'],
-    ['Voting!SafeAt:b-1→b', 'a step too many'],
-    ['Voting!C:chosen:chosen(k,s)→s.chosen', 'a mapping damaged'],
+    ['Paxos!Phase2b:except(s.maxVal,a,m.val)→s.maxVal', 'maxVBal is updated but maxVal is not'],
+    ['Paxos!Send:including(s.msgs,m)→what is new', 'a sent message replaces all earlier ones'],
+    ['Voting!ShowsSafeAt:c+1→c', 'a bound is too low by one'],
+    ['Voting!SafeAt:b-1→b', 'a bound is too high by one'],
+    ['Voting!C:chosen:chosen(k,s)→s.chosen', 'the refinement mapping is wrong'],
   ])('has %s: %s', (id) => {
     expect(mutants.filter((mutant) => mutant.id === id)).toHaveLength(1);
   });

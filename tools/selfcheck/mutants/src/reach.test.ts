@@ -4,9 +4,9 @@ import { sourceFiles } from './compiled-source.js';
 import { analyzeImpact } from './reach.js';
 
 const files = await Promise.all(transcriptions.map(({ package: name }) => sourceFiles(name)));
-const reach = analyzeImpact(files.flat());
+const impactOf = analyzeImpact(files.flat());
 
-describe('the reach of a mutation', () => {
+describe('the impact of mutating a definition', () => {
   it.each([
     ['Paxos!Phase2b', 'steps'],
     ['Paxos!Send', 'steps'],
@@ -25,12 +25,12 @@ describe('the reach of a mutation', () => {
     ['Paxos!isMessage', 'operators'],
     ['Paxos!Inv', 'operators'],
     ['Consensus!TypeOK', 'operators'],
-  ])('%s: %s', (definition, expected) => {
-    expect(reach(definition).what).toBe(expected);
+  ])('mutating %s can change the %s', (definition, expected) => {
+    expect(impactOf(definition).what).toBe(expected);
   });
 
-  it('includes all transitive users of the definition, across packages', () => {
-    expect(reach('Voting!SafeAt').definitions.toSorted()).toEqual([
+  it('includes all transitive dependents of the definition, across packages', () => {
+    expect(impactOf('Voting!SafeAt').definitions.toSorted()).toEqual([
       'MultiPaxos!InductiveInv',
       'MultiPaxos!Inv',
       'MultiPaxos!NamedSafe',
@@ -42,7 +42,7 @@ describe('the reach of a mutation', () => {
       'Voting!VotesSafe',
       'Voting!VotesSafeImpliesConsistency',
     ]);
-    expect(reach('Voting!ShowsSafeAt').definitions).toContain('Paxos!Inv');
-    expect(reach('Consensus!TypeOK').definitions).toEqual(['Consensus!TypeOK', 'Consensus!Inv']);
+    expect(impactOf('Voting!ShowsSafeAt').definitions).toContain('Paxos!Inv');
+    expect(impactOf('Consensus!TypeOK').definitions).toEqual(['Consensus!TypeOK', 'Consensus!Inv']);
   });
 });

@@ -18,7 +18,10 @@ function mutant(id: string): Mutant {
 
 const votedFor = mutant('Voting!VotedFor:return at(s.votes,a).has([b,v])→TRUE');
 
-/** Evaluates `VotedFor` for an acceptor that has not voted, in the Voting that this copy of Paxos refines. */
+/**
+ * Evaluates `VotedFor` for an acceptor that has not voted, in the Voting specification that the Paxos package at
+ * `url` refines.
+ */
 async function evaluateVotedFor(url: string): Promise<unknown> {
   const { Paxos } = (await import(/* @vite-ignore */ url)) as { Paxos: Specification };
   const operator = Paxos.refinements.at(0)?.above.operators['VotedFor'];
@@ -27,7 +30,7 @@ async function evaluateVotedFor(url: string): Promise<unknown> {
 }
 
 describe('createMutatedTree', () => {
-  it('applies a mutation to every copy that imports it, and leaves the originals unchanged', async () => {
+  it('makes a mutation visible in the copied packages that import the mutated one, and leaves the originals unchanged', async () => {
     const before = readFileSync(join(packageFolder('voting'), 'dist', votedFor.file), 'utf8');
     const tree = await createMutatedTree([votedFor]);
     try {

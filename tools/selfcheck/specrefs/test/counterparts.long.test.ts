@@ -8,7 +8,7 @@ const phase2b = 'packages/paxos/src/Phase2b.ts';
 const index = 'packages/paxos/src/index.ts';
 const tag = '@spec Paxos!Phase2b';
 
-describe('a definition without a valid counterpart', () => {
+describe('a TLA+ definition without a valid TypeScript counterpart', () => {
   it.each<[string, readonly Edit[], readonly string[]]>([
     [
       'the function is missing',
@@ -108,21 +108,21 @@ describe('an invalid @spec tag', () => {
   const init = 'packages/paxos/src/Init.ts';
   /** Appends a tag to the file, without moving the existing ones. */
   const added = (text: string): readonly Edit[] => [{ file: init, from: /$/, to: text }];
-  const end = 15;
+  const lastLine = 15;
 
   it.each<[string, string, string]>([
     [
-      'to a module that is not transcribed',
+      'that refers to a module that is not transcribed',
       '/** @spec Paxso!Init */\nexport function other() {}\n',
       '"@spec Paxso!Init" refers to the module Paxso, which no package transcribes',
     ],
     [
-      'to a name that the module does not define',
+      'that refers to a name that the module does not define',
       '/** @spec Paxos!Phase2c */\nexport function other() {}\n',
       '"@spec Paxos!Phase2c" cannot be resolved: Paxos does not define Phase2c',
     ],
     [
-      'to a module that another package transcribes',
+      'that refers to a module that another package transcribes',
       '/** @spec Voting!Init */\nexport function other() {}\n',
       '"@spec Voting!Init" is in packages/paxos, which transcribes Paxos',
     ],
@@ -155,7 +155,7 @@ describe('an invalid @spec tag', () => {
     const problems = await problemsWith(added(text));
     expect(problems).toHaveLength(1);
     expect(problems[0]?.replace(/:\d+: /, ' ')).toBe(`${init} ${expected}`);
-    expect(Number(/:(\d+): /.exec(problems[0] ?? '')?.[1])).toBeGreaterThanOrEqual(end - 1);
+    expect(Number(/:(\d+): /.exec(problems[0] ?? '')?.[1])).toBeGreaterThanOrEqual(lastLine - 1);
   });
 
   it('is ignored in a test file', async () => {

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { type Exception, exceptions } from '../src/index.js';
 import { problemsWith } from './support.js';
 
-const list = 'tools/selfcheck/specrefs/src/exceptions.ts';
-const unneeded = `remove its exception from ${list}`;
+const exceptionsFile = 'tools/selfcheck/specrefs/src/exceptions.ts';
+const removalHint = `remove its exception from ${exceptionsFile}`;
 
 const withException = (exception: Exception): readonly Exception[] => [...exceptions, exception];
 const none = (...definitions: string[]): Exception => ({
@@ -13,7 +13,7 @@ const none = (...definitions: string[]): Exception => ({
 });
 
 describe('the list of exceptions', () => {
-  it('is minimal: without it, each entry causes one problem', async () => {
+  it('is minimal: with an empty list, each exempted definition is reported once', async () => {
     const keys = exceptions.flatMap(({ definitions }) => definitions);
     const problems = await problemsWith([], [], true);
     const isReported = (key: string): boolean => {
@@ -32,10 +32,12 @@ describe('the list of exceptions', () => {
   });
 });
 
+// An exception exempts a TLA+ definition from having one TypeScript counterpart of the same name. Its type is "none" (no
+// counterpart), "names" (counterparts with other names) or "taken over" (copied unchanged from another module).
 describe('an exception', () => {
   it('is reported if the definition has a counterpart', async () => {
     expect(await problemsWith([], withException(none('Paxos!Send')))).toEqual([
-      `specs/Paxos.tla:67: Send at packages/paxos/src/Send.ts:6 transcribes this definition: ${unneeded}`,
+      `specs/Paxos.tla:67: Send at packages/paxos/src/Send.ts:6 transcribes this definition: ${removalHint}`,
     ]);
   });
 
@@ -43,27 +45,27 @@ describe('an exception', () => {
     const to = '/** @spec Paxos!vars */\nexport function vars() {}\n';
     const problems = await problemsWith([{ file: 'packages/paxos/src/index.ts', from: /^/, to }]);
     expect(problems).toEqual([
-      `specs/Paxos.tla:55: vars at packages/paxos/src/index.ts:2 transcribes this definition: ${unneeded}`,
+      `specs/Paxos.tla:55: vars at packages/paxos/src/index.ts:2 transcribes this definition: ${removalHint}`,
     ]);
   });
 
   it('is reported if no module has the definition', async () => {
     expect(await problemsWith([], withException(none('Paxos!Gone', 'Raft!Init')))).toEqual([
-      `${list}:1: exception for Paxos!Gone, which no module defines`,
-      `${list}:1: exception for Raft!Init, which no module defines`,
+      `${exceptionsFile}:1: exception for Paxos!Gone, which no module defines`,
+      `${exceptionsFile}:1: exception for Raft!Init, which no module defines`,
     ]);
   });
 
   it('is reported if it is a duplicate', async () => {
     expect(await problemsWith([], withException(none('Paxos!vars')))).toEqual([
-      `${list}:1: duplicate exception for Paxos!vars`,
+      `${exceptionsFile}:1: duplicate exception for Paxos!vars`,
     ]);
   });
 
   it('of type "names" is reported if there is a single counterpart with the right name', async () => {
     const names: Exception = { type: 'names', definitions: ['Paxos!Send'], names: ['Send'], reason: 'none' };
     expect(await problemsWith([], withException(names))).toEqual([
-      `specs/Paxos.tla:67: Send has a single counterpart with the same name: ${unneeded}`,
+      `specs/Paxos.tla:67: Send has a single counterpart with the same name: ${removalHint}`,
     ]);
   });
 

@@ -37,7 +37,7 @@ describe('this repository', () => {
       ['Phase1b', 'promise'],
       ['Phase2a', 'propose'],
       ['Phase2b', 'vote'],
-      // The same for ReplicatedLog.
+      // The functions that implement each action of ReplicatedLog.
       ['Phase1a', 'startPhase1, handleRejection'],
       ['Phase1b', 'promise, startPhase1'],
       ['Phase2a', 'propose'],

@@ -66,17 +66,17 @@ export function compareTree(tree: string, exceptions?: readonly Exception[]): Pr
   return compareText(join(tree, 'specs'), packages, applicable);
 }
 
-/** The problems of an edited copy, formatted as by the CLI, with paths relative to the copy. */
+/** The problems found in an edited copy of the repository, in the CLI format, with paths relative to the copy. */
 export function problemsWith(
   edits: readonly Edit[],
   exceptions?: readonly Exception[],
   allModules = false,
 ): Promise<readonly string[]> {
-  const compared = async (tree: string): Promise<readonly string[]> => {
+  const listProblems = async (tree: string): Promise<readonly string[]> => {
     const { problems } = await compareTree(tree, exceptions);
     return problems.map(({ file, line, message }) =>
       `${file}:${line}: ${message}`.replaceAll(`${tree}/`, ''),
     );
   };
-  return withTree(edits, compared, allModules);
+  return withTree(edits, listProblems, allModules);
 }

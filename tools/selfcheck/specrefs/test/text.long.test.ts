@@ -4,15 +4,15 @@ import { compareTree, type Edit, problemsWith, withTree } from './support.js';
 const paxos = 'specs/Paxos.tla';
 const phase2b = 'packages/paxos/src/Phase2b.ts';
 
-describe('a text mismatch', () => {
+describe('a mismatch between a TLA+ definition and the comments that quote it', () => {
   it.each<[string, Edit, string]>([
     [
-      'a guard of the specification',
+      'a guard changed in the specification',
       { file: paxos, from: 'm.bal >= maxBal[a]', to: 'm.bal > maxBal[a]' },
       `${phase2b}:11: has "m.bal >= maxBal[a]" where specs/Paxos.tla:117 has "m.bal > maxBal[a]"`,
     ],
     [
-      'a guard in a comment',
+      'a guard changed in a comment',
       { file: phase2b, from: '/\\ m.bal >= maxBal[a]', to: '/\\ m.bal > maxBal[a]' },
       `${phase2b}:11: has "m.bal > maxBal[a]" where specs/Paxos.tla:117 has "m.bal >= maxBal[a]"`,
     ],

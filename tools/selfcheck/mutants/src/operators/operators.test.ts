@@ -4,10 +4,13 @@ import { describe, expect, it } from 'vitest';
 import { mutationOperators } from '../catalogue.js';
 
 /**
- * Applies a mutation operator to some code. Returns, for each mutation, the two sides of its id and the mutated code.
+ * Applies a mutation operator to some code, and returns each mutation as `from→to: mutated code`.
+ *
+ * @param operatorName the operator's stable identifier. tools/trace/src/selfcheck/mutants/operator-labels.ts maps each
+ *   to its label: for example, 'a step too few or too many' is "off by one" and 'a name like it' is "replace field".
  */
-function mutate(kind: string, code: string, module = 'Paxos'): readonly string[] {
-  const operator = mutationOperators.find(({ name }) => name === kind);
+function mutate(operatorName: string, code: string, module = 'Paxos'): readonly string[] {
+  const operator = mutationOperators.find(({ name }) => name === operatorName);
   const results: string[] = [];
   const text = ({ start, end }: AnyNode): string => code.slice(start, end);
   fullAncestor(parse(code, { ecmaVersion: 2023, sourceType: 'module' }), (node, _, ancestors) => {
@@ -107,8 +110,8 @@ describe('a mutation operator', () => {
     ['a bound variable like it', '(m) => (mm) => f(m)', ['m in f(m)→mm: (m) => (mm) => f(mm)']],
     ['a bound variable like it', '(m) => f(m, mm)', ['mm in f(m, mm)→m: (m) => f(m, m)']],
     ['a bound variable like it', '(m) => f(x.m)', []],
-  ])('%s: %s', (kind, code, expected) => {
-    expect(mutate(kind, code)).toEqual(expected);
+  ])('%s: %s', (operatorName, code, expected) => {
+    expect(mutate(operatorName, code)).toEqual(expected);
   });
 
   it.each([
@@ -116,7 +119,7 @@ describe('a mutation operator', () => {
     ['function f(k) { return filter(S, p); }', []],
     ['function* f(k) { return a && b; }', []],
     ["switch (x) { case 'a': return false; }", ["case 'a' return false→TRUE"]],
-  ])('a formula that is constant, in a definition: %s', (code, expected) => {
+  ])('replaces the body of a definition with a constant: %s', (code, expected) => {
     const wrapped = code.startsWith('switch') ? `function f(x) { ${code} }` : code;
     const ids = mutate('a formula that is constant', wrapped).map((id) => id.replace(/: .*/, ''));
     expect(ids).toEqual(expected);
@@ -125,7 +128,7 @@ describe('a mutation operator', () => {
   it.each([
     ['function* f(s) { yield { x: g(1), y: s.y }; }', ['x: g(1)→s.x']],
     ['function* f(k) { yield { x: g(1) }; }', []],
-  ])('a variable left as it was: %s', (code, expected) => {
+  ])('removes the assignment to a variable: %s', (code, expected) => {
     const ids = mutate('a variable left as it was', code).map((id) => id.replace(/: function.*/, ''));
     expect(ids).toEqual(expected);
   });

@@ -5,22 +5,26 @@ import { seededBugs } from './catalogue.js';
 import { evaluateBug } from './evaluate.js';
 
 const limits = { seeds: 1, crossCheckRuns: 0 };
-const service = serviceBugs.find(({ id }) => id === 'store/two-revisions') as SeededBug;
+const serviceBug = serviceBugs.find(({ id }) => id === 'store/two-revisions') as SeededBug;
 
 /** A seeded bug that runs a statement whenever a store is created. */
-function inStore(statement: string): SeededBug {
+function bugThatRuns(statement: string): SeededBug {
   const find = 'const registry = createWatchRegistry()';
   return {
-    ...service,
+    ...serviceBug,
     patches: [{ file: 'store/state-machine.js', find, replace: `${statement}; ${find}` }],
   };
 }
 
 it.each<[string, SeededBug, RegExp]>([
-  ['an unknown check', { ...service, scenario: { ...service.scenario, check: 'none' } }, /no such check/],
-  ['an I/O error', inStore("process.chdir('/none')"), /could not run/],
-  ['a crash during set-up', inStore('null.field'), /cannot run the check/],
-  ['an undefined name in the services', inStore('missing()'), /missing is not defined/],
+  [
+    'an unknown check',
+    { ...serviceBug, scenario: { ...serviceBug.scenario, check: 'none' } },
+    /no such check/,
+  ],
+  ['an I/O error', bugThatRuns("process.chdir('/none')"), /could not run/],
+  ['a crash during set-up', bugThatRuns('null.field'), /cannot run the check/],
+  ['an undefined name in the services', bugThatRuns('missing()'), /missing is not defined/],
   [
     'an undefined name in the roles',
     {

@@ -37,7 +37,7 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
     });
   });
 
-  it('the agreement check alone kills a minority quorum', async () => {
+  it('the agreement check alone detects that a minority is accepted as a quorum', async () => {
     const bug = findBug('quorum/one-less');
     const { trial } = await evaluateBug({ bug, limits: { seeds: 200, crossCheckRuns: 200 } });
     expect(trial.violations.agreement?.sentence).toMatch(
@@ -78,7 +78,7 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
     });
   });
 
-  it('a patch affects only the copy', async () => {
+  it('a patch affects only a copy of the code, not the production module', async () => {
     const patchedRoles = await loadRoles(findBug('ballot/shared-slice'));
     const cluster = threeNodes.cluster;
     expect(patchedRoles.nextBallot(cluster, 'n2', -1)).toBe(0);
@@ -87,7 +87,7 @@ describe('seeded protocol bugs', { timeout: 120_000 }, () => {
 });
 
 describe('n1 and n2 have chosen A, n2 loses its disk, and n3 proposes B', () => {
-  /** Two nodes choose the value that the first proposes. */
+  /** The moves in which `proposer` gets `value` chosen, with itself and `other` as the quorum. */
   const choose = (proposer: string, other: string, value: string, bal: number): readonly Move[] => {
     const deliver = (type: string, from: string, to: string): Move => ({
       move: 'deliver',
@@ -108,13 +108,13 @@ describe('n1 and n2 have chosen A, n2 loses its disk, and n3 proposes B', () => 
       ...[proposer, other].map((from) => deliver('2b', from, proposer)),
     ];
   };
-  const greet = (from: string, to: string): Move => ({ move: 'greet', from, to });
+  const handshake = (from: string, to: string): Move => ({ move: 'greet', from, to });
   const moves: readonly Move[] = [
     ...choose('n1', 'n2', 'A', 0),
     { move: 'crash', node: 'n2' },
     { move: 'empty', node: 'n2' },
     { move: 'restart', node: 'n2' },
-    ...['n1', 'n3'].flatMap((other) => [greet('n2', other), greet(other, 'n2')]),
+    ...['n1', 'n3'].flatMap((other) => [handshake('n2', other), handshake(other, 'n2')]),
     { move: 'crash', node: 'n1' },
     ...choose('n3', 'n2', 'B', 2),
   ];
@@ -141,7 +141,7 @@ describe('n1 and n2 have chosen A, n2 loses its disk, and n3 proposes B', () => 
 });
 
 describe('the unmodified protocol', { timeout: 120_000 }, () => {
-  it.each(scenarios)('is accepted: $name', async (scenario) => {
+  it.each(scenarios)('passes all checks: $name', async (scenario) => {
     const { trial } = await evaluateBug({
       bug: { id: 'none', patches: [], scenario },
       limits: { seeds: 15, crossCheckRuns: 0 },
@@ -161,14 +161,14 @@ describe('the unmodified protocol', { timeout: 120_000 }, () => {
 });
 
 describe('undetectable bugs', { timeout: 120_000 }, () => {
-  it.each(undetectableBugs)('$id is accepted', async (bug) => {
+  it.each(undetectableBugs)('$id survives', async (bug) => {
     expect(isKilled(await evaluate(bug, 10))).toBe(false);
   });
 
   it.each([...equivalenceChecks])(
-    '%s equals the production code wherever its proof claims that',
-    async (id, witness) => {
-      const { tried, difference } = witness(await loadRoles(findBug(id)), roles);
+    '%s behaves like the production code in every case of its equivalence check',
+    async (id, check) => {
+      const { tried, difference } = check(await loadRoles(findBug(id)), roles);
       expect(difference).toBeUndefined();
       expect(tried).toBeGreaterThan(500);
     },
@@ -179,7 +179,7 @@ describe('undetectable bugs', { timeout: 120_000 }, () => {
     ['proposer/last-of-the-highest', 'proposer/last-reported'],
     ['host/picks-what-is-ready', 'host/does-not-wait'],
   ])('the equivalence check of %s distinguishes %s from the production code', async (id, other) => {
-    const witness = equivalenceChecks.get(id);
-    expect(witness?.(await loadRoles(findBug(other)), roles).difference).toMatch(/./);
+    const check = equivalenceChecks.get(id);
+    expect(check?.(await loadRoles(findBug(other)), roles).difference).toMatch(/./);
   });
 });

@@ -4,16 +4,24 @@ import { describe, expect, it } from 'vitest';
 import { catalogue } from '../catalogue.js';
 import { packageFolder } from '../compiled-source.js';
 import { witnesses } from './index.js';
-import { drainTests, expect as small, describe as smallDescribe, it as smallIt } from './vitest-subset.js';
+import {
+  drainTests,
+  describe as subsetDescribe,
+  expect as subsetExpect,
+  it as subsetIt,
+} from './vitest-subset.js';
 
 const mutants = new Map((await catalogue()).map((mutant) => [mutant.id, mutant]));
 
+// A witness is a test case that kills mutants which model checking does not.
 describe('the witnesses', () => {
   it('name only existing mutants, each at most once', () => {
     const named = witnesses.flatMap((witness) => witness.mutants);
     expect(new Set(named).size).toBe(named.length);
-    const beneath = witnesses.flatMap((witness) => (witness.beneath === undefined ? [] : [witness.beneath]));
-    expect([...named, ...beneath].filter((id) => !mutants.has(id))).toEqual([]);
+    const secondMutants = witnesses.flatMap((witness) =>
+      witness.beneath === undefined ? [] : [witness.beneath],
+    );
+    expect([...named, ...secondMutants].filter((id) => !mutants.has(id))).toEqual([]);
   });
 
   it("name existing test files in their mutants' packages", () => {
@@ -24,7 +32,7 @@ describe('the witnesses', () => {
     expect(witnesses.filter(({ file }) => !file.endsWith('.test.ts'))).toEqual([]);
   });
 
-  it('name an existing unit test, unless they need a second mutant', () => {
+  it('name an existing unit test, unless they need a second mutant to be applied (`beneath`)', () => {
     const root = join(import.meta.dirname, '../../../../..');
     const invalid = witnesses.filter(({ test, beneath }) =>
       test === undefined
@@ -41,29 +49,29 @@ describe('the vitest subset', () => {
   };
 
   it.each<[string, () => void, () => void]>([
-    ['toBe', () => small(1).toBe(1), () => small(1).toBe(2)],
-    ['toEqual', () => small([1]).toEqual([1]), () => small([1]).toEqual([2])],
-    ['not.toEqual', () => small([1]).not.toEqual([2]), () => small([1]).not.toEqual([1])],
-    ['toHaveLength', () => small([1]).toHaveLength(1), () => small([1]).toHaveLength(2)],
+    ['toBe', () => subsetExpect(1).toBe(1), () => subsetExpect(1).toBe(2)],
+    ['toEqual', () => subsetExpect([1]).toEqual([1]), () => subsetExpect([1]).toEqual([2])],
+    ['not.toEqual', () => subsetExpect([1]).not.toEqual([2]), () => subsetExpect([1]).not.toEqual([1])],
+    ['toHaveLength', () => subsetExpect([1]).toHaveLength(1), () => subsetExpect([1]).toHaveLength(2)],
     [
       'toThrow, with a message',
-      () => small(reject).toThrow({ code: 'assumption', message: 'ballot' }),
-      () => small(reject).toThrow({ code: 'assumption', message: 'quorum' }),
+      () => subsetExpect(reject).toThrow({ code: 'assumption', message: 'ballot' }),
+      () => subsetExpect(reject).toThrow({ code: 'assumption', message: 'quorum' }),
     ],
     [
       'toThrow, with a code',
-      () => small(reject).toThrow({ code: 'assumption' }),
-      () => small(() => 1).toThrow({ code: 'assumption' }),
+      () => subsetExpect(reject).toThrow({ code: 'assumption' }),
+      () => subsetExpect(() => 1).toThrow({ code: 'assumption' }),
     ],
-  ])('%s passes and fails', (_, passes, fails) => {
+  ])('%s passes on a match and fails on a mismatch', (_, passes, fails) => {
     expect(passes).not.toThrow();
     expect(fails).toThrow(expect.objectContaining({ code: 'ERR_ASSERTION' }));
   });
 
-  it('passes each row of a table its title and values', () => {
+  it('runs each row of a table as a test with its own title and arguments', () => {
     const seen: unknown[] = [];
-    smallDescribe.each([1, 2])('round %i', (round) =>
-      smallIt.each([
+    subsetDescribe.each([1, 2])('round %i', (round) =>
+      subsetIt.each([
         ['a ballot', 1],
         ['no ballot', -1],
       ])('%s', (...row) => seen.push([round, ...row])),
