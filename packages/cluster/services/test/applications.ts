@@ -3,7 +3,7 @@ import { encodeEntry } from '../src/protocol/entry.js';
 import type { StateMachine } from '../src/state/application.js';
 
 /** An application that appends each command to a list of strings, and returns the list's length. */
-export function list(changes: Partial<StateMachine<string>> = {}): StateMachine<string> {
+export function listApplication(overrides: Partial<StateMachine<string>> = {}): StateMachine<string> {
   let texts: string[] = [];
   return {
     apply: (text) => texts.push(text),
@@ -14,10 +14,15 @@ export function list(changes: Partial<StateMachine<string>> = {}): StateMachine<
       for await (const chunk of chunks) all.push(chunk);
       texts = JSON.parse(Buffer.concat(all).toString()) as string[];
     },
-    ...changes,
+    ...overrides,
   };
 }
 
-export function run(session: number, sequence: number, command: unknown, ackedSequence = 0): Uint8Array {
+export function commandEntry(
+  session: number,
+  sequence: number,
+  command: unknown,
+  ackedSequence = 0,
+): Uint8Array {
   return encodeEntry({ type: 'run', session, sequence, ackedSequence, command: encodeData(command) });
 }

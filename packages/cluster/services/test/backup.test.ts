@@ -11,7 +11,7 @@ import { encodeEntry } from '../src/protocol/entry.js';
 import { decodeServiceRequest } from '../src/protocol/messages.js';
 import { type BackupStream, sendBackup } from '../src/server/send-backup.js';
 import { createStateMachine, type SessionStateMachine } from '../src/state/machine.js';
-import { run } from './applications.js';
+import { commandEntry } from './applications.js';
 import { clientOf, type MemoryService, memoryService, turn } from './memory-service.js';
 
 let dir: string;
@@ -35,11 +35,11 @@ function fill(state: Pick<SessionStateMachine, 'apply'>, keys: number): void {
   state.apply(1, encodeEntry({ type: 'open', ttl: 1000 }));
   for (let i = 1; i <= keys; i += 1) {
     const command = { type: 'put', key: Buffer.from(`${i}`), value: Buffer.alloc(40_000, i) };
-    state.apply(i + 1, run(1, i, command, i - 1));
+    state.apply(i + 1, commandEntry(1, i, command, i - 1));
   }
 }
 
-test('a backup under load is the state at one index, and includes all writes acknowledged before it', async () => {
+test('a backup under load is a consistent snapshot, and includes all writes acknowledged before it started', async () => {
   const service = memoryService(store);
   const client = clientOf(service);
   const put = (i: number): Promise<unknown> =>

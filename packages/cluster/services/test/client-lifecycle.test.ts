@@ -43,7 +43,7 @@ test('released locks leak no abort signals', async () => {
   const signals = (): number => queryObjects(AbortSignal, { format: 'count' });
   const before = signals();
   for (let times = 0; times < 50; times += 1) await hold();
-  // Each lock creates several. The margin allows for those of other tests in this process.
+  // Each lock creates several signals. The margin allows for signals from other tests in this process.
   expect(signals()).toBeLessThan(before + 100);
   await Promise.all([client?.close(), other?.close()]);
 });

@@ -21,7 +21,7 @@ async function advance(durationMs: number): Promise<void> {
   }
 }
 
-describe('the connection of a client', () => {
+describe("a client's cluster connection", () => {
   it('finds a leader whose address it was not given, although another member is paused', async () => {
     const fake = fakeCluster('a3');
     fake.paused.add('a1');
@@ -44,7 +44,7 @@ describe('the connection of a client', () => {
     const before = await runTimers(Promise.resolve(client.connection()));
     fake.leader = 'a2';
     let respond = (): void => {};
-    fake.reading = new Promise((resolve) => {
+    fake.readGate = new Promise((resolve) => {
       respond = resolve;
     });
     const slowRead = before.request('read');
@@ -71,7 +71,7 @@ describe('the connection of a client', () => {
     const fake = fakeCluster('a1');
     const client = connectToCluster(['h1', 'h2'], fake.dial);
     const before = await runTimers(Promise.resolve(client.connection()));
-    fake.reading = new Promise(() => {});
+    fake.readGate = new Promise(() => {});
     const unanswered = before.request('read');
     await client.connection();
     await advance(3000);
@@ -88,13 +88,13 @@ describe('the connection of a client', () => {
     const fake = fakeCluster('a1');
     const client = connectToCluster(['h1', 'h2'], fake.dial);
     const before = await runTimers(Promise.resolve(client.connection()));
-    // It is busy with a large request. Any other member would have to forward to it.
+    // a1 is busy with a large request. Any other member would have to forward to it.
     fake.paused.add('a1');
     void before.request('read');
     await client.connection();
     await advance(1500);
     expect(connectedTo(fake)).toEqual(['a1']);
-    // It may be unreachable only for this client.
+    // The client eventually switches, because a1 may be unreachable only from this client.
     await advance(1500);
     expect(connectedTo(fake)).not.toContain('a1');
     expect(connectedTo(fake)).toHaveLength(1);
@@ -117,7 +117,7 @@ describe('the connection of a client', () => {
   it('stays with a member that responds again before another one is found', async () => {
     const fake = fakeCluster('a1');
     const triggers: { respond?: () => void; finishDial?: () => void } = {};
-    fake.reading = new Promise((resolve) => {
+    fake.readGate = new Promise((resolve) => {
       triggers.respond = resolve;
     });
     const dialGate = new Promise<void>((resolve) => {
@@ -147,16 +147,16 @@ describe('the connection of a client', () => {
     const fake = fakeCluster('a1');
     const client = connectToCluster(['h1', 'h2'], fake.dial);
     fake.bytesPerTurn = bytesPerTurn;
-    const stopped = { is: false };
+    const reader = { isStopped: false };
     let switches = 0;
     const read = async (): Promise<void> => {
-      for (; !stopped.is; switches += 1) await (await client.connection()).request('read');
+      for (; !reader.isStopped; switches += 1) await (await client.connection()).request('read');
     };
     void read();
     await advance(9000);
     expect(switches).toBeGreaterThanOrEqual(min);
     expect(switches).toBeLessThanOrEqual(max);
-    stopped.is = true;
+    reader.isStopped = true;
     await client.close();
   });
 
@@ -177,19 +177,19 @@ describe('the connection of a client', () => {
     const client = connectToCluster(['h1', 'h2'], fake.dial);
     const before = await runTimers(Promise.resolve(client.connection()));
     fake.leader = 'a2';
-    fake.reading = new Promise(() => {});
+    fake.readGate = new Promise(() => {});
     const unanswered = before.request('read');
     await advance(2500);
     expect(connectedTo(fake)).toEqual(['a2']);
     expect(await unanswered).toBeUndefined();
   });
 
-  it('leaves a partitioned member, however long there was no leader before', async () => {
+  it('leaves a partitioned member, however long the cluster was leaderless', async () => {
     const fake = fakeCluster(undefined);
     fake.partitioned.add('a1');
     const client = connectToCluster(['h1'], fake.dial);
     const first = await runTimers(Promise.resolve(client.connection()));
-    fake.reading = new Promise(() => {});
+    fake.readGate = new Promise(() => {});
     void first.request('read');
     await advance(20_000);
     fake.leader = 'a3';
@@ -197,7 +197,7 @@ describe('the connection of a client', () => {
     expect(connectedTo(fake)).toEqual(['a3']);
   });
 
-  it('finds another member when its own is killed', async () => {
+  it('fails over to another member when the connected member is killed', async () => {
     const fake = fakeCluster('a1');
     const client = connectToCluster(['h1'], fake.dial);
     const first = await runTimers(Promise.resolve(client.connection()));
@@ -211,7 +211,7 @@ describe('the connection of a client', () => {
   });
 
   it.each([1, 2, 3, 4, 5, 6])(
-    'stays closed when it is closed %i turns after a leader probe started',
+    'stays closed when it is closed %i event loop turns after a leader probe started',
     async (turns) => {
       const fake = fakeCluster('a1');
       const client = connectToCluster(['h1', 'h2'], fake.dial);
@@ -226,12 +226,12 @@ describe('the connection of a client', () => {
     },
   );
 
-  it('never switches to a new cluster that has replaced its own', async () => {
+  it('never switches to a new cluster that has replaced the original one', async () => {
     const fake = fakeCluster('a1');
     for (const member of ['a1', 'a2', 'a3']) fake.identities.set(member, 'old');
     const client = connectToCluster(['h1'], fake.dial);
     await runTimers(Promise.resolve(client.connection()));
-    // The others are lost, and a1 was restored.
+    // a2 and a3 are down, and a1 was restored from a backup as a new cluster.
     fake.identities.set('a1', 'new');
     fake.down.add('a2').add('a3');
     for (const channel of fake.open.keys()) void channel.close();

@@ -40,12 +40,12 @@ beforeAll(async () => {
   const services = new URL('../dist/index.js', import.meta.url).href;
   const [first, second, third, ...web] = await freePorts(6);
   // The ports in the documentation may be in use.
-  const moved = code
+  const patchedCode = code
     .replace("'synod/services'", `'${services}'`)
     .replace(/8701(.*)8702(.*)8703/, `${first}$1${second}$2${third}`)
     .replace('8710 + Number(id.slice(1))', `[${web.join(', ')}][id.slice(1) - 1]`);
-  if (/\b87\d\d\b/.test(moved)) throw new Error('the page uses different ports than this test expects');
-  writeFileSync(join(dir, 'counter.mjs'), moved);
+  if (/\b87\d\d\b/.test(patchedCode)) throw new Error('the page uses different ports than this test expects');
+  writeFileSync(join(dir, 'counter.mjs'), patchedCode);
 });
 
 afterAll(async () => {
@@ -53,13 +53,13 @@ afterAll(async () => {
   rmSync(dir, { recursive: true });
 });
 
-it('the counter from the documentation survives a killed process, which catches up after its restart', async () => {
+it('the counter from the documentation keeps working when a process is killed, and that process catches up after a restart', async () => {
   const [first = '', second = '', third = ''] = await Promise.all(['a1', 'a2', 'a3'].map(start));
-  const count = async (url: string): Promise<string> => (await fetch(url, { method: 'POST' })).text();
-  expect(await count(first)).toBe('1\n');
-  expect(await count(second)).toBe('2\n');
+  const increment = async (url: string): Promise<string> => (await fetch(url, { method: 'POST' })).text();
+  expect(await increment(first)).toBe('1\n');
+  expect(await increment(second)).toBe('2\n');
   await kill('a1');
-  expect(await count(third)).toBe('3\n');
+  expect(await increment(third)).toBe('3\n');
   await start('a1');
   expect(await (await fetch(first)).text()).toBe('3\n');
 });

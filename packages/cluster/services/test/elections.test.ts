@@ -24,7 +24,7 @@ describe('inspecting locks', () => {
     const waiting = bob.lock('50 %/day', { holder: 'bob' });
     await runTimers(ann.lock('a'));
     await settle();
-    // These keys are not locks. The last one is a lock of an earlier client version, which stores no description.
+    // The first three keys are not locks. The fourth is a lock from an earlier client version, with no holder name.
     for (const key of ['lock/a', 'lock/b%/1', 'lock/a/b/c']) await runTimers(ann.put(key, ''));
     await runTimers(ann.put('lock/old/7', ''));
     const all = await runTimers(bob.locks());

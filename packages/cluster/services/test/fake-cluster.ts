@@ -17,10 +17,10 @@ export interface FakeCluster {
   readonly partitioned: Set<string>;
   /** The cluster identity that each member reports, if any. */
   readonly identities: Map<string, string>;
-  /** If set, a read starts an endless response that arrives at this many bytes per turn. */
+  /** If set, a read starts an endless response that arrives at this many bytes per event loop turn. */
   bytesPerTurn: number | undefined;
   /** Reads respond once this resolves. */
-  reading: Promise<void>;
+  readGate: Promise<void>;
   /** The open connections, with the ids of their members. */
   readonly open: Map<ClientChannel, string>;
   readonly dial: Dial;
@@ -35,7 +35,7 @@ export function fakeCluster(leader: string | undefined): FakeCluster {
     partitioned: new Set(),
     identities: new Map(),
     bytesPerTurn: undefined,
-    reading: Promise.resolve(),
+    readGate: Promise.resolve(),
     open: new Map(),
     async dial(address, signal) {
       const member = `a${address.slice(1)}`;
@@ -58,7 +58,7 @@ export function fakeCluster(leader: string | undefined): FakeCluster {
           isBusy ||= type === 'read' && fake.bytesPerTurn !== undefined;
           if (isBusy) return;
           await turn();
-          if (type === 'read') await fake.reading;
+          if (type === 'read') await fake.readGate;
           const leader = fake.partitioned.has(member) ? undefined : fake.leader;
           const role = leader === member ? 'leading' : 'follower';
           const answer = { role, member, leader, addresses, identity: fake.identities.get(member) };

@@ -27,29 +27,29 @@ const force = (): Promise<unknown> =>
 
 const skippedCount = 1_000_000_000;
 
-test('a forced cluster reuses no revision, and reports older ones as compacted', async () => {
+test('after forceNewCluster, no revision is reused, and older revisions are reported as compacted', async () => {
   const key = Buffer.from('job');
   const put = { type: 'put', key, value: key } as const;
   let member = await start(store);
   const { revision } = await member.execute(put);
   await member.stop();
-  for (const time of [1, 2]) {
+  for (const round of [1, 2]) {
     await force();
     member = await start(store);
     const before = { type: 'range', key, revision } as const;
     await expect(member.read(before)).rejects.toMatchObject({ code: 'compacted' });
     const next = await member.execute(put);
-    expect(next.revision).toBe(revision + time * skippedCount + time);
+    expect(next.revision).toBe(revision + round * skippedCount + round);
     await member.stop();
   }
-  // Only the first start after forcing skips revisions.
+  // Only the first start after `forceNewCluster` skips revisions.
   member = await start(store);
   expect(await member.execute(put)).toEqual({ type: 'put', revision: revision + 2 * skippedCount + 3 });
   await member.stop();
 });
 
 /** Issues numbers from its own counter, and returns the index and session of each command. */
-function tickets(): StateMachine<string, readonly number[], void, number> {
+function ticketCounter(): StateMachine<string, readonly number[], void, number> {
   let last = 0;
   return {
     apply: (_, { index, session }: CommandContext) => [(last += 1), index, session],
@@ -66,12 +66,12 @@ function tickets(): StateMachine<string, readonly number[], void, number> {
   };
 }
 
-test('a forced cluster reuses no application counter, log index or session id', async () => {
-  let member = await start(tickets);
+test('after forceNewCluster, no application counter value, log index or session id is reused', async () => {
+  let member = await start(ticketCounter);
   const first = await member.execute('x');
   await member.stop();
   await force();
-  member = await start(tickets);
+  member = await start(ticketCounter);
   const next = await member.execute('x');
   for (const [i, number] of next.entries()) expect(number).toBeGreaterThan(skippedCount + (first[i] ?? 0));
   expect(member.status().different).toBeUndefined();

@@ -10,7 +10,7 @@ import { startHealthServer } from '../src/server/health-server.js';
 import type { Gauges } from '../src/server/metrics.js';
 import type { Service } from '../src/server/service.js';
 import { createStateMachine } from '../src/state/machine.js';
-import { list } from './applications.js';
+import { listApplication } from './applications.js';
 
 const healthy: ServiceStatus = {
   member: 'a1',
@@ -102,7 +102,7 @@ it('does not count the entries of a consistency check as failed requests', async
   const members = ['a1'];
   const transport = memoryNetwork(members).transport('a1');
   const options = { id: 'a1', members, transport, data: memoryLogDisk(), http, tick: 10, compareEvery: 0 };
-  const member = await replicate<string, unknown, string, unknown>(list as never, {
+  const member = await replicate<string, unknown, string, unknown>(listApplication as never, {
     ...options,
     log: () => {},
   });

@@ -191,18 +191,18 @@ describe('the holder of a lock', () => {
 
   it('is notified although the deletion of its key was compacted', async () => {
     const service = memoryService(store);
-    const state = { isOpen: true };
+    const network = { isOpen: true };
     const dial: typeof service.dial = (address) =>
-      state.isOpen ? service.dial(address) : Promise.reject(new Error('cut off'));
+      network.isOpen ? service.dial(address) : Promise.reject(new Error('cut off'));
     const lock = await runTimers(storeClientOf({ ...service, dial }).lock('door', { ttl: 3_600_000 }));
     const other = storeClientOf(service);
-    state.isOpen = false;
+    network.isOpen = false;
     service.dropConnections();
     await runTimers(other.delete({ prefix: '' }));
     const { revision } = await runTimers(other.put('a', ''));
     await runTimers(other.compact(revision));
     expect(lock.lost.aborted).toBe(false);
-    state.isOpen = true;
+    network.isOpen = true;
     await runTimersUntil(() => lock.lost.aborted);
   });
 

@@ -81,7 +81,7 @@ const summarize = (reports: readonly MemberReport[]): readonly unknown[] =>
 
 it('contacts all members that any member lists, and reports those that cannot complete a linearizable read', async () => {
   const { dial, open } = fakeMembers({ h1: 'responds', h2: 'hangs' });
-  // The second address is a former one of the cluster.
+  // h9 is the address of a former member.
   const reports = await runTimers(collectReports(['h2', 'h9'], dialersFor(dial)));
   expect(summarize(reports)).toEqual([
     ['a1', 'h1', 'a1', 9, undefined],

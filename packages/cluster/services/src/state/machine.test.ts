@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { list, run } from '../../test/applications.js';
+import { commandEntry, listApplication } from '../../test/applications.js';
 import { decodeData } from '../protocol/data.js';
 import { encodeEntry } from '../protocol/entry.js';
 import { createStateMachine, type SessionStateMachine } from './machine.js';
 
-const open = encodeEntry({ type: 'open', ttl: 1000 });
+const openSessionEntry = encodeEntry({ type: 'open', ttl: 1000 });
 
 function withOpenSession(
-  changes: Parameters<typeof list>[0] = {},
+  overrides: Parameters<typeof listApplication>[0] = {},
   onThrow?: (index: number) => void,
 ): SessionStateMachine {
-  const state = createStateMachine(list(changes) as never, onThrow && { onError: onThrow });
-  state.apply(1, open);
+  const state = createStateMachine(listApplication(overrides) as never, onThrow && { onError: onThrow });
+  state.apply(1, openSessionEntry);
   return state;
 }
 
@@ -21,7 +21,7 @@ function applyAndGetResult(state: SessionStateMachine, index: number, entry: Uin
   return outcome.type === 'answered' ? decodeData(outcome.answer) : outcome;
 }
 
-test('rejects a promise or an unserializable result, and reports exceptions to the observer', () => {
+test('rejects a promise or an unserializable result, and reports exceptions to onError', () => {
   const failedIndexes: number[] = [];
   const results = [
     async () => Promise.reject(new Error('late')),
@@ -33,11 +33,13 @@ test('rejects a promise or an unserializable result, and reports exceptions to t
   const state = withOpenSession({ apply: (text) => results[Number(text)]?.() }, (index) =>
     failedIndexes.push(index),
   );
-  expect(applyAndGetResult(state, 2, run(1, 1, '0'))).toMatchObject({ refused: { code: 'bad-answer' } });
-  expect(applyAndGetResult(state, 3, run(1, 2, '1'))).toMatchObject({
+  expect(applyAndGetResult(state, 2, commandEntry(1, 1, '0'))).toMatchObject({
+    refused: { code: 'bad-answer' },
+  });
+  expect(applyAndGetResult(state, 3, commandEntry(1, 2, '1'))).toMatchObject({
     refused: { message: expect.stringContaining('the command ran, but') },
   });
-  expect(applyAndGetResult(state, 4, run(1, 3, '2'))).toEqual({
+  expect(applyAndGetResult(state, 4, commandEntry(1, 3, '2'))).toEqual({
     refused: { code: 'refused', message: 'a bug' },
   });
   expect(failedIndexes).toEqual([3, 4]);
@@ -45,7 +47,7 @@ test('rejects a promise or an unserializable result, and reports exceptions to t
 
 test('an application that mutates the bytes of a command does not change the log', () => {
   const state = withOpenSession({ apply: (bytes) => (bytes as unknown as Uint8Array).fill(0).length });
-  const entry = run(1, 1, Uint8Array.of(1, 2, 3));
+  const entry = commandEntry(1, 1, Uint8Array.of(1, 2, 3));
   const before = Buffer.from(entry);
   expect(applyAndGetResult(state, 2, entry)).toEqual({ answer: 3 });
   expect(before.equals(entry)).toBe(true);
@@ -53,7 +55,12 @@ test('an application that mutates the bytes of a command does not change the log
 
 test('limits the cached results of a session, and continues once the client acknowledges them', () => {
   const state = withOpenSession({ apply: () => new Uint8Array(10_000_000) });
-  const outcomes = [run(1, 1, 'x'), run(1, 2, 'x'), run(1, 3, 'x'), run(1, 3, 'x', 1)].map((entry, i) => {
+  const outcomes = [
+    commandEntry(1, 1, 'x'),
+    commandEntry(1, 2, 'x'),
+    commandEntry(1, 3, 'x'),
+    commandEntry(1, 3, 'x', 1),
+  ].map((entry, i) => {
     state.apply(i + 2, entry);
     return state.outcomeOf(i + 2, entry).type;
   });
@@ -62,7 +69,7 @@ test('limits the cached results of a session, and continues once the client ackn
 
 test('the outcome of a batched keep-alive reports a session that has ended', () => {
   const state = withOpenSession();
-  state.apply(2, open);
+  state.apply(2, openSessionEntry);
   state.apply(3, encodeEntry({ type: 'close', session: 2 }));
   expect(applyAndGetResult(state, 4, encodeEntry({ type: 'renew', sessions: [1, 2] }))).toEqual({
     type: 'ended',
@@ -76,11 +83,11 @@ test('the outcome of a batched keep-alive reports a session that has ended', () 
 
 test('a snapshot includes the sessions, their cached results and the result digest', async () => {
   const state = withOpenSession();
-  const command = run(1, 1, 'x');
+  const command = commandEntry(1, 1, 'x');
   state.apply(2, command);
-  state.apply(3, open);
+  state.apply(3, openSessionEntry);
   state.apply(4, encodeEntry({ type: 'close', session: 3 }));
-  const other = createStateMachine(list() as never);
+  const other = createStateMachine(listApplication() as never);
   async function* bytes(): AsyncGenerator<Uint8Array> {
     // One byte at a time, because nothing may depend on chunk boundaries.
     for await (const chunk of state.snapshot())
@@ -90,7 +97,7 @@ test('a snapshot includes the sessions, their cached results and the result dige
   expect(other.digest).toBe(state.digest);
   expect([...other.ended]).toEqual([[3, 0]]);
   expect(applyAndGetResult(other, 5, command)).toEqual({ answer: 1 });
-  expect(applyAndGetResult(other, 6, run(1, 2, 'y'))).toEqual({ answer: 2 });
+  expect(applyAndGetResult(other, 6, commandEntry(1, 2, 'y'))).toEqual({ answer: 2 });
   expect(other.query('')).toBe('x y');
 });
 
@@ -148,8 +155,12 @@ test('the low-disk mode rejects commands that could grow the state, and survives
   const state = withOpenSession({ allowedWhenDiskFull: (text) => text === 'forget' });
   const lowDiskEntry = (isLowDisk: boolean): Uint8Array => encodeEntry({ type: 'low-disk', isLowDisk });
   state.apply(2, lowDiskEntry(true));
-  expect(applyAndGetResult(state, 3, run(1, 1, 'x'))).toMatchObject({ refused: { code: 'no-room' } });
-  expect(applyAndGetResult(state, 4, run(1, 2, 'forget'))).toMatchObject({ answer: expect.anything() });
+  expect(applyAndGetResult(state, 3, commandEntry(1, 1, 'x'))).toMatchObject({
+    refused: { code: 'no-room' },
+  });
+  expect(applyAndGetResult(state, 4, commandEntry(1, 2, 'forget'))).toMatchObject({
+    answer: expect.anything(),
+  });
   const restored = withOpenSession();
   const chunks = state.snapshot();
   await restored.restore(
@@ -159,5 +170,5 @@ test('the low-disk mode rejects commands that could grow the state, and survives
   );
   expect(restored.isLowDisk).toBe(true);
   state.apply(5, lowDiskEntry(false));
-  expect(applyAndGetResult(state, 6, run(1, 3, 'x'))).toMatchObject({ answer: expect.anything() });
+  expect(applyAndGetResult(state, 6, commandEntry(1, 3, 'x'))).toMatchObject({ answer: expect.anything() });
 });

@@ -37,12 +37,12 @@ it.each<[string, (i: number) => number]>([
   ['in descending order', (i) => 5000 - i],
   ['in scattered order', (i) => (i * 1867) % 5000],
   ['in the middle', (i) => (i % 2 === 0 ? i : 5000 - i)],
-])('keeps 1,200 items sorted that are inserted %s', (_, numericField) => {
+])('keeps 1,200 items sorted when they are inserted %s', (_, keyNumberAt) => {
   const keyIndex = createKeyIndex(slabs);
   const expected = new Map<string, number>();
-  const keys = Array.from({ length: 1200 }, (_, i) => String(numericField(i)).padStart(4, '0'));
+  const keys = Array.from({ length: 1200 }, (_, i) => String(keyNumberAt(i)).padStart(4, '0'));
   const lost: string[] = [];
-  const copies: [readonly Uint32Array[], readonly Buffer[], string[]][] = [];
+  const snapshots: [readonly Uint32Array[], readonly Buffer[], string[]][] = [];
   const inOrder = (): string[] => [...expected.values()].map((ref) => textOf(ref)).sort();
   const change = (key: string, mod: number): void => {
     // Every third change is a deletion, some of them of missing keys.
@@ -59,7 +59,7 @@ it.each<[string, (i: number) => number]>([
   keys.forEach((key, i) => {
     change(key, 1);
     change(keys[(i * 7) % (i + 1)] as string, i);
-    if (i % 500 === 499) copies.push([snapshotItems(keyIndex), snapshotBuffers(slabs), inOrder()]);
+    if (i % 500 === 499) snapshots.push([snapshotItems(keyIndex), snapshotBuffers(slabs), inOrder()]);
   });
   expect(lost).toEqual([]);
   const all = inOrder().map((text) => text.slice(0, 4));
@@ -76,16 +76,16 @@ it.each<[string, (i: number) => number]>([
     expect(keysIn(keyIndex, from, to, false)).toEqual(inRange);
     expect(keysIn(keyIndex, from, to, true)).toEqual(inRange.toReversed());
   }
-  // A snapshot keeps the items that it was taken with.
-  for (const [copy, buffers, expectedAtSnapshot] of copies)
-    expect(copy.flatMap((places) => Array.from(places, (ref) => textOf(ref, buffers)))).toEqual(
+  // Later changes do not affect a snapshot.
+  for (const [snapshot, buffers, expectedAtSnapshot] of snapshots)
+    expect(snapshot.flatMap((refs) => Array.from(refs, (ref) => textOf(ref, buffers)))).toEqual(
       expectedAtSnapshot,
     );
   for (const key of all) deleteItem(keyIndex, key);
   expect([keyIndex.size, keyIndex.blocks.length]).toEqual([0, 0]);
 });
 
-it('moves an interval of whole blocks in between existing items', () => {
+it('moves a key range that spans several blocks to the tombstone index, between existing tombstones', () => {
   const [live, tombstones] = [createKeyIndex(slabs), createKeyIndex(slabs)];
   const keys = Array.from({ length: 5 * blockCapacity }, (_, i) => `k${String(i).padStart(4, '0')}`);
   const [first, last] = [keys[3] as string, keys[4 * blockCapacity] as string];
@@ -102,7 +102,7 @@ it('moves an interval of whole blocks in between existing items', () => {
     deletionRevision(tombstones, 'k9'),
   ]).toEqual([keys.length + 4, 9, 5]);
   expect(removed.reduce((sum, { totals }) => sum + totals.keys + totals.leased, 0)).toBe(6 * moved.length);
-  // The moved items can be changed without affecting the blocks that were taken.
+  // The moved items can be changed without affecting the blocks that `removeItems` returned.
   setItem(tombstones, `${first}!`, itemOf(`${first}!`, 4), 10);
   for (const key of moved) deleteItem(tombstones, key);
   expect(keysIn(tombstones, '', '~', false)).toEqual(['a', 'k0002!', `${first}!`, 'k9', 'z']);
@@ -114,27 +114,30 @@ it('moves an interval of whole blocks in between existing items', () => {
 });
 
 it.each([2, 7, 500])(
-  'moves the items of a lease in between existing tombstones, one for every %d keys',
-  (rarity) => {
+  "merges a lease's items into a tombstone index that already has one tombstone per %d keys",
+  (keysPerTombstone) => {
     const [live, tombstones] = [createKeyIndex(slabs), createKeyIndex(slabs)];
     const keys = Array.from({ length: 3 * blockCapacity }, (_, i) => `k${String(i).padStart(4, '0')}`);
     // Items of even revisions have no lease, those of odd ones have lease 1.
     const isLeased = (i: number): boolean => (i >> 2) % 3 > 0;
     keys.forEach((key, i) => setItem(live, key, itemOf(key, isLeased(i) ? 3 : 2)));
-    const before = keys.filter((_, i) => i % rarity === 0).map((key) => `${key}!`);
-    for (const key of before) setItem(tombstones, key, itemOf(key, 2), 5);
-    const copy = snapshotItems(live);
+    const existingTombstones = keys.filter((_, i) => i % keysPerTombstone === 0).map((key) => `${key}!`);
+    for (const key of existingTombstones) setItem(tombstones, key, itemOf(key, 2), 5);
+    const snapshot = snapshotItems(live);
     addBlocks(tombstones, removeLeased(live, 1), 9);
     const moved = keys.filter((_, i) => isLeased(i));
     expect(keysIn(live, '', '~', false)).toEqual(keys.filter((_, i) => !isLeased(i)));
-    expect(keysIn(tombstones, '', '~', false)).toEqual([...moved, ...before].sort());
-    expect([live.size, tombstones.size]).toEqual([keys.length - moved.length, moved.length + before.length]);
+    expect(keysIn(tombstones, '', '~', false)).toEqual([...moved, ...existingTombstones].sort());
+    expect([live.size, tombstones.size]).toEqual([
+      keys.length - moved.length,
+      moved.length + existingTombstones.length,
+    ]);
     expect(
-      [...moved, ...before].filter(
+      [...moved, ...existingTombstones].filter(
         (key) => deletionRevision(tombstones, key) !== (key.endsWith('!') ? 5 : 9),
       ),
     ).toEqual([]);
-    expect(copy.flatMap((places) => [...places]).length).toBe(keys.length);
+    expect(snapshot.flatMap((refs) => [...refs]).length).toBe(keys.length);
     for (const key of keys) deleteItem(live, key);
     expect(live.size).toBe(0);
   },

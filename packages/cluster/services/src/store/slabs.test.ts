@@ -4,25 +4,25 @@ import { allocateCell, createSlabs, freeCell, pinBuffers, slabOf, startOf } from
 const count = 6400;
 const length = 1024;
 
-/** Slabs filled with equal cells, each of which holds the round that wrote it. */
+/** Slabs filled with equally sized cells. Each cell holds the sequence number of the write that created it. */
 function createFilledSlabs() {
   const slabs = createSlabs();
-  const add = (round: number): number => {
+  const add = (sequence: number): number => {
     const ref = allocateCell(slabs, length);
-    slabs.buffers[slabOf(ref)]?.writeUInt32BE(round, startOf(ref));
+    slabs.buffers[slabOf(ref)]?.writeUInt32BE(sequence, startOf(ref));
     return ref;
   };
   const refs = Array.from({ length: count }, () => add(0));
-  let round = 0;
+  let sequence = 0;
   return {
     slabs,
     /** Overwrites cells scattered over all slabs. */
     overwrite(times: number): void {
       for (let done = 0; done < times; done += 1) {
-        round += 1;
-        const i = (round * 67) % count;
+        sequence += 1;
+        const i = (sequence * 67) % count;
         freeCell(slabs, refs[i] as number);
-        refs[i] = add(round);
+        refs[i] = add(sequence);
       }
     },
     pin() {
@@ -32,8 +32,8 @@ function createFilledSlabs() {
       const before = read();
       return {
         release,
-        isUnchanged: () => read().every((round, i) => round === before[i]),
-        /** The memory of the store and of this reader together, as a multiple of the data. */
+        isUnchanged: () => read().every((sequence, i) => sequence === before[i]),
+        /** The memory of the store and of this reader together, as a multiple of the live data size. */
         memory: () =>
           [...new Set([...buffers, ...slabs.buffers])].reduce((sum, array) => sum + array.length, 0) /
           (count * length),
@@ -43,7 +43,7 @@ function createFilledSlabs() {
 }
 
 it.each([100, 5000, 16_000, 16_500, 30_000, 70_000])(
-  'wastes at most a quarter on cells of %i bytes',
+  'has less than 25% memory overhead with cells of %i bytes',
   (bytes) => {
     const slabs = createSlabs();
     const cells = Math.ceil(2e6 / bytes);
@@ -53,7 +53,7 @@ it.each([100, 5000, 16_000, 16_500, 30_000, 70_000])(
 );
 
 describe('pinned slabs', () => {
-  it('cost only the memory that is overwritten, and reuse it after the release', () => {
+  it('need extra memory only for overwritten cells, and are reused after they are released', () => {
     const store = createFilledSlabs();
     for (let snapshot = 0; snapshot < 5; snapshot += 1) {
       const reader = store.pin();
@@ -73,7 +73,7 @@ describe('pinned slabs', () => {
     expect(second.isUnchanged()).toBe(true);
   });
 
-  it('stay unchanged and bounded if a reader never finishes, also for later readers', () => {
+  it('stay unchanged for a stalled reader and for later readers, and use bounded memory', () => {
     const store = createFilledSlabs();
     const abandoned = store.pin();
     store.overwrite(10.5 * count);

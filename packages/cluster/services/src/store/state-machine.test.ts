@@ -14,7 +14,8 @@ const put = (key: string, value = ''): StoreCommand => ({
   key: bytes(key),
   value: bytes(value),
 });
-const apply = (to: Store, command: unknown): StoreResult => to.apply(command as StoreCommand, context);
+const apply = (kvStore: Store, command: unknown): StoreResult =>
+  kvStore.apply(command as StoreCommand, context);
 const all = { type: 'range', key: bytes('\0'), rangeEnd: bytes('\0') } as const;
 
 function rejectionOf(work: () => unknown): unknown {
@@ -26,16 +27,16 @@ function rejectionOf(work: () => unknown): unknown {
 }
 
 describe('the store', () => {
-  it('knows which commands cannot grow it, for the low-disk mode', () => {
+  it('allows only commands that cannot grow it in low-disk mode', () => {
     const remove = { type: 'delete', key: bytes('a') } as const;
     const kvStore = store();
-    const results = [
+    const commands = [
       remove,
       { type: 'txn', success: [remove] },
       put('a'),
       { type: 'txn', failure: [put('a')] },
     ];
-    expect(results.map((command) => kvStore.allowedWhenDiskFull?.(command as StoreCommand))).toEqual([
+    expect(commands.map((command) => kvStore.allowedWhenDiskFull?.(command as StoreCommand))).toEqual([
       true,
       true,
       false,
@@ -89,7 +90,7 @@ describe('the store', () => {
     ['the last', { limit: 3, descending: true }, 'edc'],
     ['the newest', { limit: 1, sort: 'mod', descending: true }, 'e'],
   ] as const)(
-    'finds %s keys of an older revision, although some were deleted since',
+    'finds %s keys at an older revision, even if some have since been deleted',
     (_, options, expected) => {
       const kvStore = store();
       for (const key of 'abcde') apply(kvStore, put(key));
@@ -125,7 +126,7 @@ describe('the store', () => {
     expect(kvStore.query({ ...all, limit: 8 })).toMatchObject({ more: true, count: 9 });
   });
 
-  it('sends watchers progress before it compacts the revision that they would resume from', () => {
+  it('sends watchers a progress notification before it compacts the revision that they would resume from', () => {
     const kvStore = store();
     apply(kvStore, { type: 'quota', history: 250 * 30 });
     let lastRevision = 0;
@@ -210,7 +211,7 @@ describe('the store', () => {
     }
   });
 
-  it('applies a command although a watcher throws', () => {
+  it('applies a command even if a watcher throws', () => {
     const kvStore = store();
     kvStore.subscribe?.({ ...all, type: 'watch' }, ({ revision }) => {
       if (revision > 1) throw new Error('the connection is closed');
@@ -220,7 +221,7 @@ describe('the store', () => {
   });
 });
 
-it('reuses the buffers of snapshot chunks that are handed back, and no others', async () => {
+it("reuses a snapshot chunk's buffer only if the reader returns it", async () => {
   const kvStore = store();
   for (let i = 0; i < 40; i += 1)
     apply(kvStore, { type: 'put', key: bytes(`k${i}`), value: Buffer.alloc(9000, i) });

@@ -3,13 +3,13 @@ import { expect, it } from 'vitest';
 import { eventually, freeAddress, servedMembers } from './served-members.js';
 
 it('reports alarms in the status, log and metrics of every member, also after a restart', async () => {
-  const { first, start } = await servedMembers('a1', 'a2');
-  const [a1, a2] = first;
+  const { initialMembers, start } = await servedMembers('a1', 'a2');
+  const [a1, a2] = initialMembers;
   await a1.execute({ type: 'quota', bytes: 10_000 });
   const put = a1.call('Put', { key: Buffer.from('k'), value: Buffer.alloc(20_000) });
   await expect(put).rejects.toThrow('database space exceeded');
   await eventually(async () =>
-    expect(first.map((member) => member.status().alarms)).toEqual([['NOSPACE'], ['NOSPACE']]),
+    expect(initialMembers.map((member) => member.status().alarms)).toEqual([['NOSPACE'], ['NOSPACE']]),
   );
 
   await a2?.stop();

@@ -23,7 +23,7 @@ const key = Buffer.from('k');
 const all = { key: Buffer.of(0), range_end: Buffer.of(0) };
 
 async function singleMember() {
-  const [{ call, etcd: url = '' }] = (await servedMembers('a1')).first;
+  const [{ call, etcd: url = '' }] = (await servedMembers('a1')).initialMembers;
   return { call, url, session: openSession(url) };
 }
 
@@ -81,7 +81,7 @@ it('ends locks, campaigns and streams at their deadline, and removes their keys'
   await eventually(async () => expect(await call('Range', all)).toMatchObject([{ count: 1 }]));
 });
 
-it('does not run a write that a GOAWAY for too many resets reports as unprocessed', async () => {
+it('does not execute a write that GOAWAY reports as unprocessed after a flood of stream resets', async () => {
   const { call, url } = await singleMember();
   const socket = await openSocket(url);
   const goaway = Buffer.concat([http2Frame(7, 0, 0, Buffer.alloc(8)).subarray(0, 9), Buffer.of(0, 0, 0, 1)]);
@@ -89,7 +89,8 @@ it('does not run a write that a GOAWAY for too many resets reports as unprocesse
   socket.on('data', (bytes: Buffer) => (isRefused ||= bytes.includes(goaway)));
   socket.write(Buffer.concat([http2Start, grpcHeadersFrame(1, '/etcdserverpb.Watch/Watch')]));
   await once(socket, 'data');
-  // Node 20 allows a burst of 1,000 resets and later versions 10,000. The put must be in the same read as the excess.
+  // Node 20 allows a burst of 1,000 resets and later versions 10,000. The put must arrive in the same socket read
+  // as the resets that exceed this limit.
   const count = process.versions.node.startsWith('20.') ? 2000 : 14_000;
   const resets = Buffer.alloc(13 * count, http2Frame(3, 0, 1, Buffer.of(0, 0, 0, 8)));
   const put = http2Frame(0, 1, 3, frameMessage('PutRequest', { key }));
@@ -99,7 +100,7 @@ it('does not run a write that a GOAWAY for too many resets reports as unprocesse
   expect(await call('Range', { key })).toMatchObject([{ count: 0 }]);
 });
 
-it('serves a burst of reads and of writes that return values, beyond the response budget', async () => {
+it('serves a burst of reads and transactions whose responses together exceed the response budget', async () => {
   const { call, session } = await singleMember();
   await call('Put', { key, value: Buffer.alloc(120_000) });
   const txn = { success: [{ request_put: { key: Buffer.from('other') } }, { request_range: { key } }] };
@@ -109,7 +110,7 @@ it('serves a burst of reads and of writes that return values, beyond the respons
   expect(new Set(await Promise.all(statuses))).toEqual(new Set(['0']));
 });
 
-it('gives a client beyond the connection limit the reason, and still serves probes', async () => {
+it('rejects a client over the connection limit with an explanation, and still serves health probes', async () => {
   const { session, url } = await singleMember();
   expect(await statusOf(session, 'Put', { key })).toBe('0');
   onTestFinished(connectionLimiter.override(1));
@@ -121,7 +122,7 @@ it('gives a client beyond the connection limit the reason, and still serves prob
   expect(await statusOf(session, 'Put', { key })).toBe('0');
 });
 
-it('gives a client without a valid certificate the reason, and runs none of its calls', async () => {
+it('rejects a client without a valid certificate with an explanation, and runs none of its calls', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'synod-etcd-tls-'));
   onTestFinished(() => rmSync(dir, { recursive: true }));
   const [trusted, foreign] = [authority(join(dir, 'own')), authority(join(dir, 'foreign'))];
@@ -142,7 +143,7 @@ it('gives a client without a valid certificate the reason, and runs none of its 
         .on('error', reject)
         .end();
     });
-  // A rejected connection is closed after a second, which an overloaded machine may miss.
+  // A rejected connection is closed after a second, possibly before an overloaded machine gets the response.
   for (const [options, reason] of [
     [trust, 'no client certificate was presented'],
     [tlsOptionsFrom(foreign), 'the client certificate was rejected'],

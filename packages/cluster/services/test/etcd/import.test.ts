@@ -19,8 +19,8 @@ const range = async (member: ServedMember, overrides = {}) =>
 
 /** Synod's own etcd port is the source. `npm run trials -- etcd` imports from the real etcd. */
 async function startSource() {
-  const { first, folder, start } = await servedMembers('a1');
-  const [source] = first;
+  const { initialMembers, folder, start } = await servedMembers('a1');
+  const [source] = initialMembers;
   const target = { id: 'b1', cluster: 'new', data: join(folder, 'b1'), address: await freeAddress() };
   const success = Array.from({ length: 100 }, (_, i) => ({
     request_put: { key: bytes(`key/${i}`), value: bytes('v'.repeat(100)) },
@@ -49,7 +49,7 @@ function openClient(url: string, overrides = {}): EtcdClient {
 }
 
 describe('an imported store', () => {
-  it('has the keys and leases of the source, above its revision, on every member', async () => {
+  it("has the source's keys and leases on every member, and a higher revision than the source", async () => {
     const { source, url, target, start } = await startSource();
     const [large, unused] = ['9223372036854775807', '-5'];
     for (const ID of [large, unused]) await source.call('LeaseGrant', { ID, TTL: 600 });
@@ -106,7 +106,7 @@ describe('an imported store', () => {
 
   it('expires the keys of a lease that the source no longer lists', async () => {
     const { source, url, target, start } = await startSource();
-    // The etcd port shows the keys of a native lease, but not the lease: a lease that has just expired looks the same.
+    // The etcd port shows the keys attached to a native client's lease, but not the lease itself, as if it had just expired.
     const client = await connectStore(Object.values(source.status().addresses));
     onTestFinished(() => client.close());
     await client.put('leased', 'x', { lease: (await client.lease(600_000)).id });
@@ -116,8 +116,8 @@ describe('an imported store', () => {
   });
 });
 
-describe('the copy', () => {
-  it('reads one revision while the source changes, and reports what it missed', async () => {
+describe('copying the source', () => {
+  it('reads one revision while the source changes, and reports how many revisions it missed', async () => {
     const { source, url } = await startSource();
     const client = interferingClient(url, async () => {
       await source.call('DeleteRange', { key: bytes('key/98') });
@@ -154,7 +154,7 @@ describe('the copy', () => {
     );
   });
 
-  it('fails if the pages lack a key', async () => {
+  it('fails if a key is missing from the paginated responses', async () => {
     const { url } = await startSource();
     const client = openClient(url);
     const call: Source['call'] = async (name, request) => {
@@ -168,7 +168,7 @@ describe('the copy', () => {
 });
 
 describe('a failed import', () => {
-  it('gives the reason, and writes nothing', async () => {
+  it('reports the cause, and writes nothing', async () => {
     const { url, target } = await startSource();
     const cases = [
       [url, { quotaBytes: 10_000 }, 'no-space'],

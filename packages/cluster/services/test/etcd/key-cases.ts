@@ -2,7 +2,7 @@ import type { Json } from '../store/etcd-requests.js';
 
 /**
  * A named request to etcd's JSON gateway. A string body is sent verbatim, and an array is a stream of messages. A case
- * with only the name of an earlier request collects the responses that it has received since.
+ * with only the name of an earlier request collects the new responses to that request.
  */
 export type EdgeCase =
   | readonly [name: string, path: string, body: Json | readonly Json[] | string]
@@ -12,14 +12,14 @@ export const base64 = (text: string): string => Buffer.from(text).toString('base
 
 export const key = (text: string, overrides?: Json): Json => ({ key: base64(text), ...overrides });
 
-export const pair = (text: string, value: string, overrides?: Json): Json =>
+export const keyValue = (text: string, value: string, overrides?: Json): Json =>
   key(text, { value: base64(value), ...overrides });
 
-export const span = (from: string, to: string, overrides?: Json): Json =>
+export const keyRange = (from: string, to: string, overrides?: Json): Json =>
   key(from, { range_end: base64(to), ...overrides });
 
 export const put = (text: string, value = '1', overrides?: Json): Json => ({
-  request_put: pair(text, value, overrides),
+  request_put: keyValue(text, value, overrides),
 });
 
 const get = (keys: Json): Json => ({ request_range: keys });
@@ -28,7 +28,7 @@ export const deleteRange = (keys: Json): Json => ({ request_delete_range: keys }
 
 export const nestedTxn = (txn: Json): Json => ({ request_txn: txn });
 
-const letterRange = (overrides?: Json): Json => span('a', 'z', overrides);
+const letterRange = (overrides?: Json): Json => keyRange('a', 'z', overrides);
 
 const exists = (keys: Json): Json => ({ ...keys, target: 'VERSION', result: 'GREATER', version: 0 });
 
@@ -46,22 +46,22 @@ const mebibyte = 1024 * 1024;
 
 export const keyCases: readonly EdgeCase[] = [
   ['first revision', 'kv/range', key('a')],
-  ['put a', 'kv/put', pair('a', '1', { prev_kv: true })],
-  ['put without a key', 'kv/put', pair('', '1')],
+  ['put a', 'kv/put', keyValue('a', '1', { prev_kv: true })],
+  ['put without a key', 'kv/put', keyValue('', '1')],
   ['range without a key', 'kv/range', {}],
-  ['range with only an end', 'kv/range', span('', 'z')],
+  ['range with only an end', 'kv/range', keyRange('', 'z')],
   ['delete without a key', 'kv/deleterange', {}],
   ['keep the value of a missing key', 'kv/put', key('none', { ignore_value: true })],
-  ['keep the lease of a missing key', 'kv/put', pair('none', '1', { ignore_lease: true })],
-  ['ignore_value with a value', 'kv/put', pair('a', '1', { ignore_value: true })],
-  ['ignore_lease with a lease', 'kv/put', pair('a', '1', { ignore_lease: true, lease: 5 })],
+  ['keep the lease of a missing key', 'kv/put', keyValue('none', '1', { ignore_lease: true })],
+  ['ignore_value with a value', 'kv/put', keyValue('a', '1', { ignore_value: true })],
+  ['ignore_lease with a lease', 'kv/put', keyValue('a', '1', { ignore_lease: true, lease: 5 })],
   ['keep the value', 'kv/put', key('a', { ignore_value: true, prev_kv: true })],
-  ['keep the lease', 'kv/put', pair('a', '2', { ignore_lease: true, prev_kv: true })],
-  ['put b', 'kv/put', pair('b', '0')],
-  ['put c', 'kv/put', pair('c', '5')],
+  ['keep the lease', 'kv/put', keyValue('a', '2', { ignore_lease: true, prev_kv: true })],
+  ['put b', 'kv/put', keyValue('b', '0')],
+  ['put c', 'kv/put', keyValue('c', '5')],
   ['put an empty value', 'kv/put', key('d')],
-  ['all keys', 'kv/range', span('\0', '\0')],
-  ['all keys from c', 'kv/range', span('c', '\0')],
+  ['all keys', 'kv/range', keyRange('\0', '\0')],
+  ['all keys from c', 'kv/range', keyRange('c', '\0')],
   ['negative limit', 'kv/range', letterRange({ limit: -1 })],
   ['maximum limit', 'kv/range', letterRange({ limit: '9223372036854775806', keys_only: true })],
   ['limit of all keys', 'kv/range', letterRange({ limit: 4, keys_only: true })],
@@ -104,12 +104,12 @@ export const keyCases: readonly EdgeCase[] = [
   ],
   ['unknown sort target', 'kv/range', letterRange({ sort_target: 7 })],
   ['unknown sort order', 'kv/range', letterRange({ sort_order: 7 })],
-  ['end before the key', 'kv/range', span('z', 'a')],
-  ['end at the key', 'kv/range', span('a', 'a')],
-  ['delete with the end before the key', 'kv/deleterange', span('z', 'a')],
+  ['end before the key', 'kv/range', keyRange('z', 'a')],
+  ['end at the key', 'kv/range', keyRange('a', 'a')],
+  ['delete with the end before the key', 'kv/deleterange', keyRange('z', 'a')],
   ['keys only and count only', 'kv/range', letterRange({ keys_only: true, count_only: true, limit: 1 })],
-  ['oversized value', 'kv/put', pair('big', 'x'.repeat(1.5 * mebibyte))],
-  ['a large value', 'kv/put', pair('big', 'x'.repeat(1.49 * mebibyte))],
+  ['oversized value', 'kv/put', keyValue('big', 'x'.repeat(1.5 * mebibyte))],
+  ['a large value', 'kv/put', keyValue('big', 'x'.repeat(1.49 * mebibyte))],
   ['delete the large value', 'kv/deleterange', key('big')],
 ];
 
@@ -124,9 +124,9 @@ export const transactionCases: readonly EdgeCase[] = [
     key('a', { target: 'MOD', result: 'LESS', mod_revision: '9223372036854775807' }),
   ),
   compareCase('operand of another target', key('a', { target: 'MOD', result: 'GREATER', version: 1000 })),
-  compareCase('value of a missing key', pair('none', '1', { target: 'VALUE', result: 'NOT_EQUAL' })),
+  compareCase('value of a missing key', keyValue('none', '1', { target: 'VALUE', result: 'NOT_EQUAL' })),
   compareCase('empty value', key('d', { target: 'VALUE' })),
-  compareCase('versions of an empty range', span('x', 'y', { target: 'VERSION', version: 0 })),
+  compareCase('versions of an empty range', keyRange('x', 'y', { target: 'VERSION', version: 0 })),
   txnCase('put without a key, in a transaction', put('')),
   ['put without a key, not taken', 'kv/txn', { failure: [put('')] }],
   txnCase('delete and put', deleteRange(key('a')), put('a')),
@@ -169,7 +169,7 @@ export const transactionCases: readonly EdgeCase[] = [
     nestedTxn({ success: [put('j', '1')], failure: [put('j', '2')] }),
   ),
   txnCase('nested twice, same key', nestedTxn({ success: [put('j')] }), nestedTxn({ failure: [put('j')] })),
-  txnCase('nested put, and a deletion', deleteRange(span('j', 'k')), nestedTxn({ success: [put('j')] })),
+  txnCase('nested put, and a deletion', deleteRange(keyRange('j', 'k')), nestedTxn({ success: [put('j')] })),
   txnCase('nested deletion, and a put', nestedTxn({ success: [deleteRange(key('j'))] }), put('j')),
   txnCase(
     'nested put or deletion',
@@ -197,7 +197,7 @@ export const jsonSyntaxCases: readonly EdgeCase[] = [
       failure: [{ requestRange: key('a') }],
     },
   ],
-  ['numeric enums', 'kv/range', span('a', 'd', { sort_target: 4, sort_order: 2 })],
+  ['numeric enums', 'kv/range', keyRange('a', 'd', { sort_target: 4, sort_order: 2 })],
   compareCase('numeric enums in a condition', key('a', { target: 1, result: 2, create_revision: '3' })),
   ['quoted integers', 'kv/range', letterRange({ limit: '1', revision: '3' })],
   ['a number with an exponent', 'kv/range', `{"key":"YQ==","revision":3e0}`],
@@ -236,6 +236,6 @@ export const compactionCases: readonly EdgeCase[] = [
   [
     'watch from the oldest revision',
     'watch',
-    { create_request: span('c', 'f', { start_revision: 6, prev_kv: true }) },
+    { create_request: keyRange('c', 'f', { start_revision: 6, prev_kv: true }) },
   ],
 ];

@@ -20,7 +20,7 @@ const program = `
   process.send(member.etcd);
 `;
 
-/** Starts a member in a process with a small heap, and another client that keeps writing and reading until the test ends. */
+/** Starts a member in a child process with a small heap. The process is killed when the test ends. */
 async function smallHeapMember(settings: object) {
   const data = mkdtempSync(join(tmpdir(), 'synod-ranges-'));
   const addresses = { members: { a1: await freeAddress() }, http: await freeAddress(), etcd: '127.0.0.1:0' };
@@ -52,8 +52,8 @@ async function smallHeapMember(settings: object) {
       child.send('rss');
       return Number(await nextMessage());
     },
-    /** Runs a job while another client writes and reads. Each of its calls must succeed. */
-    alongside: async <Result>(job: Promise<Result>): Promise<Result> => {
+    /** Awaits a job while another client writes and reads. All of that client's calls must succeed. */
+    whileServingOthers: async <Result>(job: Promise<Result>): Promise<Result> => {
       const state = { isDone: false };
       const finished = Promise.allSettled([job]).then(() => (state.isDone = true));
       do {
@@ -66,9 +66,9 @@ async function smallHeapMember(settings: object) {
   };
 }
 
-it('returns more keys than its heap could hold, from every kind of request', async () => {
+it("returns more keys than fit in the member's heap, for every request type that lists keys", async () => {
   const count = 80_000;
-  const { call, url, alongside } = await smallHeapMember({
+  const { call, url, whileServingOthers } = await smallHeapMember({
     maxTxnOps: 4000,
     maxRangeMemoryBytes: 8 * mebibyte,
   });
@@ -80,25 +80,29 @@ it('returns more keys than its heap could hold, from every kind of request', asy
     await eventually(() => call('Txn', { success }));
   }
   const summary = (kvs: readonly { key: Buffer }[]) => [kvs.length, String(kvs[0]?.key)];
-  const [{ kvs }] = await alongside(call('Range', { ...prefix, sort_target: 'MOD', sort_order: 'DESCEND' }));
+  const [{ kvs }] = await whileServingOthers(
+    call('Range', { ...prefix, sort_target: 'MOD', sort_order: 'DESCEND' }),
+  );
   expect(summary(kvs)).toEqual([count, 'key/076000']);
 
   const tooMany = { success: Array.from({ length: 20 }, () => ({ request_range: prefix })) };
   await expect(call('Txn', tooMany)).rejects.toThrow(/^8: .*paginate, or raise maxRangeMemoryBytes/);
 
   const body = JSON.stringify({ key: btoa('key/'), range_end: btoa('key0'), keys_only: true });
-  const json = alongside(
+  const json = whileServingOthers(
     fetch(`${url}/v3/kv/range`, { method: 'POST', body }).then((response) => response.text()),
   );
   expect(JSON.parse(await json).kvs).toHaveLength(count);
 
-  expect((await alongside(call('LeaseTimeToLive', { ID: '7', keys: true })))[0].keys).toHaveLength(count);
+  expect((await whileServingOthers(call('LeaseTimeToLive', { ID: '7', keys: true })))[0].keys).toHaveLength(
+    count,
+  );
 
   const success = [
     { request_put: { key: Buffer.from('key') } },
     { request_delete_range: { ...prefix, prev_kv: true } },
   ];
-  const [{ responses }] = await alongside(call('Txn', { success }));
+  const [{ responses }] = await whileServingOthers(call('Txn', { success }));
   expect(summary(responses[1].response_delete_range.prev_kvs)).toEqual([count, 'key/000000']);
 });
 
@@ -119,8 +123,10 @@ function requestRange(session: ClientHttp2Session, request: object, headers = {}
   return { stream, read };
 }
 
-it('keeps no copy of the store for concurrent, unread or abandoned ranges', async () => {
-  const { call, url, alongside, rss } = await smallHeapMember({ maxRangeMemoryBytes: 200 * mebibyte });
+it('does not copy the store for concurrent, unread or abandoned range requests', async () => {
+  const { call, url, whileServingOthers, rss } = await smallHeapMember({
+    maxRangeMemoryBytes: 200 * mebibyte,
+  });
   const value = Buffer.alloc(50_000);
   for (let from = 0; from < 400; from += 20) {
     const success = Array.from({ length: 20 }, (_, i) => ({
@@ -131,15 +137,15 @@ it('keeps no copy of the store for concurrent, unread or abandoned ranges', asyn
   const session = connect(url, { maxSessionMemory: 1000 }).on('error', () => {});
   onTestFinished(() => session.destroy());
   const before = await rss();
-  // Together they would take 800 MB.
+  // If they were buffered, the 40 responses would take 800 MB.
   const ranges = Array.from({ length: 40 }, () => requestRange(session, prefix));
-  await alongside(Promise.all(ranges.map(({ stream }) => once(stream, 'response'))));
+  await whileServingOthers(Promise.all(ranges.map(({ stream }) => once(stream, 'response'))));
   expect((await rss()) - before).toBeLessThan(200 * mebibyte);
-  // A small read does not wait for them, even on their connection.
+  // A small read does not wait for the unread responses, even on the same connection.
   expect((await requestRange(session, { key: keyAt(0) }).read())[0]).toBe('0');
 
   for (const { stream } of ranges.splice(4)) stream.close(8);
-  for (const [status, bytes] of await alongside(Promise.all(ranges.map(({ read }) => read()))))
+  for (const [status, bytes] of await whileServingOthers(Promise.all(ranges.map(({ read }) => read()))))
     expect([status, bytes > 400 * value.length]).toEqual(['0', true]);
   expect((await requestRange(session, prefix, { 'grpc-timeout': '1m' }).read())[0]).toBe('4');
 });

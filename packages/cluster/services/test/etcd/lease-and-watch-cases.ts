@@ -1,5 +1,5 @@
 import type { Json } from '../store/etcd-requests.js';
-import { base64, deleteRange, type EdgeCase, key, nestedTxn, pair, put, span } from './key-cases.js';
+import { base64, deleteRange, type EdgeCase, key, keyRange, keyValue, nestedTxn, put } from './key-cases.js';
 
 /** No lease with this TTL expires during a test. */
 const hour = 3600;
@@ -24,8 +24,8 @@ const leaseIs = (result: string, lease: number | string, keyName: string): EdgeC
 
 export const leaseCases: readonly EdgeCase[] = [
   ['no leases', 'lease/leases', {}],
-  ['unknown lease', 'kv/put', pair('l/1', '1', { lease: 1234 })],
-  ['lease with the id of a session', 'kv/put', pair('l/1', '1', { lease: 1 })],
+  ['unknown lease', 'kv/put', keyValue('l/1', '1', { lease: 1234 })],
+  ['lease with the id of a session', 'kv/put', keyValue('l/1', '1', { lease: 1 })],
   [
     'unknown lease, nested',
     'kv/txn',
@@ -37,9 +37,9 @@ export const leaseCases: readonly EdgeCase[] = [
   ['a large id as a number', 'lease/timetolive', `{"ID":${largeId}}`],
   ['all leases', 'lease/leases', {}],
   ...[77, 77, -5, largeId, maxId, minId].map(
-    (lease, i): EdgeCase => [`put l/${i}`, 'kv/put', pair(`l/${i}`, '1', { lease })],
+    (lease, i): EdgeCase => [`put l/${i}`, 'kv/put', keyValue(`l/${i}`, '1', { lease })],
   ),
-  ['keys with leases', 'kv/range', span('l/', 'l0')],
+  ['keys with leases', 'kv/range', keyRange('l/', 'l0')],
   leaseIs('EQUAL', 77, 'l/0'),
   leaseIs('LESS', 0, 'l/2'),
   leaseIs('EQUAL', largeId, 'l/3'),
@@ -53,8 +53,8 @@ export const leaseCases: readonly EdgeCase[] = [
   ['keep alive', 'lease/keepalive', { ID: largeId }],
   ['keep an unknown lease alive', 'lease/keepalive', { ID: 78 }],
   ['keep several alive', 'lease/keepalive', [{ ID: 77 }, { ID: 0 }, { ID: minId }]],
-  ['watch keys with leases', 'watch', { create_request: span('l/', 'l0', { prev_kv: true }) }],
-  ['another value, the same lease', 'kv/put', pair('l/0', '2', { ignore_lease: true })],
+  ['watch keys with leases', 'watch', { create_request: keyRange('l/', 'l0', { prev_kv: true }) }],
+  ['another value, the same lease', 'kv/put', keyValue('l/0', '2', { ignore_lease: true })],
   ['the same value, another lease', 'kv/put', key('l/2', { ignore_value: true, lease: 77 })],
   ['the same value, no lease', 'kv/put', key('l/4', { ignore_value: true })],
   ['delete a key with a lease', 'kv/deleterange', key('l/5', { prev_kv: true })],
@@ -62,7 +62,7 @@ export const leaseCases: readonly EdgeCase[] = [
   ...[-5, nextId, maxId, minId, 77, largeId, 0].map(revoke),
   ['watch keys with leases'],
   ['revoke twice', 'kv/lease/revoke', { ID: 77 }],
-  ['remaining keys', 'kv/range', span('l/', 'l0')],
+  ['remaining keys', 'kv/range', keyRange('l/', 'l0')],
   ['grant an id that was revoked', 'lease/grant', { TTL: hour, ID: 77 }],
   ['the new lease has no keys', 'lease/timetolive', { ID: 77, keys: true }],
   ['grant without an id', 'lease/grant', { TTL: hour }],
@@ -74,27 +74,28 @@ export const leaseCases: readonly EdgeCase[] = [
 
 const watch = (name: string, keys: Json): EdgeCase => [name, 'watch', { create_request: keys }];
 
-const watchedRange = (overrides?: Json): Json => span('w/', 'w0', overrides);
+const watchedRange = (overrides?: Json): Json => keyRange('w/', 'w0', overrides);
 
 /**
- * These receive the changes below. The last change matches all of them, so any unexpected event would arrive before it.
+ * These watches receive the changes made in `watchCases`. The last change matches every watch, so any unexpected event
+ * would arrive before it.
  */
 const watches: readonly EdgeCase[] = [
   watch('watch a key', key('w/1')),
   watch('watch a range, with previous values', watchedRange({ prev_kv: true })),
-  watch('watch an open-ended range', span('w/2', '\0')),
+  watch('watch an open-ended range', keyRange('w/2', '\0')),
   watch('watch deletions', watchedRange({ filters: ['NOPUT'] })),
   watch('watch puts, with an id', watchedRange({ filters: [1], watch_id: 7 })),
   watch('watch in fragments', watchedRange({ fragment: true, watchId: '9223372036854775807' })),
-  watch('watch without a key', span('', '\0')),
+  watch('watch without a key', keyRange('', '\0')),
 ];
 
 export const watchCases: readonly EdgeCase[] = [
-  watch('watch with the end before the key', span('b', 'a')),
-  watch('watch with the end at the key', span('b', 'b')),
+  watch('watch with the end before the key', keyRange('b', 'a')),
+  watch('watch with the end at the key', keyRange('b', 'b')),
   watch('watch from a negative revision', key('b', { start_revision: -1 })),
   watch('watch from the first revision', key('a', { start_revision: 1, prev_kv: true })),
-  watch('watch old deletions', span('a', 'k', { start_revision: 10, filters: ['NOPUT'] })),
+  watch('watch old deletions', keyRange('a', 'k', { start_revision: 10, filters: ['NOPUT'] })),
   watch('watch from a future revision', watchedRange({ start_revision: 1000 })),
   ['two watches', 'watch', [{ create_request: key('x') }, { createRequest: key('y') }]],
   ['two watches with one id', 'watch', [1, 2].map(() => ({ create_request: key('x', { watch_id: 3 }) }))],
@@ -104,15 +105,15 @@ export const watchCases: readonly EdgeCase[] = [
     [{ create_request: key('x') }, { cancel_request: { watch_id: 9 } }, { cancel_request: {} }],
   ],
   ...watches,
-  ['put w/1', 'kv/put', pair('w/1', '1')],
-  ['put outside the watched range', 'kv/put', pair('v', '1')],
+  ['put w/1', 'kv/put', keyValue('w/1', '1')],
+  ['put outside the watched range', 'kv/put', keyValue('v', '1')],
   [
     'change several watched keys',
     'kv/txn',
     { success: [put('w/3'), nestedTxn({ success: [put('w/1', '2')] }), put('w/2')] },
   ],
   ['delete a missing key in the watched range', 'kv/deleterange', key('w/9')],
-  ['delete and put watched keys', 'kv/txn', { success: [deleteRange(span('w/1', 'w/3')), put('w/4')] }],
+  ['delete and put watched keys', 'kv/txn', { success: [deleteRange(keyRange('w/1', 'w/3')), put('w/4')] }],
   ...watches.map(([name]): EdgeCase => [name]),
 ];
 
@@ -134,7 +135,7 @@ const campaign = (lease: number, value: string): Json => ({
 /** A blocked call has no response at first. A watch confirms that it is queued before the next one is sent. */
 export const lockCases: readonly EdgeCase[] = [
   ...[161, 162, 163, -164].map(grant),
-  watch('the lock queue', span('door/', 'door0')),
+  watch('the lock queue', keyRange('door/', 'door0')),
   ['lock with an unknown lease', 'lock/lock', lockRequest(1234)],
   ['first contender', 'lock/lock', lockRequest(161)],
   ['lock twice', 'lock/lock', lockRequest(161)],
@@ -159,7 +160,7 @@ export const electionCases: readonly EdgeCase[] = [
   ['campaign with an unknown lease', 'election/campaign', campaign(1234, 'nobody')],
   ['first candidate', 'election/campaign', campaign(161, 'ada')],
   ['observe', 'election/observe', { name: base64('vote') }],
-  watch('the candidates', span('vote/', 'vote0')),
+  watch('the candidates', keyRange('vote/', 'vote0')),
   ['second candidate', 'election/campaign', campaign(163, 'bob')],
   ['the candidates'],
   ['the leader', 'election/leader', { name: base64('vote') }],

@@ -19,8 +19,8 @@ const unary = (method: string): string =>
 const handled = (method: string, code: string): string =>
   `grpc_server_handled_total{${unary(method)},grpc_code="${code}"}`;
 
-it('each named check has its own path, and a CORRUPT alarm fails only data_corruption', async () => {
-  const [{ etcd, call }] = (await servedMembers('a1')).first;
+it('each named health check has its own path, and a CORRUPT alarm fails only data_corruption', async () => {
+  const [{ etcd, call }] = (await servedMembers('a1')).initialMembers;
   const otherChecks = '[+]serializable_read ok\n[+]linearizable_read ok\n[+]non_learner ok\n';
   await eventually(async () => expect(await get(etcd, '/readyz')).toBe('200 ok\n'));
   expect(await get(etcd, '/readyz?verbose')).toContain('[+]data_corruption ok\n');
@@ -44,8 +44,8 @@ it('each named check has its own path, and a CORRUPT alarm fails only data_corru
     await eventually(async () => expect(await get(etcd, path), path).toBe('200 ok\n'));
 });
 
-it('a node that waits to be added is live but not ready, and reports no size', async () => {
-  const { members, start, first } = await servedMembers('a1');
+it('a node that is waiting to join is live but not ready, and reports no database size', async () => {
+  const { members, start, initialMembers } = await servedMembers('a1');
   const [address, etcd] = [await freeAddress(), await freeAddress()];
   const url = `http://${etcd}`;
   const joining = start('a2', { members: { ...members, a2: address }, etcd });
@@ -55,14 +55,14 @@ it('a node that waits to be added is live but not ready, and reports no size', a
   const metrics = await scrape(url);
   expect(metrics['etcd_server_has_leader']).toBe(0);
   expect(metrics).not.toHaveProperty('etcd_mvcc_db_total_size_in_bytes');
-  await eventually(() => first[0].changeMembers({ type: 'add', id: 'a2', address }));
+  await eventually(() => initialMembers[0].changeMembers({ type: 'add', id: 'a2', address }));
   await joining;
   await eventually(async () => expect(await get(url, '/readyz')).toBe('200 ok\n'));
 });
 
-it('the metrics follow calls, the size of the store, and the loss of the leader', async () => {
-  const { first, start } = await servedMembers('a1', 'a2');
-  const [a1, a2] = first as [ServedMember, ServedMember];
+it('the metrics reflect gRPC calls, the size of the store, and the loss of the leader', async () => {
+  const { initialMembers, start } = await servedMembers('a1', 'a2');
+  const [a1, a2] = initialMembers as [ServedMember, ServedMember];
   for (const length of [5000, 1000]) await a1.call('Put', { key, value: Buffer.alloc(length) });
   await expect(a1.call('Put', {})).rejects.toThrow('key is not provided');
   const metrics = await scrape(a1.etcd);

@@ -154,7 +154,7 @@ describe('connections', () => {
 });
 
 describe('calls', () => {
-  it('announces the limit per connection, and keeps part of the total for quiet connections', async () => {
+  it('advertises the per-connection call limit, and reserves part of the total for connections with few calls', async () => {
     const { url, open } = await testPort({ maxCallsPerConnection: 500, maxCalls: 200 });
     const greedy = openSession(url);
     const locks = times(160, () => startCall(greedy, 'Lock', {}));
@@ -239,7 +239,7 @@ describe('unfinished requests', () => {
   it.each([
     ['incomplete', 'Put', unfinishedMessage(30_000)],
     ['waiting', 'Lock', { name: Buffer.alloc(30_000) }],
-  ])('evicts the oldest %s request when the member is full', async (_, name, request) => {
+  ])('evicts the oldest %s request when the member-wide limit is reached', async (_, name, request) => {
     const { url } = await testPort(limits);
     const session = openSession(url);
     const oldest = statusOf(session, name, request);
@@ -248,7 +248,7 @@ describe('unfinished requests', () => {
     expect(await oldest).toMatch(/^8 .*unfinished requests on this member/);
   });
 
-  it('applies the limit to the gateway', async () => {
+  it('applies the limit to the JSON gateway', async () => {
     const { url } = await testPort(limits);
     const response = await fetch(`${url}/v3/kv/put`, {
       method: 'POST',
@@ -257,7 +257,7 @@ describe('unfinished requests', () => {
     expect(response.status).toBe(429);
   });
 
-  it('rejects a large message in frames of one byte', async () => {
+  it('rejects a large message sent in one-byte frames', async () => {
     const { url, open } = await testPort();
     const socket = await openSocket(url);
     const start = http2Frame(0, 0, 1, unfinishedMessage(100_000).subarray(0, 5));
@@ -267,7 +267,7 @@ describe('unfinished requests', () => {
     await eventually(async () => expect(open.size).toBe(0));
   });
 
-  it('times out a stalled request, but not a quiet stream', async () => {
+  it('times out a stalled request, but not an idle stream', async () => {
     const { url, open, stats } = await testPort({ receiveTimeoutMs: 1000 });
     const [watch, put] = [await openSocket(url), await openSocket(url)];
     watch.write('POST /v3/watch HTTP/1.1\r\nhost: test\r\ntransfer-encoding: chunked\r\n\r\n3\r\n{}\n\r\n');
@@ -322,7 +322,7 @@ describe('unread responses', () => {
     });
   });
 
-  it('holds back the messages of streams on a full connection, but still renews leases', async () => {
+  it('applies backpressure to streams on a congested connection, but still renews leases', async () => {
     const { url, open } = await testPort(limits);
     const session = openSession(url);
     const watches = times(20, () => startCall(session, 'Watch'));
@@ -341,7 +341,7 @@ describe('unread responses', () => {
     expect(await Promise.all(watches.map(({ status }) => status))).toEqual(times(20, () => '0'));
   });
 
-  it('sends a watch a revision above all limits at its own pace, and serves others meanwhile', async () => {
+  it("streams a revision that exceeds all limits at the watcher's pace, and serves other clients meanwhile", async () => {
     const { url, open, stats } = await testPort({
       maxUnreadBytesPerConnection: 320_000,
       maxUnreadBytes: 4_000_000,
@@ -373,7 +373,7 @@ describe('unread responses', () => {
     await eventually(async () => expect(call?.responses?.progressedAt).toBeGreaterThan(0));
   });
 
-  it('closes a connection whose running calls overshoot the total', async () => {
+  it('closes a connection whose running calls exceed the member-wide limit', async () => {
     const { url, open, stats } = await testPort(limits);
     const session = openSession(url, stalled);
     times(30, () => startCall(session, 'Lock', {}));
@@ -408,7 +408,7 @@ describe('unread responses', () => {
 });
 
 describe('floods', () => {
-  it('sends too_many_pings', async () => {
+  it('sends GOAWAY with too_many_pings after a ping flood', async () => {
     const socket = await openSocket((await testPort()).url);
     socket.write(Buffer.concat([http2Start, ...times(500, () => http2Frame(6, 0, 0, Buffer.alloc(8)))]));
     expect(await untilClosed(socket)).toContain('too_many_pings');

@@ -22,7 +22,7 @@ export interface OpenCall {
   readonly stream: ClientHttp2Stream;
   /** Response headers and trailers. */
   readonly headers: Record<string, unknown>;
-  /** `CODE MESSAGE` of the gRPC status, or `reset CODE`. It may wait for the response to be read. */
+  /** `CODE MESSAGE` of the gRPC status, or `reset CODE`. It may not resolve until the response is read. */
   readonly status: Promise<string>;
 }
 
@@ -59,7 +59,7 @@ export function statusOf(...call: Parameters<typeof startCall>): Promise<string>
   return status;
 }
 
-/** The start of a gRPC message that is one byte longer than what is sent. */
+/** A truncated gRPC message: its length prefix announces one byte more than the `bytes` that follow. */
 export function unfinishedMessage(bytes: number): Buffer {
   const start = Buffer.alloc(5 + bytes);
   start.writeUInt32BE(bytes + 1, 1);
@@ -93,7 +93,7 @@ export function http2Frame(type: number, flags: number, id: number, payload: Buf
   return Buffer.concat([header, payload]);
 }
 
-/** The client's preface, its SETTINGS, and the acknowledgement of the server's. */
+/** The client's connection preface, its SETTINGS frame, and its ACK of the server's SETTINGS. */
 export const http2Start: Buffer = Buffer.concat([
   Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'),
   http2Frame(4, 0, 0),

@@ -27,10 +27,10 @@ const cases = [
 ].flat();
 
 /**
- * How long to wait for another response: while recording, before etcd counts as finished; while testing, before
- * failing.
+ * How long to wait for the next response. When recording, a timeout means that etcd has sent all its responses. When
+ * testing, it fails the test.
  */
-const timeoutsMs = { recording: 1000, failing: 30_000 };
+const timeoutsMs = { recording: 1000, testing: 30_000 };
 
 const linesOf = (from: URL): readonly (readonly [string, ...Json[]])[] =>
   readFileSync(from, 'utf8')
@@ -39,7 +39,7 @@ const linesOf = (from: URL): readonly (readonly [string, ...Json[]])[] =>
     .map((line) => JSON.parse(line));
 
 /** Serves an empty store until the test ends. @returns the URL of its etcd API */
-const startServer = async (): Promise<string> => String((await servedMembers('a1')).first[0]?.etcd);
+const startServer = async (): Promise<string> => String((await servedMembers('a1')).initialMembers[0]?.etcd);
 
 /** A JSON reviver that removes whatever differs between runs or servers. */
 function normalize(name: string, value: unknown): unknown {
@@ -84,12 +84,12 @@ function send(url: string, body: NonNullable<EdgeCase[2]>): AsyncGenerator<Json>
   );
   const responding = once(outgoing, 'response') as Promise<[IncomingMessage]>;
   responding.catch(() => {});
-  const isIdChosen = url.endsWith('/grant') && (body as Json)['ID'] === undefined;
+  const isServerAssignedId = url.endsWith('/grant') && (body as Json)['ID'] === undefined;
   return (async function* () {
     const [response] = await responding;
     for await (const line of createInterface({ input: response })) {
       const reply = line.startsWith('{') ? (JSON.parse(line, normalize) as Json) : {};
-      if (isIdChosen && Number(reply['ID']) > 0) yield { ...reply, ID: 'any' };
+      if (isServerAssignedId && Number(reply['ID']) > 0) yield { ...reply, ID: 'any' };
       else yield* byRevision(response.statusCode === 200 ? reply : { status: response.statusCode, ...reply });
     }
   })();
@@ -136,7 +136,7 @@ it('responds to edge cases over HTTP as etcd does', async () => {
     recorded.map(([name]) => name),
     'the cases have changed: record them again',
   ).toEqual(cases.map(([name]) => name));
-  const step = createRunner(await startServer(), timeoutsMs.failing);
+  const step = createRunner(await startServer(), timeoutsMs.testing);
   for (const [i, edgeCase] of cases.entries()) {
     const responses = recorded[i]?.slice(1) ?? [];
     expect

@@ -58,9 +58,11 @@ export async function servedMembers(...ids: readonly string[]) {
     running.push(member);
     return Object.assign(member, { call: grpcClient(member.etcd ?? '') });
   };
-  const first = await Promise.all(ids.map((id) => start(id)));
-  await eventually(() => Promise.all(first.map(({ call }) => call('MemberList', { linearizable: true }))));
-  return { folder, members, start, first: first as [ServedMember, ...ServedMember[]] };
+  const initialMembers = await Promise.all(ids.map((id) => start(id)));
+  await eventually(() =>
+    Promise.all(initialMembers.map(({ call }) => call('MemberList', { linearizable: true }))),
+  );
+  return { folder, members, start, initialMembers: initialMembers as [ServedMember, ...ServedMember[]] };
 }
 
 /** Retries until the work succeeds, so that the result does not depend on the machine's speed. */

@@ -11,17 +11,17 @@ const all = { key: Buffer.of(0), range_end: Buffer.of(0) };
 
 async function singleMember() {
   const served = await servedMembers('a1');
-  return { ...served, ...served.first[0] };
+  return { ...served, ...served.initialMembers[0] };
 }
 
 it('keeps a lease alive through any member and across a full restart, and expires one that is not renewed', async () => {
-  const { first, start } = await servedMembers('a1', 'a2', 'a3');
+  const { initialMembers, start } = await servedMembers('a1', 'a2', 'a3');
   const ID = '-7587869134694332167';
-  await first[0].call('LeaseGrant', { ID, TTL: 3000 });
-  await first[1]?.call('Put', { key: b('a'), lease: ID });
-  expect(await first[2]?.call('LeaseKeepAlive', { ID })).toMatchObject([{ ID, TTL: 3000 }]);
-  await first[0].call('Defragment');
-  await Promise.all(first.map((member) => member.stop()));
+  await initialMembers[0].call('LeaseGrant', { ID, TTL: 3000 });
+  await initialMembers[1]?.call('Put', { key: b('a'), lease: ID });
+  expect(await initialMembers[2]?.call('LeaseKeepAlive', { ID })).toMatchObject([{ ID, TTL: 3000 }]);
+  await initialMembers[0].call('Defragment');
+  await Promise.all(initialMembers.map((member) => member.stop()));
   const restarted = await Promise.all(['a1', 'a2', 'a3'].map((id) => start(id)));
   for (const { call } of restarted) {
     // Not even the first read may see the store before its log is replayed.
@@ -35,13 +35,13 @@ it('keeps a lease alive through any member and across a full restart, and expire
   await eventually(async () => expect(await call('LeaseLeases')).toMatchObject([{ leases: [{ ID }] }]));
 });
 
-it('fails requests that require a leader immediately if there is none, and still serves serializable reads', async () => {
-  const { first } = await servedMembers('a1', 'a2');
-  const { call, etcd } = first[0];
+it('without a leader, immediately fails requests that require one, and still serves serializable reads', async () => {
+  const { initialMembers } = await servedMembers('a1', 'a2');
+  const { call, etcd } = initialMembers[0];
   const headers = { hasleader: 'true' };
   await call('Put', { key: b('a') });
   const watching = call('Watch', { create_request: all }, { headers }).catch(String);
-  await first[1]?.stop();
+  await initialMembers[1]?.stop();
   expect(await watching).toBe('Error: 14: etcdserver: no leader');
   await expect(call('Put', { key: b('b') }, { headers })).rejects.toThrow('14: etcdserver: no leader');
   expect(await call('Range', { ...all, serializable: true })).toMatchObject([{ count: 1 }]);
@@ -94,7 +94,7 @@ it('raises an alarm when keys and history fill the quota, which blocks only etcd
 
 it('passes a lock to the next client that is still waiting', async () => {
   const { call } = await singleMember();
-  const waiting = (count: number) =>
+  const waitForKeyCount = (count: number) =>
     eventually(async () => expect(await call('Range', all)).toMatchObject([{ count }]));
   const lock = async (ID: string, options = {}) => {
     await call('LeaseGrant', { ID, TTL: 3000 });
@@ -103,16 +103,16 @@ it('passes a lock to the next client that is still waiting', async () => {
   const key = await lock('1');
   const abortController = new AbortController();
   const second = lock('2', { signal: abortController.signal }).catch(() => 'left');
-  await waiting(2);
+  await waitForKeyCount(2);
   const third = lock('3').catch(String);
-  await waiting(3);
+  await waitForKeyCount(3);
   let holder = 'unchanged';
   const fourth = lock('255').then((key) => (holder = String(key)));
-  await waiting(4);
+  await waitForKeyCount(4);
   abortController.abort();
-  await waiting(3);
+  await waitForKeyCount(3);
   await call('LeaseRevoke', { ID: '3' });
-  await waiting(2);
+  await waitForKeyCount(2);
   expect(holder).toBe('unchanged');
   await call('Unlock', { key });
   expect(await Promise.all([second, third, fourth])).toEqual([
@@ -134,14 +134,14 @@ it('responds in order to more concurrent keep-alives than a session can queue', 
   );
 });
 
-it('tolerates malformed notes written by a native client', async () => {
-  const { call, first } = await singleMember();
+it('tolerates malformed metadata entries (notes) written by a native client', async () => {
+  const { call, initialMembers } = await singleMember();
   const notes = [
     ['alarm NOSPACE Infinity', ''],
     ['member 1e999', '{"peerURLs": [7], "isLearner": true}'],
     ['member 3', 'null'],
   ];
-  for (const [name, text] of notes) await first[0].execute({ type: 'note', name, text } as never);
+  for (const [name, text] of notes) await initialMembers[0].execute({ type: 'note', name, text } as never);
   expect(await call('Alarm')).toMatchObject([{ alarms: [{ memberID: '0' }] }]);
   expect((await call('MemberList'))[0].members).toHaveLength(2);
 });
@@ -155,11 +155,11 @@ it('keeps all 64 bits of the member ID in an alarm', async () => {
 });
 
 it('rejects a membership change that would lose the quorum, even just after a member has stopped', async () => {
-  const { first } = await servedMembers('a1', 'a2', 'a3');
-  const { call } = first[0];
+  const { initialMembers } = await servedMembers('a1', 'a2', 'a3');
+  const { call } = initialMembers[0];
   const [{ members }] = await call('MemberList');
   const { ID } = members.find(({ name }: { name: string }) => name === 'a2');
-  await first[2]?.stop();
+  await initialMembers[2]?.stop();
   const peerURLs = [`http://${await freeAddress()}`];
   for (const [name, request] of [
     ['MemberRemove', { ID }],
@@ -172,11 +172,11 @@ it('rejects a membership change that would lose the quorum, even just after a me
 it('adds a learner before it starts, and keeps its id when it is promoted', async () => {
   const { call, members, start } = await singleMember();
   await call('Put', { key: b('a') });
-  const [native, etcd] = [await freeAddress(), await freeAddress()];
-  const [{ member }] = await call('MemberAdd', { peerURLs: [`http://${native}`], isLearner: true });
+  const [peerAddress, etcd] = [await freeAddress(), await freeAddress()];
+  const [{ member }] = await call('MemberAdd', { peerURLs: [`http://${peerAddress}`], isLearner: true });
   const { ID } = member;
   await expect(call('MemberPromote', { ID })).rejects.toThrow('in sync with leader');
-  members['a2'] = native;
+  members['a2'] = peerAddress;
   const pendingStart = start('a2', { etcd });
   const listed = async () =>
     (await call('MemberList'))[0].members.find((one: { ID: number }) => one.ID === ID);

@@ -43,7 +43,7 @@ it('raises NOSPACE for live data only, unless compaction is left to clients', as
   await expect(put(restarted, 'a')).rejects.toThrow('database space exceeded');
 });
 
-it('accepts requests up to the raised limits on every port, and keeps the limits in snapshots and backups', async () => {
+it('accepts requests up to the raised limits through every API, and keeps the limits in snapshots and backups', async () => {
   const limits = { maxRequestBytes: 10_485_760, maxTxnOps: 1024 };
   const { served, client, folder, members, start } = await startConfiguredCluster(['a1', 'a2', 'a3'], limits);
   await eventually(async () => expect((await client.quota()).settings).toEqual(limits));

@@ -6,7 +6,7 @@ import type { CommandV2, RetentionReply } from '../commands-v2.js';
 import { storeV2 } from '../state-machine.js';
 import { effectiveSettings, settingsCommands, splitSettings } from './configured-settings.js';
 
-function cluster(onFormatChange?: () => void) {
+function createCluster(onFormatChange?: () => void) {
   const store = storeV2(onFormatChange);
   const apply = (command: CommandV2) => store.apply(command, { index: 1, session: 1, isOpen: () => true });
   const effective = () =>
@@ -37,8 +37,8 @@ const puts = (count: number): CommandV2 => ({
   })),
 });
 
-it('applies the latest edit, and changes nothing when members with different files restart', () => {
-  const { start } = cluster();
+it('applies the latest edit, and changes nothing when members with different configuration files restart', () => {
+  const { start } = createCluster();
   expect(start('a1', { quotaBytes: 1000 }).quotaBytes).toBe(1000);
   expect(start('a2', { quotaBytes: 2000 }).quotaBytes).toBe(2000);
   expect(start('a1', { quotaBytes: 1000 }).quotaBytes).toBe(2000);
@@ -46,8 +46,8 @@ it('applies the latest edit, and changes nothing when members with different fil
   expect(start('a1', { quotaBytes: 3000 }).quotaBytes).toBe(3000);
 });
 
-it('keeps what "kv quota" has set through restarts, new members and the removal of the field', () => {
-  const { start, apply } = cluster();
+it('keeps the limits set by "kv quota" when members restart, join, or drop the setting from their configuration', () => {
+  const { start, apply } = createCluster();
   const file = { quotaBytes: 1000, historyBytes: 100 };
   expect(start('a1', file)).toMatchObject(file);
   apply({ type: 'quota', bytes: 5000, history: 500 });
@@ -56,7 +56,7 @@ it('keeps what "kv quota" has set through restarts, new members and the removal 
 });
 
 it('restores the defaults when the last member drops its settings', () => {
-  const { start } = cluster();
+  const { start } = createCluster();
   const defaults = start('a3', {});
   const file = {
     quotaBytes: 9000,
@@ -72,7 +72,7 @@ it('restores the defaults when the last member drops its settings', () => {
 });
 
 it('removes a fixed history limit when automatic compaction is turned off', () => {
-  const { start, apply } = cluster();
+  const { start, apply } = createCluster();
   apply({ type: 'quota', history: 500 });
   expect(start('a1', { autoCompaction: false })).toMatchObject({
     historyBytes: undefined,
@@ -82,7 +82,7 @@ it('removes a fixed history limit when automatic compaction is turned off', () =
 
 it('enforces raised and lowered request limits, also after a snapshot that earlier versions reject', async () => {
   const onFormatChange = vi.fn<() => void>();
-  const { start, apply, store } = cluster(onFormatChange);
+  const { start, apply, store } = createCluster(onFormatChange);
   start('a1', { quotaBytes: 1e9, historyRetentionSeconds: 5 });
   expect(onFormatChange).not.toHaveBeenCalled();
   start('a1', { maxTxnOps: 1024, maxRequestBytes: 10_485_760 });

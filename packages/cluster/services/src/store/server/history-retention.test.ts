@@ -9,7 +9,7 @@ const mebibyte = 1024 ** 2;
 const baseHistoryBytes = 64 * mebibyte;
 const value = Buffer.alloc(mebibyte);
 
-/** A store and the retention of its leader, with a manual clock. */
+/** A store and its leader's `HistoryRetention`, with a manual clock. */
 function createManagedStore(memoryBytes = Infinity) {
   const store = storeV2();
   const retention = new HistoryRetention(memoryBytes);
@@ -19,7 +19,7 @@ function createManagedStore(memoryBytes = Infinity) {
     store.query({ type: 'retention', keepBytes }) as RetentionReply;
   const status: { -readonly [Name in keyof RetentionView['status']]: RetentionView['status'][Name] } = {
     role: 'leading',
-    ledger: 4,
+    ledger: 4, // The highest WAL format version that all members support.
   };
   let seconds = 0;
   const next = () => retention.next({ size: size(), retention: queryRetention, status });
@@ -89,17 +89,17 @@ describe('by default', () => {
     }
   });
 
-  it('lifts the limit only while no member has an earlier version', () => {
+  it('lifts the history limit only while no member runs an earlier version', () => {
     const { tick, size, status } = createManagedStore();
-    const isLiftedAt = (ledger: number, role: typeof status.role): boolean => {
-      Object.assign(status, { ledger, role });
+    const isLiftedAt = (formatVersion: number, role: typeof status.role): boolean => {
+      Object.assign(status, { ledger: formatVersion, role });
       tick();
       return size().historyQuota > baseHistoryBytes;
     };
     expect([isLiftedAt(3, 'leading'), isLiftedAt(2, 'leading'), isLiftedAt(4, 'follower')]).not.toContain(
       true,
     );
-    // Version 2 is reported while a member is down.
+    // Format version 2 is reported while a member is down.
     expect([isLiftedAt(4, 'leading'), isLiftedAt(2, 'leading')]).toEqual([true, true]);
     expect(isLiftedAt(3, 'follower')).toBe(false);
   });

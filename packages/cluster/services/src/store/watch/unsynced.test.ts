@@ -47,19 +47,19 @@ function recorder(): { readonly received: unknown[]; readonly send: (reply: Stor
   };
 }
 
-const watch = (keysOf: object, prevKv = false): StoreQuery =>
-  ({ type: 'watch', ...keysOf, prevKv }) as StoreQuery;
+const watch = (range: object, prevKv = false): StoreQuery =>
+  ({ type: 'watch', ...range, prevKv }) as StoreQuery;
 
 test('later commands do not wait until a large revision is delivered', async () => {
   const { kvStore, run } = createFilledStore();
-  const [all, some, watcher] = [recorder(), recorder(), recorder()];
+  const [all, jobsWatcher, keyWatcher] = [recorder(), recorder(), recorder()];
   kvStore.subscribe?.(watch({ key: bytes('a'), rangeEnd: bytes('z') }), all.send);
-  kvStore.subscribe?.(watch(jobs, true), some.send);
-  kvStore.subscribe?.(watch({ key: bytes('job/0007') }, true), watcher.send);
+  kvStore.subscribe?.(watch(jobs, true), jobsWatcher.send);
+  kvStore.subscribe?.(watch({ key: bytes('job/0007') }, true), keyWatcher.send);
   const overwrite = { type: 'put', key: bytes('job/0007'), value: bytes('w') } as const;
   run({ type: 'txn', compare: [], success: [{ type: 'delete', ...jobs }] });
   for (const command of [putOther('x'), overwrite, putOther('y')]) run(command);
-  expect([all.received, some.received]).toEqual([[], []]);
+  expect([all.received, jobsWatcher.received]).toEqual([[], []]);
   await eventually(() => expect(all.received).toHaveLength(4));
   expect(all.received).toEqual([
     [1, count, 'delete job/0000 undefined', 'delete job/1499 undefined'],
@@ -67,13 +67,13 @@ test('later commands do not wait until a large revision is delivered', async () 
     [3, 1, 'put job/0007 undefined', 'put job/0007 undefined'],
     [4, 1, 'put other undefined', 'put other undefined'],
   ]);
-  await eventually(() => expect(some.received).toHaveLength(2));
-  expect(some.received).toEqual([
+  await eventually(() => expect(jobsWatcher.received).toHaveLength(2));
+  expect(jobsWatcher.received).toEqual([
     [1, count, 'delete job/0000 v', 'delete job/1499 v'],
     [3, 1, 'put job/0007 undefined', 'put job/0007 undefined'],
   ]);
   const [deleted, written] = ['delete job/0007 v', 'put job/0007 undefined'];
-  expect(watcher.received).toEqual([
+  expect(keyWatcher.received).toEqual([
     [1, 1, deleted, deleted],
     [3, 1, written, written],
   ]);
@@ -99,7 +99,7 @@ test('many single-key watchers receive the deletion and later changes, once and 
   expect(received.get('job/1499')?.at(-1)).toBe('put z');
 });
 
-test('the end of a lease deletes all its keys in one revision, and no others', async () => {
+test('when a lease ends, all its keys are deleted in one revision, and no others', async () => {
   const { kvStore, run } = createFilledStore();
   run({ type: 'delete', key: bytes('job/0001') });
   const { received, send } = recorder();
@@ -133,7 +133,7 @@ test('a cancelled watcher receives nothing more, and one that misses compacted c
   expect([cancelled.received, lagging.received.length]).toEqual([[], 1]);
 });
 
-test('all watchers receive a large revision, although it is compacted immediately', async () => {
+test('all watchers receive a large revision, even if it is compacted immediately', async () => {
   const { kvStore, run } = createFilledStore();
   run({ type: 'quota', history: 100_000 });
   const all = ['x', 'y', 'z'].map((end) => {
@@ -161,7 +161,7 @@ test('a watcher of an unchanged key is synced immediately, however much else has
   }
 });
 
-test('a watcher receives the old keys and values, although their memory has been reused', async () => {
+test('a watcher receives the old keys and values, even after their memory has been reused', async () => {
   const { kvStore, run } = createFilledStore();
   const { received, send } = recorder();
   const end = vi.fn<() => void>();
@@ -174,7 +174,7 @@ test('a watcher receives the old keys and values, although their memory has been
   expect(received).toEqual([[1, count, 'delete job/0000 v', 'delete job/1499 v']]);
 });
 
-test('a few large values are delivered incrementally too', async () => {
+test('a revision with few events but large values is delivered incrementally', async () => {
   const kvStore = store();
   const run = (command: StoreCommand): void => void kvStore.apply(command, context);
   const value = Buffer.alloc(1_000_000, 'v');
