@@ -36,3 +36,11 @@ test('of two concurrent changes, the later one is not applied to the configurati
   // The log of configuration 2 proposed configuration 3, and no log proposed its own number.
   expect(proposed).toEqual([2, 3]);
 });
+
+test.each([
+  [{ id: 'a1' }, { next: () => {} }, 'this log does not take snapshots'],
+  [{ id: 'a1', snapshot: () => [] }, {}, 'the transport has no `next` method'],
+])('names the missing prerequisite of a membership change: %#', async (options, transport, cause) => {
+  const state = { options, transport, current: fakeInstance(2, []) } as unknown as ReconfigurationState;
+  await expect(changeMembers(state, { type: 'remove', id: 'a2' })).rejects.toThrow(cause);
+});

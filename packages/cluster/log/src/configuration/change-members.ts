@@ -31,8 +31,10 @@ export async function changeMembers(
     const { leader = 'the next leader' } = replica;
     throw new LogError('not-executed', `${id} is not the leader. Send the membership change to ${leader}.`);
   }
-  if (snapshot === undefined || transport.next === undefined)
+  if (snapshot === undefined)
     throw new RuntimeError('members', 'Membership change rejected: this log does not take snapshots.');
+  if (transport.next === undefined)
+    throw new RuntimeError('members', 'Membership change rejected: the transport has no `next` method.');
   const configuration = currentConfiguration(state);
   const { members } = configuration;
   const address = 'address' in change && change.address !== '' ? change.address : members[change.id]?.address;

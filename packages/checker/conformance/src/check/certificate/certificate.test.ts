@@ -2,6 +2,7 @@ import { explore, instantiate, type StateGraph } from '@synod/spec';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type CounterOverrides, constants, counter } from '../../../test/counter.js';
+import { stateValues } from '../../state-values.js';
 import { certificateDifference, DigestSum, sha256 } from './certificate.js';
 import { certifyGraph } from './from-compiled.js';
 import { type CertifiedSource, certifyExport } from './from-tlc-export.js';
@@ -31,8 +32,9 @@ describe('DigestSum', () => {
 
 describe('a certificate', () => {
   it('does not depend on how the states are numbered', () => {
-    const other = graphOf({ start: [0] });
-    expect(certificateDifference(certifyGraph(graphOf()), certifyGraph(other))).toBeUndefined();
+    const [graph, renumbered] = [graphOf({ start: [0, 1] }), graphOf({ start: [1, 0] })];
+    expect(stateValues(renumbered, 0)).not.toEqual(stateValues(graph, 0));
+    expect(certificateDifference(certifyGraph(graph), certifyGraph(renumbered))).toBeUndefined();
   });
 
   it.each<[string, CounterOverrides, RegExp]>([
