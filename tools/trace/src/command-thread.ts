@@ -64,7 +64,7 @@ const isSignal = (name: string | symbol): name is NodeJS.Signals => Object.hasOw
  * Asks the main thread to add or remove a signal listener, and blocks until it has done so. After removing a listener, the
  * caller may raise the signal to terminate the process, or let V8 handle it.
  */
-function syncListener(type: 'listen' | 'ignore', signal: NodeJS.Signals): void {
+function syncListener(type: 'add-listener' | 'remove-listener', signal: NodeJS.Signals): void {
   const before = Atomics.load(ackCount, 0);
   post({ type, signal });
   Atomics.wait(ackCount, 0, before);
@@ -73,10 +73,10 @@ function syncListener(type: 'listen' | 'ignore', signal: NodeJS.Signals): void {
 /** Makes the main thread listen for a signal exactly as long as this thread has a listener for it. */
 function forwardSignals(): void {
   process.on('newListener', (name: string | symbol) => {
-    if (isSignal(name) && process.listenerCount(name) === 0) syncListener('listen', name);
+    if (isSignal(name) && process.listenerCount(name) === 0) syncListener('add-listener', name);
   });
   process.on('removeListener', (name: string | symbol) => {
-    if (isSignal(name) && process.listenerCount(name) === 0) syncListener('ignore', name);
+    if (isSignal(name) && process.listenerCount(name) === 0) syncListener('remove-listener', name);
   });
   parentPort?.on('message', (signal: NodeJS.Signals) => {
     process.emit(signal, signal);

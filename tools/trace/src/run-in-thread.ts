@@ -9,7 +9,7 @@ export interface ThreadData {
 
 /** A message from the command thread: add or remove a signal listener, or report that a JSON result was printed. */
 export type ThreadMessage =
-  | { readonly type: 'listen' | 'ignore'; readonly signal: NodeJS.Signals }
+  | { readonly type: 'add-listener' | 'remove-listener'; readonly signal: NodeJS.Signals }
   | { readonly type: 'printed' };
 
 /**
@@ -36,7 +36,7 @@ export function runInThread(): Promise<number> {
   };
   thread.on('message', (message: ThreadMessage) => {
     if (message.type === 'printed') hasPrintedJson = true;
-    else if (message.type === 'listen') {
+    else if (message.type === 'add-listener') {
       process.on(message.signal, forward);
       acknowledge();
     } else {

@@ -69,7 +69,7 @@ interface Subhistory {
   readonly key?: unknown;
   /** The operations, each with the interval in which it took effect. */
   readonly spans: readonly OperationSpan[];
-  /** The projection of the object's history onto the parts of its state (such as keys). Each part's subhistory shares it. */
+  /** The object's history, partitioned by state component (such as by key). All subhistories refer to the same `Partition`. */
   readonly partition: Partition | undefined;
 }
 
@@ -88,8 +88,14 @@ export function checkLinearizability(
   const timing = assignIntervals(operations, model);
   if ('earlier' in timing) {
     const { earlier, later } = timing;
-    const part = [...new Set([earlier, later])];
-    return { type: 'not-linearizable', operation: later, part, isShortest: true, cause: 'revisions' };
+    const counterexample = [...new Set([earlier, later])];
+    return {
+      type: 'not-linearizable',
+      operation: later,
+      part: counterexample,
+      isShortest: true,
+      cause: 'revisions',
+    };
   }
   const spanOf = new Map(timing.spans.map((span) => [span.operation, span]));
   const subhistories = splitIntoObjects(operations, model).map(
@@ -295,7 +301,7 @@ function toViolation(
   model: Model,
   budget: TimedBudget,
 ): NotLinearizable {
-  const { operations: part, isShortest } = minimizeCounterexample(
+  const { operations: counterexample, isShortest } = minimizeCounterexample(
     spans,
     stuck,
     model,
@@ -307,7 +313,7 @@ function toViolation(
     type: 'not-linearizable',
     operation: original(stuck.operation),
     ...possibleResults(stuck, model),
-    part: [...new Set(part.map(original))],
+    part: [...new Set(counterexample.map(original))],
     isShortest,
     cause: 'answer',
   };

@@ -3,7 +3,7 @@ import { ByteMemo, type ByteSpan } from '../text/byte-table.js';
 import { byteBlocks, type Chunks, emptyFile, notUtf8 } from '../text/chunks.js';
 import { strictDecoder, utf8 } from '../text/encoding.js';
 import { DotChecks } from './checks.js';
-import { DotHeaderAndFooter } from './frame.js';
+import { DotHeaderAndFooter } from './header-and-footer.js';
 import { type DotEdgeKind, type EdgeStatement, type NodeStatement, readStatement } from './statement.js';
 import type { DotNode, DotOptions, DotSummary } from './types.js';
 

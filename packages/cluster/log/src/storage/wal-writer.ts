@@ -53,15 +53,18 @@ export async function startWalWriter(
   await segments.startSegment(firstHeader, { chunks: records.map(encodeLogRecord), ...maximaOf(records) });
   /** The header fields of the next segment, if the next write starts one. */
   let nextHeader: Pick<SegmentHeader, 'snapshot' | 'position'> | undefined;
-  let queued = maximaOf([]);
+  let queuedMaxima = maximaOf([]);
   const queue = new WriteQueue({
     file: () => segments.file,
     position: firstHeader.position + records.length,
     // The replica bounds the backlog by backpressure. A limit here could only make the member fail.
     maxBytes: Infinity,
     async write(chunks) {
-      const [header, encoded] = [nextHeader, { chunks, maxSlot: queued.maxSlot, maxBal: queued.maxBal }];
-      [nextHeader, queued] = [undefined, maximaOf([])];
+      const [header, encoded] = [
+        nextHeader,
+        { chunks, maxSlot: queuedMaxima.maxSlot, maxBal: queuedMaxima.maxBal },
+      ];
+      [nextHeader, queuedMaxima] = [undefined, maximaOf([])];
       if (header !== undefined) await segments.startSegment({ ...firstHeader, ...header }, encoded);
       else if (chunks.length > 0) await segments.write(encoded, queue.durable);
     },
@@ -83,7 +86,7 @@ export async function startWalWriter(
     },
     append(appended) {
       queue.push(encodeAll(appended, encodeLogRecord), appended.length);
-      queued = mergeMaxima(queued, maximaOf(appended));
+      queuedMaxima = mergeMaxima(queuedMaxima, maximaOf(appended));
     },
     checkpoint(superseding, snapshot) {
       queue.checkWritable();
@@ -91,7 +94,7 @@ export async function startWalWriter(
       // The queue remembers a failure, and the next append or sync throws it.
       if (chunks === undefined) return void dropCovered(snapshot).catch(() => {});
       nextHeader = { snapshot, position: queue.added };
-      queued = maximaOf(superseding);
+      queuedMaxima = maximaOf(superseding);
       return queue.replace(chunks, superseding.length);
     },
     dropCovered,

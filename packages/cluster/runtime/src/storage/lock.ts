@@ -29,25 +29,26 @@ const pendingSuffix = '.new';
  * @returns a function that releases the lock
  * @throws RuntimeError `locked`
  */
-export async function lockFolder(
-  folder: string,
+export async function lockDataDirectory(
+  dataDir: string,
   listenAt: typeof listen = listen,
 ): Promise<() => Promise<void>> {
   const { pid, startTime, namespace } = await thisProcess();
   // Older releases do not use sockets. They check whether the process in the lock's file name is running.
   const lockName = `lock.${pid}.${startTime}.${randomInt(2 ** 47)}`;
-  const socketDir = await openSocketDirectory(resolve(folder), lockName + pendingSuffix);
-  const lock = { folder, socketDir, lockName };
+  const socketDir = await openSocketDirectory(resolve(dataDir), lockName + pendingSuffix);
+  const lock = { dataDir, socketDir, lockName };
   const stopListening = await createLockSocket(lock, listenAt);
   // On a file system without sockets, the lock is a regular file that contains this process's PID namespace.
-  if (stopListening === undefined) await writeFile(join(folder, lockName), namespace, { flag: 'wx' });
+  if (stopListening === undefined) await writeFile(join(dataDir, lockName), namespace, { flag: 'wx' });
   const release = async (): Promise<void> => {
     await stopListening?.();
-    await remove(join(folder, lockName));
+    await remove(join(dataDir, lockName));
     await socketDir.close();
   };
   try {
-    for (const name of await readdir(folder)) if (name !== lockName) await checkLock(folder, socketDir, name);
+    for (const name of await readdir(dataDir))
+      if (name !== lockName) await checkLock(dataDir, socketDir, name);
   } catch (error) {
     await release();
     throw error;
@@ -56,7 +57,7 @@ export async function lockFolder(
 }
 
 interface OwnLock {
-  readonly folder: string;
+  readonly dataDir: string;
   readonly socketDir: SocketDirectory;
   readonly lockName: string;
 }
@@ -68,50 +69,50 @@ interface OwnLock {
  * @returns a function that closes the socket, or undefined if the file system does not support sockets
  */
 async function createLockSocket(
-  { folder, socketDir, lockName }: OwnLock,
+  { dataDir, socketDir, lockName }: OwnLock,
   listenAt: typeof listen,
 ): Promise<(() => Promise<void>) | undefined> {
   const stopListening = await listenAt(socketDir.path(lockName + pendingSuffix)).catch(() => undefined);
   if (stopListening === undefined) return undefined;
   try {
-    await rename(join(folder, lockName + pendingSuffix), join(folder, lockName));
+    await rename(join(dataDir, lockName + pendingSuffix), join(dataDir, lockName));
     return stopListening;
   } catch (error) {
     await stopListening();
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
     const message =
-      `${folder} is being opened concurrently by another process: ` +
+      `${dataDir} is being opened concurrently by another process: ` +
       'two nodes must not share a data directory.';
     throw new RuntimeError('locked', message);
   }
 }
 
 /** Checks a directory entry: removes a stale lock, and throws if the lock's process is running. */
-async function checkLock(folder: string, socketDir: SocketDirectory, name: string): Promise<void> {
+async function checkLock(dataDir: string, socketDir: SocketDirectory, name: string): Promise<void> {
   const [, pid, startTime, pendingMarker] = /^lock\.([1-9]\d*)\.([\w-]+)\.\d+(\.new)?$/.exec(name) ?? [];
-  const stats = await lstat(join(folder, name)).catch(() => undefined);
+  const stats = await lstat(join(dataDir, name)).catch(() => undefined);
   if (pid === undefined || startTime === undefined || stats === undefined) return;
   const process = { pid: Number(pid), startTime, namespace: '' };
   if (stats.isSocket()) {
     if (await isListening(socketDir.path(name))) {
       // The other process has not finished locking, and will find this lock.
       if (pendingMarker !== undefined) return;
-      throw await lockedError(folder, process, 'Stop that process');
+      throw await lockedError(dataDir, process, 'Stop that process');
     }
   } else {
-    const namespace = await readFile(join(folder, name), 'utf8').catch(() => '');
+    const namespace = await readFile(join(dataDir, name), 'utf8').catch(() => '');
     const advice = `Stop that process (if it has exited or is not a node, remove ${name} from the directory)`;
-    if (await isRunning({ ...process, namespace })) throw await lockedError(folder, process, advice);
+    if (await isRunning({ ...process, namespace })) throw await lockedError(dataDir, process, advice);
   }
-  await remove(join(folder, name));
+  await remove(join(dataDir, name));
 }
 
-async function lockedError(folder: string, process: RunningProcess, advice: string): Promise<RuntimeError> {
+async function lockedError(dataDir: string, process: RunningProcess, advice: string): Promise<RuntimeError> {
   const { pid } = process;
   const holder = (await isRunning(process)) ? `process ${pid}` : `process ${pid} in another container`;
   return new RuntimeError(
     'locked',
-    `${folder} is in use by ${holder}: two nodes must not share a data directory. ` +
+    `${dataDir} is in use by ${holder}: two nodes must not share a data directory. ` +
       `${advice}, or use another directory.`,
   );
 }
@@ -184,11 +185,11 @@ export interface SocketDirectory {
 }
 
 /** @param longestName the longest socket name that will be used */
-async function openSocketDirectory(folder: string, longestName: string): Promise<SocketDirectory> {
-  if (Buffer.byteLength(join(folder, longestName)) <= maxSocketPathBytes) {
-    return { path: (name) => join(folder, name), close: async () => {} };
+async function openSocketDirectory(dataDir: string, longestName: string): Promise<SocketDirectory> {
+  if (Buffer.byteLength(join(dataDir, longestName)) <= maxSocketPathBytes) {
+    return { path: (name) => join(dataDir, name), close: async () => {} };
   }
-  const handle: FileHandle = await open(folder, 'r');
+  const handle: FileHandle = await open(dataDir, 'r');
   return { path: (name) => `/proc/self/fd/${handle.fd}/${name}`, close: () => handle.close() };
 }
 

@@ -15,17 +15,17 @@ import { RuntimeError } from '../error.js';
 import type { DiskFile, DiskReader, LogDisk } from './disk.js';
 import { diskSpaceOf } from './free-space.js';
 import { maxLedgerBytes } from './ledger.js';
-import { lockFolder } from './lock.js';
+import { lockDataDirectory } from './lock.js';
 
 /** The local file system. */
 export const nodeDisk: LogDisk = {
-  makeFolder: makeFolderDurably,
+  makeFolder: makeDirectoryDurably,
   read: (file) => ifExists(() => read(file)),
   open: async (file) => diskFile(file, await open(file, 'r+')),
   create: async (file) => diskFile(file, await open(file, 'w')),
   rename,
   syncFolder,
-  lock: (folder) => withDescriptor(folder, () => lockFolder(folder)),
+  lock: (folder) => withDescriptor(folder, () => lockDataDirectory(folder)),
   list: async (folder) => (await ifExists(() => withDescriptor(folder, () => readdir(folder)))) ?? [],
   remove: (file) => rm(file, { force: true }),
   openToRead,
@@ -92,7 +92,7 @@ async function diskFile(file: string, handle: FileHandle): Promise<DiskFile> {
   };
 }
 
-async function makeFolderDurably(folder: string): Promise<void> {
+async function makeDirectoryDurably(folder: string): Promise<void> {
   const path = resolve(folder);
   const created: string[] = [];
   try {

@@ -170,6 +170,7 @@ export interface StoredLedger {
   readonly file: string;
   /** The file size in bytes. */
   readonly length: number;
+  /** The parsed contents of the WAL. */
   readonly reading: ParsedLedger;
 }
 

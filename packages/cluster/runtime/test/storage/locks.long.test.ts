@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { LedgerEntry } from '../../src/storage/ledger.js';
-import { lockFolder, thisProcess } from '../../src/storage/lock.js';
+import { lockDataDirectory, thisProcess } from '../../src/storage/lock.js';
 import { openLedger } from '../../src/storage/open-ledger.js';
 
 const owner = { cluster: 'synod', node: 'a1' };
@@ -125,11 +125,11 @@ describe('a plain-file lock, from an older release or a file system without sock
     const { pid, startTime } = await thisProcess();
     const name = `lock.${pid}.${startTime}.1`;
     writeFileSync(join(folder, name), '');
-    await expect(lockFolder(folder)).rejects.toThrow(
+    await expect(lockDataDirectory(folder)).rejects.toThrow(
       `${folder} is in use by process ${pid}: two nodes must not share a data directory. Stop that process (if it has exited or is not a node, remove ${name} from`,
     );
     rmSync(join(folder, name));
-    const release = await lockFolder(folder);
+    const release = await lockDataDirectory(folder);
     expect(readdirSync(folder)).toEqual([expect.stringMatching(`^lock\\.${pid}\\.${startTime}\\.\\d+$`)]);
     expect(await outputOf(start(1, { old: true }))).toMatchObject({
       message: expect.stringContaining(`could not be locked (in use by process ${pid})`),
@@ -140,32 +140,32 @@ describe('a plain-file lock, from an older release or a file system without sock
   test('is stale if its PID now belongs to another process', async () => {
     writeFileSync(join(folder, `lock.${process.pid}.1-00000000.1`), '');
     writeFileSync(join(folder, 'lock.999999999.1-00000000.1'), '');
-    await (await lockFolder(folder))();
+    await (await lockDataDirectory(folder))();
     expect(readdirSync(folder)).toEqual([]);
   });
 
   test('blocks both kinds of lock, and counts as held if it is from another container', async () => {
-    const release = await lockFolder(folder, withoutSockets);
-    await expect(lockFolder(folder)).rejects.toMatchObject({ code: 'locked' });
-    await expect(lockFolder(folder, withoutSockets)).rejects.toMatchObject({ code: 'locked' });
+    const release = await lockDataDirectory(folder, withoutSockets);
+    await expect(lockDataDirectory(folder)).rejects.toMatchObject({ code: 'locked' });
+    await expect(lockDataDirectory(folder, withoutSockets)).rejects.toMatchObject({ code: 'locked' });
     await release();
     const { startTime } = await thisProcess();
     writeFileSync(join(folder, `lock.1.1${startTime}.1`), 'pid:[1]');
-    await expect(lockFolder(folder)).rejects.toThrow(/process 1 in another container: .* remove lock/);
+    await expect(lockDataDirectory(folder)).rejects.toThrow(/process 1 in another container: .* remove lock/);
     expect(readdirSync(folder)).toHaveLength(1);
     // The machine has rebooted since, so that process is gone.
     rmSync(join(folder, `lock.1.1${startTime}.1`));
     writeFileSync(join(folder, 'lock.1.1-00000000.1'), 'pid:[1]');
-    await (await lockFolder(folder))();
+    await (await lockDataDirectory(folder))();
     expect(readdirSync(folder)).toEqual([]);
   });
 });
 
 test('at most one of many concurrent callers gets the lock', async () => {
-  const locks = await Promise.allSettled(Array.from({ length: 20 }, () => lockFolder(folder)));
+  const locks = await Promise.allSettled(Array.from({ length: 20 }, () => lockDataDirectory(folder)));
   const acquired = locks.filter((lock) => lock.status === 'fulfilled');
   expect(acquired.length).toBeLessThanOrEqual(1);
   for (const { value: release } of acquired) await release();
-  await (await lockFolder(folder))();
+  await (await lockDataDirectory(folder))();
   expect(readdirSync(folder)).toEqual([]);
 });

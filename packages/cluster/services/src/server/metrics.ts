@@ -42,10 +42,7 @@ export function createMetrics(options: MetricsOptions): ServiceMetrics {
   const histogram = (name: string, help: string) =>
     new Histogram({ name: `synod_${name}`, help, buckets, registers });
   const commands = histogram('command_seconds', 'Latency of client commands, in seconds.');
-  const reads = histogram(
-    'read_seconds',
-    'Time that linearizable reads waited at the read barrier, in seconds.',
-  );
+  const reads = histogram('read_seconds', 'Read barrier latency of linearizable reads, in seconds.');
   const syncs = histogram('sync_seconds', 'Latency of disk syncs, in seconds.');
   const failures = new Counter({
     name: 'synod_failed_requests_total',

@@ -79,7 +79,7 @@ export function createLeaseExpiry(options: LeaseExpiryOptions): LeaseExpiry {
       currentTick += 1;
       if (lastLeadership !== leadership()) {
         lastLeadership = leadership();
-        // A new leader restarts every TTL, because clients may have been unable to reach a leader for a while.
+        // A new leader resets all TTL timers, because clients may have been unable to reach a leader for a while.
         lastActivity.clear();
         retention.clear();
       }

@@ -8,7 +8,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 <model>                   a TLA+ module (NAME.tla), or the name of a bundled model
 --cfg <file>              cfg file with the constants, invariants and properties (default: NAME.cfg next to NAME.tla)
 --library <path>          additional directory or jar to search for modules; can be repeated
---check <checks>          comma-separated checks to run: invariants, refinement (properties); or none
+--check <checks>          comma-separated checks to run: invariants, refinement (the cfg file's PROPERTY entries), or none
 --tier <tier>             deprecated; has no effect (hidden)
 --workers <n>             number of threads (default: start with one, and scale up to one per CPU for long searches)
 --depth-first             explore the most recently found state first, in one thread, like TLC's StateDeque; useful for trace validation specifications that stop at the first matching behaviour; counterexamples may not be the shortest

@@ -12,7 +12,7 @@ import { colours, type Progress, terminalProgress } from '../../terminal/display
 import { writeToStandardOutput } from '../../terminal/write-output.js';
 import { assertSpecificationOptions, openFromOptions, rejectOptions } from '../open/specification.js';
 import type { GenerateCommandOptions } from './options.js';
-import { assertEmptyOrMissing, type NewFile, writeNewFolder } from './output-folder.js';
+import { assertEmptyOrMissing, type NewFile, writeNewDirectory } from './output-folder.js';
 import { generatedText, statisticsJson, toStatistics } from './report.js';
 
 /**
@@ -44,7 +44,7 @@ export async function generateCommand(
         const position = { behaviour: i + 1, of: generated.behaviours.length };
         return formatTrace(behaviour, { generated: { ...meta, ...position } });
       });
-      await writeNewFolder(out, numberedFiles(renderers, progress));
+      await writeNewDirectory(out, numberedFiles(renderers, progress));
     }
     progress.done();
     const text =

@@ -36,7 +36,7 @@ export async function assertEmptyOrMissing(folder: string): Promise<boolean> {
  * @param files consumed lazily, one file at a time
  * @throws InputError if the directory cannot be written
  */
-export async function writeNewFolder(folder: string, files: Iterable<NewFile>): Promise<void> {
+export async function writeNewDirectory(folder: string, files: Iterable<NewFile>): Promise<void> {
   const target = resolve(folder);
   const exists = await assertEmptyOrMissing(folder);
   await untilInterrupted(async (signal) => {

@@ -119,11 +119,8 @@ async function follow(
     if (stop.signal.reason === 'timeout') break;
   }
   progress.done();
-  if (stop.signal.reason !== 'timeout')
-    return inconclusiveIfIncomplete(
-      reportNow(),
-      options.strict === true ? [...dataLossWarnings][0] : undefined,
-    );
+  const dataLoss = options.strict === true ? [...dataLossWarnings][0] : undefined;
+  if (stop.signal.reason !== 'timeout') return inconclusiveIfIncomplete(reportNow(), dataLoss);
   const timeoutReason = `${name}: timed out after ${counted(received.length, 'event')}; increase --timeout`;
   return inconclusiveIfIncomplete(reportNow(), timeoutReason);
 }

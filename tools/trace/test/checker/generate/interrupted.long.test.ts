@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { type NewFile, writeNewFolder } from '../../../src/checker/generate/output-folder.js';
+import { type NewFile, writeNewDirectory } from '../../../src/checker/generate/output-folder.js';
 import { root } from '../../synod.js';
 import { slow } from '../validate/fixtures.js';
 import { createGenerateFixture } from './fixtures.js';
@@ -16,14 +16,14 @@ describe('writing an output directory', () => {
     if (name === 'existing') mkdirSync(join(folder, name));
     const before = files('.');
     const script = `
-      import { writeNewFolder } from ${JSON.stringify(writer)};
+      import { writeNewDirectory } from ${JSON.stringify(writer)};
       function* texts() {
         yield { name: 'a', text: 'a' };
         process.kill(process.pid, 'SIGINT');
         for (let i = 0; i < 1000; i++) yield { name: String(i), text: 'b' };
         console.log('all were made');
       }
-      await writeNewFolder(${JSON.stringify(name)}, texts());`;
+      await writeNewDirectory(${JSON.stringify(name)}, texts());`;
     const result = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
       cwd: folder,
       encoding: 'utf8',
@@ -39,7 +39,7 @@ describe('writing an output directory', () => {
       yield { name: 'a', text: 'a' };
       throw new Error('no more');
     }
-    await expect(writeNewFolder(join(folder, 'failed'), failing())).rejects.toThrow('no more');
+    await expect(writeNewDirectory(join(folder, 'failed'), failing())).rejects.toThrow('no more');
     expect(files('.')).toEqual(before);
   });
 });

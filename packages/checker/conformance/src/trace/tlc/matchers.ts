@@ -304,19 +304,15 @@ function createTestEmitter(names: NameAllocator, call: CallGenerator, modelValue
       const expressions = entries.flatMap((entry) =>
         entry.expression === undefined ? [] : [entry.expression],
       );
-      if (entries.length === 0 || expressions.length < entries.length) {
+      if (entries.length === 0 || expressions.length < entries.length)
         return allOf([size, ...entries.map(someArgument)]);
-      }
       const isArgument = hasText(expressions.map(textOf));
-      return allOf([
-        size,
-        (value) => `(\\A ${d} \\in DOMAIN ${value} : ${isArgument(d)})`,
-        ...entries.map(
-          (entry): Test =>
-            (value) =>
-              entry.value(`${value}[${entry.expression}]`),
-        ),
-      ]);
+      const domain: Test = (value) => `(\\A ${d} \\in DOMAIN ${value} : ${isArgument(d)})`;
+      const valueTest =
+        (entry: EntryTest): Test =>
+        (value) =>
+          entry.value(`${value}[${entry.expression}]`);
+      return allOf([size, domain, ...entries.map(valueTest)]);
     },
   };
 }

@@ -82,7 +82,7 @@ class Maintenance {
         resolve();
       };
     });
-    // Without a leader, requests must still fail in the usual way.
+    // Bound the startup wait, so that requests fail instead of blocking if no leader is elected.
     setTimeout(this.#finishStartup, 2 * maxStartupDelayMs).unref();
   }
 
@@ -132,7 +132,7 @@ class Maintenance {
     const view = this.#settingsView(status);
     const edited = editedSettings(configured, view);
     const { ledger: formatVersion = 1 } = status;
-    // Version-gated settings need every member to support `settingsVersion`. Other settings need the previous version.
+    // Version-gated settings need every member to support `settingsVersion`. Other settings need `settingsVersion - 1`.
     const isGated =
       edited.some((name) => gatedSettings.includes(name)) &&
       !hasVersionGatedSettings(this.#queryRetention().settings);
