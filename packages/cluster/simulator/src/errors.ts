@@ -3,7 +3,10 @@ import { unknownName } from '@synod/options';
 /** An invalid schedule file. The one-line message gives the problem, its location and the expected input. */
 export class ScheduleError extends Error {
   override readonly name = 'ScheduleError';
-  /** One of `empty`, `json`, `version`, `field`, `cluster`, `limit` and `log`. */
+  /**
+   * `empty` (no header), `json` (invalid JSON), `version` (unsupported format version), `field` (invalid field), `cluster` (invalid cluster),
+   * `limit` (too large), or `log` (a replicated-log schedule where a single-decree one was expected, or vice versa).
+   */
   readonly code: string;
   /** The line number, from 1, if the error is in a specific line. */
   readonly line: number | undefined;

@@ -1,4 +1,4 @@
-// Release records: releases/COMMIT/ holds the public interfaces of that release, and samples of the data that it wrote.
+// Release baselines: releases/COMMIT/ holds the public interfaces of that release, and samples of the data that it wrote.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -22,7 +22,7 @@ export function recorded<Content>(file: string): readonly Recorded<Content>[] {
 export function missingNames(before: Names, after: Names): readonly string[] {
   const groups = Object.entries(before);
   if (groups.length === 0 || groups.some(([, names]) => names.length === 0))
-    throw new Error('the record is empty, or has an empty group');
+    throw new Error('the baseline is empty, or has an empty group');
   return groups.flatMap(([group, names]) =>
     names.filter((name) => !after[group]?.includes(name)).map((name) => `${group}: ${name}`),
   );

@@ -150,7 +150,7 @@ function memoizePredicate(
     for (let i = 0; i < groups.length; i++) {
       const group = groups[i] as CheckGroup;
       const { table, byParts } = group;
-      if (maySkip && (table.words & changed) === 0) continue;
+      if (maySkip && (table.maskedWordBitmap & changed) === 0) continue;
       const holds =
         byParts?.(states, at) ??
         ((!table.isDisabled && table.get(states, at)) || evaluate(group, states, at)) === passes;

@@ -11,7 +11,7 @@ export class MemoTable {
   /** The read set: the bits of the state that the memoized formula reads. */
   readonly mask: Int32Array;
   /** The words with a non-zero mask, as a bit set of their indices modulo 32. */
-  words = 0;
+  maskedWordBitmap = 0;
   /** A buffer for a masked state. */
   readonly maskedState: Int32Array;
   size = 0;
@@ -19,10 +19,10 @@ export class MemoTable {
   /** Set once most lookups miss, so that memoizing costs more than it saves. */
   isDisabled = false;
   /** The index and the mask of each word of the key. Zeros pad it to at least `maxShortKeyWords` words. */
-  readonly #fields: Int32Array;
+  readonly #keyLayout: Int32Array;
   #keyWidth = 0;
   /**
-   * Each slot has a result (0 if empty) followed by its key. They are adjacent because cache misses dominate the cost.
+   * Each slot has a result (0 if empty) followed by its key. They are adjacent because CPU cache misses dominate the cost.
    */
   #slots: Int32Array = new Int32Array(initialSlots);
   #slotMask = initialSlots - 1;
@@ -35,7 +35,7 @@ export class MemoTable {
   constructor(width: number) {
     this.mask = new Int32Array(width);
     this.maskedState = new Int32Array(width);
-    this.#fields = new Int32Array(2 * Math.max(width, maxShortKeyWords));
+    this.#keyLayout = new Int32Array(2 * Math.max(width, maxShortKeyWords));
   }
 
   /**
@@ -44,13 +44,13 @@ export class MemoTable {
    */
   widen(word: number, bits: number): void {
     if (bits === 0) return;
-    let field = 0;
-    while (field < this.#keyWidth && this.#fields[2 * field] !== word) field++;
-    if (field === this.#keyWidth) this.#rebuild(this.#slotMask + 1, field + 1);
+    let keyIndex = 0;
+    while (keyIndex < this.#keyWidth && this.#keyLayout[2 * keyIndex] !== word) keyIndex++;
+    if (keyIndex === this.#keyWidth) this.#rebuild(this.#slotMask + 1, keyIndex + 1);
     this.mask[word] = (this.mask[word] as number) | bits;
-    this.words |= 1 << word;
-    this.#fields[2 * field] = word;
-    this.#fields[2 * field + 1] = this.mask[word];
+    this.maskedWordBitmap |= 1 << word;
+    this.#keyLayout[2 * keyIndex] = word;
+    this.#keyLayout[2 * keyIndex + 1] = this.mask[word];
   }
 
   /** The result for the state at offset `at` of `states`, or 0 if there is none. */
@@ -59,7 +59,7 @@ export class MemoTable {
     const width = this.#keyWidth;
     const slots = this.#slots;
     if (width > maxShortKeyWords || width === 0) return slots[this.#offsetOf(states, at)] as number;
-    const fields = this.#fields;
+    const fields = this.#keyLayout;
     const a = keyWord(fields, 0, states, at);
     const b = keyWord(fields, 1, states, at);
     const c = keyWord(fields, 2, states, at);
@@ -86,14 +86,14 @@ export class MemoTable {
     const offset = this.#offsetOf(states, at);
     this.#slots[offset] = result;
     for (let i = 0; i < this.#keyWidth; i++)
-      this.#slots[offset + 1 + i] = keyWord(this.#fields, i, states, at);
+      this.#slots[offset + 1 + i] = keyWord(this.#keyLayout, i, states, at);
     if (this.size > minEntriesToDisable && this.size * 4 > this.#lookups * 3) this.isDisabled = true;
   }
 
   /** The offset of the slot that holds a state's key, or of a free slot if the key is absent. */
   #offsetOf(states: Int32Array, at: number): number {
     const width = this.#keyWidth;
-    const fields = this.#fields;
+    const fields = this.#keyLayout;
     const slots = this.#slots;
     let hash = 0;
     for (let i = 0; i < width; i++) hash = (hash + hashTerm(keyWord(fields, i, states, at), i)) | 0;
@@ -130,7 +130,7 @@ function keyWord(fields: Int32Array, index: number, states: Int32Array, at: numb
 }
 
 /**
- * The contribution of one key word to the hash, which is 0 for a zero word. A field may occupy only the high bits of its word, and
+ * The contribution of one key word to the hash, which is 0 for a zero word. A variable's bit field might lie entirely in the high bits of a word, and
  * multiplication alone would not spread those.
  */
 function hashTerm(word: number, index: number): number {

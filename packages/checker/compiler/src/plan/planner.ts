@@ -93,7 +93,7 @@ function planStep(planner: Planner, formula: Formula, path: PlanPath, then: Cont
   lowering.count(formula);
   if (formula.op === 'and') return planConjunction(planner, formula, path, then);
   if (isGuard(planner, formula, path)) return planGuard(planner, formula, path, then);
-  // A call below one of these operators is only part of an action, so it does not label the step.
+  // A call nested in `\A`, `\cdot`, a built-in operator or a function application is only part of an action, so it does not label the step.
   const unnamed = { ...path, labelDepth: undefined };
   switch (formula.op) {
     case 'or':

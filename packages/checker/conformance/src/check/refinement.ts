@@ -168,7 +168,7 @@ export function refinementViews<S>(
       if (id === abstractStates.length) abstractStates.push(abstractSystem.encode?.(values) ?? mapped);
       return id;
     });
-    const abstractIds = lookUpAll(Int32Array.from(mappedIds.outcomes), mappedIds.outcomeIds);
+    const abstractIds = lookUpAll(Int32Array.from(mappedIds.outcomes), mappedIds.numbers);
     const forAllAbstract = memoizeByReads(abstractSystem, abstractStates);
     const nestedViews = refinementViews(abstractSystem, abstractStates, forAllAbstract);
     return {

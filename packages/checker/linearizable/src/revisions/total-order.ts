@@ -22,8 +22,8 @@ export function mergeObjects(objects: readonly (readonly OperationSpan[])[]): Me
     const { operation, from } = span;
     // Record a lower bound on this operation's revision, because its predecessors may be on other objects.
     // Spans use logical time, with two units per revision.
-    const after = operation.answer === undefined ? Math.max(0, Math.floor(from / 2)) : 0;
-    const wrapped = { ...operation, arguments: [after, operation.arguments] };
+    const revisionLowerBound = operation.answer === undefined ? Math.max(0, Math.floor(from / 2)) : 0;
+    const wrapped = { ...operation, arguments: [revisionLowerBound, operation.arguments] };
     originals.set(wrapped, operation);
     return { ...span, operation: wrapped };
   });
@@ -31,7 +31,7 @@ export function mergeObjects(objects: readonly (readonly OperationSpan[])[]): Me
 }
 
 /**
- * A model in which the changes of all keys are totally ordered, each with a distinct revision. It is exact, but much
+ * A model in which the changes to all keys are totally ordered, each with a distinct revision. It is exact, but much
  * slower than checking each key independently.
  *
  * @param usedRevisions the revisions created by operations of known outcome

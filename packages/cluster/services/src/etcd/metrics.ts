@@ -79,7 +79,7 @@ function registerGauges(registry: Registry, currentMember: () => EtcdMember | un
     });
   gauge(
     'etcd_server_has_leader',
-    'Whether this member knows a leader (1) or not (0).',
+    'Whether this member has a leader (1) or not (0).',
     (member) => Number(member.refreshStatus().leader !== undefined),
     0,
   );

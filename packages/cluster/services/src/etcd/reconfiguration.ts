@@ -81,7 +81,7 @@ export async function admitMember(
       (name === undefined ? nodeStatus.joining === undefined : nodeStatus.member !== name)
     )
       return false;
-    // This member may not have applied the deletion of the note yet.
+    // The pending change may have been removed by a command that this member has not applied yet.
     await member.readBarrier(call);
     if (!member.metadata().members.some((note) => note.id === id && note.peerURLs?.[0] === peerURLs[0]))
       return false;

@@ -222,7 +222,12 @@ const maxNotesLength = 1_048_576;
  * @throws CommandRejectedError, whose message must never change: a rejection is a command result, and members of
  * different versions compare their results
  */
-function runCommand(state: State, request: Request, context: CommandContext, isLarge: boolean): ResultV2 {
+function runCommand(
+  state: State,
+  request: Request,
+  context: CommandContext,
+  allowsLargeResponse: boolean,
+): ResultV2 {
   const { index, isOpen, sessions } = context;
   switch (request.type) {
     case 'compact': {
@@ -271,7 +276,7 @@ function runCommand(state: State, request: Request, context: CommandContext, isL
       return { type: 'note', revision: state.revision };
     }
     default:
-      return runOperation(state, request, createResultBudget(isLarge), isOpen);
+      return runOperation(state, request, createResultBudget(allowsLargeResponse), isOpen);
   }
 }
 

@@ -19,13 +19,13 @@ export interface Goals {
 
 /** The columns that follow the workload's name. */
 export const loadHeadings: Cells = [
-  'Synod, ops/s',
-  'etcd, ops/s',
+  'Synod (ops/s)',
+  'etcd (ops/s)',
   'Ratio',
-  'Synod latency, ms',
-  'etcd latency, ms',
-  'Synod CPU, µs',
-  'etcd CPU, µs',
+  'Synod latency (ms)',
+  'etcd latency (ms)',
+  'Synod CPU (µs)',
+  'etcd CPU (µs)',
 ];
 
 /** The row for one workload, with the medians of its runs. */

@@ -7,12 +7,12 @@ export type Cells = readonly string[];
 const headings = [
   'Task',
   'Subject',
-  'Time, s',
+  'Time (s)',
   'Peak RSS',
   'Bytes per state',
   'Throughput per second',
   'Baseline',
-  'Baseline time, s',
+  'Baseline time (s)',
   'Ratio',
 ];
 

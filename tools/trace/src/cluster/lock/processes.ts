@@ -12,7 +12,7 @@ export interface Process {
   readonly parent: number;
   /** Whether the process is outside synod's process group. */
   readonly isInOtherGroup: boolean;
-  /** Whether the process is known to belong to the command even if it is orphaned, for example by `markerVariable`. */
+  /** Whether the process can be attributed to the command (for example, through `markerVariable`) even if it is orphaned. */
   readonly isMarked: boolean;
 }
 

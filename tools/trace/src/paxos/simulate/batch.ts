@@ -12,7 +12,7 @@ import {
 import { InputError } from '@synod/tla';
 import { openBundled } from '../../checker/open/specification.js';
 import { typeScriptTarget } from '../../checker/open/typescript-target.js';
-import { openRunChecker, type RunChecker, recordedText, traceForValidation } from './conformance.js';
+import { openRunChecker, type RunChecker, serializeTrace, traceForValidation } from './conformance.js';
 import type { Seeds, SimulationPlan } from './options.js';
 
 /** Everything needed to simulate and check runs. */
@@ -35,7 +35,7 @@ export function runBatch(context: RunContext, seeds: Seeds): BatchResult {
     });
     tally = addTallies(tally, tallyRun(run, faults));
     if (context.plan.record !== undefined && run.events.length > 0)
-      writeTrace(context.plan.record, seed, recordedText(run, context.plan));
+      writeTrace(context.plan.record, seed, serializeTrace(run, context.plan));
     const { failure, validation } = context.check(run);
     if (failure !== undefined) return { seeds, tally, failedSeed: seed };
     if (validation !== undefined) context.suite?.add([`seed ${seed}`], { type: 'judged', validation });

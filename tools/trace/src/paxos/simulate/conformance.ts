@@ -82,7 +82,7 @@ function traceHeader(run: Run, { model, values }: Pick<SimulationPlan, 'model' |
 }
 
 /** Serializes a run's trace, with the events in the order in which they occurred. */
-export function recordedText(run: Run, plan: Pick<SimulationPlan, 'model' | 'values'>): string {
+export function serializeTrace(run: Run, plan: Pick<SimulationPlan, 'model' | 'values'>): string {
   const lines = traceOf({ header: traceHeader(run, plan), events: run.events });
   return `${lines.join('\n')}\n`;
 }

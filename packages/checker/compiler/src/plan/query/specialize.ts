@@ -65,10 +65,13 @@ function sliceToAction(plan: Plan, action: string, dead: ReadonlySet<number>): P
   }
   if (plan.step === 'goto') return dead.has(plan.id) ? undefined : plan;
   const rest = plan.step === 'join' ? plan.rest : plan.step === 'every' ? plan.next : undefined;
-  const steps = rest && sliceToAction(rest, action, dead);
-  const deadInside = rest && !steps && 'id' in plan ? new Set([...dead, plan.id]) : dead;
+  const slicedRest = rest && sliceToAction(rest, action, dead);
+  const deadInside = rest && !slicedRest && 'id' in plan ? new Set([...dead, plan.id]) : dead;
   const parts = new Map(
-    subplans(plan).map((part) => [part, part === rest ? steps : sliceToAction(part, action, deadInside)]),
+    subplans(plan).map((part) => [
+      part,
+      part === rest ? slicedRest : sliceToAction(part, action, deadInside),
+    ]),
   );
   const hasSteps = [...parts.values()].some((part) => part !== undefined);
   return hasSteps ? withSubplans(plan, (part) => parts.get(part) ?? emptyPlan(part)) : undefined;

@@ -67,14 +67,16 @@ function evaluateColumn<S>(
   const distinct = new Map<string, number>();
   const intern = (text: string): number => distinct.get(text) ?? distinct.set(text, distinct.size).size - 1;
   if (operator.formals.length === 0) {
-    const { outcomeIds, outcomes } = forAllStates((state) => key(operator.value(state, [])));
+    const { numbers: outcomeIds, outcomes } = forAllStates((state) => key(operator.value(state, [])));
     const valueIds = outcomes.map(intern);
     return { numbers: lookUpAll(Int32Array.from(valueIds), outcomeIds), texts: [...distinct.keys()] };
   }
   const tuples = [...product(operator.formals.map(({ domain }) => domain))];
   const sets = createTruthSetBuilder(stateCount);
   for (const parameters of tuples) {
-    const { outcomeIds, outcomes } = forAllStates((state) => operator.value(state, parameters) === true);
+    const { numbers: outcomeIds, outcomes } = forAllStates(
+      (state) => operator.value(state, parameters) === true,
+    );
     sets.add(outcomeIds, Uint8Array.from(outcomes, Number));
   }
   return sets.column(tuples);

@@ -19,7 +19,7 @@ function apply<T extends string | number | boolean>(
   subject: Parameters<typeof memoizeByReads<State>>[0] = system,
 ): { calls: number; values: readonly T[] } {
   let calls = 0;
-  const { outcomeIds, outcomes } = memoizeByReads(
+  const { numbers: outcomeIds, outcomes } = memoizeByReads(
     subject,
     states,
   )((state) => {

@@ -7,9 +7,9 @@ import { indexVariable } from './index-variable.js';
 import { NondeterministicOperatorError } from './state-read.js';
 import { createReadTracker, type ReadTracker, type TruthValues } from './tracker.js';
 
-/** The results of a state function: `outcomeIds[state]` is an index into `outcomes`. */
+/** The results of a state function: `numbers[state]` is an index into `outcomes`. */
 export interface Outcomes<T> {
-  readonly outcomeIds: Int32Array;
+  readonly numbers: Int32Array;
   readonly outcomes: readonly T[];
 }
 
@@ -57,7 +57,7 @@ function createMemoizer<S>(
     if (isNondeterministic) return evaluateEach(evaluate);
     try {
       const memoized = new MemoizedFunction(evaluate, states, tracker);
-      return { outcomeIds: memoized.all(), outcomes: memoized.outcomes };
+      return { numbers: memoized.all(), outcomes: memoized.outcomes };
     } catch (error) {
       if (!(error instanceof NondeterministicOperatorError)) throw error;
       isNondeterministic = true;
@@ -66,7 +66,7 @@ function createMemoizer<S>(
   };
 
   function evaluateEach<T>(evaluate: (state: S) => T): Outcomes<T> {
-    return { outcomeIds: identityIds(states.length), outcomes: states.map(evaluate) };
+    return { numbers: identityIds(states.length), outcomes: states.map(evaluate) };
   }
 }
 
@@ -87,7 +87,7 @@ function columnsOf<S>(
 /** Returns the states that satisfy a predicate, memoizing the predicate by read set. */
 export const filterMemoized: StateFilter = (system, states, condition) => {
   const stateList = [...states];
-  const { outcomeIds, outcomes } = memoizeByReads(system, stateList)(condition);
+  const { numbers: outcomeIds, outcomes } = memoizeByReads(system, stateList)(condition);
   return stateList.filter((_, state) => outcomes[outcomeIds[state] as number] === true);
 };
 

@@ -38,7 +38,7 @@ const states: readonly State[] = Array.from({ length: 1024 }, (_, i) => ({
 /** The values in all states, and the number of evaluations. */
 function apply(evaluate: (state: State) => boolean): { values: readonly boolean[]; calls: number } {
   let calls = 0;
-  const { outcomeIds, outcomes } = memoizeByReads(
+  const { numbers: outcomeIds, outcomes } = memoizeByReads(
     system,
     states,
   )((state) => {

@@ -154,7 +154,7 @@ it.each<[string, number, (state: State) => string | number | boolean]>([
       turn === 1 ? at(maxBal, 'a2') : sent.has(2) && sent.has(1) ? key(at(maxBal, 'a1')) : 'no',
   ],
 ])('an expression that reads %s has %i outcomes and is correct in every state', (_, count, evaluate) => {
-  const { outcomeIds, outcomes } = forAllStates(evaluate);
+  const { numbers: outcomeIds, outcomes } = forAllStates(evaluate);
   expect(Array.from(outcomeIds, (id) => outcomes[id])).toEqual(states.map(evaluate));
   expect(outcomes).toHaveLength(count);
 });
@@ -164,7 +164,7 @@ it('memoized values are exact even when an argument affects only a few states', 
   const buggy = ({ votes, maxBal, sent }: State, a: string, b: number): boolean =>
     at(votes, a).has([b, 'v']) !== (at(maxBal, 'a2') === b && sent.has(2) && at(votes, 'a1').size === 1);
   for (const [a, b] of [...acceptors].flatMap((name) => [0, 1].map((ballot) => [name, ballot] as const))) {
-    const { outcomeIds, outcomes } = forAllStates((state) => buggy(state, a, b));
+    const { numbers: outcomeIds, outcomes } = forAllStates((state) => buggy(state, a, b));
     expect(Array.from(outcomeIds, (id) => outcomes[id])).toEqual(states.map((state) => buggy(state, a, b)));
     expect(outcomes.length).toBeLessThan(32);
   }
@@ -179,13 +179,13 @@ it('a stateful predicate falls back to evaluating each state', () => {
     const seen = new Set<boolean>();
     return forAll(sent, (n) => !seen.has(n > 0) && seen.add(n > 0).size > 0);
   };
-  const { outcomeIds, outcomes } = memoizeByReads(system, states)(isAllNew);
+  const { numbers: outcomeIds, outcomes } = memoizeByReads(system, states)(isAllNew);
   expect(Array.from(outcomeIds, (id) => outcomes[id])).toEqual(states.map(isAllNew));
 });
 
 it('untracking a value returns the original and counts as reading all of it', () => {
   const originals: TlaValue[] = [];
-  const { outcomeIds } = forAllStates((state) => originals.push(untrack(state.maxBal)));
+  const { numbers: outcomeIds } = forAllStates((state) => originals.push(untrack(state.maxBal)));
   expect(originals).toEqual([0, 16, 32, 48].map((state) => states[state]?.maxBal));
   expect(Array.from(outcomeIds)).toEqual(states.map((_, i) => (i >> 4) & 3));
 });
@@ -198,7 +198,7 @@ it('repeated membership tests of a record share one read', () => {
   const forAllWithMessages = memoizeByReads(system, withMessages as unknown as readonly State[]);
   // More tests than the limit on distinct membership reads.
   for (let round = 0; round < 120; round++) {
-    const { outcomeIds, outcomes } = forAllWithMessages(({ sent }) => sent.has({ bal: 1 }));
+    const { numbers: outcomeIds, outcomes } = forAllWithMessages(({ sent }) => sent.has({ bal: 1 }));
     expect(outcomes).toEqual([false, true]);
     expect(Array.from(outcomeIds, (id) => outcomes[id])).toEqual(states.map(({ sent }) => sent.has(1)));
   }

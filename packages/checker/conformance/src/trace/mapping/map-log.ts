@@ -10,7 +10,7 @@ import { buildEvent, type Groups, matchRule, type Rule } from './rule.js';
 import { finishLog, LogTally } from './tally.js';
 import type { TemplateContext } from './template.js';
 
-/** An application log and its name in messages. */
+/** An application log, and the file name to show in diagnostics. */
 export interface LogSource extends TraceSource {
   /** The number of events per process in earlier files of the same execution. Numbering continues from these counts. */
   readonly counts?: Map<string, number> | undefined;

@@ -123,7 +123,7 @@ export class BestFirstSearch {
       throw limitError(timeoutMessage, undefined);
     const [events, state] = [this.#pairs.at(pair, 0), this.#pairs.at(pair, 1)];
     const origin = this.#origins[pair] as number;
-    for (const next of this.#matcher.afterWithoutHiddenSteps(this.#kinds[events] as number, state)) {
+    for (const next of this.#matcher.directly(this.#kinds[events] as number, state)) {
       this.#add(events + 1, next, 0, -1, origin);
     }
     const hiddenSteps = (this.#hiddenStepCounts[pair] as number) + 1;

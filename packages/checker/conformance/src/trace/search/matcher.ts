@@ -147,7 +147,7 @@ export class Matcher {
   }
 
   /** Returns the states after an event of this kind, with no hidden steps before it. */
-  afterWithoutHiddenSteps(kind: number, state: number): Iterable<number> {
+  directly(kind: number, state: number): Iterable<number> {
     return this.#matchingSuccessors(this.#kinds[kind] as EventKind, [state]);
   }
 

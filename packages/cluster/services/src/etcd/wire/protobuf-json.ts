@@ -33,7 +33,7 @@ const maxErrorLength = 200;
 /** Matches strings (even unterminated ones), and the brackets, commas and numbers outside strings. */
 const tokens = /"[^"\\]*(?:\\.[^"\\]*)*"?|[[\]{},]|-?\d[\d.eE+-]*/gs;
 
-/** A number, or a string with a decimal point, which cannot be base64. */
+/** Matches a JSON number, or a quoted number with a decimal point. Other strings are skipped, because they could be base64. */
 const decimal = /^(?:"(?=.*\.))?(-?[1-9]\d*)(?:\.(\d+))?(?:[eE]([+-]?\d+))?"?$/;
 
 /** Quotes a 64-bit integer that would lose precision as a double. @returns undefined for any other token */
