@@ -13,8 +13,8 @@ export function* typeCorrect(k: Constants): Iterable<State> {
 
 /** `SUBSET elements` */
 function subsets<T extends TlaValue>(elements: readonly T[]): readonly TlaSet<T>[] {
-  return Array.from({ length: 2 ** elements.length }, (_, chosen) =>
-    set(elements.filter((__, index) => (chosen & (1 << index)) !== 0)),
+  return Array.from({ length: 2 ** elements.length }, (_, mask) =>
+    set(elements.filter((__, index) => (mask & (1 << index)) !== 0)),
   );
 }
 

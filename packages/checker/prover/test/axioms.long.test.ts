@@ -59,8 +59,8 @@ test('the axioms never imply a wrong value for a generated formula', async () =>
       const proves = async (value: boolean): Promise<boolean> => {
         const goal = and(isDefined, value ? term : not(term));
         return (
-          (await solver.check({ text: scriptOf([...facts, not(goal)]).text(), effort: 0.1 })).status ===
-          'unsat'
+          (await solver.check({ text: scriptOf([...facts, not(goal)]).text(), rlimitMillions: 0.1 }))
+            .status === 'unsat'
         );
       };
       const possible = new Set(completions(values) as boolean[]);

@@ -13,7 +13,7 @@ export function eventCount(trace: Trace): number {
   return trace.log?.length ?? trace.events.length;
 }
 
-/** Whether any event observes a derived operator. */
+/** Whether any event records the value of a parameterless operator (its `derived` field). */
 export function observesOperators(trace: Trace): boolean {
   const payloads = trace.log?.said ?? trace.events;
   return payloads.some(({ derived }) => derived.size > 0);

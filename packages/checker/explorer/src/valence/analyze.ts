@@ -71,7 +71,7 @@ function findConflict({ graph, valence, decidedIn, isCrash }: ValenceGraph): Pat
 }
 
 /**
- * Finds a crash-free cycle of bivalent states, assuming weak fairness for every other action. An unfair cycle would prove little: it could
+ * Finds a crash-free cycle of bivalent states, assuming weak fairness for all non-crash actions. An unfair cycle would prove little: it could
  * be a clock that ticks while a vote is in flight.
  */
 function findLivelock({ graph, valence, isCrash }: ValenceGraph): Lasso | undefined {

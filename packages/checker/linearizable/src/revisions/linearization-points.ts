@@ -55,7 +55,7 @@ export function findLinearizationPoints(
           projections: new Map<string, Operation>(),
         };
         unplaced.set(operation, entry);
-        // The operation has conditions on other keys, so its effect on this key cannot be determined here.
+        // The operation has conditions on other keys, so it has several projections onto this key, and its effect is ambiguous.
         if (entry.projections.has(key)) return undefined;
         entry.projections.set(key, span.operation);
       }

@@ -44,7 +44,7 @@ export function withTotalOrder(model: Model, usedRevisions: ReadonlySet<number>)
     return revision;
   };
   const outcomes = (before: RevisionedState, f: string, wrappedArgs: unknown): readonly RevisionedState[] => {
-    const [after, args] = wrappedArgs as [number, unknown];
+    const [revisionLowerBound, args] = wrappedArgs as [number, unknown];
     const all = model.outcomes?.(before.state, f, args) ?? [model.step(before.state, f, args, undefined)];
     const text = keyOf(before.state);
     return all
@@ -52,7 +52,7 @@ export function withTotalOrder(model: Model, usedRevisions: ReadonlySet<number>)
       .map((state) =>
         keyOf(state) === text
           ? before
-          : { state, revision: nextFreeRevision(Math.max(after, before.revision)) },
+          : { state, revision: nextFreeRevision(Math.max(revisionLowerBound, before.revision)) },
       );
   };
   return {

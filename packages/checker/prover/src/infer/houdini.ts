@@ -139,7 +139,7 @@ async function violatedBy(
   ];
   const script = scriptOf([...background.evaluator.encoding.axiomsFor(terms), ...terms]);
   const values = changed.map(({ isViolated }) => script.print(isViolated));
-  const result = await solver.check({ text: script.text(), effort: 10, values });
+  const result = await solver.check({ text: script.text(), rlimitMillions: 10, values });
   if (result.status === 'unsat') return [];
   const violated = changed
     .filter((_, position) => result.values[position] === 'true')

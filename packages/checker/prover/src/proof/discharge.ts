@@ -151,7 +151,9 @@ class GoalProver {
     strategy: Strategy = { name: 'easy', keeps: 'none' },
   ): Promise<boolean> {
     const text = queryText(this.#problem.background.evaluator.encoding, obligation, goal, strategy);
-    return (await this.#options.solver.check({ text, effort: resourceLimitOf(0) })).status === 'unsat';
+    return (
+      (await this.#options.solver.check({ text, rlimitMillions: resourceLimitOf(0) })).status === 'unsat'
+    );
   }
 
   async attemptHinted(goal: Goal): Promise<boolean> {
@@ -172,7 +174,7 @@ class GoalProver {
     if (goal.satisfiableQueries.has(text)) return false;
     const { status } = await this.#options.solver.check({
       text,
-      effort: resourceLimitOf(round),
+      rlimitMillions: resourceLimitOf(round),
       seed: round,
     });
     if (status === 'sat') goal.satisfiableQueries.add(text);

@@ -35,6 +35,8 @@ export interface Strategy {
   readonly lemma?: Lemma;
 }
 
+// The names are stored in NAME.proof.json. `flat` drops all hypotheses with quantifier alternation, and `own` also keeps the goal's
+// own induction hypothesis.
 export const quickStrategy: Strategy = { name: 'flat', keeps: 'none', witnesses: 'goal' };
 const plainStrategy: Strategy = { name: 'all', keeps: 'all' };
 

@@ -28,7 +28,7 @@ async function satisfiability(
 ): Promise<'sat' | 'unsat' | 'unknown'> {
   const terms = [...background.evaluator.encoding.axiomsFor(facts), ...facts];
   for (const form of [terms, toClauses(terms)]) {
-    const { status } = await solver.check({ text: scriptOf(form).text(), effort: 0.5 });
+    const { status } = await solver.check({ text: scriptOf(form).text(), rlimitMillions: 0.5 });
     if (status !== 'unknown') return status;
   }
   for (const size of [...smallSizes, ...largerSizes])

@@ -144,7 +144,11 @@ export async function findModel(
       .map(([term]) => and(atMost(integers[0] as Term, term), atMost(term, integers.at(-1) as Term)));
     const script = scriptOf([...grounded, ...bounds]);
     const values = cells.map(([term]) => script.print(term));
-    const result = await solver.check({ text: finiteText(script, terms, domains), effort: 8, values });
+    const result = await solver.check({
+      text: finiteText(script, terms, domains),
+      rlimitMillions: 8,
+      values,
+    });
     if (result.status !== 'sat' || result.values.length !== cells.length) return undefined;
     const read = (text: string): Term => script.literalNamed(text) ?? (JSON.parse(text) as boolean | number);
     const entries = cells.map(
@@ -194,7 +198,7 @@ export async function holdsForAllIntegers(
     for (const term of [...values, ...falseOutsideDomain, ...terms])
       script.assert(ground(term, finiteDomain));
     const text = finiteText(script, [...terms, ...values], domains);
-    return (await solver.check({ text, effort: 8 })).status === 'sat';
+    return (await solver.check({ text, rlimitMillions: 8 })).status === 'sat';
   } catch (error) {
     if (error instanceof TooLargeError) return false;
     throw error;

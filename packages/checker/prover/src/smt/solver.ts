@@ -8,7 +8,7 @@ import type { SolverRequest } from './solver-process.js';
 export interface Query {
   readonly text: string;
   /** Z3's resource limit, in millions of units. Unlike a timeout, it gives the same answer on every machine. */
-  readonly effort: number;
+  readonly rlimitMillions: number;
   readonly seed?: number;
   /** Terms, as SMT-LIB text, whose values are requested if the answer is `sat`. */
   readonly values?: readonly string[];
@@ -30,7 +30,7 @@ export interface Solver {
 const maxMemoryMegabytes = 1500;
 
 /** Z3's resource limit does not cover all of its work, so a query also has a generous limit on CPU time. */
-const maxCpuMs = (effort: number): number => 5000 + effort * 5000;
+const maxCpuMs = (rlimitMillions: number): number => 5000 + rlimitMillions * 5000;
 
 /**
  * Finds the optional dependency z3-solver from this package, or else from the working directory.
@@ -90,7 +90,10 @@ export function createSolver(signal: AbortSignal): Solver {
       signal.throwIfAborted();
       const running = child ?? (await start());
       const reply = nextMessage(running);
-      running.send({ text: toCommands(query), maxCpuMs: maxCpuMs(query.effort) } satisfies SolverRequest);
+      running.send({
+        text: toCommands(query),
+        maxCpuMs: maxCpuMs(query.rlimitMillions),
+      } satisfies SolverRequest);
       const output = await reply;
       signal.throwIfAborted();
       return parseSolverResult(output ?? 'unknown');
@@ -103,12 +106,12 @@ export function createSolver(signal: AbortSignal): Solver {
   };
 }
 
-function toCommands({ text, effort, seed = 0, values = [] }: Query): string {
+function toCommands({ text, rlimitMillions, seed = 0, values = [] }: Query): string {
   return [
     `(set-option :smt.random_seed ${seed})`,
     `(set-option :memory_max_size ${maxMemoryMegabytes})`,
     text,
-    `(set-option :rlimit ${Math.round(effort * 1e6)})`,
+    `(set-option :rlimit ${Math.round(rlimitMillions * 1e6)})`,
     '(check-sat)',
     ...(values.length === 0 ? [] : ['(set-option :rlimit 0)', `(get-value (${values.join(' ')}))`]),
   ].join('\n');

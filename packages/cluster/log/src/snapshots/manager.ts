@@ -106,7 +106,7 @@ export class SnapshotManager {
   async maybeSnapshot(meta: SnapshotMeta, bytes: number): Promise<boolean> {
     const { serialize, isConcurrent, staggerFactor, thresholdBytes, fail } = this.#options;
     if (serialize === undefined || this.#inProgress !== undefined || this.#isStopped) return false;
-    // Large states are staggered less, because a delayed snapshot keeps more of the log in memory.
+    // Snapshots of a large state are staggered less, because a delayed snapshot keeps more of the log in memory.
     if (
       bytes <
       Math.max(staggerFactor * thresholdBytes, Math.sqrt(staggerFactor) * logToSnapshotRatio * this.#lastSize)

@@ -122,8 +122,8 @@ export async function readSegmentHeader(
 
 /** Reads the log's starting point from a segment header. */
 async function readLogStart(logDir: LogDirectory, number: number): Promise<ConfigurationStart | undefined> {
-  const first = await readSegmentHeader(logDir, number);
-  if (first !== undefined) return parseConfigurationStart(first['start']);
+  const header = await readSegmentHeader(logDir, number);
+  if (header !== undefined) return parseConfigurationStart(header['start']);
   // Recovery throws an error that describes the corruption.
   await recoverLog(logDir, await listLogFiles(logDir));
   return undefined;

@@ -28,7 +28,7 @@ export interface MemoryDiskOptions {
   /**
    * Called before every operation, and may throw to inject a disk error. For a write, it may return the length of a
    * short write. After a failed sync, the disk behaves like Linux: the non-durable bytes stay readable, later syncs
-   * skip them, and a crash loses them.
+   * skip them, and a crash may lose them.
    */
   readonly fault?: (operation: DiskOperation) => number | undefined;
 }
@@ -197,7 +197,7 @@ interface MemoryFile {
   sync(): void;
   /**
    * Fails a sync as Linux does: the non-durable bytes are marked as written. They stay readable, the next sync skips
-   * them, and a crash loses them.
+   * them, and a crash may lose them.
    */
   failSync(): void;
   /** The number of written bytes that are not durable. */

@@ -35,7 +35,7 @@ export class State {
   /** The oldest readable revision; 0 if the store was never compacted. */
   compacted = 0;
   /**
-   * The revision to which the last restore jumped, or 0. Snapshots do not store it, because they must be identical across
+   * The revision after the last restore, or 0. A restore bumps the revision, as etcd's `--bump-revision` does. Snapshots do not store it, because they must be identical across
    * versions. It is recovered from the gap in the history.
    */
   restoredAt = 0;

@@ -26,7 +26,7 @@ describe('narrateSchedule', () => {
     const text = narrateSchedule({ cluster, moves: started, seed: 7 });
     expect(text).toBe(
       [
-        'Cluster synod: acceptors a1, a2 and a3 (quorums: majority); proposers a1, a2 and a3 (the first',
+        'Cluster "synod": acceptors a1, a2 and a3 (quorums: majority); proposers a1, a2 and a3 (the first',
         'owns ballots 0, 3, 6 and so on); learners a1, a2 and a3. Generated from seed 7.',
         '',
         '  - a1 receives a client request for A and starts ballot 0.',

@@ -51,7 +51,7 @@ export function narrateSchedule(schedule: Schedule, options: NarrateOptions = {}
 
 function describeCluster({ name, acceptors, proposers, learners, quorums }: Cluster): string {
   const stride = proposers.length;
-  return `Cluster ${name}: acceptors ${list(acceptors)} (quorums: ${quorums.type}); proposers ${list(proposers)} (the first owns ballots 0, ${stride}, ${2 * stride} and so on); learners ${list(learners)}.`;
+  return `Cluster "${name}": acceptors ${list(acceptors)} (quorums: ${quorums.type}); proposers ${list(proposers)} (the first owns ballots 0, ${stride}, ${2 * stride} and so on); learners ${list(learners)}.`;
 }
 
 function describeOutcome({ learned, violations }: Run): string {

@@ -11,7 +11,7 @@ export interface ClusterReport {
   readonly rows: readonly ResultRow[];
   /** The text below the table in the terminal. */
   readonly text: string;
-  /** The text below the table in docs/performance.md, which shows no goals. */
+  /** The text below the table in docs/performance.md. Unlike `text`, it omits the performance goals. */
   readonly markdown: string;
   readonly results: readonly TargetResults[];
   /** Extra fields for the JSON output. */

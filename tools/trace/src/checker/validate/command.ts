@@ -55,7 +55,7 @@ Validate recorded traces against a specification: every event must be a step tha
 --invariants         exit with 1 if a trace violates an invariant of the cfg file, and with 2 if that is inconclusive (default: warn)
 --no-invariants      do not evaluate invariants
 --ballots <n>        with --engine model: highest allowed ballot number
---max-frontier <n>   stop when there are more than n candidate states at once
+--max-frontier <n>   stop when more than n states match the trace so far
 --timeout <seconds>  stop after this many seconds
 --suggest-hidden     check whether a missing event would explain a divergence
 --shrink             shrink a diverging trace to a minimal one that diverges for the same reason

@@ -47,8 +47,8 @@ export function groupRotatedLogs(files: readonly string[]): readonly RotatedLog[
 }
 
 /**
- * @param isExplicit whether the current file was listed after its archives. A shell glob would list it before
- * numbered archives, so in that case the user has chosen the order.
+ * @param isExplicit whether the user chose the order. This is assumed if the current file is listed after its
+ * archives, because a shell glob would list it before numbered archives.
  */
 function orderRotatedLog(current: string, archives: readonly Archive[], isExplicit: boolean): RotatedLog {
   const indices = new Set(archives.flatMap(({ index }) => index ?? []));

@@ -9,7 +9,7 @@ Start a local Paxos cluster and print each node's steps until you press Ctrl-C, 
 --data <dir>           data directory (default: a temporary directory, removed on exit)
 --propose <values>     propose these comma-separated values, and exit when one is chosen
 --rounds <n>           test single-decree Paxos: choose this many values while nodes are killed and restarted, then validate their traces
---log                  test the replicated log: clients propose commands while members are killed and restarted, then validate their traces
+--log                  test the replicated log: propose commands while members are killed and restarted, then validate the members' traces
 --commands <n>         with --log: number of commands to execute (default: 10000)
 --services             test the store, locks and write-once values for --rounds rounds (default: 20) under kills, pauses, partitions, disk faults and clock faults, and check every response
 --lifecycle <minutes>  run a lifecycle test of this length: upgrade, kill, pause and replace each member, fill a disk and restore a backup, all under client load; report the write latency during each event (formerly --life)

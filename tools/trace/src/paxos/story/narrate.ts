@@ -250,8 +250,8 @@ function describeChange(name: string, before: TlaValue, after: TlaValue): readon
   if (before instanceof TlaSet && after instanceof TlaSet) {
     const [added, removed] = [difference(after, before), difference(before, after)];
     return [
-      ...(added.size === 0 ? [] : [`${name} gains ${added.keys.join(', ')}`]),
-      ...(removed.size === 0 ? [] : [`${name} loses ${removed.keys.join(', ')}`]),
+      ...(added.size === 0 ? [] : [`${added.keys.join(', ')} added to ${name}`]),
+      ...(removed.size === 0 ? [] : [`${removed.keys.join(', ')} removed from ${name}`]),
     ];
   }
   if (before instanceof TlaFunction && after instanceof TlaFunction) {

@@ -119,7 +119,7 @@ function withoutProcessLines(
 }
 
 function boundText({ constant, last, stillCritical }: BallotBound, criticalCount: number): string {
-  const cause = `Each critical state waits for the leader of ballot ${last}, the last in ${constant}.`;
+  const cause = `In every critical state, the outcome depends on the leader of ballot ${last}, the highest ballot in ${constant}.`;
   if (stillCritical === undefined)
     return `${cause} This may be an artefact of the model's bound; that was not checked.`;
   if (stillCritical === 0)

@@ -36,8 +36,8 @@ export class StateLineParser {
   readonly #file: string;
 
   /**
-   * @param variables for each variable, maps a text to its value ID
-   * @param operators for each operator, maps a text to its value ID
+   * @param variables for each variable, maps a printed value to its value ID
+   * @param operators for each operator, maps a printed value to its value ID
    */
   constructor(
     states: KnownStates,
@@ -125,6 +125,7 @@ function bytesOf(text: string): Uint8Array {
   return Uint8Array.from(text, (c) => c.charCodeAt(0));
 }
 
+/** The code `strange-line` means that a line of TLC's output is malformed, or has a state that is not in the graph. */
 function lineError(problem: string, file: string, line: number): InputError {
   return new InputError('strange-line', `this line ${problem}; export the model again`, { file, line });
 }

@@ -93,7 +93,7 @@ Proof: Messages are sent later, but in the same order.
 const livenessNote =
   'Paxos.tla does not require progress (LiveSpec does, but no finite trace can violate it)';
 
-/** The seeded bugs that no execution can expose (equivalent mutants), each with a proof. */
+/** The seeded bugs that neither trace validation nor the agreement check can detect, each with a proof. */
 export const undetectableBugs: readonly UndetectableBug[] = [
   ...masked,
   ...livenessOnly.map((bug) => ({ ...bug, proof: `${bug.proof} ${livenessNote}.` })),
