@@ -51,7 +51,7 @@ export interface ReplicaOptions {
   readonly timing?: TimingOptions;
   readonly limits?: Partial<ReplicaLimits>;
   /**
-   * Whether this log was started by a membership change, and so continues the log of an earlier configuration. If so,
+   * Whether this log continues an earlier configuration, after a membership change or a restore from a backup. If so,
    * its first leader proposes an empty batch.
    */
   readonly isLater?: boolean;
@@ -62,7 +62,7 @@ export interface RecoveredState {
   /** The latest snapshot: the last slot and the last command index that it covers. */
   readonly snapshot?: { readonly slot: number; readonly index: number } | undefined;
   /**
-   * The number of commands in earlier configurations, if the log was started by a membership change. In such a log,
+   * The number of commands in earlier configurations, if the log continues one (`isLater`). In such a log,
    * undefined means that the earlier state is missing, and the member must install a snapshot before it receives any
    * other input.
    */

@@ -23,7 +23,8 @@ export type LogInput =
   | { readonly type: 'install'; readonly slot: number; readonly index: number }
   /**
    * Backpressure from the host. While it is on, this member neither proposes nor accepts batches. The host must repeat
-   * this input as long as its disk makes progress, or the disk counts as stalled after `requestTimeout` ticks.
+   * this input as long as the work that causes the backpressure (such as writing a snapshot) makes progress, or the disk
+   * counts as stalled after `requestTimeout` ticks.
    */
   | { readonly type: 'throttle'; readonly isOn: boolean }
   /** If this member is the leader, it transfers leadership to `to`, for example before a shutdown. */

@@ -86,7 +86,10 @@ async function reachablePeers({
   return [...acknowledged];
 }
 
-/** The first leader of the next configuration: this member if it stays, otherwise another reachable member that stays. */
+/**
+ * The first leader of the next configuration: this member if it stays, otherwise another reachable member that stays
+ * and therefore has the state.
+ */
 function chooseFirstLeader(
   next: Configuration,
   current: Configuration,

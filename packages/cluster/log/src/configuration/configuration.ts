@@ -21,7 +21,7 @@ export interface Configuration {
   readonly skipped?: number;
 }
 
-/** The starting point of a configuration's log after a membership change. */
+/** The starting point of a configuration's log after a membership change or a restore from a backup. */
 export interface ConfigurationStart {
   readonly configuration: Configuration;
   /** The number of commands in earlier configurations, including skipped indexes. */

@@ -22,8 +22,8 @@ const maxPurgeMs = 5000;
  * Removes a file, gradually if it is large. It is renamed to a temporary name first, because a crash may leave it
  * partly truncated.
  *
- * @param isUrgent whether to unlink it without truncation, either because it is still being read or to free its
- * space immediately
+ * @param isUrgent whether to unlink it without truncation, either because it is still being read or because the
+ * removal must finish immediately
  */
 export async function removeFile(
   { disk, folder }: LogDirectory,

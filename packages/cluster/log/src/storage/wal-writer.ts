@@ -13,7 +13,7 @@ export interface WalWriter {
   append(records: readonly LogRecord[]): void;
   /**
    * Compacts the log after a snapshot, given records that supersede all earlier ones. If they are small enough, the
-   * next sync starts a segment with them. Otherwise nothing is rewritten, and only the segments that the snapshot
+   * next sync starts a segment with them. Otherwise they are not rewritten, and only the segments that the snapshot
    * covers completely are dropped.
    *
    * @param snapshot the last slot of the snapshot that the records depend on
