@@ -14,7 +14,7 @@ import type { LogOptions, Members } from './options.js';
 /** The maximum message size between members, and the maximum send queue per peer, in bytes. */
 const peerLimits = { frame: 67_108_864, queue: 134_217_728 };
 
-/** The transport sets no connection limit of its own, so only the process's file descriptor limit applies. */
+/** The transport sets no connection limit of its own, so only the process-wide connection limit applies. */
 export const tcpLimits: Partial<Limits> = { ...peerLimits, connections: Number.POSITIVE_INFINITY };
 
 /** The TCP transport for the initial membership configuration. Its `next` method creates the transports of later configurations. */

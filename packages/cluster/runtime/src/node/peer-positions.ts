@@ -8,8 +8,8 @@ import type {
 import type { LedgerOrigin } from '../storage/ledger.js';
 
 /**
- * Buffers each peer's WAL position (its number of durable entries), which every message carries. The positions are
- * applied to the identity handshake's state only when a step needs them.
+ * Buffers each peer's WAL position (the number of entries ever made durable), which every message carries. The
+ * positions are applied to the identity handshake's state only when a step needs them.
  */
 export interface PeerPositions {
   update(from: NodeId, position: number): void;

@@ -41,7 +41,7 @@ const optionNames: Record<keyof SimulateLogOptions, true> = {
  * Clients on every node submit commands and reads while faults are injected. After the faults stop, the run ends when
  * every running node has executed the whole log, including a new command from one of its own clients. If crashes are
  * enabled, the leader then crashes, and the cluster must recover once more. Both elections (after the faults stop, and
- * after that crash) must finish within a bounded number of ballots and ticks.
+ * after that crash) have a limit on ballots. The second also has its own limit on ticks.
  *
  * @param seed an integer from 0 to 2^53 - 1
  * @throws RangeError for an unknown option

@@ -14,7 +14,7 @@ const knownFaults = [
   'partition',
   /** An asymmetric partition: one group can receive messages from the other, but cannot send any to it. */
   'one-way',
-  /** Nodes crash, sometimes during a sync, and restart. They lose unsynced writes. */
+  /** Nodes crash, sometimes during or just after a sync, and restart. They lose unsynced writes. */
   'crash',
   /** Torn writes: a crash leaves a prefix of the unsynced bytes on disk, which may end inside a record. */
   'torn',

@@ -28,7 +28,7 @@ export type MachineMove =
   | { readonly move: 'restart'; readonly node: NodeId }
   /** The data directory of a stopped node is wiped. */
   | { readonly move: 'empty'; readonly node: NodeId }
-  /** `to` receives an identity handshake message from `from`, which carries both nodes' WAL identities. */
+  /** `to` receives an identity handshake message from `from`, with what `from` knows about both nodes' WALs. */
   | { readonly move: 'greet'; readonly from: NodeId; readonly to: NodeId };
 
 /** The base class of simulated processes: a disk, and the identity handshake with the peers. */
