@@ -69,8 +69,8 @@ export interface StateSpace {
   /** Returns the distinct transitions from a state that match a query. */
   steps(state: number, query: StepQuery): Iterable<SpaceStep>;
   /**
-   * Explains why a query found no matching transition. Absent if the space enumerates all transitions, instead of
-   * testing whether an event's parameters are in the sets that they range over.
+   * Explains why a query found no transition, or may have missed some. Absent if the space enumerates all transitions,
+   * instead of testing whether an event's parameters are in the sets that they range over.
    */
   readonly unfound?: ((state: number, query: StepQuery) => NoStepReason) | undefined;
   /** Returns the action's possible argument tuples, in any state, that match the query. */

@@ -8,8 +8,8 @@ import type { SpaceStep, StateInvariant, StateSpace, StepQuery } from './state-s
 const maxStateChars = 200_000_000;
 
 /**
- * The state space of a TypeScript specification, explored on demand. Only the requested action is evaluated, with the
- * logged arguments, so a trace can be validated against a model that is too large to enumerate.
+ * The state space of a TypeScript specification, explored on demand. If a query names an action, only that action is
+ * evaluated, with any logged arguments, so a trace can be validated against a model that is too large to enumerate.
  */
 export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
   const states = new StateTable(system);

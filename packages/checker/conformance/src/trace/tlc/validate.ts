@@ -94,7 +94,7 @@ export async function validateEachWithTlc(
       return [];
     }
   });
-  // In a trace, `{}` matches any function, possibly by accident. Such a trace is therefore also checked with `{}`
+  // `{}` matches any function, possibly by accident. A trace that contains it is therefore also checked with `{}`
   // matching only empty values.
   const exact = new Map<Trace, OrderedTrace>();
   for (const { trace } of ordered) {
