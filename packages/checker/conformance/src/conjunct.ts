@@ -1,7 +1,7 @@
 import type { Conjunct as SpecificationConjunct } from '@synod/compiler';
 import { key } from '@synod/tla';
 
-/** A false conjunct that explains why a trace diverges from the specification, with its source location. */
+/** A false conjunct that explains why a trace or a transcription diverges from the specification, with its source location. */
 export interface Conjunct {
   readonly text: string;
   readonly file: string;

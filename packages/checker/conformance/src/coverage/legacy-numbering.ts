@@ -1,6 +1,6 @@
 // A coverage report identifies states and steps by number. Earlier versions numbered the graph of a compiled specification differently:
 // they sorted each state's steps by label and target, and their compiler could emit the successors of some actions before all
-// others. Those actions are not recorded in the report, so each subset of actions is tried until the digest matches.
+// others. Those actions are not recorded in the report, so subsets of actions are tried. The digest rules out a wrong guess.
 import type { Label, StateGraph } from '@synod/spec';
 import { addBit, type Bits, emptyBits, hasBit } from './bit-set.js';
 import { graphDigest } from './graph-digest.js';

@@ -4,8 +4,8 @@ import type { TraceCoverage } from './per-trace.js';
 import type { CoverageCount } from './report.js';
 
 /**
- * The parts of a state graph that a suite of traces has covered. A trace can match several behaviours, so each part is
- * either certainly covered (`taken` in reports) or only possibly covered (`perhaps`). The two sets may overlap.
+ * The parts of a state graph that a suite of traces has covered. A trace can match several behaviours, so a part can be
+ * certainly covered (`taken` in reports) or possibly covered (`perhaps`). The two sets may overlap.
  */
 export interface Tally {
   readonly coveredSteps: Bits;

@@ -41,7 +41,7 @@ export function isConstrained(
   { constraints, actionConstraints }: Config,
   printsTransitions: boolean,
 ): boolean {
-  // Transitions are printed as a side effect of an always-true ACTION_CONSTRAINT, which does not count as a constraint.
+  // If TLC printed the transitions, one ACTION_CONSTRAINT exists only to print them. It is always true, so it does not count.
   return constraints.length > 0 || actionConstraints.length > (printsTransitions ? 1 : 0);
 }
 

@@ -205,7 +205,7 @@ function assertSameVariables({ graph }: ExportedGraph, { root, formulas }: Opene
 }
 
 /**
- * Rejects a trace for a different module, but only warns if its constants differ. Used when no cfg file was passed.
+ * Rejects a trace for a different module, but only warns about other constants, which may differ when no cfg file was passed.
  */
 function checkHeaderLeniently(
   trace: Pick<Trace, 'header'>,

@@ -27,7 +27,7 @@ export function modulesModel<V extends Vocabulary = AnyVocabulary>(
   return engineModel(compiledEngine(openedModule(root, modules, config), `${root}.tla`, true), options);
 }
 
-/** Creates a model from a specification that was compiled to compute only the successors that match a query. */
+/** Creates a model from a specification that was compiled with goal-directed successor functions. */
 export function engineModel<V extends Vocabulary = AnyVocabulary>(
   opened: OpenedEngine,
   { limit = 1_000_000, name }: ModelOfOptions & { readonly name?: string | undefined } = {},

@@ -30,7 +30,7 @@ export interface Model<V extends Vocabulary = AnyVocabulary> {
   /** Warnings about the model, such as that its graph may be incomplete. */
   readonly warnings: readonly string[];
   /**
-   * Checks that a trace's header names this specification and, if the model's constants are known, has the same
+   * Rejects a trace whose header names another specification or, if the model's constants are known, has other
    * constants. Call it before validating a trace against `space`.
    *
    * @returns a message for each part of the trace's header that could not be compared

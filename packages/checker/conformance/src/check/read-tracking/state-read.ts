@@ -6,7 +6,7 @@ import type { TlaValue } from '@synod/tla';
  * test (`<<0, v1>> \in votes[a1]`), or the truth value of an operator (`SafeAt(1, v1)`).
  */
 export interface StateRead {
-  /** For each state, the ID of the variable's value. If the read evaluates an operator, it is the state's own ID. */
+  /** For each state, the ID of the variable's value. If the read evaluates an operator on the whole state, it is the state's own ID. */
   readonly values: Int32Array;
   /** The number of distinct IDs in `values`. */
   readonly valueCount: number;
