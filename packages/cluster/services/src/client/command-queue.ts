@@ -192,7 +192,7 @@ export class CommandQueue {
       this.#fail(sequence, command, outcome.type === 'ended' ? outcome.last : undefined);
       return;
     }
-    // `early` means that the command arrived out of order and was skipped, so the session is still open.
+    // `early`: the command was skipped (out of order, or the result cache is full), but the session is open.
     if (outcome.type === 'early') this.#options.onAlive(sentAt);
     this.#failingSince = outcome.type === 'early' ? undefined : (this.#failingSince ?? sentAt);
     this.#retryTimer ??= setTimeout(() => this.#retransmit(), backoffMs(this.#retries)).unref();

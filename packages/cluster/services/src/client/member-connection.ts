@@ -53,9 +53,9 @@ export interface ResponseStream {
 export type Dial = (address: string, signal?: AbortSignal) => Promise<ClientChannel>;
 
 /**
- * The connection closes after three missed heartbeats. The interval is long because the client also polls for the
- * leader, and fails over much sooner if it finds a new one. If there is none, reconnecting would only resend the same
- * requests to a busy member.
+ * The connection closes after three missed heartbeats. The interval is long because the leader probe fails over much
+ * sooner if it finds a better member. If there is none, reconnecting would only resend the same requests to a busy
+ * member.
  */
 const heartbeatIntervalMs = 10_000;
 

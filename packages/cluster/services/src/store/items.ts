@@ -12,7 +12,7 @@ export interface Item {
   readonly create: number;
   readonly mod: number;
   readonly version: number;
-  /** The client session that the key is attached to, or 0. */
+  /** The session that backs the key's lease (a dedicated one for a detached lease), or 0. */
   readonly lease: number;
   /** The lease id, if the key has a detached lease (one that is not tied to a client session). */
   readonly leaseId?: string | undefined;

@@ -15,7 +15,7 @@ export interface RetentionView {
   readonly status: Pick<ServiceStatus, 'role' | 'ledger' | 'short' | 'space'>;
 }
 
-/** The amount of history that is kept regardless of its age and of how full the store is. */
+/** The history that automatic retention keeps however full the store is and, by default, regardless of its age. */
 const baseHistoryBytes = defaultSettings.historyBytes;
 
 /** Memory and disk space that are not available for data. */
