@@ -55,7 +55,7 @@ export interface Engine {
   readonly behaviour?: () => Behaviour;
   /** The value of the cfg file's VIEW, which identifies a state. */
   readonly view: ((states: Int32Array, at: number) => TlaValue) | undefined;
-  /** The interned id of the VIEW's value. It is the same in all threads that share the state encoding. */
+  /** With `view`: a number that identifies the VIEW's value. It is the same in all threads that share the state encoding. */
   readonly viewWord?: ((states: Int32Array, at: number) => number) | undefined;
   /** Writes the canonical representative of a state under SYMMETRY to `target`, starting at `targetAt`. */
   readonly representative:
@@ -68,8 +68,8 @@ export interface Engine {
    */
   readonly queueProperties?: readonly string[];
   /**
-   * Whether the search evaluates an expression that has side effects: it prints, or it reads search state with
-   * `TLCGet`.
+   * Whether the search evaluates an expression that has side effects: it prints, or its value depends on when it is
+   * evaluated, as with `TLCGet`.
    */
   readonly hasEffects?: boolean;
   /** Whether the model has an initial predicate and a next-state relation. The default is true. */

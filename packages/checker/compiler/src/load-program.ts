@@ -137,7 +137,7 @@ function createEngine(
         for (const leaf of parts.leaves) leaf.run(states, at, emit);
       }),
     label: (number) => {
-      // A label is encoded as the interned id of a tuple: the action's index, then its parameters.
+      // A label is encoded as the 32-bit word (`wordOf`) of a tuple: the action's index, then its parameters.
       const tuple = number < 0 ? [] : (withTable(() => toTla(valueOf(number))) as readonly TlaValue[]);
       const [index, ...parameters] = tuple;
       const action = data.engine.actions[index as number]?.name;

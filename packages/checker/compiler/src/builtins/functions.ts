@@ -83,7 +83,7 @@ export function updatable(value: Value, span: Span): InternedValue | LazyFunctio
 
 /**
  * The index of the entry that EXCEPT updates (0 for a lazy function). Returns -1 if the argument is outside the domain,
- * in which case EXCEPT has no effect. Fails if the argument is not comparable with the elements of a non-empty domain.
+ * in which case EXCEPT has no effect. Fails if the argument is of a different kind than the elements of a non-empty domain.
  */
 export function indexForUpdate(f: InternedValue | LazyFunction, argument: Value, span: Span): number {
   if (f instanceof LazyFunction) return isIn(argument, f.domain, span) ? 0 : -1;

@@ -56,7 +56,7 @@ export function splitSpecification(
 }
 
 /**
- * Wraps a constant conjunct so that it raises an error if it is FALSE, as in TLC. Otherwise the specification would have no behaviours, and
+ * Wraps a conjunct that names a constant definition, so that it raises an error if it is FALSE, as in TLC. Otherwise the specification would have no behaviours, and
  * every check would pass vacuously.
  */
 function failIfConstantFalse(

@@ -36,7 +36,7 @@ export class SharedValues {
   #localWords: Int32Array = new Int32Array(1 << 12);
   /** Maps a value's id in this thread's intern table to its shared id, or 0 if this thread has not looked it up. */
   #sharedIds: Int32Array = new Int32Array(1 << 12);
-  /** The set or domain elements of bit-packed variables that this thread has imported, in publication order. */
+  /** The set elements, function domains and function values of bit-packed variables that this thread has imported, in publication order. */
   readonly #elements: (readonly [variable: number, element: ConcreteValue])[] = [];
   readonly #onElement: (variable: number, element: ConcreteValue) => void;
   /** Undefined while there is only one thread, which allocates ids from `#count`. */
