@@ -69,7 +69,7 @@ interface Subhistory {
   readonly key?: unknown;
   /** The operations, each with the interval in which it took effect. */
   readonly spans: readonly OperationSpan[];
-  /** The object's history, partitioned by state component (such as by key). All subhistories refer to the same `Partition`. */
+  /** The object's history, partitioned by state component (such as by key). The subhistories of its parts share this `Partition`. */
   readonly partition: Partition | undefined;
 }
 

@@ -21,7 +21,7 @@ export class Predicate {
 
   /**
    * @param kind an `action` is cached per step. A `compound action` has no step cache, and is re-evaluated on every
-   * call
+   * call, which saves memory
    */
   constructor(graph: GraphStructure, kind: 'state' | 'action' | 'compound action', evaluate: Evaluate) {
     this.isAction = kind !== 'state';

@@ -11,7 +11,7 @@ import { type Path, shortestPath } from './paths.js';
  * - `two-answers`: two different values can be decided.
  * - `undecided`: a fair behaviour stays bivalent forever (a livelock).
  * - `last-ballot`: the critical states exist only because the ballots are bounded.
- * - `critical`: there is a critical state (a bivalent state whose successors are all univalent).
+ * - `critical`: there is a critical state (a bivalent state that has successors, none of them bivalent).
  * - `unfair`: there are bivalent states, but no critical state and no fair livelock.
  * - `settled`: the initial state already determines the decision.
  * - `none`: no decision is reachable.

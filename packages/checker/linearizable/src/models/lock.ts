@@ -17,7 +17,7 @@ interface LockState {
  * may not have noticed. Two clients may then appear to hold the lock at once, and only the tokens show which acquired it later.
  *
  * - `acquire`: returns a token higher than all earlier ones (bare or as `{ token }`), or false if the lock is held
- * - `release`: takes the token. It returns true if that token's owner still held the lock
+ * - `release`: takes the token. A result of true means that the token's owner still held the lock
  * - `holds`: takes the token, and returns whether its owner holds the lock
  */
 export function lock(): Model<LockState> {

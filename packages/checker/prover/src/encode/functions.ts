@@ -110,7 +110,7 @@ export function update(
   );
 }
 
-/** Converts a value to a function. A union of functions is merged into one. For a non-function, the result is unspecified. */
+/** Converts a value to a function. A union of functions is merged into one. For a non-function, the operation is undefined. */
 export function requireFunction(encoding: Encoding, value: Value): FunctionValue {
   const result = mapFunctionCases(
     encoding,

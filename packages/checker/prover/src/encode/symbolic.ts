@@ -73,7 +73,7 @@ function symbolicOfShape(encoding: Encoding, shape: Shape, name: string, args: r
     return { kind: 'record', isTuple: shape.isTuple, fields };
   }
   if (shape.kind === 'set') return symbolicSet(encoding, shape, name, args);
-  // A function gets separate symbols for each record structure (layout) that its arguments can have.
+  // Each record structure (layout) of the argument gets separate symbols. Each can be interpreted as a part of the actual function.
   const at = (argument: Value): Value =>
     mapCases(encoding, argument, (key) => {
       const { layout, leaves } = flatten(encoding, [key]);

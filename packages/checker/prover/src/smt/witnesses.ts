@@ -35,8 +35,8 @@ export function hasQuantifierAlternation(term: Term): boolean {
 }
 
 /**
- * The source of candidate witnesses. `step` means the guards of the action being proved. If the source includes the
- * hypotheses, they are instantiated first, and their instances add candidates.
+ * The source of candidate witnesses. `step` means the guards of the action being proved, and `goal` means those guards
+ * and the goal. If the source includes the hypotheses, they are instantiated first, and their instances add candidates.
  */
 export type WitnessSource = 'goal' | 'goal and hypotheses' | 'step and hypotheses';
 
