@@ -1,5 +1,5 @@
 /**
- * Low-level API. A TypeScript transcription of ReplicatedLog.tla. The exports have the names of its definitions.
+ * Low-level API. A TypeScript transcription of ReplicatedLog.tla. Most exports have the names of its definitions.
  *
  * @packageDocumentation
  */

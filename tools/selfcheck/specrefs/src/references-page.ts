@@ -8,7 +8,7 @@ export function summary({ entries }: Comparison): string {
   return `${definitions} definitions: ${transcribed} transcribed, ${exceptions} exceptions`;
 }
 
-/** Counts the TLA+ definitions: in total, with a TypeScript counterpart (transcribed), and without one (exceptions). */
+/** Counts the TLA+ definitions: in total, with their own TypeScript counterpart (transcribed), and without one (exceptions). */
 export function counts(entries: readonly Entry[]): {
   readonly definitions: number;
   readonly transcribed: number;

@@ -79,7 +79,7 @@ export class ConfigurationValidator {
 
   /**
    * @param segments the configuration's current segment files, in order
-   * @param isLast whether to make the current end of each file its read limit, so that later data may be ignored
+   * @param isLast whether to make the current end of each member's trace its read limit, so that later data may be ignored
    */
   update(segments: readonly SegmentName[], isLast: boolean): void {
     const foreignSegment = segments.find(({ member }) => !this.header.members.includes(member));

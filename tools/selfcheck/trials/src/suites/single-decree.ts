@@ -42,7 +42,8 @@ interface TestRun extends SingleDecreeTestOptions {
 
 /**
  * Runs `synod cluster --rounds`: runs one Paxos instance per round while nodes are killed. Checks that the clients' history
- * is linearizable, that chosen values survive a restart of all nodes, and that every trace conforms to Paxos.tla.
+ * is linearizable, that no WAL regresses after a kill, that chosen values survive a restart of all nodes, and that every
+ * trace conforms to Paxos.tla.
  */
 export async function runSingleDecreeTest(options: SingleDecreeTestOptions): Promise<FaultTestResult> {
   const { host, folder, nodes, rounds, seed, bound: roundTimeoutMs } = options;
