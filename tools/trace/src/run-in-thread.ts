@@ -3,7 +3,7 @@ import { SHARE_ENV, Worker } from 'node:worker_threads';
 /** The `workerData` of the command thread. */
 export interface ThreadData {
   readonly argv: readonly string[];
-  /** Shared counter of the `listen` and `ignore` messages that the main thread has handled. */
+  /** Shared counter of the `add-listener` and `remove-listener` messages that the main thread has handled. */
   readonly ackCount: Int32Array;
 }
 

@@ -22,7 +22,7 @@ export interface Simulation {
   readonly start: StateText;
   /** The proposed values, which determine the colours in the ballot diagram. */
   readonly values: readonly string[];
-  /** The number of columns in the ballot diagram. */
+  /** The number of ballots. The ballot diagram has a column for each, if they fit. */
   readonly ballots: number;
 }
 

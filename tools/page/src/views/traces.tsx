@@ -156,7 +156,7 @@ interface TracePosition {
   readonly rows: readonly RunRow[];
   /** The Paxos values that appear in the ballot diagram. */
   readonly values: readonly string[];
-  /** The number of columns in the ballot diagram. */
+  /** The number of ballots. The ballot diagram has a column for each, if they fit. */
   readonly ballots: number;
 }
 

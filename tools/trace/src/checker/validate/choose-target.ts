@@ -46,7 +46,7 @@ export function createTargetChooser(
     getOrCreate(targets, name, open);
   const { graph, spec, engine } = options;
   return async (trace) => {
-    // Complete ReplicatedLog traces, the only ones that `--engine window` supports, never reach this function.
+    // The ReplicatedLog runs that `--engine window` supports are separated and validated before this point.
     if (engine === 'window')
       throw new InputError('options', '--engine window supports only complete runs of ReplicatedLog');
     if ((graph ?? spec) !== undefined) {

@@ -10,7 +10,7 @@ export interface TraceFiles {
   readonly files: readonly string[];
   /** The `files` that were found in a directory and have an ambiguous extension. They might not be traces. */
   readonly ambiguousFiles: ReadonlySet<string>;
-  /** Files that were found in a directory and do not have a trace extension. */
+  /** Files that were found in a directory and have neither a trace extension nor an ambiguous one. */
   readonly skipped: readonly string[];
 }
 

@@ -20,7 +20,7 @@ export async function clusterCommand(options: ClusterCommandOptions): Promise<0 
   return withUserErrors(() => untilInterrupted((signal) => runInDataDir(options, signal)));
 }
 
-/** Runs in `--data` or a temporary directory. The latter is removed even after a signal, but kept if the run fails. */
+/** Runs in `--data` or a temporary directory. The latter is removed even after a signal, but kept if the run returns a nonzero code. */
 async function runInDataDir(options: ClusterCommandOptions, signal: AbortSignal): Promise<0 | 1 | 2> {
   const { data } = options;
   const folder = data ?? mkdtempSync(join(tmpdir(), 'synod-cluster-'));

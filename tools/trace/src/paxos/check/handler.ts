@@ -87,7 +87,7 @@ async function checkModels(
   } else {
     const pool = jobPool<CheckJob, Result, CheckEvent>({
       worker: new URL('./worker.js', import.meta.url),
-      // The maximum number of workers. More would not help, because the largest bundled model dominates the run time.
+      // The maximum number of workers. More would not help: one large model with a committed graph dominates the run time.
       most: Math.min(availableParallelism(), 4),
       // The size of V8's young generation, in MB. This size cuts the run time by a third.
       nursery: 128,

@@ -45,7 +45,7 @@ function pathText(checkerName: string, path: Path): string {
   ].join('\n');
 }
 
-/** Two disjoint quorums. This violates the only assumption that the proof of agreement needs. */
+/** Two disjoint quorums. Of the assumptions in the proof of agreement, this violates only quorum intersection. */
 const cfg = `CONSTANTS
     Value = {v1, v2}
     Acceptor = {a1, a2}
