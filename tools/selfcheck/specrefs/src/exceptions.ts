@@ -6,8 +6,11 @@ export type Exception = {
   /** Each has the form `Module!Name`. */
   readonly definitions: readonly string[];
   readonly reason: string;
-} /** The definitions have no counterpart. */ & (
-  | { readonly type: 'none' }
+} & (
+  | {
+      /** The definitions have no counterpart. */
+      readonly type: 'none';
+    }
   /** The definitions are copied unchanged from module `from`, and share the originals' counterparts. */
   | { readonly type: 'taken over'; readonly from: string }
   /** The counterparts have these names. At least one of them quotes the definition. */
