@@ -128,8 +128,7 @@ async function open(
     purge: () =>
       purger.remove((old) => old.snapshots.filter((n) => !snapshots.isNeeded(n)).map(snapshotName)),
   });
-  // The previous process was interrupted while dropping segments, perhaps before the checkpoint's directory entry was
-  // durable.
+  // The previous process was interrupted while dropping segments, perhaps before the checkpoint's directory entry was durable.
   if (files.segments.some((number) => number < (needed[0]?.number ?? 0)))
     await wal.dropCovered(latest?.slot ?? 0);
   purger.remove(() => obsoleteFiles(files, needed));
