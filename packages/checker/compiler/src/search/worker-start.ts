@@ -6,7 +6,7 @@ const loadMs = 250;
 const intervalMs = 20;
 
 /**
- * Decides when to start worker threads. Each worker has to repeat the main thread's warm-up: V8 optimizes its code anew, and it
+ * Decides when to start worker threads. Each worker has to repeat the main thread's warm-up: V8 optimizes its code again, and it
  * fills its own memo tables. On a machine with few cores that slows down the main thread, so workers pay off
  * only if the rest of the search takes longer than the warm-up.
  *

@@ -144,7 +144,7 @@ async function acquire(store: LockStore, ttl: number, request: LockRequest): Pro
     // Revoke the lease, so that the next waiter need not wait for it to expire.
     await lease.revoke();
     if (request.cancelSignal.aborted || !isLost) throw error;
-    // The cluster was restored from a backup or force-recovered, so every waiter has lost its position: start again.
+    // The cluster was restored from a backup or force-recovered, so every waiter has lost its position: rejoin the queue.
     if (isNewCluster(reason)) return acquire(store, ttl, request);
     throw lockLostError();
   }
