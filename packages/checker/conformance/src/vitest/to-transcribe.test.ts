@@ -1,4 +1,5 @@
 import { join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { Lock } from '../../test/lock/lock-specification.js';
 import './index.js';
@@ -44,7 +45,7 @@ it.each<[string, unknown, unknown, RegExp]>([
 it('fails the test even if it is not awaited', async () => {
   const task: { promises?: Promise<unknown>[] } = {};
   const context = { isNot: false, testPath: join(import.meta.dirname, 'x.test.ts'), task };
-  const path = relative(process.cwd(), module.pathname);
+  const path = relative(process.cwd(), fileURLToPath(module));
   const result = toTranscribe(context, lockWithoutGiveUp, path);
   // vitest awaits these at the end of a test.
   await expect(Promise.all(task.promises ?? [])).rejects.toThrow(/GiveUp/);

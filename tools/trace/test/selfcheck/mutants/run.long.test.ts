@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import {
   catalogue,
   exitCode,
@@ -11,7 +12,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 
 // The host is the CLI module that provides the models. The CLI is built before the tests run.
 const host = new URL('../../../dist/selfcheck/mutants/host.js', import.meta.url).href;
-const project = new URL('../../../../..', import.meta.url).pathname;
+const project = fileURLToPath(new URL('../../../../..', import.meta.url));
 const all = await catalogue();
 
 function mutant(id: string): Mutant {
