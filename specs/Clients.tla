@@ -62,7 +62,7 @@ AnswerRead(r, n) ==
    /\ UNCHANGED done
 
 (***************************************************************************)
-(* A client may be told that its write was rejected. A rejected write has  *)
+(* A write may be rejected, and its client notified. A rejected write has  *)
 (* not taken effect and never will.                                        *)
 (***************************************************************************)
 Refuse(w) ==

@@ -52,7 +52,7 @@ Init == /\ O!Init
         /\ closed = FALSE
 -----------------------------------------------------------------------------
 (***************************************************************************)
-(* The first stop command in the log takes effect. One that follows a gap  *)
+(* The first stop command in the log takes effect. A stop after a gap      *)
 (* is not yet in the log, because another may be chosen before it.         *)
 (***************************************************************************)
 Stops == {s \in O!Ready : O!log[s] = Stop}
@@ -186,7 +186,7 @@ C == INSTANCE Configurations WITH
 
 THEOREM Spec => []Inv /\ C!Spec
 -----------------------------------------------------------------------------
-(* Two predicates that are not invariant. They show what can happen.       *)
+(* Two non-invariants. Their counterexamples show reachable scenarios.     *)
 
 NothingBehindStop == Stopped => Len(O!log) = Len(UpToStop)
 

@@ -26,8 +26,8 @@ ReadInit == Init /\ run = [b \in Ballot |-> 0] /\ read = NoRead
 Leads(b) == \E Q \in Quorum : Answered(b, Q)
 
 (***************************************************************************)
-(* The number of slots that some leader has executed. No process can know  *)
-(* of any others: only the leader counts votes, and all other processes,   *)
+(* The number of slots that some leader has executed. No process knows of  *)
+(* later slots: only the leader counts votes, and all other processes,     *)
 (* including later leaders, learn from it what is chosen.                  *)
 (***************************************************************************)
 Known == CHOOSE n \in {0} \cup Slot : /\ \E b \in Ballot : run[b] = n

@@ -8,7 +8,7 @@
 (* step, such as a command of a session that has ended, has no effect.     *)
 (*                                                                         *)
 (* A model-based test checks that machine.ts in packages/cluster/services  *)
-(* takes all of these steps and no others.                                 *)
+(* implements exactly these transitions.                                   *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 

@@ -5,7 +5,7 @@
 (* in etcd. Commands that would have no effect are omitted.                *)
 (*                                                                         *)
 (* A model-based test checks that the store in packages/cluster/services   *)
-(* takes all of these steps and no others.                                 *)
+(* implements exactly these transitions.                                   *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
@@ -74,7 +74,7 @@ Txn(n) ==
    /\ UNCHANGED open
 
 (***************************************************************************)
-(* When a lease ends, its keys are deleted in a single revision.           *)
+(* Revoking or expiring a lease deletes its keys in a single revision.     *)
 (***************************************************************************)
 End(l) ==
    /\ l \in open

@@ -31,8 +31,8 @@ Proposed == proposed
 
 Answers == answers
 
-(* A deterministic rule known to all nodes. It picks a favourite from a    *)
-(* set of values or nodes, if the set contains one.                        *)
+(* A deterministic rule known to all nodes. From a set of values or        *)
+(* nodes, it picks a member of Favourite if the set contains one.          *)
 First(S) == CHOOSE x \in S : Favourite \cap S # {} => x \in Favourite
 
 (* Initially, the proposals are fixed, but no node has received any.       *)

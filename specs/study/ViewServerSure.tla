@@ -1,7 +1,7 @@
 --------------------------- MODULE ViewServerSure ---------------------------
 (***************************************************************************)
 (* The view server never mistakes a slow node for a crashed one, and       *)
-(* answers do not depend on it. No real network allows such a detector.    *)
+(* responses do not depend on it. No real network allows such a detector.  *)
 (***************************************************************************)
 EXTENDS ViewServer
 =============================================================================
