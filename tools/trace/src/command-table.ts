@@ -25,7 +25,7 @@ export const summaries = {
     page: 'open the web UI for specifications and traces',
     story: 'narrate scenarios of Paxos and of simpler algorithms',
     study: 'show how algorithms simpler than Paxos fail',
-    valence: 'find the process whose next step determines the decision',
+    valence: 'find the bivalent and critical states of a consensus algorithm',
   },
   'Single-decree Paxos cluster:': {
     cluster: 'start a local cluster',

@@ -57,6 +57,7 @@ export interface Model<State = unknown> {
 
 /** The projection of an operation onto one part of the state. */
 export interface Projection {
+  /** `answer` is the operation's result. */
   readonly operations: readonly { readonly f: string; readonly args: unknown; readonly answer: unknown }[];
   /**
    * Whether the projection is exact: the operation is possible if all its projections are possible at the same instant.

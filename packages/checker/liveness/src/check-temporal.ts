@@ -16,7 +16,7 @@ export interface TemporalClaim {
   /** The assumptions about behaviours, usually fairness conditions. */
   readonly given: readonly Temporal[];
   readonly property: Temporal;
-  /** What to minimize in a counterexample: the whole lasso, within a time budget (the default), or only its prefix. */
+  /** What to minimize in a counterexample: the whole lasso, by a bounded search (the default), or only its prefix. */
   readonly shortest?: 'lasso' | 'prefix' | undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Low-level API. Finds fair cycles and dead ends in a finite state graph. To check the liveness of a `.tla` file, use
- * `synod/explorer`.
+ * Low-level API. Finds fair cycles in a finite state graph, and states from which a goal is unreachable. To check the
+ * liveness of a `.tla` file, use `synod/explorer`.
  *
  * @packageDocumentation
  */

@@ -20,14 +20,14 @@ export interface EtcdImportOptions extends RestoreOptions {
 }
 
 const optionKinds: OptionKinds<EtcdImportOptions> = {
-  id: 'text',
-  data: 'text',
-  address: 'text',
-  cluster: 'text',
+  id: 'string',
+  data: 'string',
+  address: 'string',
+  cluster: 'string',
   quotaBytes: 'any',
   tls: 'object',
   user: 'object',
-  timeout: 'time',
+  timeout: 'durationMs',
 };
 
 /** The result of `importEtcd`. */

@@ -153,7 +153,7 @@ describe('a lock', () => {
     expire(service, lease);
     const next = await runTimers(storeClientOf(service).lock('door'));
     write(next.token, 'second');
-    expect(() => write(paused.token, 'late')).toThrow('the lock has a later holder');
+    expect(() => write(paused.token, 'late')).toThrow('stale fencing token');
     expect(lines).toEqual(['first', 'second']);
   });
 });

@@ -99,7 +99,8 @@ function firstDivergence(
 /**
  * For a mutation that cannot affect transitions, evaluates only the affected operators, in the states that TLC found.
  *
- * @param module the mutated module, if the system's module extends it and so inherits its operators
+ * @param module the mutated module, if the system's module extends it and so inherits its operators; otherwise
+ * the system's own module
  */
 function firstOperatorDivergence(
   system: TransitionSystem,

@@ -13,7 +13,10 @@ export interface Change {
 
 /** A transcription (the TypeScript version of a TLA+ module) with one mutation. */
 export interface Mutant {
-  /** For example, `Paxos!Phase2b:m.bal>=→>`. It depends on the mutated text and not on its position. */
+  /**
+   * For example, `Paxos!Phase2b:m.bal>=→>`. It depends on the mutated text and not on its position. The README defines
+   * the labels that can follow the arrow.
+   */
   readonly id: string;
   /** The mutated definition, such as `Paxos!Phase2b`. */
   readonly definition: string;

@@ -174,6 +174,7 @@ function isTree(value: unknown): value is { readonly [field: string]: unknown } 
 export interface Problem {
   readonly type:
     | 'missing'
+    // Duplicate counterpart: two declarations transcribe the same definition.
     | 'claimed twice'
     | 'name'
     | 'kind'

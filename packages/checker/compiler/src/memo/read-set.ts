@@ -185,11 +185,11 @@ class ReadSetBuilder implements SymbolicReadSet {
     if (!tuple && this.#isConstant(range)) for (const local of locals) this.#ranges.set(local, range);
   }
 
-  /** Adds the domain of a quantifier. Elements for which `body` evaluates to `skipped` do not count as read. */
-  #addElements({ locals, tuple, set }: FormulaBound, body: Formula, skipped: boolean): void {
+  /** Adds the domain of a quantifier. Elements for which `body` evaluates to `neutralValue` do not count as read. */
+  #addElements({ locals, tuple, set }: FormulaBound, body: Formula, neutralValue: boolean): void {
     const [element, second] = locals;
     if (!this.#isGrowing(set) || element === undefined || second !== undefined || tuple) return this.add(set);
-    this.#addFilter(set.index, element, (scope) => evaluatesTo(body, skipped, scope));
+    this.#addFilter(set.index, element, (scope) => evaluatesTo(body, neutralValue, scope));
   }
 
   /** Adds `e \in S` for a growing set S. @returns false for any other formula */

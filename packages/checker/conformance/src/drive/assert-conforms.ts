@@ -9,7 +9,7 @@ import { type DriveOptions, driveBehaviours } from './drive.js';
 import type { DriveFailure } from './report.js';
 
 /**
- * Drives an implementation through every transition of a specification, and checks that it rejects the disabled steps
+ * Drives an implementation through every transition of a specification, and checks that it rejects the disabled actions
  * in each state. It works with any test runner. Anything that was not compared is printed as a warning.
  *
  * @param model a model, or the path of a TLA+ module that has a cfg file with the same name in its directory

@@ -3,7 +3,7 @@ import type { Observation, ObservedState, Projection, Revision } from '../model.
 import { canonical, isRecord, unknownOperation } from '../values.js';
 
 /** One operation within a request to a store. */
-export interface Action {
+export interface MicroOp {
   readonly type: 'get' | 'put' | 'append' | 'delete';
   readonly key: string;
   readonly value: unknown;
@@ -12,21 +12,22 @@ export interface Action {
 /** A condition on one key. */
 export interface Comparison {
   readonly key: string;
+  /** `created` and `changed` are etcd's create revision and mod revision. */
   readonly target: 'value' | 'version' | 'created' | 'changed' | 'lease';
   readonly result: string;
   readonly value: unknown;
 }
 
-/** A request to a store: the actions to run if all conditions hold, and those to run otherwise. */
+/** A request to a store: the operations to run if all conditions hold, and those to run otherwise. */
 export interface Request {
   readonly compare: readonly Comparison[];
-  readonly success: readonly Action[];
-  readonly failure: readonly Action[];
-  /** Whether the request is a single action, whose result is one response instead of a list. */
+  readonly success: readonly MicroOp[];
+  readonly failure: readonly MicroOp[];
+  /** Whether the request is a single operation, whose result is one response instead of a list. */
   readonly isSingle: boolean;
 }
 
-const actionTypes: Readonly<Record<string, Action['type']>> = {
+const microOpTypes: Readonly<Record<string, MicroOp['type']>> = {
   get: 'get',
   read: 'get',
   r: 'get',
@@ -54,10 +55,10 @@ const targets: Readonly<Record<string, Comparison['target']>> = {
 export function parseRequest(f: string, args: unknown): Request {
   // Some Jepsen tests name a read-only transaction "read".
   if (f !== 'txn' && f !== 'transaction' && !isMicroOpList(args)) {
-    return { compare: [], success: [parseAction(f, args)], failure: [], isSingle: true };
+    return { compare: [], success: [parseMicroOp(f, args)], failure: [], isSingle: true };
   }
   if (Array.isArray(args))
-    return { compare: [], success: args.map(parseListAction), failure: [], isSingle: false };
+    return { compare: [], success: args.map(parseListOp), failure: [], isSingle: false };
   if (!isRecord(args))
     throw invalidRequest('a transaction must be a list, or have "compare" and "success"', args);
   const { compare = [], success = [], failure = [] } = args;
@@ -66,18 +67,18 @@ export function parseRequest(f: string, args: unknown): Request {
   }
   return {
     compare: compare.map(parseComparison),
-    success: success.map(parseObjectAction),
-    failure: failure.map(parseObjectAction),
+    success: success.map(parseObjectOp),
+    failure: failure.map(parseObjectOp),
     isSingle: false,
   };
 }
 
-/** Whether the arguments are a list of `[operation, key, value]`, as in Jepsen's transactions. */
+/** Whether the arguments are a list of `[function, key, value]`, as in Jepsen's transactions. */
 export function isMicroOpList(args: unknown): boolean {
   return (
     Array.isArray(args) &&
     args.length > 0 &&
-    args.every((element) => Array.isArray(element) && Object.hasOwn(actionTypes, String(element[0])))
+    args.every((element) => Array.isArray(element) && Object.hasOwn(microOpTypes, String(element[0])))
   );
 }
 
@@ -86,7 +87,7 @@ export function keysOf({ compare, success, failure }: Request): string[] {
   return [...new Set([...compare, ...success, ...failure].map(({ key }) => key))];
 }
 
-/** The response to each action, by index. An element is undefined if the result omits that response. */
+/** The response to each operation, by index. An element is undefined if the result omits that response. */
 export function responsesOf({ isSingle }: Request, result: unknown): readonly unknown[] {
   if (isSingle) return [result];
   const list = isRecord(result) ? result['responses'] : result;
@@ -107,7 +108,7 @@ export function projectOntoKey(key: string, request: Request, result: unknown): 
     const operations = comparesOnlyThisKey
       ? [txn({ compare, success: onSuccess, failure: onFailure }, undefined)]
       : // Either branch may have run.
-        [onSuccess, onFailure].map((actions) => txn({ success: actions }, undefined));
+        [onSuccess, onFailure].map((ops) => txn({ success: ops }, undefined));
     return { operations, isWhole: false };
   }
   const fields = isRecord(result) ? result : {};
@@ -116,15 +117,15 @@ export function projectOntoKey(key: string, request: Request, result: unknown): 
   const responses = responsesOf(request, result)
     .filter((_, index) => branch[index]?.key === key)
     .map((response) => ['get', key, response]);
-  const actions = branch.filter(isOnKey);
+  const ops = branch.filter(isOnKey);
   const projectedResult = { ...fields, responses };
   if (succeeded) {
     return {
-      operations: [txn({ compare: compare.filter(isOnKey), success: actions }, projectedResult)],
+      operations: [txn({ compare: compare.filter(isOnKey), success: ops }, projectedResult)],
       isWhole: true,
     };
   }
-  const args = comparesOnlyThisKey ? { compare, success: [], failure: actions } : { success: actions };
+  const args = comparesOnlyThisKey ? { compare, success: [], failure: ops } : { success: ops };
   return { operations: [txn(args, projectedResult)], isWhole: comparesOnlyThisKey };
 }
 
@@ -132,21 +133,21 @@ function txn(args: object, result: unknown): Projection['operations'][number] {
   return { f: 'txn', args, answer: result };
 }
 
-function parseListAction(action: unknown): Action {
-  if (!Array.isArray(action)) throw invalidRequest('each action must be [operation, key, value]', action);
-  const [f, ...args] = action as readonly unknown[];
-  return parseAction(String(f), args);
+function parseListOp(op: unknown): MicroOp {
+  if (!Array.isArray(op)) throw invalidRequest('each micro-operation must be [function, key, value]', op);
+  const [f, ...args] = op as readonly unknown[];
+  return parseMicroOp(String(f), args);
 }
 
-function parseObjectAction(action: unknown): Action {
-  if (!isRecord(action) || typeof action['type'] !== 'string') {
-    throw invalidRequest('each action needs a "type": get, put, append or delete', action);
+function parseObjectOp(op: unknown): MicroOp {
+  if (!isRecord(op) || typeof op['type'] !== 'string') {
+    throw invalidRequest('each operation needs a "type": get, put, append or delete', op);
   }
-  return parseAction(action['type'], action);
+  return parseMicroOp(op['type'], op);
 }
 
-function parseAction(f: string, args: unknown): Action {
-  const type = Object.hasOwn(actionTypes, f) ? actionTypes[f] : undefined;
+function parseMicroOp(f: string, args: unknown): MicroOp {
+  const type = Object.hasOwn(microOpTypes, f) ? microOpTypes[f] : undefined;
   if (type === undefined) throw unknownOperation('store', f, 'get, put, append, delete and txn');
   if (isRecord(args)) {
     const { key, value = null, rangeEnd, revision } = args;
@@ -201,9 +202,9 @@ export function observationsOf(
   const changed = new Set<string>();
   const branch = succeeded ? success : failure;
   for (const [index, response] of responsesOf(request, result).entries()) {
-    const action = branch[index];
-    if (action === undefined) break;
-    const { type, key } = action;
+    const op = branch[index];
+    if (op === undefined) break;
+    const { type, key } = op;
     const observed = type === 'get' ? observedByGet(response) : observedByPrevKv(response);
     if (observed !== 'unknown' && !changed.has(key))
       observations.push({ part: key, revision: observedAt, observed });

@@ -2,9 +2,9 @@ import { HistoryError } from '../history.js';
 import type { Change, Model, Revision, RevisionedModel } from '../model.js';
 import { append, canonical, isRecord, isSame } from '../values.js';
 import {
-  type Action,
   type Comparison,
   keysOf,
+  type MicroOp,
   observationsOf,
   parseRequest,
   projectOntoKey,
@@ -94,24 +94,24 @@ function valueAt(entries: Entries, key: string, initial: unknown): unknown {
   return entry === undefined ? initial : entry.value;
 }
 
-/** Applies the actions. @returns undefined if any response is impossible */
+/** Applies the operations. @returns undefined if any response is impossible */
 function run(
   before: Entries,
-  actions: readonly Action[],
+  ops: readonly MicroOp[],
   responses: readonly unknown[],
   revision: number | undefined,
   initial: unknown,
 ): Entries | undefined {
   const entries = new Map(before);
-  for (const [index, action] of actions.entries()) {
-    const current = checkResponse(entries.get(action.key), action, responses[index], initial);
+  for (const [index, op] of ops.entries()) {
+    const current = checkResponse(entries.get(op.key), op, responses[index], initial);
     if (current === 'mismatch') return undefined;
     // A result cannot observe a later change.
     if (revision !== undefined && current?.changed !== undefined && current.changed > revision)
       return undefined;
-    const next = applyAction(current, action, revision);
-    if (next === undefined) entries.delete(action.key);
-    else entries.set(action.key, next);
+    const next = applyOp(current, op, revision);
+    if (next === undefined) entries.delete(op.key);
+    else entries.set(op.key, next);
   }
   return entries;
 }
@@ -125,7 +125,7 @@ function allHold({ compare }: Pick<Request, 'compare'>, entries: Entries): boole
 }
 
 /** The branch that ran; undefined if the result contradicts the conditions. */
-function branchOf(request: Request, state: Entries, result: unknown): readonly Action[] | undefined {
+function branchOf(request: Request, state: Entries, result: unknown): readonly MicroOp[] | undefined {
   if (request.compare.length === 0) return request.success;
   const succeeded = isRecord(result) ? result['succeeded'] : result;
   if (typeof succeeded !== 'boolean') {
@@ -174,13 +174,13 @@ function createEntry(fields: Omit<Entry, 'text'>): Entry {
 }
 
 /**
- * The entry after an action.
+ * The entry after an operation.
  *
- * @param revision the revision that the action creates, if it is known
+ * @param revision the revision that the operation creates, if it is known
  */
-function applyAction(
+function applyOp(
   before: Entry | undefined,
-  { type, value }: Action,
+  { type, value }: MicroOp,
   revision: number | undefined,
 ): Entry | undefined {
   if (type === 'get') return before;
@@ -198,13 +198,13 @@ function applyAction(
 }
 
 /**
- * Checks the response to an action against the current entry.
+ * Checks the response to an operation against the current entry.
  *
  * @returns the entry merged with the metadata in the response, or `mismatch`
  */
 function checkResponse(
   before: Entry | undefined,
-  { type }: Action,
+  { type }: MicroOp,
   response: unknown,
   initial: unknown,
 ): Entry | undefined | 'mismatch' {

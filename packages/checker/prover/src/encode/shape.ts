@@ -77,7 +77,7 @@ export function setKey(encoding: Encoding, set: SetValue | undefined): string {
   return set === undefined ? '' : keyOf(encoding.unchecked(() => structuralTerm(encoding, set)));
 }
 
-/** A canonical key for a shape. */
+/** A canonical key for a list of shapes. */
 export function shapeKey(encoding: Encoding, shapes: readonly Shape[]): string {
   const write = (shape: Shape): unknown => {
     if (shape.kind === 'scalar') return [shape.sort, shape.text];

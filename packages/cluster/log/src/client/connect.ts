@@ -23,11 +23,11 @@ import {
 export type LogClientOptions = ConnectOptions;
 
 const optionKinds: OptionKinds<LogClientOptions> = {
-  cluster: 'text',
-  connectTimeout: 'time',
-  requestTimeout: 'time',
+  cluster: 'string',
+  connectTimeout: 'durationMs',
+  requestTimeout: 'durationMs',
   tls: 'object',
-  admin: 'flag',
+  admin: 'boolean',
 };
 
 /** A client's connection to one member of a log. Any member will do, because it forwards commands to the leader. */

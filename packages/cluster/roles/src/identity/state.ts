@@ -9,7 +9,7 @@ export type HandshakeRecord =
   | { readonly type: 'known'; readonly node: NodeId; readonly identity: string }
   /**
    * The handshake is complete: this node and all other acceptors have recorded each other's identities, so this
-   * node may vote. `assumed` is set if its WAL was created before WALs had identities, and may contain any promise.
+   * node may vote. `assumed` is set if this node's WAL predates WAL identities; such a WAL may contain any promise.
    */
   | { readonly type: 'met'; readonly assumed?: true }
   /** Another node's WAL had at least this many entries. */
@@ -77,7 +77,7 @@ export interface IdentityGreeting {
   readonly identity: string;
   /** Whether the sender has completed the handshake. */
   readonly met: boolean;
-  /** The number of entries ever written to the sender's WAL. The messages it has sent depend on those entries. */
+  /** The number of entries that the sender has ever made durable in its WAL. The messages it has sent depend on those entries. */
   readonly position: number;
   /** The receiver's identity, if the sender has durably recorded it. */
   readonly confirms?: string;

@@ -34,8 +34,8 @@ function hasQuorum({ cluster, quorums }: ProposerContext, { lost: lostAcceptors 
 }
 
 /**
- * Makes the proposer idle, because it has no usable ballot left. This is expected if `lastBallot` limits the ballots;
- * otherwise a fault has exhausted the ballot numbers.
+ * Makes the proposer idle, because the usable acceptors form no quorum, or it has no ballot left. The latter is
+ * expected if `lastBallot` limits the ballots; otherwise a fault has exhausted the ballot numbers.
  */
 function stop({ cluster }: ProposerContext, state: ProposerState): Step<ProposerState> {
   const effects = cluster.lastBallot === undefined ? [{ type: 'exhausted' } as const] : [];

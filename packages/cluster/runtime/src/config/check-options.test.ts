@@ -7,7 +7,7 @@ interface Options {
   readonly signal?: AbortSignal | undefined;
 }
 
-const optionKinds: OptionKinds<Options> = { timeout: 'time', stale: 'flag', signal: 'signal' };
+const optionKinds: OptionKinds<Options> = { timeout: 'durationMs', stale: 'boolean', signal: 'signal' };
 const problem = (options: unknown): string | undefined =>
   optionProblem(options as Options, optionKinds, 'read');
 

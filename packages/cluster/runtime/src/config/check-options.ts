@@ -2,25 +2,25 @@ import { inspect } from 'node:util';
 import { unknownName } from '@synod/options';
 import { RuntimeError } from '../error.js';
 
-type Kind = 'flag' | 'number' | 'lease' | 'text' | 'time' | 'signal' | 'list' | 'object' | 'any';
+type Kind = 'boolean' | 'number' | 'lease' | 'string' | 'durationMs' | 'signal' | 'array' | 'object' | 'any';
 
 /** The kinds of option values, each with its description and its validator. */
 const kinds: Readonly<Record<Kind, readonly [string, (value: unknown) => boolean]>> = {
   // In store requests, null has always meant the same as an omitted option.
-  flag: ['true or false', (value) => typeof value === 'boolean' || value === null],
+  boolean: ['true or false', (value) => typeof value === 'boolean' || value === null],
   number: ['a non-negative number', (value) => (typeof value === 'number' && value >= 0) || value === null],
   lease: [
     'a number (the "id" of a lease)',
     (value) => (typeof value === 'number' && value >= 0) || value === null,
   ],
-  text: ['a string', (value) => typeof value === 'string'],
+  string: ['a string', (value) => typeof value === 'string'],
   /** Node's timers fire immediately if the delay exceeds this maximum. */
-  time: [
+  durationMs: [
     'a number of milliseconds from 0 to 2147483647',
     (value) => typeof value === 'number' && value >= 0 && value < 2 ** 31,
   ],
   signal: ['an AbortSignal', (value) => value instanceof AbortSignal],
-  list: ['an array', (value) => Array.isArray(value)],
+  array: ['an array', (value) => Array.isArray(value)],
   object: ['an object', (value) => typeof value === 'object' && value !== null],
   /** Validated by the code that uses it. */
   any: ['anything', () => true],

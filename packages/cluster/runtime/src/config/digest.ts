@@ -31,13 +31,13 @@ const digestFields: { readonly [field in keyof Cluster]-?: (value: Cluster[field
  * them from connecting to single-decree Paxos nodes
  */
 export function clusterDigest(cluster: Cluster, log?: number | string): string {
-  const common = Object.entries(digestFields).map(([field, contribute]) => [
+  const entries = Object.entries(digestFields).map(([field, contribute]) => [
     field,
     (contribute as (value: unknown) => unknown)(cluster[field as keyof Cluster]),
   ]);
-  if (log !== undefined) common.push(['log', log]);
+  if (log !== undefined) entries.push(['log', log]);
   return createHash('sha256')
-    .update(JSON.stringify(Object.fromEntries(common), sortedKeys))
+    .update(JSON.stringify(Object.fromEntries(entries), sortedKeys))
     .digest('hex');
 }
 

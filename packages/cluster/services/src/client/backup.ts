@@ -27,10 +27,10 @@ export interface BackupOptions extends Omit<ChannelOptions, 'limits' | 'admin'> 
 }
 
 const optionKinds: OptionKinds<BackupOptions> = {
-  timeout: 'time',
+  timeout: 'durationMs',
   signal: 'signal',
-  cluster: 'text',
-  connectTimeout: 'time',
+  cluster: 'string',
+  connectTimeout: 'durationMs',
   tls: 'object',
 };
 

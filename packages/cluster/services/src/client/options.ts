@@ -13,10 +13,10 @@ export interface ServiceClientOptions extends Omit<ChannelOptions, 'limits' | 'a
 
 export const clientOptionKinds: OptionKinds<ServiceClientOptions> = {
   ttl: 'number',
-  timeout: 'time',
+  timeout: 'durationMs',
   wait: 'number',
-  cluster: 'text',
-  connectTimeout: 'time',
+  cluster: 'string',
+  connectTimeout: 'durationMs',
   tls: 'object',
 };
 

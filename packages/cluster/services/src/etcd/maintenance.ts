@@ -139,6 +139,7 @@ function sendSnapshot(member: EtcdMember, call: Call<Outgoing<'SnapshotResponse'
   let writer: Awaited<ReturnType<typeof streamBackup>> | undefined;
   let [remainingBytes, isEnding] = [usedBytes(member), false];
   const write = (bytes: Uint8Array): Promise<void> => {
+    // A backup ends with its 32-byte SHA-256 checksum.
     remainingBytes = isEnding && bytes.length === 32 ? 0 : Math.max(1, remainingBytes - bytes.length);
     call.send({ remaining_bytes: remainingBytes, blob: Buffer.from(bytes), version });
     return new Promise((resolve) => call.whenWritable(resolve));

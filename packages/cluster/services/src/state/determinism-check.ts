@@ -150,7 +150,7 @@ function createRecentQueries(): {
   const queries = new Map<string, Uint8Array>();
   return {
     add(query) {
-      // The query may be undefined or, within a process, not plain data.
+      // The query may be undefined or, if it comes from an in-process caller, not serializable.
       const bytes = encodeCompletion({ answer: query });
       if (bytes.length === 0) return;
       const key = Buffer.from(bytes).toString('latin1');

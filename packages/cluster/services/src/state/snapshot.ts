@@ -13,6 +13,7 @@ interface StoredSessions {
     lastSequence: number,
     storedResults: readonly (readonly [number, Uint8Array])[],
   ])[];
+  /** Closed or expired sessions. */
   readonly ended: readonly (readonly [id: number, lastSequence: number])[];
   /** The running checksum of all command results. */
   readonly digest: number;
@@ -117,7 +118,7 @@ function startSnapshot(
 
 /**
  * Chunk types are checked at run time, for JavaScript callers. A number, for example, would otherwise be written as
- * zero bytes, and the state would be lost.
+ * an empty chunk, and the state would be lost.
  */
 const badChunksMessage = '"snapshot" must return an array or a generator of strings or Uint8Arrays.';
 
@@ -170,7 +171,7 @@ export function createChunkReader(
         if (next.done === true)
           throw new ServiceError(
             'cut-off',
-            `the ${subject} on disk is truncated. Restore the data directory from a copy.`,
+            `the ${subject} on disk is truncated. Replace this member ("synod member replace"), or restore a backup into a new cluster.`,
           );
         parts.push(next.value);
         length += next.value.length;

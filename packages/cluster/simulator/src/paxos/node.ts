@@ -133,13 +133,13 @@ export class PaxosNode extends SimulatedNode {
   /**
    * Crashes the machine. The first `keptBytes` unsynced bytes survive.
    *
-   * @param between the crash point: after the WAL sync but before tracing (`ledger`), or after tracing but before
+   * @param crashPoint the crash point: after the WAL sync but before tracing (`ledger`), or after tracing but before
    * sending (`trace`)
    */
-  crash(keptBytes: number, between: 'ledger' | 'trace' | undefined): void {
-    if (between !== undefined) {
+  crash(keptBytes: number, crashPoint: 'ledger' | 'trace' | undefined): void {
+    if (crashPoint !== undefined) {
       this.disk.sync();
-      if (between === 'trace') this.traceEffects(this.queue.release(this.written));
+      if (crashPoint === 'trace') this.traceEffects(this.queue.release(this.written));
     }
     this.disk.crash(keptBytes);
     this.stop();

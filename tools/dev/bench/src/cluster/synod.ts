@@ -12,7 +12,7 @@ const heapGrowthFlag = '--heap-growing-percent=300';
 /** A replicated log whose application is a key-value map: see `programs/log-member.ts`. */
 export const synodLog: BenchmarkTarget = synodTarget('log');
 
-/** The store accessed through the etcd v3 API. It uses etcd's load generator and etcd's leader probe. */
+/** The store accessed through the etcd v3 API. It shares the etcd target's load generator and leader probe. */
 export function synodViaEtcdApi(etcd: BenchmarkTarget, certificates: string | undefined): BenchmarkTarget {
   return {
     ...etcd,

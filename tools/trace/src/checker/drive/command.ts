@@ -15,7 +15,7 @@ export const addDrive: CommandDefinition = defineCommand(
   `
 Test a program against a specification (model-based testing): the program must perform every enabled action and reject every disabled one. Exit codes: 0 the program conforms, 1 it diverges (a shrunk counterexample is printed), 2 inconclusive or error.
 [command...]         the program and its arguments, after --; it reads JSON requests from standard input and responds to each, one per line
---roles              test the bundled Paxos implementation instead of a program
+--roles              test Synod's Paxos proposer, acceptor and learner instead of a program
 --restart            with --roles: crash and restart the nodes before each step
 --cover <kind>       cover all actions, states or steps (transitions) (default: steps)
 --max-length <n>     reset the program after at most n steps

@@ -121,7 +121,11 @@ function chooseBehaviours(model: Model, options: DriveCommandOptions): Behaviour
     const generated = generateBehaviours(model.graph(), { cover, maxLength });
     const { behaviours, covered, total } = generated;
     const extent = covered < total ? `${covered} of ${total}` : 'all';
-    return { behaviours, count: behaviours.length, description: `covering ${extent} ${coverNoun(cover)}` };
+    return {
+      behaviours,
+      count: behaviours.length,
+      description: `generated to cover ${extent} ${coverNoun(cover)}`,
+    };
   }
   const seed = options.seed ?? randomInt(2 ** 31);
   const length = options.length ?? defaultRandomLength;

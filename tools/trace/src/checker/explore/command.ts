@@ -13,7 +13,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --workers <n>             number of threads (default: start with one, and scale up to one per CPU for long searches)
 --depth-first             explore the most recently found state first, in one thread, like TLC's StateDeque; useful for trace validation specifications that stop at the first matching behaviour; counterexamples may not be the shortest
 --no-memo                 use the plain evaluator, single-threaded and without memoization; slower, for cross-checking a result
---symmetry                treat states that differ only by a permutation of model values as one; SYMMETRY in the cfg file works without this option
+--symmetry                enable symmetry reduction over model values; SYMMETRY in the cfg file works without this option
 --always-possible <name>  check that a state in which this definition is TRUE is reachable from every state; a non-empty set counts as TRUE
 --without <actions>       with --always-possible: actions that may occur but must not be needed to reach that state, such as crashes
 --unfair                  for each property with <>, ~> or fairness: show a cycle that would violate it, and the fairness condition that excludes the cycle

@@ -46,14 +46,17 @@ compact <revision>  discard the history before a revision
 synod kv compact 1000
 
 quota [bytes]  print the store's size and quota, or set the quota
---history <bytes>  set a fixed quota for older revisions, or "auto" to return to automatic retention
+--history <bytes>  set a size limit for the revision history, or "auto" to return to automatic retention
 synod kv quota 4000000000`;
 
 /** The subcommands that neither take nor print a value. They accept `--base64` like the others, but ignore it. */
 const valuelessCommands: ReadonlySet<string> = new Set(['delete', 'compact', 'quota']);
 
 const addCommonOptions = (command: Command): Command =>
-  applyHelpText(command, '--wait-for-store <seconds>  how long to wait for the store to start').addOption(
+  applyHelpText(
+    command,
+    '--wait-for-store <seconds>  how long to wait for the store to start (default: 0)',
+  ).addOption(
     new Option('--base64', 'read and print values as base64').hideHelp(valuelessCommands.has(command.name())),
   );
 

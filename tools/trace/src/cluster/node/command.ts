@@ -34,7 +34,7 @@ export interface NodeCommandOptions {
   /** For fault injection: the node kills itself the nth time that it reaches a crash point. */
   readonly dieAfter?: DieAfter;
   /** Stop when standard input closes, so that the node never outlives its parent. */
-  readonly withParent?: boolean;
+  readonly exitWithParent?: boolean;
 }
 
 export interface DieAfter {

@@ -83,5 +83,5 @@ export interface ServerOptions extends EtcdOptions, TraceOptions, StoreSettings,
   /** The version of synod, which the member reports in its status. */
   readonly program?: string;
   /** Stop when standard input closes, so that the member never outlives its parent. */
-  readonly withParent?: boolean;
+  readonly exitWithParent?: boolean;
 }

@@ -32,6 +32,9 @@ export function addVar(variable: Command, run: CommandRunner): void {
     () => import('./handler.js'),
     commands,
     (command) =>
-      applyHelpText(command, '--wait-for-store <seconds>  how long to wait for the store to start'),
+      applyHelpText(
+        command,
+        '--wait-for-store <seconds>  how long to wait for the store to start (default: 0)',
+      ),
   );
 }

@@ -14,7 +14,7 @@ Run deterministic simulations of a Paxos cluster with random faults, and check e
 --min-states <percent>  with --coverage: exit with code 1 if state coverage is below this threshold
 --mapping               check the refinement mapping: compare the full cluster state with the specification after each step
 --record <dir>          write each run's trace to this directory
---replay <file>         replay a saved schedule
+--replay <file>         replay a saved schedule (a run's sequence of simulator events)
 --save <file>           where to save a failing run's schedule (default: simulate-SEED.schedule.ndjson)
 --savings               measure the messages and message delays that each Paxos optimisation saves
 --workers <n>           number of threads (default: one per CPU)

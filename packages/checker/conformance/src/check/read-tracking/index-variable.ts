@@ -233,7 +233,7 @@ interface ElementIndex {
   readonly elements: readonly TlaValue[];
   /** Returns the index of an element by its canonical text, or undefined if no set contains it. */
   indexOf(text: string): number | undefined;
-  /** Classifies the sets: two get the same ID exactly if they contain the same subset of these elements. */
+  /** Classifies the sets: two sets get the same ID if and only if they contain the same subset of these elements. */
   classifyBySubset(elements: readonly number[]): Classification;
   /** Returns 1 for each set that contains one of these elements, and 0 for the others. */
   classifyByOverlap(elements: readonly number[]): Classification;

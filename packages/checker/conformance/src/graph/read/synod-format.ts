@@ -121,7 +121,7 @@ function stepFields(json: unknown, size: number, location: Place): StepFields {
 function checkCount(description: string, actual: number, declared: number, location: Place): void {
   if (actual !== declared)
     throw invalidGraph(
-      `Found ${actual} ${description}, but the header declares ${declared}: the file is incomplete`,
+      `Found ${actual} ${description}, but the header declares ${declared}: ${actual < declared ? 'the file is incomplete' : 'the header is wrong'}`,
       location,
     );
 }

@@ -85,7 +85,7 @@ export type ConditionResult = boolean | 'too long' | { readonly [group: string]:
 /**
  * Compiles a condition: a constant, a list of constants, `{"match": "…"}` or `{"exists": true}`.
  *
- * @throws the error of `fail`
+ * @throws whatever `fail` throws
  */
 export function readCondition(field: string, json: unknown, fail: (message: string) => never): Condition {
   const path = parsePath(field);

@@ -46,7 +46,7 @@ const cancelTimeoutMs = 500;
 export async function lock(store: LockStore, name: string, options: LockOptions = {}): Promise<Lock> {
   const { ttl = 10_000, wait, signal } = options;
   const holder = options.holder ?? `process ${process.pid} on ${hostname()}`;
-  checkFields(options, { ...campaignOptionKinds, holder: 'text' }, 'lock');
+  checkFields(options, { ...campaignOptionKinds, holder: 'string' }, 'lock');
   signal?.throwIfAborted();
   const cancellation = new AbortController();
   const request: LockRequest = {

@@ -83,24 +83,24 @@ export async function connectStore(
 const rangeKinds: OptionKinds<RangeOptions> = {
   revision: 'number',
   limit: 'number',
-  keysOnly: 'flag',
-  countOnly: 'flag',
+  keysOnly: 'boolean',
+  countOnly: 'boolean',
   sort: 'any',
-  descending: 'flag',
+  descending: 'boolean',
   minModRevision: 'number',
   maxModRevision: 'number',
   minCreateRevision: 'number',
   maxCreateRevision: 'number',
 };
 
-const readKinds: OptionKinds<ReadOptions> = { stale: 'flag' };
+const readKinds: OptionKinds<ReadOptions> = { stale: 'boolean' };
 
 const putKinds: OptionKinds<PutOptions> = {
   lease: 'lease',
-  leaseId: 'text',
-  keepLease: 'flag',
-  keepValue: 'flag',
-  prevKv: 'flag',
+  leaseId: 'string',
+  keepLease: 'boolean',
+  keepValue: 'boolean',
+  prevKv: 'boolean',
 };
 /** Built once, because a read is so fast that building these per call would be measurable. */
 const rangeReadKinds: OptionKinds<RangeOptions & ReadOptions> = { ...rangeKinds, ...readKinds };
@@ -132,7 +132,7 @@ export function createStoreClient(service: StoreService): StoreClient {
       return (await range(key, options)).kvs[0];
     },
     async delete(keys, options) {
-      checkFields(options, { prevKv: 'flag' }, 'delete');
+      checkFields(options, { prevKv: 'boolean' }, 'delete');
       return (await service.execute({ type: 'delete', ...toKeyRange(keys), ...options })) as DeleteResponse;
     },
     txn: createTxn(service),
@@ -149,7 +149,7 @@ export function createStoreClient(service: StoreService): StoreClient {
       });
     },
     async quota(limits = {}) {
-      checkFields(limits, { bytes: 'number', history: 'number', resetHistory: 'flag' }, 'quota');
+      checkFields(limits, { bytes: 'number', history: 'number', resetHistory: 'boolean' }, 'quota');
       const { bytes, history, resetHistory } = limits;
       if (resetHistory === true && history === undefined)
         await service.execute({ type: 'quota', bytes, history: defaultSettings.historyBytes, mode: 'auto' });
@@ -221,7 +221,7 @@ export async function* list(
   keys: Keys,
   allOptions: ReadOptions & Pick<RangeOptions, 'revision' | 'limit' | 'keysOnly'> = {},
 ): AsyncGenerator<StoredKeyValue, void, undefined> {
-  checkFields(allOptions, { ...readKinds, revision: 'number', limit: 'number', keysOnly: 'flag' }, 'list');
+  checkFields(allOptions, { ...readKinds, revision: 'number', limit: 'number', keysOnly: 'boolean' }, 'list');
   const { stale, ...options } = allOptions;
   // The store would treat 0 as no limit.
   if (options.limit === 0) return;
@@ -235,9 +235,9 @@ function toRangeQuery(keys: Keys, options: RangeOptions): AnyRange {
 type OperationOfType<Type> = NestedOperation & { readonly type: Type };
 
 const transactionKinds: OptionKinds<NestedTransaction> = {
-  compare: 'list',
-  success: 'list',
-  failure: 'list',
+  compare: 'array',
+  success: 'array',
+  failure: 'array',
 };
 const conditionKinds: OptionKinds<Condition> = {
   key: 'any',
@@ -247,10 +247,10 @@ const conditionKinds: OptionKinds<Condition> = {
   value: 'any',
 };
 const operationKinds: { readonly [Type in NestedOperation['type']]?: OptionKinds<OperationOfType<Type>> } = {
-  put: { type: 'text', key: 'any', value: 'any', ...putKinds },
-  delete: { type: 'text', keys: 'any', prevKv: 'flag' },
-  range: { type: 'text', keys: 'any', ...rangeKinds },
-  txn: { type: 'text', ...transactionKinds },
+  put: { type: 'string', key: 'any', value: 'any', ...putKinds },
+  delete: { type: 'string', keys: 'any', prevKv: 'boolean' },
+  range: { type: 'string', keys: 'any', ...rangeKinds },
+  txn: { type: 'string', ...transactionKinds },
 };
 
 /**

@@ -32,7 +32,7 @@ export function createDetachedLeaseClient(
 ): DetachedLeaseClient {
   return {
     async grant(ttl, options = {}) {
-      checkFields(options, { id: 'text' }, 'grant');
+      checkFields(options, { id: 'string' }, 'grant');
       const { id = randomLeaseId() } = options;
       await service.execute({ type: 'grant', id, ttl });
       return id;

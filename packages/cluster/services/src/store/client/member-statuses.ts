@@ -34,7 +34,11 @@ export interface MemberStatusOptions extends Omit<ChannelOptions, 'limits' | 'co
   readonly timeout: number;
 }
 
-const optionKinds: OptionKinds<MemberStatusOptions> = { timeout: 'time', cluster: 'text', tls: 'object' };
+const optionKinds: OptionKinds<MemberStatusOptions> = {
+  timeout: 'durationMs',
+  cluster: 'string',
+  tls: 'object',
+};
 
 /**
  * Requests the status of all members concurrently: those at the given addresses, and every member that they list.

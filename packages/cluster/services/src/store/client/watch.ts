@@ -25,8 +25,8 @@ type Service = Pick<ServiceClient<unknown, unknown, StoreQuery, object>, 'read' 
 
 const optionKinds: OptionKinds<WatchOptions> = {
   revision: 'number',
-  prevKv: 'flag',
-  progress: 'flag',
+  prevKv: 'boolean',
+  progress: 'boolean',
   signal: 'signal',
 };
 

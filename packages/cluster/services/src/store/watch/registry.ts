@@ -25,8 +25,8 @@ import {
 } from './watcher.js';
 
 /**
- * The watchers of a store. Events are not queued per watcher: a watcher that falls behind is dropped, and
- * resubscribes at its next revision, which is still in the history.
+ * The watchers of a store. Events are not queued per watcher: a watcher whose client cannot accept more events is
+ * dropped, and resubscribes at its next revision, which is still in the history.
  */
 export interface WatchRegistry {
   /**
@@ -153,7 +153,7 @@ function notifyAsynchronously(synced: SyncedWatchers, state: State, unsynced: Un
   }
 }
 
-/** The change of a key in the current revision, if there is one. */
+/** The change to a key in the current revision, if there is one. */
 function lastChange(state: State, key: string): Change | undefined {
   const { live, tombstones, slabs, revision } = state;
   if (lastChangeRevision(state, key) !== revision) return undefined;
