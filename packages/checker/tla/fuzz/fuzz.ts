@@ -3,7 +3,8 @@
  *
  *   npx tsx packages/checker/tla/fuzz/fuzz.ts --runs 1000000 [--seed 1] [--only RUN]
  *
- * Exit codes: 0 no failure; 1 a failure (its seed and run number are printed, and the input is saved); 2 usage error.
+ * Exit codes: 0 no failure; 1 a failure (its seed and run number are printed, and the input is saved in fuzz/finds/);
+ * 2 usage error.
  */
 import { fork } from 'node:child_process';
 import {

@@ -25,7 +25,7 @@ export interface SourcedObservation extends Observation {
 export function findContradiction(all: readonly SourcedObservation[]): Conflict | undefined {
   const latest = new Map<string, SourcedObservation>();
   for (const next of all.toSorted((a, b) => a.revision - b.revision)) {
-    if (!isPossible(next)) return { earlier: next.operation, later: next.operation };
+    if (!isSelfConsistent(next)) return { earlier: next.operation, later: next.operation };
     const before = latest.get(next.part);
     latest.set(next.part, next);
     if (before === undefined) continue;
@@ -46,7 +46,7 @@ function inOrder(a: Operation, b: Operation): Conflict {
 }
 
 /** Whether an observation is self-consistent, given that each write has its own revision and increments the version. */
-function isPossible({ revision, observed }: Observation): boolean {
+function isSelfConsistent({ revision, observed }: Observation): boolean {
   if (observed === undefined) return true;
   const { created = 1, changed = revision, version } = observed;
   if (created > changed || changed > revision) return false;
@@ -74,8 +74,8 @@ function canBecome({ observed: before, revision }: Observation, after: ObservedS
   // The key was deleted or recreated, or its create revision is unknown.
   if (after?.created === undefined || after.created > revision) return true;
   if (before === undefined) return false;
-  const isSameKey = before.created === undefined || before.created === after.created;
+  const isSameGeneration = before.created === undefined || before.created === after.created;
   const isLater =
     before.version === undefined || after.version === undefined || before.version < after.version;
-  return isSameKey && (isLater || after.changed === undefined);
+  return isSameGeneration && (isLater || after.changed === undefined);
 }

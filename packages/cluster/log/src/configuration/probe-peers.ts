@@ -71,7 +71,7 @@ export function pickLatest(
 }
 
 /**
- * The identity of a cluster in its first configuration, derived from the identities of its members' data directories.
+ * The identity of a cluster in its first configuration, derived from the IDs of its members' data directories.
  *
  * @returns an empty string until all members have completed the handshake
  */
@@ -80,7 +80,7 @@ export function clusterIdentity(disks: readonly string[]): string {
   return createHash('sha256').update(disks.toSorted().join(' ')).digest('hex').slice(0, 32);
 }
 
-/** Whether a node is an initial member whose peers have not yet recorded the identity of its data directory. */
+/** Whether a node is an initial member whose peers have not yet recorded the ID of its data directory. */
 export function isInitialMemberBeforeHandshake({ number, members }: Configuration, id: string): boolean {
   return number === 1 && members[id]?.disk === '';
 }

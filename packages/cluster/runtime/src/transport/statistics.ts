@@ -18,8 +18,11 @@ const refusalReasons = [
   'unexpected',
   /** The handshake or a partly received frame timed out, or the other side stopped answering pings or reading. */
   'slow',
+  /** The wire protocol version is not supported. */
   'other-version',
+  /** The cluster names differ. */
   'other-cluster',
+  /** The two nodes have different configurations for the same cluster. */
   'other-configuration',
   /** The node is not in the cluster, or is not the one expected at that address. */
   'stranger',

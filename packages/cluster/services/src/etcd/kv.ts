@@ -8,7 +8,7 @@ import { checkAlarms, checkSpace, raiseNoSpace } from './alarms.js';
 import { type EtcdMember, toEtcdKeyValue } from './member.js';
 import { addReads, readsOf, withoutReads } from './ranges/deferred-reads.js';
 import { RangeReader, reserveRangeMemory, streamResponse } from './ranges/large-reads.js';
-import { hasFewKeys, readSmallRange, readSmallTxn } from './ranges/small-reads.js';
+import { isWithinKeyLimits, readSmallRange, readSmallTxn } from './ranges/small-reads.js';
 import type { Call } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/errors.js';
 import type { Handlers } from './wire/methods.js';
@@ -101,7 +101,7 @@ async function writeIfSmall<Type extends Write['type']>(
   command: Write & { readonly type: Type },
   call: Call,
 ): Promise<ResultOf<Type> | undefined> {
-  if (!hasFewKeys(member.state(), readsOf(command, 'multi-key'))) return undefined;
+  if (!isWithinKeyLimits(member.state(), readsOf(command, 'multi-key'))) return undefined;
   try {
     return await write<Type>(member, command, call);
   } catch (error) {

@@ -1,7 +1,7 @@
 import { TupleTable } from '@synod/spec';
 
 export interface DeduplicatorOptions {
-  /** A state is closed (its transitions are emitted) after this many input lines without a transition from it. */
+  /** A state is closed (its transitions are emitted) after at least this many input lines without a transition from it. */
   readonly window: number;
   /** States whose transitions are far apart in the input. They stay open until the input ends. */
   readonly scattered: ReadonlySet<number>;

@@ -14,7 +14,7 @@ import type { State } from '../../store/state.js';
 export const smallReadLimits = { keys: 1000, visits: 10_000, bytes: 1_048_576 } as const;
 
 /** Whether the ranges stay within the key limits of `smallReadLimits`. Single-key reads are exempt, because `maxTxnOps` bounds them. */
-export function hasFewKeys(
+export function isWithinKeyLimits(
   { live, tombstones, history, revision }: State,
   ranges: readonly Range[],
 ): boolean {
@@ -39,7 +39,7 @@ function readIfSmall<Reply>(
   read: (budget: ResultBudget) => Reply,
   maxBytes: number = smallReadLimits.bytes,
 ): Reply | undefined {
-  if (!hasFewKeys(state, ranges)) return undefined;
+  if (!isWithinKeyLimits(state, ranges)) return undefined;
   try {
     // The first key may exceed the budget only if `remainingBytes` equals `totalBytes` (see `chargeBudget`), so a
     // `maxBytes` below the default is a strict limit.
