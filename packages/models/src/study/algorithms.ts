@@ -10,7 +10,7 @@ export interface Algorithm {
   readonly title: string;
   /** A self-contained title for use outside the results table. In the table, `title` may be abbreviated ("… with four voters"). */
   readonly alone?: string;
-  /** The name of the walkthrough (`synod story`) that explains the algorithm's counterexample. */
+  /** The name of the narrated scenario (`synod story`) that explains the algorithm's counterexample. */
   readonly story?: string;
   /** The model of a follow-up algorithm that fixes this algorithm's flaw but has a different flaw. */
   readonly repaired?: string;
@@ -32,7 +32,7 @@ export interface StoryModel {
   readonly model: string;
 }
 
-/** Reads the models that have a `synod story` walkthrough but that are not algorithms of the study. */
+/** Reads the models that have a narrated scenario (`synod story`) but are not algorithms of the study. */
 export async function readStoryModels(project: Project): Promise<readonly StoryModel[]> {
   return (await readStudy(project)).models ?? [];
 }

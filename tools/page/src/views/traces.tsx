@@ -62,14 +62,17 @@ function useValidation(
     void (async () => {
       const { traces, mapping } = groupFiles(files);
       const source = bundled.sourceForFiles(files);
-      const bytes = traces.map(
+      const traceFiles = traces.map(
         ({ name, text }): TraceFile => ({ name, bytes: new TextEncoder().encode(text) }),
       );
-      const result = await worker.current.call('validate', bytes, source, { mapping });
+      const result = await worker.current.call('validate', traceFiles, source, { mapping });
       setValidated([result]);
       const { divergence } = result.report;
       if (divergence === undefined) return;
-      const { report } = await worker.current.call('validate', bytes, source, { mapping, suggestTimeoutMs });
+      const { report } = await worker.current.call('validate', traceFiles, source, {
+        mapping,
+        suggestTimeoutMs,
+      });
       const { suggestions = [] } = report.divergence ?? {};
       setValidated([{ ...result, report: { ...result.report, divergence: { ...divergence, suggestions } } }]);
     })().catch((error: unknown) => setProblem(problemOf(error)));

@@ -90,8 +90,8 @@ export function tokenize(text: string, file: string): Source {
   let code = blank(text.slice(0, offset));
   while (offset < text.length) {
     lexemePattern.lastIndex = offset;
-    const [lexeme, whitespace, opening] = lexemePattern.exec(text) ?? [];
-    const end = opening === '(*' ? endOfComment(text, offset) : offset + (lexeme ?? '').length;
+    const [lexeme, whitespace, commentStart] = lexemePattern.exec(text) ?? [];
+    const end = commentStart === '(*' ? endOfComment(text, offset) : offset + (lexeme ?? '').length;
     if (lexeme === undefined || end === undefined) {
       throw new InputError('tla-syntax', describeLexicalError(text, offset), {
         file,
@@ -100,8 +100,8 @@ export function tokenize(text: string, file: string): Source {
       });
     }
     const raw = text.slice(offset, end);
-    code += opening === undefined ? raw : blank(raw);
-    if (opening !== undefined) {
+    code += commentStart === undefined ? raw : blank(raw);
+    if (commentStart !== undefined) {
       // A comment at the end of a line of code belongs to that code.
       if (tokens.at(-1)?.line !== line && !/^\(\*+\)$/.test(raw)) comments.push(raw);
     } else if (whitespace !== undefined) {

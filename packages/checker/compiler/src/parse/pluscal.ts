@@ -83,7 +83,7 @@ function isInconsistent(algorithm: string, translation: string): boolean {
     [...macros, ...body.matchAll(repeatablePattern)].map(([part]) => part).join(';'),
   );
   const [inAlgorithm, inTranslation] = [countTokens(body), countTokens(translation)];
-  const calls = new Set(macros.map(([, name]) => name));
+  const macroNames = new Set(macros.map(([, name]) => name));
   // Skip labels, which the translation may drop.
   const identifiers = body.match(/\b[A-Za-z]\w*\b(?!\s*:(?!=))/g) ?? [];
   return (
@@ -96,7 +96,7 @@ function isInconsistent(algorithm: string, translation: string): boolean {
     identifiers.some(
       (identifier) =>
         !keywords.test(identifier) &&
-        !calls.has(identifier) &&
+        !macroNames.has(identifier) &&
         !new RegExp(`\\b${identifier}`).test(translation),
     )
   );

@@ -46,11 +46,11 @@ export function withTotalOrder(model: Model, usedRevisions: ReadonlySet<number>)
   const outcomes = (before: RevisionedState, f: string, wrappedArgs: unknown): readonly RevisionedState[] => {
     const [revisionLowerBound, args] = wrappedArgs as [number, unknown];
     const all = model.outcomes?.(before.state, f, args) ?? [model.step(before.state, f, args, undefined)];
-    const text = keyOf(before.state);
+    const beforeKey = keyOf(before.state);
     return all
       .filter((state) => state !== undefined)
       .map((state) =>
-        keyOf(state) === text
+        keyOf(state) === beforeKey
           ? before
           : { state, revision: nextFreeRevision(Math.max(revisionLowerBound, before.revision)) },
       );

@@ -64,7 +64,7 @@ export function createNameAllocator(reserved: ReadonlySet<string>): NameAllocato
 export class StringTable {
   readonly #numbers = new Map<string, number>();
 
-  get texts(): readonly string[] {
+  get strings(): readonly string[] {
     return [...this.#numbers.keys()];
   }
 
@@ -78,17 +78,17 @@ export class StringTable {
 
 /** Generates an expression that selects the table entry whose number is `parameter`, by binary search. */
 export function selectByIndex(
-  { texts }: StringTable,
+  { strings }: StringTable,
   parameter: string,
   call: CallGenerator,
   fallback: string,
 ): string {
   const selectInRange = (from: number, to: number): string => {
-    if (to - from === 1) return texts[from] as string;
+    if (to - from === 1) return strings[from] as string;
     const middle = (from + to) >>> 1;
     return `(IF ${call('<', parameter, middle + 1)} THEN ${selectInRange(from, middle)} ELSE ${selectInRange(middle, to)})`;
   };
-  return texts.length === 0 ? fallback : selectInRange(0, texts.length);
+  return strings.length === 0 ? fallback : selectInRange(0, strings.length);
 }
 
 /** Formats a tuple: `<<a, b>>`. */

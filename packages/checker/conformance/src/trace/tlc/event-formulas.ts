@@ -67,7 +67,7 @@ export function createEventFormulas(
     return [...testsFor(true), ...testsFor(false)];
   };
   return {
-    lines: () => steps.texts.map((step, i) => `${stepName(i + 1)} == ${step}`),
+    lines: () => steps.strings.map((step, i) => `${stepName(i + 1)} == ${step}`),
     kinds,
     hidden,
     initial,
