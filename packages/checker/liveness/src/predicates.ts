@@ -63,7 +63,7 @@ export function createPredicateCompiler(
         return atomPredicate(graph, atoms, formula);
       }
       default:
-        throw new Error(`${formula.type} is not a state predicate`);
+        throw new Error(`${formula.type} is not a state or action predicate`);
     }
   };
   const compile = (formula: NormalForm): Predicate => {

@@ -115,7 +115,10 @@ async function applyAll({ state, log }: ApplyLoopOptions, check: ConsistencyChec
   }
 }
 
-/** Advances the index and the counters after a forced recovery from one surviving member (`synod member force`). */
+/**
+ * Advances the applied index and the application's counters, such as revisions, after a forced recovery from one
+ * surviving member (`synod member force`).
+ */
 function skip(state: SessionStateMachine, check: ConsistencyCheck, count: number): void {
   state.skip(count, 'force');
   check.restart(state.index ?? 0, state.digest);
@@ -131,7 +134,7 @@ function scheduleConsistencyChecks(
     (options.rotatingTrace === undefined ? checksPerStateDigest : 1) * compareEvery;
   /** How long the last state digest took to compute. */
   let stateDigestMs = 0;
-  /** The time since the members last compared their command results, and their full state. */
+  /** The time since the last comparison of command results, and the time since the last comparison of the full state. */
   let elapsedMs = { results: 0, state: 0 };
   let { digest } = state;
   let lastStatus = log.status();

@@ -1,5 +1,5 @@
-// The wording of rejected commands is frozen, because members compare checksums of their results. Clients see the
-// wording in `protocol/rejection-text.ts`.
+// The error messages in this file are frozen, because members compare checksums of command results.
+// `protocol/rejection-text.ts` rewords them for clients.
 
 import { maxTtlMs } from '../protocol/entry.js';
 import { CommandRejectedError } from '../protocol/errors.js';
@@ -149,7 +149,7 @@ function parseRequest(command: Fields, isLegacy: boolean, maxTxnOps: number): Re
 /** The nesting context of an operation. */
 interface Nesting {
   readonly isLegacy: boolean;
-  /** The maximum length of each list of a transaction at this depth. */
+  /** The maximum length of each list (`compare`, `success`, `failure`) of a transaction at this depth. */
   readonly maxOps: number;
   readonly depth: number;
   /** The total length of all lists so far, and its limit. */

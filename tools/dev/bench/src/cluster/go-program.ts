@@ -29,13 +29,13 @@ export function buildGoProgram(
     /\.(?:go|mod|sum)$/.test(file),
   );
   for (const file of files.toSorted()) hash.update(readFileSync(join(sources, file)));
-  const folder = cacheDirectory(process.env);
-  const program = join(folder, `${name}-${hash.digest('hex').slice(0, 16)}`);
+  const cacheDir = cacheDirectory(process.env);
+  const program = join(cacheDir, `${name}-${hash.digest('hex').slice(0, 16)}`);
   if (existsSync(program)) return program;
   const go = findGo();
   if (go === undefined) throw new Error(`${name} cannot be built, because Go is not installed`);
   onProgress(`building ${name} from its Go module, which takes a few minutes the first time …`);
-  mkdirSync(folder, { recursive: true });
+  mkdirSync(cacheDir, { recursive: true });
   const temporary = `${program}.${process.pid}`;
   const args = ['build', '-buildvcs=false', '-ldflags=-s', '-o', temporary, packages[name]];
   const { status, stderr } = spawnSync(go, args, { cwd: sources, encoding: 'utf8' });

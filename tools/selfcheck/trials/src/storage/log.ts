@@ -13,13 +13,13 @@ interface LogWriteProgress extends WriteProgress {
   snapshot: number;
 }
 
-const logFolder = 'data';
+const dataDir = 'data';
 
 /** Opens a member's storage as the member does at startup. Segments are small, so that the test covers many of them. */
 function openLogOn(disk: MemoryDisk): Promise<LogStorage> {
   return openLogStorage({
     disk,
-    folder: logFolder,
+    folder: dataDir,
     node: 'a1',
     cluster: clusterOf(['a1', 'a2', 'a3']),
     segmentBytes: 800,
@@ -43,7 +43,7 @@ function stateAt(slot: number): Uint8Array {
  */
 export const logStorage: StorageUnderTest<LogWriteProgress> = {
   name: 'log: ',
-  folder: logFolder,
+  folder: dataDir,
   corruptionCodes: ['damaged-ledger', 'damaged-snapshot'],
   initial: { appended: 0, acknowledged: 0, startedSnapshot: 0, snapshot: 0 },
   async write(disk, slots, written, afterRecord) {
