@@ -51,7 +51,7 @@ export function createAtoms(
 }
 
 /**
- * Disjuncts are grouped by read set, and each group's outcome is memoized as a number. This one means that all its disjuncts are
+ * Disjuncts are grouped by read set, and each group's outcome is memoized as a number. `allFalse` means that all its disjuncts are
  * false. Otherwise, if i is the index of the first disjunct that is not false, the outcome is `2 * i + 1` if that disjunct is true,
  * and `2 * i + 2` if it must be evaluated without memoization. The outcome of the whole disjunction is the minimum over its groups.
  */

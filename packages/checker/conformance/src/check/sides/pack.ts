@@ -10,12 +10,14 @@ export interface PackedSideResult {
 }
 
 export interface PackedCompiledResult extends PackedSideResult {
+  /** The number of fully explored states. */
   readonly expanded: number;
   /** The invariant and property violations. */
   readonly broken: readonly unknown[];
 }
 
 export interface PackedTypeScriptResult extends PackedSideResult {
+  /** The number of fully explored states. */
   readonly expanded: number;
   readonly invariants: readonly unknown[];
   readonly refinements: readonly unknown[];

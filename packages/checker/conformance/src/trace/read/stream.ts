@@ -58,6 +58,7 @@ export class TraceLineReader {
   header: TraceHeader | undefined;
   /** Warnings about the lines skipped so far. */
   readonly warnings: string[] = [];
+  /** The skipped lines that may have been meant as events. */
   readonly leftOut: SkippedLines[] = [];
   readonly #file: string;
   readonly #isPart: boolean;

@@ -29,7 +29,7 @@ export const oneProposer: Story = {
       'Several machines must agree on one value, although messages can be lost and machines can crash. Here p0 is a proposer: a machine that suggests a value. a1, a2 and a3 are acceptors: machines that vote.',
     ),
     prose(
-      'p0 wants the value A. It starts a ballot, which is a numbered attempt to get a value accepted. Its first message, "prepare", asks each acceptor to take part.',
+      'p0 is asked to propose the value A. It starts a ballot, which is a numbered attempt to choose a value. Its first message, "prepare", asks each acceptor for a promise.',
     ),
     moves(propose('p0', 'A')),
     prose(
@@ -60,7 +60,7 @@ export const twoProposers: Story = {
   words: 'paxos',
   parts: [
     prose(
-      'We start again, with two proposers: p0 wants A, and p1 wants B. They never share a ballot, because p0 uses even numbers and p1 odd ones. p0 goes first, and gets promises from a1 and a2.',
+      "We start again, with two proposers: p0's value is A, and p1's is B. They never share a ballot, because p0 uses even numbers and p1 odd ones. p0 goes first, and gets promises from a1 and a2.",
     ),
     moves(propose('p0', 'A'), prepare(0, 'p0', ['a1', 'a2']), lose('1a', 0, ['p0'], ['a3'])),
     prose(
@@ -113,7 +113,7 @@ const volatilePromises: Protocol = {
 
 export const forgottenPromise: Story = {
   name: 'forgotten-promise',
-  title: 'Lesson 3: a forgotten promise chooses two values',
+  title: 'Lesson 3: a forgotten promise lets two values be chosen',
   summary: 'an acceptor with a bug restarts without its promise, and two values are chosen',
   cluster: lessonCluster(2),
   protocol: volatilePromises,
@@ -131,7 +131,7 @@ export const forgottenPromise: Story = {
     ),
     moves(crash('a2'), [{ move: 'restart', node: 'a2' }]),
     claim(
-      "a2 has forgotten its promise. When p0's delayed proposal arrives, a2 sees no reason to reject it.",
+      "a2 has forgotten its promise. When p0's delayed proposal arrives, a2 does not reject it.",
       ({ maxBal }) => maxBal('a2') === -1,
     ),
     moves(deliverRequests('2a', 0, 'p0', ['a1', 'a2']), deliverResponses('2b', 0, ['a1', 'a2'], 'p0')),

@@ -6,7 +6,7 @@ import type { ByteSpan } from '@synod/tla';
 const quote = 34;
 const backslash = 92;
 
-/** Byte classes: 1 opens a bracket, 2 closes one, 3 starts a string, 4 ends an unbracketed value. */
+/** Byte classes: 1 opens an object or array, 2 closes one, 3 starts a string, 4 ends an unbracketed value. */
 const byteClasses = new Uint8Array(256);
 for (const c of '{[') byteClasses[c.charCodeAt(0)] = 1;
 for (const c of '}]') byteClasses[c.charCodeAt(0)] = 2;
