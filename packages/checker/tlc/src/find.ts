@@ -37,7 +37,8 @@ export interface FindTlcOptions {
  *
  * A jar's SHA-256 must be that of a known release or, for `TLA2TOOLS_JAR`, the value of `SYNOD_TLC_SHA256`.
  *
- * @throws InputError `no-java`, `no-tlc`, `no-such-jar`, `wrong-hash`, `wrong-environment`
+ * @throws InputError `no-java`, `no-tlc`, `no-such-jar`, `wrong-hash` (checksum mismatch), `wrong-environment` (invalid
+ * environment variable)
  */
 export async function findTlc(options: FindTlcOptions = {}): Promise<Tlc> {
   const environment = options.environment ?? process.env;

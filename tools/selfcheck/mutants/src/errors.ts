@@ -15,7 +15,10 @@ export function rethrowUnlessFromMutant(error: unknown): void {
   if (isEnvironmentError(error)) throw notEvaluatedError('the check could not run', error);
 }
 
-/** Whether Node or the operating system raised the error or one of its causes. Specifications do no I/O. */
+/**
+ * Whether Node or the operating system raised the error or one of its causes. Specifications do no I/O, so such an
+ * error is not attributed to the mutant.
+ */
 function isEnvironmentError(error: unknown): boolean {
   if (!(error instanceof Error)) return false;
   const { code = '', syscall } = error as NodeJS.ErrnoException;

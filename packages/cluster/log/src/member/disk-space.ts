@@ -16,6 +16,7 @@ interface DiskSpaceOptions {
 export interface DiskSpaceMonitor {
   /** Measures the local disk. Call it periodically. */
   check(): Promise<void>;
+  /** Whether the local disk's free space has dropped below the reserve, and has not recovered yet. */
   readonly isFull: boolean;
   /** Whether this member should stop participating: its disk is full, and the members with free space form a quorum. */
   readonly isPausedForSpace: boolean;
@@ -27,7 +28,8 @@ export interface DiskSpaceMonitor {
 }
 
 /**
- * Hysteresis: a disk counts as full until its free space exceeds the reserve by 25%. This constant caps that margin.
+ * Hysteresis: once a disk is full, it counts as full until its free space exceeds the reserve by 25%. This constant
+ * caps that margin.
  */
 const maxHysteresisBytes = 67_108_864;
 

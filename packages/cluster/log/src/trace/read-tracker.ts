@@ -82,6 +82,7 @@ export class ReadTracker {
     if (read === undefined) return;
     this.#pending.delete(key);
     if (outcome.type !== 'executed') return;
+    // `asked` and `seen` are the clock entry and the applied index when the read arrived. `index` is the read index.
     const fields = `"b":${this.#ballot},"asked":${read.clock},"seen":${read.index},"index":${outcome.index}`;
     // Reads that arrived together and got the same response are recorded as one event.
     if (fields !== this.#lastAnswer) this.#recorder.record('Answer', fields);

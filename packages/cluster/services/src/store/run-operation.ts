@@ -68,9 +68,11 @@ export function leaseNotFound(lease: number | string): CommandRejectedError {
   );
 }
 
-/** The remaining size budget of the response, and the bytes by which the store grows. */
+/** The resources that an operation needs, accumulated while it is planned. */
 interface PlanCost {
+  /** The remaining size budget of the response. */
   readonly budget: ResultBudget;
+  /** The bytes by which the store grows. */
   growthBytes: number;
   /** The bytes of all puts. The values that they replace move to the history. */
   writtenBytes: number;

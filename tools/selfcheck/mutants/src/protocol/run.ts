@@ -140,7 +140,7 @@ async function runControls(
   );
 }
 
-/** Returns 1 if a seeded bug survived, an equivalence proof is wrong, or the unmodified code was rejected. Otherwise returns 0. */
+/** Returns 1 if a seeded bug survived, an equivalence proof is wrong, or a control run failed. Otherwise returns 0. */
 export function protocolExitCode({ results, deployed: controls }: ProtocolReport): 0 | 1 {
   const allAsExpected = results.every(({ outcome }) => outcome === 'caught' || outcome === 'hidden');
   return allAsExpected && controls.every(({ isAccepted }) => isAccepted) ? 0 : 1;

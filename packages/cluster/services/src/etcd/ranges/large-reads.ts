@@ -118,7 +118,10 @@ function* totalSelectionBytes(state: State, ranges: readonly Range[]): YieldingT
   return bytes;
 }
 
-/** A transaction writes each key at most once, so an already written key is read at the next revision. */
+/**
+ * Splits an interval by the revision to read at. A transaction writes each key at most once, so an already written key
+ * is read at the next revision.
+ */
 function segmentsOf(
   interval: KeyInterval,
   revision: number,
