@@ -49,7 +49,9 @@ function parseGroups(text: string): readonly Group[] {
 
 const program = new Command('bench')
   .enablePositionalOptions()
-  .description('Benchmark Synod against TLC, measuring total process time in interleaved runs.')
+  .description(
+    'Benchmark Synod against TLC, measuring wall-clock time, including startup, in interleaved runs.',
+  )
   .addOption(
     new Option('--only <groups>', `comma-separated groups: ${groups.join(', ')}`)
       .argParser(parseGroups)

@@ -52,10 +52,12 @@ export class SeenSet {
     this.#setSlots(new Int32Array(memory.slots));
   }
 
+  /** The segment that holds a row. */
   segment(row: number): Int32Array {
     return this.#segments[row >>> segmentBits] as Int32Array;
   }
 
+  /** The offset of a row within its segment, in words. */
   start(row: number): number {
     return (row & segmentMask) * this.layout.stride;
   }
@@ -171,6 +173,6 @@ export function hashOf(words: Int32Array, at: number, width: number): number {
   for (let i = at; i < at + width; i++) {
     hash = Math.imul(((hash << 15) | (hash >>> 17)) ^ (words[i] as number), 0x9e3779b1);
   }
-  const half = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-  return half ^ (half >>> 13);
+  const mixed = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
+  return mixed ^ (mixed >>> 13);
 }

@@ -240,7 +240,7 @@ export function equal(left: Value, right: Value, span: Span): boolean {
   if (typeof left === 'number' && typeof right === 'number') return false;
   if (typeof left === 'object' && typeof right === 'object' && left.kind === right.kind && !isLazy(left)) {
     const other = right as InternedValue;
-    // Two strings, two untyped model values, or two sets of different sizes.
+    // Fast path: distinct strings, distinct untyped model values and sets of different sizes are unequal.
     if (
       left.kind <= MODEL
         ? ((left.rank | other.rank) & 1) === 0

@@ -137,9 +137,9 @@ function sorted(slots: readonly number[]): readonly number[] {
   return [...new Set(slots)].toSorted((a, b) => a - b);
 }
 
-/** Returns the command in the batch with this name. In a story, each batch has one command, and commands are proposed in slot order. */
-function commandOf({ journal: checker }: LogWorld, name: string): string {
-  if (name === 'noop') return 'no-op';
-  const slot = Number(name.split('.')[1]);
-  return checker.requests.filter(({ command }) => command !== undefined)[slot - 1]?.command ?? name;
+/** Returns the command in the batch with this ID. In a story, each batch has one command, and commands are proposed in slot order. */
+function commandOf({ journal: checker }: LogWorld, batchId: string): string {
+  if (batchId === 'noop') return 'no-op';
+  const slot = Number(batchId.split('.')[1]);
+  return checker.requests.filter(({ command }) => command !== undefined)[slot - 1]?.command ?? batchId;
 }

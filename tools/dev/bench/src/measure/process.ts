@@ -108,9 +108,10 @@ function checkResult(
   code: number | undefined,
   output: string,
 ): void {
-  const line = [command, ...args].join(' ');
-  const end = output.trim().split('\n').slice(-12).join('\n');
-  if (code !== exitCode) throw new Error(`expected exit code ${exitCode}, got ${code}: ${line}\n${end}`);
+  const commandLine = [command, ...args].join(' ');
+  const outputTail = output.trim().split('\n').slice(-12).join('\n');
+  if (code !== exitCode)
+    throw new Error(`expected exit code ${exitCode}, got ${code}: ${commandLine}\n${outputTail}`);
   if (!expectedOutput.test(output))
-    throw new Error(`the output does not match ${expectedOutput}: ${line}\n${end}`);
+    throw new Error(`the output does not match ${expectedOutput}: ${commandLine}\n${outputTail}`);
 }

@@ -40,7 +40,7 @@ export function driveText(
   return failure === undefined ? lines.join('\n') : `${failureText(failure, colours)}\n\n${lines.join('\n')}`;
 }
 
-/** Formats a failure: the message, the shortest counterexample, and why the specification does not allow it. */
+/** Formats a failure: the message, the shrunk counterexample, and why the specification does not allow it. */
 function failureText(failure: DriveFailure, colours: Colours): string {
   const { message, labels, foundIn: originalLength, report } = failure;
   const divergence = report && divergenceText(report, colours);

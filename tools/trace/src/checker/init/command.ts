@@ -8,8 +8,8 @@ synod init
 synod init checks/tickets`;
 
 export function addInit(init: Command, run: CommandRunner): void {
-  applyHelpText(init, help).action((folder: string) =>
-    run(async () => (await import('./handler.js')).initCommand(folder)),
+  applyHelpText(init, help).action((directory: string) =>
+    run(async () => (await import('./handler.js')).initCommand(directory)),
   );
   init.registeredArguments[0]?.default('synod');
 }
