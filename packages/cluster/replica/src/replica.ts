@@ -57,7 +57,7 @@ export interface ReplicaStatus {
   readonly inFlight: number;
   /** The member from which missing batches are being fetched. */
   readonly fetchingFrom: NodeId | undefined;
-  /** The bytes not known to be durable, as of the last tick. If the number only grows, the disk has stalled. */
+  /** The bytes not known to be durable, as of the last tick. If this keeps growing, the disk has stalled. */
   readonly unsyncedBytes: number;
   /** On the leader, the latest heartbeat round. */
   readonly round?: number;

@@ -1,6 +1,6 @@
 /** The stop command that ended a configuration, as executed by one of its members. */
 export interface LogEnd {
-  /** The number of commands up to the stop command, counted across all configurations. */
+  /** The number of commands before the stop command, counted across all configurations. */
   readonly index: number;
   /** The number of the next configuration. `members` lists its members. */
   readonly number: number;
@@ -18,6 +18,7 @@ export interface LogStart {
 /** A property of Members.tla that is violated at the boundary between two configurations. */
 export interface BoundaryViolation {
   readonly property: 'OneSuccessor' | 'StartedByStop' | 'SameStart';
+  /** The reason for the violation, for the report. */
   readonly because: string;
 }
 

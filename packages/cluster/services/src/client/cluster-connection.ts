@@ -38,7 +38,7 @@ const defaultTiming: DiscoveryTiming = {
   leaderGraceMs: 250,
   statusTimeoutMs: 5000,
   probeIntervalMs: 1000,
-  silenceTimeoutMs: 250,
+  readTimeoutMs: 250,
 };
 
 /**
@@ -128,7 +128,7 @@ function followLeader(discovery: LeaderDiscovery, timing: DiscoveryTiming): Clus
     connection() {
       if (isClosed) return Promise.reject(clientClosedError());
       isUsedSinceProbe = true;
-      monitor.detectSilence();
+      monitor.armReadTimer();
       if (current?.connection.isOpen === true) return current.connection;
       connecting ??= discovery
         .connectBest()
@@ -179,16 +179,16 @@ interface LeaderProbe {
    */
   probe(current: ConnectedMember): Promise<ProbeResult>;
   /** How long the member may send no data, while a response is outstanding, before it counts as unresponsive. */
-  readonly silenceTimeoutMs: number;
+  readonly readTimeoutMs: number;
 }
 
 /**
- * The factor by which the silence timeout is extended for a member that its peers still report as leader. If that
+ * The factor by which the read timeout is extended for a member that its peers still report as leader. If that
  * member has really failed, a new leader is elected within the extended timeout.
  */
 const busyLeaderFactor = 8;
 
-/** The backoff of the silence timeout resets after this long without a switch to another member. */
+/** The backoff of the read timeout resets after this long without a switch to another member. */
 const backoffResetMs = 10_000;
 
 function createLeaderProbe(discovery: LeaderDiscovery, timing: DiscoveryTiming): LeaderProbe {
@@ -198,21 +198,21 @@ function createLeaderProbe(discovery: LeaderDiscovery, timing: DiscoveryTiming):
   const recentSwitches = (): number =>
     performance.now() - switches.lastAt < backoffResetMs ? switches.count : 0;
   const prober: LeaderProbe = {
-    get silenceTimeoutMs() {
-      return timing.silenceTimeoutMs * 2 ** Math.min(recentSwitches(), 5);
+    get readTimeoutMs() {
+      return timing.readTimeoutMs * 2 ** Math.min(recentSwitches(), 5);
     },
     async probe(current) {
-      const { silenceTimeoutMs } = prober;
-      const status = await raceTimeout(requestStatus(current.connection), silenceTimeoutMs);
+      const { readTimeoutMs } = prober;
+      const status = await raceTimeout(requestStatus(current.connection), readTimeoutMs);
       if (status !== 'timeout') return findBetterMember(current, status, discovery);
-      // The silent member is dialed again too. If it responds, only the old connection is dead.
+      // The unresponsive member is dialed again too. If it responds, only the old connection is dead.
       const candidate = await discovery.connectBest().catch(() => undefined);
       const { member } = current.status;
       // If its peers still report it as leader, it may just be busy, and they would forward requests to it anyway.
       const isReportedAsLeader = candidate?.status.member !== member && candidate?.status.leader === member;
-      const isBetter = isSilent(
+      const isBetter = isUnresponsive(
         current.connection,
-        isReportedAsLeader ? busyLeaderFactor * silenceTimeoutMs : silenceTimeoutMs,
+        isReportedAsLeader ? busyLeaderFactor * readTimeoutMs : readTimeoutMs,
       );
       const result = toProbeResult({ ...current, rank: 0 }, current, candidate, isBetter);
       if (result.betterMember !== undefined)
@@ -267,8 +267,8 @@ function raceTimeout<T>(work: Promise<T>, timeoutMs: number): Promise<T | 'timeo
   });
 }
 
-function isSilent({ silenceMs = 0 }: MemberConnection, timeoutMs: number): boolean {
-  return silenceMs >= timeoutMs;
+function isUnresponsive({ readWaitMs = 0 }: MemberConnection, timeoutMs: number): boolean {
+  return readWaitMs >= timeoutMs;
 }
 
 /** Schedules leader probes: periodically, and immediately when the member stops responding. */
@@ -276,7 +276,7 @@ interface LeaderMonitor {
   probeNow(): Promise<void>;
   scheduleProbe(hasLeader: boolean): void;
   /** Call this for each request. While a response is outstanding, a probe starts if no data arrives in time. */
-  detectSilence(): void;
+  armReadTimer(): void;
   stop(): void;
 }
 
@@ -291,16 +291,16 @@ function createLeaderMonitor(
   runProbe: () => Promise<boolean>,
 ): LeaderMonitor {
   let probeTimer: ReturnType<typeof setTimeout> | undefined;
-  let silenceTimer: ReturnType<typeof setTimeout> | undefined;
+  let readTimer: ReturnType<typeof setTimeout> | undefined;
   let probesInFlight = 0;
   let failedProbes = 0;
   let isStopped = false;
-  const checkSilence = (): void => {
-    silenceTimer = undefined;
+  const checkReadTimeout = (): void => {
+    readTimer = undefined;
     const connection = current()?.connection;
-    if (isStopped || connection?.silenceMs === undefined) return;
-    if (probesInFlight === 0 && isSilent(connection, prober.silenceTimeoutMs)) void monitor.probeNow();
-    monitor.detectSilence();
+    if (isStopped || connection?.readWaitMs === undefined) return;
+    if (probesInFlight === 0 && isUnresponsive(connection, prober.readTimeoutMs)) void monitor.probeNow();
+    monitor.armReadTimer();
   };
   const monitor: LeaderMonitor = {
     async probeNow() {
@@ -318,13 +318,13 @@ function createLeaderMonitor(
         probeDelayMs(failedProbes, current(), timing),
       ).unref();
     },
-    detectSilence() {
-      silenceTimer ??= setTimeout(checkSilence, prober.silenceTimeoutMs / 2).unref();
+    armReadTimer() {
+      readTimer ??= setTimeout(checkReadTimeout, prober.readTimeoutMs / 2).unref();
     },
     stop() {
       isStopped = true;
       clearTimeout(probeTimer);
-      clearTimeout(silenceTimer);
+      clearTimeout(readTimer);
     },
   };
   return monitor;

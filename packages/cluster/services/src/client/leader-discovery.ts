@@ -14,8 +14,8 @@ export interface DiscoveryTiming {
   readonly statusTimeoutMs: number;
   /** The interval between checks for a leader change. */
   readonly probeIntervalMs: number;
-  /** How long a member may be silent during a pending request before it is probed. The probe has the same timeout. */
-  readonly silenceTimeoutMs: number;
+  /** How long a member may send no data during a pending request before it is probed. The probe has the same timeout. */
+  readonly readTimeoutMs: number;
 }
 
 /** A member that has reported its status. */

@@ -22,7 +22,7 @@ export interface MemberConnection {
   /** Whether any request or stream is pending. */
   readonly isBusy: boolean;
   /** The time since data was last received, while a response is outstanding. Undefined if no response is outstanding. */
-  readonly silenceMs: number | undefined;
+  readonly readWaitMs: number | undefined;
   /** Called when the member reports a new leader. Request the member's status for the details. */
   onLeaderChange: () => void;
   /** Resolves with the response, or with undefined if the connection is lost first. */
@@ -130,7 +130,7 @@ export function createMemberConnection(channel: ClientChannel): MemberConnection
     get isBusy() {
       return pending.size > 0;
     },
-    get silenceMs() {
+    get readWaitMs() {
       const oldest = [...pending.values()].find(({ isStream }) => !isStream);
       return oldest && activity.since(oldest.sentAt);
     },

@@ -27,7 +27,7 @@ export interface TlsFiles {
   readonly ca: string;
   /** The certificate, followed by any intermediate certificates. */
   readonly cert: string;
-  /** The certificate's private key, without a password. */
+  /** The certificate's private key, unencrypted (no passphrase). */
   readonly key: string;
 }
 
