@@ -191,8 +191,8 @@ function lowerLeniently(expression: Expression, env: Environment): Formula {
 }
 
 /** Prints an occurrence. The extra condition of `step` is conjoined to the action call, where its arguments are in scope. */
-function occurrenceOf({ call, rebuild }: ActionPath, names: PrintScope): Occurrence {
-  const local = newLocal(names.lowering, '');
+function occurrenceOf({ call, rebuild }: ActionPath, printScope: PrintScope): Occurrence {
+  const local = newLocal(printScope.lowering, '');
   const next = rebuild(localUse(local, call.span));
   let printedArguments: readonly string[] = [];
   const step = (condition: string | undefined): string => {
@@ -204,7 +204,7 @@ function occurrenceOf({ call, rebuild }: ActionPath, names: PrintScope): Occurre
       const isPrimed = printedArguments.some((argument) => argument.includes("'"));
       return isPrimed ? `(${text} /\\ ${condition})` : `(${condition} /\\ ${text})`;
     };
-    return print(next, { ...names, texts: new Map([...names.texts, [local, write]]) });
+    return print(next, { ...printScope, texts: new Map([...printScope.texts, [local, write]]) });
   };
   step(undefined);
   return { arguments: printedArguments, step };
@@ -279,7 +279,7 @@ function isAction(formula: Formula, analysis: StaticAnalysis): boolean {
 function actionParts(
   formula: Formula,
   analysis: StaticAnalysis,
-  isNext: boolean,
+  isTopLevel: boolean,
 ): readonly (readonly [Formula, ActionPath['rebuild']])[] {
   const { span } = formula;
   const guardedBy = (
@@ -297,7 +297,7 @@ function actionParts(
       // A conjunct is an action if the others are guards. If other conjuncts are primed too, it is only part of the
       // enclosing action, unless this is the next-state relation itself.
       const actions = formula.items.filter((item) => isAction(item, analysis));
-      if (!isNext && actions.length > 1) return [];
+      if (!isTopLevel && actions.length > 1) return [];
       const items = (action: Formula, step: Formula): readonly Formula[] =>
         formula.items.map((item) => (item === action ? step : item));
       return actions.map((action) => [action, (step) => ({ ...formula, items: items(action, step) })]);
@@ -307,7 +307,7 @@ function actionParts(
       return [[formula.body, (body) => ({ ...formula, body })]];
     case 'if': {
       const arms = [{ condition: formula.condition, value: formula.consequent }];
-      return actionParts({ op: 'case', arms, other: formula.alternative, span }, analysis, isNext);
+      return actionParts({ op: 'case', arms, other: formula.alternative, span }, analysis, isTopLevel);
     }
     case 'case': {
       // Like TLC, take the first arm whose condition is true.

@@ -26,14 +26,14 @@ export function packGraph(graph: StateGraph): PackedGraph {
   const tuples = new Int32Array(size * width);
   // Equal values are usually the same object, so a lookup by identity avoids most key computations.
   const idsByObject = variables.map(() => new Map<TlaValue, number>());
-  const keys = variables.map(() => new Map<string, number>());
+  const idsByKey = variables.map(() => new Map<string, number>());
   const intern = (variable: number, value: TlaValue): number => {
-    const idsByText = keys[variable] as Map<string, number>;
+    const ids = idsByKey[variable] as Map<string, number>;
     const text = key(value);
-    const number = idsByText.get(text) ?? idsByText.size;
-    idsByText.set(text, number);
-    idsByObject[variable]?.set(value, number);
-    return number;
+    const id = ids.get(text) ?? ids.size;
+    ids.set(text, id);
+    idsByObject[variable]?.set(value, id);
+    return id;
   };
   for (let state = 0; state < size; state++) {
     const values = graph.values(state);
@@ -44,7 +44,7 @@ export function packGraph(graph: StateGraph): PackedGraph {
   }
   const labels = graph.labels.map((label) => ({ ...label, parameters: label.parameters.map(key) }));
   const steps = { offsets, stepLabels, targets };
-  const components = keys.map((idsByText) => [...idsByText.keys()]);
+  const components = idsByKey.map((ids) => [...ids.keys()]);
   return { name, variables, size, initial, ...steps, generated, components, tuples, labels };
 }
 
@@ -68,12 +68,12 @@ export function unpackGraph(packed: PackedGraph): UnpackedGraph {
     })),
     values: (state) =>
       values.map((parsed, i) => {
-        const number = tuples[state * variables.length + i] as number;
-        return (parsed[number] ??= parseValue(components[i]?.[number] as string));
+        const id = tuples[state * variables.length + i] as number;
+        return (parsed[id] ??= parseValue(components[i]?.[id] as string));
       }),
     find(stateValues) {
-      const { numbers, states } = index();
-      return states.find(stateValues.map((value, i) => numbers[i]?.get(key(value)) ?? -1));
+      const { idsByKey, states } = index();
+      return states.find(stateValues.map((value, i) => idsByKey[i]?.get(key(value)) ?? -1));
     },
     findTuple: (tuple) => index().states.find(tuple),
   };
@@ -81,11 +81,11 @@ export function unpackGraph(packed: PackedGraph): UnpackedGraph {
 
 /** Indexes values by canonical text, and states by their value indices. */
 function buildIndex({ components, tuples, size }: PackedGraph): {
-  readonly numbers: readonly ReadonlyMap<string, number>[];
+  readonly idsByKey: readonly ReadonlyMap<string, number>[];
   readonly states: TupleTable;
 } {
   const width = components.length;
   const states = new TupleTable(width);
   for (let state = 0; state < size; state++) states.add(tuples.subarray(state * width, (state + 1) * width));
-  return { numbers: components.map((texts) => new Map(texts.map((text, number) => [text, number]))), states };
+  return { idsByKey: components.map((texts) => new Map(texts.map((text, id) => [text, id]))), states };
 }

@@ -76,10 +76,11 @@ export function mapCases(encoding: Encoding, value: Value, operate: (value: Valu
   if (value.kind !== 'union') return operate(value);
   return value.cases
     .map(([guard, item]) => [guard, encoding.withGuard([], guard, () => operate(item))] as const)
-    .reduceRight<Value>((rest, [guard, result]) => choice(encoding, guard, result, rest), undefinedValue);
+    .reduceRight<Value>((rest, [guard, result]) => valueIte(encoding, guard, result, rest), undefinedValue);
 }
 
-export function testCases(encoding: Encoding, value: Value, test: (value: Value) => Term): Term {
+/** Whether `test` holds for the case of a union whose guard is true. False for the undefined value. */
+export function someCase(encoding: Encoding, value: Value, test: (value: Value) => Term): Term {
   if (value.kind !== 'union') return value.kind !== 'undefined' && test(value);
   return anyOf(value.cases.map(([guard, item]) => shortCircuitAnd(encoding, guard, () => test(item))));
 }
@@ -87,7 +88,7 @@ export function testCases(encoding: Encoding, value: Value, test: (value: Value)
 /** IF, which evaluates only the branches that can be taken. */
 export function branch(encoding: Encoding, condition: Term, a: () => Value, b: () => Value): Value {
   if (typeof condition === 'boolean') return condition ? a() : b();
-  return choice(
+  return valueIte(
     encoding,
     condition,
     encoding.withGuard([], condition, a),
@@ -102,7 +103,7 @@ const casesOf = (guard: Term, value: Value): (readonly [Term, Value])[] =>
   value.kind === 'union' ? value.cases.map(([inner, item]) => [and(guard, inner), item]) : [[guard, value]];
 
 /** `a` if the condition holds, and `b` otherwise. */
-export function choice(encoding: Encoding, condition: Term, a: Value, b: Value): Value {
+export function valueIte(encoding: Encoding, condition: Term, a: Value, b: Value): Value {
   if (condition === true || b.kind === 'undefined' || a === b) return a;
   if (condition === false || a.kind === 'undefined') return b;
   if (a.kind === 'scalar' && b.kind === 'scalar' && a.sort === b.sort)
@@ -110,10 +111,10 @@ export function choice(encoding: Encoding, condition: Term, a: Value, b: Value):
       ? boolean(booleanIte(condition, a.term, b.term))
       : scalar(a.sort, ite(condition, a.term, b.term));
   if (isAtom(a) && isAtom(b)) encoding.merge(a.sort, b.sort);
-  if (a.kind === 'set' && b.kind === 'set') return choiceOfSets(encoding, condition, a, b);
+  if (a.kind === 'set' && b.kind === 'set') return setIte(encoding, condition, a, b);
   if (a.kind === 'record' && b.kind === 'record' && haveSameFields(a, b)) {
     const fields = mapFields(a.fields, (field, name) =>
-      choice(encoding, condition, field, b.fields.get(name) as Value),
+      valueIte(encoding, condition, field, b.fields.get(name) as Value),
     );
     return { ...a, fields };
   }
@@ -128,13 +129,13 @@ export function choice(encoding: Encoding, condition: Term, a: Value, b: Value):
       );
     if (f.length !== undefined && g.length !== undefined)
       return sequence(encoding, ite(condition, f.length, g.length), at);
-    return { kind: 'function', domain: choice(encoding, condition, f.domain, g.domain) as SetValue, at };
+    return { kind: 'function', domain: valueIte(encoding, condition, f.domain, g.domain) as SetValue, at };
   }
   const cases = [...casesOf(condition, a), ...casesOf(not(condition), b)];
   return { kind: 'union', cases: cases.filter(([guard]) => guard !== false) };
 }
 
-function choiceOfSets(encoding: Encoding, condition: Term, a: SetValue, b: SetValue): SetValue {
+function setIte(encoding: Encoding, condition: Term, a: SetValue, b: SetValue): SetValue {
   const both = <T>(evaluate: (set: SetValue, guard: Term) => T): [T, T] => [
     encoding.withGuard([], condition, () => evaluate(a, condition)),
     encoding.withGuard([], not(condition), () => evaluate(b, not(condition))),
@@ -158,9 +159,9 @@ const tagRank = ([, field]: readonly [string, Value]): number =>
 
 export function equal(encoding: Encoding, a: Value, b: Value): Term {
   if (a.kind === 'union' || a.kind === 'undefined')
-    return testCases(encoding, a, (item) => equal(encoding, item, b));
+    return someCase(encoding, a, (item) => equal(encoding, item, b));
   if (b.kind === 'union' || b.kind === 'undefined')
-    return testCases(encoding, b, (item) => equal(encoding, a, item));
+    return someCase(encoding, b, (item) => equal(encoding, a, item));
   if (a === b || haveSameBox(a, b)) return true;
   if (a.kind === 'scalar' && b.kind === 'scalar' && a.sort === b.sort)
     return a.sort === 'Bool' ? iff(a.term, b.term) : equals(a.term, b.term);
@@ -256,7 +257,7 @@ export function every(encoding: Encoding, set: SetValue, test: (element: Value) 
 }
 
 export function member(encoding: Encoding, value: Value, set: SetValue): Term {
-  return testCases(encoding, value, set.has);
+  return someCase(encoding, value, set.has);
 }
 
 /**
@@ -336,7 +337,7 @@ export function asFunction(encoding: Encoding, value: FunctionValue | RecordValu
   const at = (argument: Value): Value =>
     [...value.fields].reduceRight<Value>(
       (rest, [name, field]) =>
-        choice(encoding, equal(encoding, argument, fieldKey(value, name)), field, rest),
+        valueIte(encoding, equal(encoding, argument, fieldKey(value, name)), field, rest),
       undefinedValue,
     );
   if (value.isTuple) return sequence(encoding, value.fields.size, at);
@@ -344,7 +345,7 @@ export function asFunction(encoding: Encoding, value: FunctionValue | RecordValu
 }
 
 export function asBoolean(encoding: Encoding, value: Value): Term {
-  return testCases(encoding, value, (item) => {
+  return someCase(encoding, value, (item) => {
     if (item.kind === 'scalar' && item.sort === 'Bool') return item.term;
     if (isAtom(item)) return equal(encoding, item, boolean(true));
     fail(encoding, 'the value is a Boolean');

@@ -11,7 +11,7 @@ import {
   mapCases,
   member,
   sequence,
-  testCases,
+  someCase,
 } from './core.js';
 import type { Encoding } from './encoding.js';
 import { choose, lengthsOf, union } from './sets.js';
@@ -64,7 +64,7 @@ export function domainOf(encoding: Encoding, value: Value): Value {
 }
 
 export function isTupleOf(encoding: Encoding, value: Value, length: number): Term {
-  return testCases(encoding, value, (item) => {
+  return someCase(encoding, value, (item) => {
     if (item.kind === 'record') return item.isTuple && item.fields.size === length;
     return item.kind === 'function' && equal(encoding, item.domain, interval(encoding, 1, length));
   });

@@ -15,7 +15,6 @@ import {
 import { flatten } from './abstraction.js';
 import {
   asFunction,
-  choice,
   equal,
   every,
   isSubset,
@@ -24,8 +23,9 @@ import {
   member,
   sequence,
   shortCircuitAnd,
+  someCase,
   string,
-  testCases,
+  valueIte,
 } from './core.js';
 import type { Encoding } from './encoding.js';
 import { shapeKey } from './shape.js';
@@ -57,7 +57,7 @@ export function symbolic(
 ): Value {
   return shapes.reduceRight<Value>((rest, shape, index) => {
     const value = symbolicOfShape(encoding, shape, shapes.length === 1 ? name : `${name}|${index}`, args);
-    return choice(encoding, encoding.apply(`${name}#is${index}`, args, 'Bool'), value, rest);
+    return valueIte(encoding, encoding.apply(`${name}#is${index}`, args, 'Bool'), value, rest);
   }, undefinedValue);
 }
 
@@ -170,7 +170,7 @@ function comprehension(encoding: Encoding, sort: Sort, unbox: (index: Term) => V
 
 /** Whether a value can be represented by {@link symbolic} with these shapes. False negatives are possible. */
 export function fitsShapes(encoding: Encoding, value: Value, shapes: readonly Shape[]): Term {
-  return testCases(encoding, value, (item) => anyOf(shapes.map((shape) => fitsShape(encoding, item, shape))));
+  return someCase(encoding, value, (item) => anyOf(shapes.map((shape) => fitsShape(encoding, item, shape))));
 }
 
 function fitsShape(encoding: Encoding, value: Value, shape: Shape): Term {

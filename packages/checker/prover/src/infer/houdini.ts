@@ -76,7 +76,7 @@ export async function houdini(
     solver,
   );
   if (survivors === undefined) return undefined;
-  // Delta debugging: drop ever smaller chunks, starting with the longest clauses, until no single one can be dropped.
+  // Delta debugging: drop ever smaller chunks, starting with the longest clauses, until no single clause can be dropped.
   for (
     let chunk = Math.ceil(survivors.length / 4);
     chunk >= 1;

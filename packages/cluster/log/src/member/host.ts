@@ -2,7 +2,7 @@ import type { LogEffect, LogInput, LogStep, Replica } from '@synod/replica';
 import type { LogStore } from '../store.js';
 import type { MemberTrace } from '../trace/rotating-trace.js';
 
-/** An effect that the host passes to `perform`. It handles `action` (a trace event) and `remind` (a timer request) itself. */
+/** An effect that the host passes to `perform`. The host handles `action` (a trace event) and `remind` (a timer request) itself. */
 export type ExternalEffect = Exclude<LogEffect, { readonly type: 'action' | 'remind' }>;
 
 /** The delay of the replica's `remind` timer, which detects slow followers. */

@@ -54,8 +54,8 @@ export const productionProtocol: Protocol = {
 interface WalContents {
   readonly records: readonly LogRecord[];
   /**
-   * The state of the tail. `torn`: a crash interrupted the last write. `damaged`: corruption that a crash cannot
-   * explain.
+   * The state of the tail. `whole`: intact. `torn`: a crash interrupted the last write. `damaged`: corruption that a
+   * crash cannot explain.
    */
   readonly rest: 'whole' | 'torn' | 'damaged';
 }

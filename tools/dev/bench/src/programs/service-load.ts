@@ -12,7 +12,8 @@ import { printAcknowledgements, runClosedLoop, type SendRequest } from './load-c
 import { reportStalls } from './stalls.js';
 import { tlsOptions } from './tls-options.js';
 
-// The load generator for the key-value store. It has the same options and output as etcd/load.go.
+// The load generator for the key-value store. Apart from `fill` and `probe`, it has the same options and output as
+// etcd/load.go.
 const { values } = parseArgs({
   options: {
     endpoints: { type: 'string', default: '' },

@@ -79,6 +79,7 @@ export function studyJson({ rows, exitCode, seconds }: StudyResult): string {
         depth,
         differs: differences,
         ...verdictsJson(graph, failures),
+        // The verdicts under an eventually stable leader, if the algorithm has a leader.
         oneLeader: stableLeaderFailures && verdictsJson(graph, stableLeaderFailures),
       };
     }),
