@@ -44,7 +44,7 @@ Measure how many of a specification's actions, transitions and states a set of t
 --min-actions <percent>  exit with 1 if action coverage is below this threshold
 --min-steps <percent>    exit with 1 if transition coverage is below this threshold
 --min-states <percent>   exit with 1 if state coverage is below this threshold
---all                    show all paths to uncovered transitions, not only the first few
+--all                    show a shortest path to every uncovered transition, not only the first few
 --json                   print the report as JSON
 --out <file>             write the JSON report to this file
 --html <file>            write an HTML report to this file

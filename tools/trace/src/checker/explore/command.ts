@@ -16,7 +16,7 @@ Model-check a TLA+ specification: explore all reachable states, and check the in
 --symmetry                enable symmetry reduction over model values; SYMMETRY in the cfg file works without this option
 --always-possible <name>  check that a state in which this definition is TRUE is reachable from every state; a non-empty set counts as TRUE
 --without <actions>       with --always-possible: actions that may occur but must not be needed to reach that state, such as crashes
---unfair                  for each property with <>, ~> or fairness: show a cycle that would violate it, and the fairness condition that excludes the cycle
+--unfair                  for each liveness property: show a cycle that would violate it, and the fairness condition that excludes the cycle
 --until <name>            instead of checking, find the shortest path to a state in which this definition is TRUE; exit with 0 if there is one, 1 if not
 --limit <n>               stop after this many distinct states
 --timeout <seconds>       stop after this many seconds

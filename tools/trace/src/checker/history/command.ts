@@ -8,9 +8,9 @@ Check histories of concurrent client operations for linearizability. A history i
 --object <name>           object type: register, store, lock, mutex, queue, unordered-queue, set, or a .js file with a custom model (default: inferred from the operation names) (formerly --model)
 --initial <value>         initial value of the register, or of each key
 --independent             treat values as [key value] pairs, and check each key separately
---picture <file>          draw the counterexample to this SVG file
+--picture <file>          write a diagram of the counterexample to this SVG file
 --timeout <seconds>       stop after this many seconds (default: 60)
---max-configurations <n>  stop when the search must store more than n configurations (default: 1000000)
+--max-configurations <n>  stop when the search must store more than n search states (default: 1000000)
 --json                    print the result as JSON
 synod history history.edn --picture violation.svg`,
   async ({ color }, files: string[], options: Omit<HistoryOptions, 'color'>) =>

@@ -39,7 +39,7 @@ watch <key>  print each change to a key until you press Ctrl-C
 --progress  also print progress notifications (the revision that the watch has reached), at the start and after many changes to other keys
 synod kv watch users/ --prefix
 
-txn [file]  run an atomic conditional transaction from a JSON file
+txn [file]  run an atomic conditional transaction from a JSON file or stdin
 synod kv txn order.json
 
 compact <revision>  discard the history before a revision

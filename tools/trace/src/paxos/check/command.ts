@@ -3,7 +3,7 @@ import type { CheckOptions } from './handler.js';
 
 export const addCheck: CommandDefinition = defineCommand(
   `
-Check the Paxos specifications against their transcriptions (line-by-line translations to TypeScript). A specification and its transcription must both have the same states and transitions as TLC's state graph. Exit codes: 0 conforms, 1 diverges (the first divergence is printed), 2 inconclusive or error.
+Check the transcriptions (line-by-line translations to TypeScript) against the Paxos specifications. A specification and its transcription must both have the same states and transitions as TLC's state graph. Exit codes: 0 conforms, 1 diverges (the first divergence is printed), 2 inconclusive or error.
 [model...]      the models to check; see "synod models" (default: the Paxos models, except the largest)
 --tlc           run TLC instead of using its bundled results (requires Java) (formerly --live)
 --fresh         ignore cached results and check everything again

@@ -34,7 +34,7 @@ log-acceptor/forgotten-is-free (a log on three nodes that are cut off and crash)
 - base: state.base
 + base: 0
 
-log-acceptor/votes-wiped (a log on three nodes): Also discards its votes for slots after the snapshot.
+log-acceptor/votes-wiped (a log on three nodes): Compaction also discards its votes for slots after the snapshot.
 @ snapshots.js compactVotes
 - if (slot <= lastSlot)
 + if (true)
