@@ -13,11 +13,8 @@ const actions = {
 
 /** @param workspace the directory that contains `specs` and `packages` */
 export async function actionTexts(workspace) {
-  const folders = { Consensus: 'consensus', Voting: 'voting', Paxos: 'paxos' };
-  const packages = Object.entries(folders).map(([name, folder]) => [
-    name,
-    join(workspace, 'packages', folder),
-  ]);
+  const dirs = { Consensus: 'consensus', Voting: 'voting', Paxos: 'paxos' };
+  const packages = Object.entries(dirs).map(([name, dir]) => [name, join(workspace, 'packages', dir)]);
   const { references } = await compareText(join(workspace, 'specs'), Object.fromEntries(packages));
   const descriptions = JSON.parse(
     readFileSync(join(import.meta.dirname, 'conjunct-descriptions.json'), 'utf8'),
@@ -117,10 +114,10 @@ function functionLines(text, first) {
 
 /** The functions of `@synod/roles` that have a `@spec` tag. */
 function productionFunctions(workspace) {
-  const folder = join(workspace, 'packages/cluster/roles/src');
-  const files = readdirSync(folder, { recursive: true }).filter((file) => /(?<!\.test)\.ts$/.test(file));
+  const dir = join(workspace, 'packages/cluster/roles/src');
+  const files = readdirSync(dir, { recursive: true }).filter((file) => /(?<!\.test)\.ts$/.test(file));
   return files.toSorted().flatMap((file) => {
-    const text = readFileSync(join(folder, file), 'utf8');
+    const text = readFileSync(join(dir, file), 'utf8');
     return [...text.matchAll(/@spec (\w+!\w+)(?: \(\w+\))?\n/g)].map(({ 1: action, index }) => {
       const first = text.slice(0, index).split('\n').length;
       return { action, file: `packages/cluster/roles/src/${file}`, lines: functionLines(text, first) };

@@ -10,11 +10,11 @@ const packageDir = import.meta.dirname;
 const workspace = resolve(packageDir, '../..');
 
 /** Reads the .tla and .cfg files of a directory, keyed by file name. */
-const readSpecs = (folder) =>
+const readSpecs = (dir) =>
   Object.fromEntries(
-    readdirSync(join(workspace, folder))
+    readdirSync(join(workspace, dir))
       .filter((file) => /\.(?:tla|cfg)$/.test(file))
-      .map((file) => [file, readFileSync(join(workspace, folder, file), 'utf8')]),
+      .map((file) => [file, readFileSync(join(workspace, dir, file), 'utf8')]),
   );
 
 const { outputFiles } = await build({

@@ -14,11 +14,11 @@ export function createUrlRewriter({ workspace, bundle, entries, dependencies }) 
   const pattern = /new URL\((['"])(\.[^'"]+)\1, import\.meta\.url\)|import\.meta\.url/g;
 
   function urlOf(file) {
-    const [, folder, pathInPackage] = /^(.*?)\/((?:dist|library|src|package\.json)\b.*)$/.exec(
+    const [, dir, pathInPackage] = /^(.*?)\/((?:dist|library|src|package\.json)\b.*)$/.exec(
       relative(workspace, file),
     );
-    if (join(workspace, folder) === import.meta.dirname) return ['import.meta.url', relative(bundle, file)];
-    const { name } = JSON.parse(readFileSync(join(workspace, folder, 'package.json'), 'utf8'));
+    if (join(workspace, dir) === import.meta.dirname) return ['import.meta.url', relative(bundle, file)];
+    const { name } = JSON.parse(readFileSync(join(workspace, dir, 'package.json'), 'utf8'));
     if (!Object.hasOwn(dependencies, name)) {
       throw new Error(
         `${file} uses import.meta.url: add ${name} to the dependencies of tools/trace/package.json`,

@@ -8,12 +8,12 @@ import { rules } from '../src/protocol.ts';
 import { model } from './model.ts';
 
 const participants = ['p1', 'p2', 'p3'];
-const folder = mkdtempSync(join(tmpdir(), 'two-phase-commit-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const dir = mkdtempSync(join(tmpdir(), 'two-phase-commit-'));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 /** Runs of the program, which vary in the participants that vote no and in the order of message delivery. */
 const runs = Array.from({ length: 200 }, (_, seed) => {
-  const out = join(folder, `${seed}`);
+  const out = join(dir, `${seed}`);
   mkdirSync(out);
   const unable = participants.filter((_, index) => (seed >> index) & 1);
   runInOneProcess({ participants, unable, rules, seed, out });

@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const folder = join(import.meta.dirname, 'library');
-const texts = readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), 'utf8')]);
+const dir = join(import.meta.dirname, 'library');
+const texts = readdirSync(dir).map((file) => [file, readFileSync(join(dir, file), 'utf8')]);
 writeFileSync(
   join(import.meta.dirname, 'dist/library.js'),
   `const texts = new Map(${JSON.stringify(texts)});\nexport const libraryText = async (file) => texts.get(file);\n`,

@@ -43,28 +43,28 @@ export function folderOf({ specs }: Project, { folder = '' }: Pick<ModelEntry, '
  * @throws InputError if the model list is missing or invalid
  */
 export async function openProject(root: string | undefined): Promise<Project> {
-  const folder = root === undefined ? bundledRoot() : resolve(root);
-  const list = join(folder, 'specs', 'models.json');
+  const dir = root === undefined ? bundledRoot() : resolve(root);
+  const list = join(dir, 'specs', 'models.json');
   return {
-    root: folder,
-    specs: join(folder, 'specs'),
-    traces: join(folder, 'traces', 'tlc'),
+    root: dir,
+    specs: join(dir, 'specs'),
+    traces: join(dir, 'traces', 'tlc'),
     models: await readModels(list),
   };
 }
 
 function bundledRoot(): string {
-  let folder = dirname(fileURLToPath(import.meta.url));
-  while (!existsSync(join(folder, 'specs', 'models.json'))) {
-    const parent = dirname(folder);
-    if (parent === folder) {
+  let dir = dirname(fileURLToPath(import.meta.url));
+  while (!existsSync(join(dir, 'specs', 'models.json'))) {
+    const parent = dirname(dir);
+    if (parent === dir) {
       const message =
         'cannot find the bundled specifications; use --project with a directory that contains specs/models.json';
       throw new InputError('no-project', message);
     }
-    folder = parent;
+    dir = parent;
   }
-  return folder;
+  return dir;
 }
 
 async function readModels(file: string): Promise<readonly ModelEntry[]> {

@@ -31,22 +31,22 @@ function write() {
   const manifest = { ...JSON.parse(readFileSync(file, 'utf8')), ...rootManifest(root) };
   writeFileSync(file, `${JSON.stringify(manifest, undefined, 2)}\n`);
   for (const report of staleReports()) rmSync(join(root, report));
-  return printErrors(reports().flatMap((entry) => writeReport(entry, join(root, entry.folder, 'api'))));
+  return printErrors(reports().flatMap((entry) => writeReport(entry, join(root, entry.dir, 'api'))));
 }
 
 function check() {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-api-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-api-'));
   try {
     const problems = reports().flatMap((entry) => [
-      ...writeReport(entry, folder),
-      ...describeDifference(join(entry.folder, 'api', `${entry.report}.api.md`), folder),
+      ...writeReport(entry, dir),
+      ...describeDifference(join(entry.dir, 'api', `${entry.report}.api.md`), dir),
     ]);
     const stale = staleReports().map(
       (file) => `${file} does not belong to any entry point; run "npm run api" to delete it`,
     );
     return printErrors([...problems, ...stale]);
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   }
 }
 
@@ -56,9 +56,9 @@ function printErrors(messages) {
 }
 
 /** Describes the first line in which a committed report differs from the new one. */
-function describeDifference(file, folder) {
+function describeDifference(file, dir) {
   const committed = lines(join(root, file));
-  const generated = lines(join(folder, basename(file)));
+  const generated = lines(join(dir, basename(file)));
   const mismatch = generated.findIndex((line, index) => line !== committed[index]);
   if (mismatch === -1 && generated.length === committed.length) return [];
   const line = mismatch === -1 ? generated.length : mismatch;
@@ -72,9 +72,9 @@ function lines(path) {
 
 /** The entry points with the names of their reports: the report for `synod/tla/node` is tla-node.api.md. */
 function reports() {
-  return entryPoints(root).map(({ name, folder, types }) => ({
-    folder,
-    declarations: join(root, folder, types),
+  return entryPoints(root).map(({ name, dir, types }) => ({
+    dir,
+    declarations: join(root, dir, types),
     report: name.split('/').slice(1).join('-'),
   }));
 }
@@ -87,10 +87,10 @@ function compilerState(config) {
 }
 
 /** Writes the report of an entry point to a directory, and returns the problems in its declarations. */
-function writeReport({ folder, declarations, report }, outputFolder) {
-  mkdirSync(outputFolder, { recursive: true });
+function writeReport({ dir, declarations, report }, outputDir) {
+  mkdirSync(outputDir, { recursive: true });
   const problems = [];
-  const config = configuration({ folder, declarations, report }, outputFolder);
+  const config = configuration({ dir, declarations, report }, outputDir);
   Extractor.invoke(config, {
     localBuild: true,
     compilerState: compilerState(config),
@@ -102,12 +102,12 @@ function writeReport({ folder, declarations, report }, outputFolder) {
         problems.push(message.formatMessageWithLocation(root));
     },
   });
-  rmSync(join(outputFolder, 'temporary'), { recursive: true, force: true });
+  rmSync(join(outputDir, 'temporary'), { recursive: true, force: true });
   return problems;
 }
 
-function configuration({ folder, declarations, report }, outputFolder) {
-  const projectFolder = join(root, folder);
+function configuration({ dir, declarations, report }, outputDir) {
+  const projectDir = join(root, dir);
   const options = {
     target: 'ES2023',
     lib: ['ES2023'],
@@ -119,9 +119,9 @@ function configuration({ folder, declarations, report }, outputFolder) {
     skipLibCheck: true,
   };
   return ExtractorConfig.prepare({
-    packageJsonFullPath: join(projectFolder, 'package.json'),
+    packageJsonFullPath: join(projectDir, 'package.json'),
     configObject: {
-      projectFolder,
+      projectFolder: projectDir,
       mainEntryPointFilePath: declarations,
       newlineKind: 'lf',
       // API Extractor bundles TypeScript 6, which may not support every option in tsconfig.base.json.
@@ -129,8 +129,8 @@ function configuration({ folder, declarations, report }, outputFolder) {
       apiReport: {
         enabled: true,
         reportFileName: report,
-        reportFolder: outputFolder,
-        reportTempFolder: join(outputFolder, 'temporary'),
+        reportFolder: outputDir,
+        reportTempFolder: join(outputDir, 'temporary'),
         // A change to an unexported type that an exported one uses is also an API change.
         includeForgottenExports: true,
       },
@@ -154,13 +154,13 @@ function configuration({ folder, declarations, report }, outputFolder) {
 
 /** The reports of entry points that no longer exist. */
 function staleReports() {
-  const expected = new Set(reports().map(({ folder, report }) => join(folder, 'api', `${report}.api.md`)));
+  const expected = new Set(reports().map(({ dir, report }) => join(dir, 'api', `${report}.api.md`)));
   return publishedPackages(root)
-    .flatMap(({ folder }) => reportsIn(folder).map((name) => join(folder, 'api', name)))
+    .flatMap(({ dir }) => reportsIn(dir).map((name) => join(dir, 'api', name)))
     .filter((file) => !expected.has(file));
 }
 
-function reportsIn(folder) {
-  const api = join(root, folder, 'api');
+function reportsIn(dir) {
+  const api = join(root, dir, 'api');
   return existsSync(api) ? readdirSync(api) : [];
 }

@@ -26,21 +26,21 @@ export async function assemble(root) {
   const manifests = new Map(packages.map(({ manifest }) => [manifest.name, manifest]));
   // Write to a staging directory first, because another process may be packing dist/.
   const staged = join(root, `node_modules/.synod/dist-${process.pid}`);
-  for (const { folder, manifest } of packages) {
-    const name = basename(folder);
+  for (const { dir, manifest } of packages) {
+    const name = basename(dir);
     const hasSourceMaps = packagesWithMaps.has(name);
-    const types = reachableDeclarations(join(root, folder), manifest);
-    for (const file of publishedFiles(join(root, folder, 'dist'), hasSourceMaps)) {
-      if (file.endsWith('.d.ts') && !types.has(join(root, folder, 'dist', file))) continue;
-      const from = join(root, folder, 'dist', file);
+    const types = reachableDeclarations(join(root, dir), manifest);
+    for (const file of publishedFiles(join(root, dir, 'dist'), hasSourceMaps)) {
+      if (file.endsWith('.d.ts') && !types.has(join(root, dir, 'dist', file))) continue;
+      const from = join(root, dir, 'dist', file);
       const to = join(staged, name, 'dist', file);
       mkdirSync(dirname(to), { recursive: true });
       const isText = /\.(?:[cm]?js|d\.ts|map)$/.test(file);
       if (isText)
-        writeFileSync(to, relocate(readFileSync(from, 'utf8'), { file, folder, manifests, hasSourceMaps }));
+        writeFileSync(to, relocate(readFileSync(from, 'utf8'), { file, dir, manifests, hasSourceMaps }));
       else copyFileSync(from, to);
     }
-    const library = join(root, folder, 'library');
+    const library = join(root, dir, 'library');
     if (existsSync(library)) cpSync(library, join(staged, name, 'library'), { recursive: true });
     writeFileSync(join(staged, name, 'package.json'), innerManifest(manifest));
   }
@@ -51,11 +51,11 @@ export async function assemble(root) {
 /**
  * Replaces a directory without exposing a partial one. If another process does the same concurrently, its copy may win.
  */
-function replace(folder, staged) {
+function replace(dir, staged) {
   const old = `${staged}-old`;
   for (const [from, to] of [
-    [folder, old],
-    [staged, folder],
+    [dir, old],
+    [staged, dir],
   ]) {
     try {
       renameSync(from, to);
@@ -66,19 +66,17 @@ function replace(folder, staged) {
   for (const leftover of [old, staged]) rmSync(leftover, { recursive: true, force: true });
 }
 
-function publishedFiles(folder, hasSourceMaps) {
-  if (!existsSync(folder)) throw new Error(`${folder} has not been built`);
+function publishedFiles(dir, hasSourceMaps) {
+  if (!existsSync(dir)) throw new Error(`${dir} has not been built`);
   const excluded = hasSourceMaps ? /\.tsbuildinfo$|\.d\.ts\.map$/ : /\.tsbuildinfo$|\.map$/;
-  return readdirSync(folder, { recursive: true, withFileTypes: true })
+  return readdirSync(dir, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && !excluded.test(entry.name))
-    .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll('\\', '/'));
+    .map((entry) => relative(dir, join(entry.parentPath, entry.name)).replaceAll('\\', '/'));
 }
 
 /** The declaration files reachable from a package's entry points. The rest (about two thirds) cannot be imported. */
-function reachableDeclarations(folder, { exports }) {
-  const reachable = new Set(
-    Object.values(exports).flatMap(({ types }) => (types ? [join(folder, types)] : [])),
-  );
+function reachableDeclarations(dir, { exports }) {
+  const reachable = new Set(Object.values(exports).flatMap(({ types }) => (types ? [join(dir, types)] : [])));
   // Iterating a set also visits the elements added meanwhile.
   for (const file of reachable) {
     for (const [, name] of readFileSync(file, 'utf8').matchAll(/['"](\.\.?\/[^'"]+)\.js['"]/g)) {
@@ -96,10 +94,10 @@ function innerManifest({ version, type, sideEffects, imports, dependencies = {} 
 }
 
 /** Rewrites a compiled file or its source map for its place in `synod`. */
-function relocate(text, { file, folder, manifests, hasSourceMaps }) {
+function relocate(text, { file, dir, manifests, hasSourceMaps }) {
   /** The relative path from the file to the directory that contains all packages. */
   const up = '../'.repeat(file.split('/').length + 1);
-  if (file.endsWith('.map')) return text.replace(/"(?:\.\.\/)+src\//g, `"${up}../${folder}/src/`);
+  if (file.endsWith('.map')) return text.replace(/"(?:\.\.\/)+src\//g, `"${up}../${dir}/src/`);
   const moved = rewriteImports(text, up, manifests);
   return hasSourceMaps && !file.endsWith('.d.ts')
     ? moved

@@ -30,7 +30,7 @@ export function install(scope) {
 
 /**
  * Installs Z3 for `synod prove`, unless the whole workspace is installed. Z3 is too large for a CLI-only installation, and pnpm cannot
- * add a single dependency to a filtered installation, so it gets a folder of its own.
+ * add a single dependency to a filtered installation, so it gets a separate directory.
  *
  * @returns the environment variables that let the prover find Z3
  */
@@ -38,14 +38,14 @@ export function installSolver() {
   if (existsSync(join(root, 'node_modules/z3-solver'))) return {};
   const manifest = JSON.parse(readFileSync(join(root, 'packages/checker/prover/package.json'), 'utf8'));
   const version = manifest.peerDependencies['z3-solver'];
-  const folder = join(root, 'node_modules/.synod', `z3-solver-${version}`);
+  const dir = join(root, 'node_modules/.synod', `z3-solver-${version}`);
   // npm writes its hidden lockfile last, so an interrupted installation is repeated.
-  if (!existsSync(join(folder, 'node_modules/.package-lock.json'))) {
+  if (!existsSync(join(dir, 'node_modules/.package-lock.json'))) {
     console.error('synod: installing the Z3 solver …');
-    const options = ['--prefix', folder, '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'];
+    const options = ['--prefix', dir, '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'];
     runQuietly('the installation of Z3', 'npm', ['install', ...options, `z3-solver@${version}`]);
   }
-  return { NODE_PATH: join(folder, 'node_modules') };
+  return { NODE_PATH: join(dir, 'node_modules') };
 }
 
 /** @param {import('./stamps.mjs').Scope} scope */

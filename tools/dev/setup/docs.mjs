@@ -10,7 +10,7 @@ const output = resolve(process.argv[2] ?? join(root, 'api-docs'));
 const names = new Map(
   entryPoints(root)
     .filter(({ name }) => recommendedEntryPoints.includes(name))
-    .map(({ name, folder, types }) => [join(root, folder, types), name]),
+    .map(({ name, dir, types }) => [join(root, dir, types), name]),
 );
 
 const { options: compilerOptions } = TypeScript.convertCompilerOptionsFromJson(

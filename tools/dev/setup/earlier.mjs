@@ -12,15 +12,15 @@ const git = (...args) => execFileSync('git', args, { stdio: ['ignore', 'ignore',
 
 const root = resolve(dirname(fileURLToPath(import.meta.url)), '../../..');
 const [commit = defaultCommit] = process.argv.slice(2);
-const folder = join(root, 'node_modules/.cache/synod-earlier', commit);
+const dir = join(root, 'node_modules/.cache/synod-earlier', commit);
 
-if (!existsSync(join(folder, 'built'))) {
-  rmSync(folder, { recursive: true, force: true });
-  git('clone', '--quiet', '--shared', root, folder);
-  git('-C', folder, 'checkout', '--quiet', commit);
+if (!existsSync(join(dir, 'built'))) {
+  rmSync(dir, { recursive: true, force: true });
+  git('clone', '--quiet', '--shared', root, dir);
+  git('-C', dir, 'checkout', '--quiet', commit);
   // `./synod` installs and builds first. Its output goes to stderr, because stdout is for the directory.
-  const { status } = spawnSync(join(folder, 'synod'), ['--help'], { stdio: ['ignore', 2, 2] });
+  const { status } = spawnSync(join(dir, 'synod'), ['--help'], { stdio: ['ignore', 2, 2] });
   if (status !== 0) process.exit(2);
-  execFileSync('touch', [join(folder, 'built')]);
+  execFileSync('touch', [join(dir, 'built')]);
 }
-console.log(folder);
+console.log(dir);

@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { packageFolders } from './packages.mjs';
+import { packageDirs } from './packages.mjs';
 
 const root = resolve(import.meta.dirname, '../../..');
 const all = JSON.parse(readFileSync(join(import.meta.dirname, 'faults.json'), 'utf8'));
@@ -15,15 +15,15 @@ process.exitCode = main();
 
 function main() {
   if (faults.length === 0) return fail(`no seeded bug is in a file whose path contains "${process.argv[2]}"`);
-  const folder = mkdtempSync(join(tmpdir(), 'synod-faults-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-faults-'));
   try {
-    copyRepository(folder);
+    copyRepository(dir);
     // The tests must pass on the unmodified code, or a failure would not show that a bug was detected.
-    const failing = run(folder, [...new Set(faults.map(({ test }) => test))]);
+    const failing = run(dir, [...new Set(faults.map(({ test }) => test))]);
     if (failing !== 0)
       return fail('the tests failed or did not run on the unmodified code; run "npm test" first');
     const results = faults.map((fault) => {
-      const verdict = verdictOf(folder, fault);
+      const verdict = verdictOf(dir, fault);
       console.log(`${verdict.padEnd(14)} ${fault.file}: ${fault.breaks}`);
       return { verdict };
     });
@@ -32,28 +32,28 @@ function main() {
     if (count('SURVIVED') > 0) return 1;
     return count('detected') === results.length ? 0 : 2;
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   }
 }
 
 /** Injects a bug, and runs the test that is listed for it and then all quick tests of its package. */
-function verdictOf(folder, { file, before, after, test }) {
-  const path = join(folder, file);
+function verdictOf(dir, { file, before, after, test }) {
+  const path = join(dir, file);
   const text = readFileSync(path, 'utf8');
   if (text.split(before).length !== 2) return 'stale patch';
   writeFileSync(
     path,
     text.replace(before, () => after),
   );
-  const packageFolder = packageFolders(root).find((candidate) => file.startsWith(`${candidate}/`));
+  const packageDir = packageDirs(root).find((candidate) => file.startsWith(`${candidate}/`));
   // Tests beside the source load it directly, but those in `test` load the built package.
   const build = () =>
-    test.startsWith(`${packageFolder}/test/`) &&
-    spawnSync(join(root, 'node_modules/.bin/tsc'), ['-b', join(folder, packageFolder)], { cwd: folder });
+    test.startsWith(`${packageDir}/test/`) &&
+    spawnSync(join(root, 'node_modules/.bin/tsc'), ['-b', join(dir, packageDir)], { cwd: dir });
   build();
   try {
-    for (const tests of [test, `${packageFolder}/`]) {
-      const failing = run(folder, [tests]);
+    for (const tests of [test, `${packageDir}/`]) {
+      const failing = run(dir, [tests]);
       if (failing === undefined) return 'did not run';
       if (failing > 0) return 'detected';
     }
@@ -65,14 +65,14 @@ function verdictOf(folder, { file, before, after, test }) {
 }
 
 /** The number of failing quick tests in these files, or undefined if they did not run. */
-function run(folder, tests) {
-  const report = join(folder, 'report.json');
+function run(dir, tests) {
+  const report = join(dir, 'report.json');
   rmSync(report, { force: true });
-  const vitest = join(folder, 'node_modules/vitest/vitest.mjs');
+  const vitest = join(dir, 'node_modules/vitest/vitest.mjs');
   const { stdout, stderr } = spawnSync(
     process.execPath,
     [vitest, 'run', '--reporter=json', `--outputFile=${report}`, ...tests],
-    { cwd: folder, encoding: 'utf8', maxBuffer: 1 << 28 },
+    { cwd: dir, encoding: 'utf8', maxBuffer: 1 << 28 },
   );
   try {
     const { numFailedTests, numTotalTests } = JSON.parse(readFileSync(report, 'utf8'));
@@ -85,12 +85,12 @@ function run(folder, tests) {
 }
 
 /** Copies the repository, because tests may write to it. Only node_modules is shared. */
-function copyRepository(folder) {
-  const installed = ['.', ...packageFolders(root)].map((path) => join(path, 'node_modules'));
+function copyRepository(dir) {
+  const installed = ['.', ...packageDirs(root)].map((path) => join(path, 'node_modules'));
   const excluded = new Set([...installed, '.git'].map((name) => join(root, name)));
-  cpSync(root, folder, { recursive: true, filter: (from) => !excluded.has(from) });
+  cpSync(root, dir, { recursive: true, filter: (from) => !excluded.has(from) });
   for (const name of installed) {
-    if (existsSync(join(root, name))) symlinkSync(join(root, name), join(folder, name));
+    if (existsSync(join(root, name))) symlinkSync(join(root, name), join(dir, name));
   }
 }
 

@@ -10,21 +10,21 @@ export interface PublishedManifest {
 
 export interface PublishedPackage {
   /** Relative to the root. */
-  readonly folder: string;
+  readonly dir: string;
   readonly manifest: PublishedManifest;
 }
 
 export interface EntryPoint {
   readonly name: string;
-  readonly folder: string;
+  readonly dir: string;
   readonly types: string;
   readonly module: string;
 }
 
 export declare const recommendedEntryPoints: readonly string[];
 export declare function entryPoints(root: string): EntryPoint[];
-export declare function packageFolders(root: string): string[];
-export declare function packageFolder(root: string, name: string): string;
+export declare function packageDirs(root: string): string[];
+export declare function packageDir(root: string, name: string): string;
 export declare function publishedPackages(root: string): PublishedPackage[];
 
 export declare function rootManifest(root: string): {

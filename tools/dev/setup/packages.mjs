@@ -19,43 +19,43 @@ export const recommendedEntryPoints = [
 ];
 
 /** The directories of all workspace packages, at any depth, relative to the root. */
-export function packageFolders(root) {
-  const find = (folder) =>
-    existsSync(join(root, folder, 'package.json'))
-      ? [folder]
-      : readdirSync(join(root, folder), { withFileTypes: true })
+export function packageDirs(root) {
+  const find = (dir) =>
+    existsSync(join(root, dir, 'package.json'))
+      ? [dir]
+      : readdirSync(join(root, dir), { withFileTypes: true })
           .filter((entry) => entry.isDirectory() && !['node_modules', 'dist'].includes(entry.name))
-          .flatMap(({ name }) => find(`${folder}/${name}`));
-  const folders = ['packages', 'tools'].flatMap(find).toSorted();
-  if (folders.length === 0) throw new Error(`found no packages in ${root}`);
-  return folders;
+          .flatMap(({ name }) => find(`${dir}/${name}`));
+  const dirs = ['packages', 'tools'].flatMap(find).toSorted();
+  if (dirs.length === 0) throw new Error(`found no packages in ${root}`);
+  return dirs;
 }
 
 /** The directory of the package `@synod/NAME`, relative to the root. */
-export function packageFolder(root, name) {
-  const folder = packageFolders(root).find((candidate) => basename(candidate) === name);
-  if (folder === undefined) throw new Error(`found no package named ${name} in ${root}`);
-  return folder;
+export function packageDir(root, name) {
+  const dir = packageDirs(root).find((candidate) => basename(candidate) === name);
+  if (dir === undefined) throw new Error(`found no package named ${name} in ${root}`);
+  return dir;
 }
 
 /** The packages that are not private, with their directories relative to the root. */
 export function publishedPackages(root) {
-  return packageFolders(root)
-    .map((folder) => ({
-      folder,
-      manifest: JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')),
+  return packageDirs(root)
+    .map((dir) => ({
+      dir,
+      manifest: JSON.parse(readFileSync(join(root, dir, 'package.json'), 'utf8')),
     }))
     .filter(({ manifest }) => manifest.private !== true);
 }
 
-/** The entry points of all published packages, named as users of `synod` import them. File paths are relative to `folder`. */
+/** The entry points of all published packages, named as users of `synod` import them. File paths are relative to `dir`. */
 export function entryPoints(root) {
-  return publishedPackages(root).flatMap(({ folder, manifest }) =>
+  return publishedPackages(root).flatMap(({ dir, manifest }) =>
     Object.entries(manifest.exports)
       .filter(([subpath]) => subpath !== './package.json')
       .map(([subpath, { types, default: module }]) => ({
-        name: `synod/${basename(folder)}${subpath.slice(1)}`,
-        folder,
+        name: `synod/${basename(dir)}${subpath.slice(1)}`,
+        dir,
         types,
         module,
       })),
@@ -68,8 +68,8 @@ export const externalDependencies = (dependencies = {}) =>
 /** The fields of the root package.json that are derived from the published packages, all of which `synod` bundles. */
 export function rootManifest(root) {
   const manifests = publishedPackages(root).map(({ manifest }) => manifest);
-  const exported = entryPoints(root).map(({ name, folder, types, module }) => {
-    const inDist = (path) => `./dist/${basename(folder)}/${path.slice('./'.length)}`;
+  const exported = entryPoints(root).map(({ name, dir, types, module }) => {
+    const inDist = (path) => `./dist/${basename(dir)}/${path.slice('./'.length)}`;
     return [name.replace('synod', '.'), { types: inDist(types), default: inDist(module) }];
   });
   const dependencies = manifests.flatMap((manifest) =>

@@ -2,13 +2,13 @@
 // The compiler also trusts its .tsbuildinfo even if an output is missing or a source was restored with an old mtime.
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { packageFolders } from './packages.mjs';
+import { packageDirs } from './packages.mjs';
 
 const outputSuffixes = ['.js', '.js.map', '.d.ts', '.d.ts.map'];
 
 export function removeStaleOutputs(root) {
-  for (const folder of packageFolders(root)) {
-    const [src, dist] = [join(root, folder, 'src'), join(root, folder, 'dist')];
+  for (const dir of packageDirs(root)) {
+    const [src, dist] = [join(root, dir, 'src'), join(root, dir, 'dist')];
     if (existsSync(dist)) cleanPackage(src, dist);
   }
 }

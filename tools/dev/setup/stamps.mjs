@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { packageFolders } from './packages.mjs';
+import { packageDirs } from './packages.mjs';
 
 /**
  * `cli` covers the `synod` command and its dependencies. `workspace` adds the other packages and the development tools.
@@ -42,7 +42,7 @@ export const markAssembled = (root) => writeStamp(root, 'assembled', buildFinger
 /** Hashes everything that `npm pack` includes: the sources of the built files, and the `files` of package.json. */
 export function tarballFingerprint(root) {
   const { files } = JSON.parse(read(join(root, 'package.json')));
-  const readmes = ['.', ...packageFolders(root)].map((folder) => join(folder, 'README.md'));
+  const readmes = ['.', ...packageDirs(root)].map((dir) => join(dir, 'README.md'));
   const listed = files.filter((path) => path !== 'dist' && !/[*!]/.test(path));
   const packed = ['LICENSE', ...readmes, ...listed].flatMap((path) =>
     filesUnder(join(root, path), /\.tgz$|^__pycache__$/),
@@ -64,10 +64,10 @@ const buildFingerprint = (root) => `${sourceFingerprint(root)} ${outputFingerpri
 
 /** Hashes the build inputs listed in turbo.json. A spurious change costs only one fully cached Turborepo run. */
 function sourceFingerprint(root) {
-  const inPackages = packageFolders(root).flatMap((folder) =>
-    readdirSync(join(root, folder))
+  const inPackages = packageDirs(root).flatMap((dir) =>
+    readdirSync(join(root, dir))
       .filter((name) => /^(?:src|library)$|\.(?:[cm]js|json)$/.test(name))
-      .map((name) => join(folder, name)),
+      .map((name) => join(dir, name)),
   );
   const shared = ['package.json', 'pnpm-lock.yaml', 'turbo.json', 'tsconfig.base.json'];
   const paths = [...shared, 'specs', 'traces/executions', ...inPackages];
@@ -76,7 +76,7 @@ function sourceFingerprint(root) {
 
 /** Changes when `dist` is deleted, or when `pnpm build` or `tsc` rebuilds it from other sources. */
 function outputFingerprint(root) {
-  const buildInfo = packageFolders(root).map((folder) => join(root, folder, 'dist/.tsbuildinfo'));
+  const buildInfo = packageDirs(root).map((dir) => join(root, dir, 'dist/.tsbuildinfo'));
   return statDigest([join(root, 'tools/trace/dist/bundle/main.js'), ...buildInfo]);
 }
 

@@ -40,9 +40,9 @@ async function tarball() {
   return tarball();
 }
 
-function namesIn(folder) {
+function namesIn(dir) {
   try {
-    return readdirSync(folder);
+    return readdirSync(dir);
   } catch (error) {
     if (error.code !== 'ENOENT') throw error;
     return [];

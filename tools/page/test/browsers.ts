@@ -13,7 +13,7 @@ export const file = join(import.meta.dirname, '../dist/page.html');
 function findExecutable(names: readonly string[]): string | undefined {
   return (process.env['PATH'] ?? '')
     .split(delimiter)
-    .flatMap((folder) => names.map((name) => join(folder, name)))
+    .flatMap((dir) => names.map((name) => join(dir, name)))
     .find((path) => spawnSync(path, ['--version']).status === 0);
 }
 

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { packageFolder } from '../../dev/setup/packages.mjs';
+import { packageDir } from '../../dev/setup/packages.mjs';
 import { bundleProgram, expected } from './bundled-packages.js';
 
 it('bundles the browser entry points listed in docs/web-ui.md without any Node dependency', async () => {
@@ -19,8 +19,8 @@ it('bundles the browser entry points listed in docs/web-ui.md without any Node d
       ?.join()
       .matchAll(/`synod(.*?)`/g) ?? [],
     ([, name]) => {
-      const [, , folder = '', ...file] = exports[`.${name}`]?.default.split('/') ?? [];
-      return join(root, packageFolder(root, folder), ...file);
+      const [, , dir = '', ...file] = exports[`.${name}`]?.default.split('/') ?? [];
+      return join(root, packageDir(root, dir), ...file);
     },
   );
   expect(entryPoints.length).toBeGreaterThan(10);

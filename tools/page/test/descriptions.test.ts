@@ -16,11 +16,11 @@ import { validateTraceFiles } from '../src/worker/validate-trace.js';
 import { doors, longForgottenPromise } from './long-traces.js';
 
 const root = join(import.meta.dirname, '../../..');
-const readSpecs = (folder: string) =>
+const readSpecs = (dir: string) =>
   Object.fromEntries(
-    readdirSync(join(root, folder))
+    readdirSync(join(root, dir))
       .filter((file) => /\.(?:tla|cfg)$/.test(file))
-      .map((file) => [file, readFileSync(join(root, folder, file), 'utf8')]),
+      .map((file) => [file, readFileSync(join(root, dir, file), 'utf8')]),
   );
 const files = { ...readSpecs('specs/study'), ...readSpecs('specs') };
 const source = (name: string) => ({ root: name, files, cfg: files[`${name}.cfg`] ?? '' });
@@ -154,8 +154,8 @@ it('plays every story to its end, including each alternative ending', () => {
 });
 
 it('describes a step with the comment above its action, unless that comment is a heading', async () => {
-  const describe = async (folder: string, module: string, action: string, ...parameters: number[]) => {
-    const modules = await loadModules(module, async (name) => readSpecs(folder)[`${name}.tla`]);
+  const describe = async (dir: string, module: string, action: string, ...parameters: number[]) => {
+    const modules = await loadModules(module, async (name) => readSpecs(dir)[`${name}.tla`]);
     return actionSentence(modules, { key: action, action, parameters });
   };
   expect(await describe('specs', 'Raft', 'Stand', 3, 0)).toBe('Server 3 becomes a candidate in term 0');

@@ -90,9 +90,9 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
   });
 
   it('shows a message if a view fails, and keeps the other views working', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'synod-page-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const broken = join(folder, 'broken.html');
+    const dir = mkdtempSync(join(tmpdir(), 'synod-page-'));
+    onTestFinished(() => rmSync(dir, { recursive: true }));
+    const broken = join(dir, 'broken.html');
     const content = '<script type="application/json" id="content">{"judged":[{}]}</script>';
     writeFileSync(broken, readFileSync(file, 'utf8').replace('<body>', `<body>${content}`));
     const { page } = await open(browser, '', broken);

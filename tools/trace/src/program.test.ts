@@ -83,18 +83,18 @@ describe('help', () => {
 
 describe('help examples', () => {
   it('name specifications that "synod init" writes', () => {
-    const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-examples-'));
+    const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-examples-'));
     try {
       vi.spyOn(console, 'log').mockReturnValue();
-      initCommand('synod', folder);
+      initCommand('synod', dir);
       const words = [synod, ...visible].flatMap((command) =>
         findExamples(renderHelp(command, 80)).flatMap((example) => example.split(' ')),
       );
       const named = words.filter((word) => /\.(?:tla|cfg)$/.test(word));
       expect(named.length).toBeGreaterThan(5);
-      expect(named.filter((file) => !existsSync(join(folder, file)))).toEqual([]);
+      expect(named.filter((file) => !existsSync(join(dir, file)))).toEqual([]);
     } finally {
-      rmSync(folder, { recursive: true });
+      rmSync(dir, { recursive: true });
     }
   });
 });

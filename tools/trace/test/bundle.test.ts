@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from './synod.js';
 
-const folder = join(root, 'tools/trace/dist/bundle');
+const dir = join(root, 'tools/trace/dist/bundle');
 
 /** The transitive static imports of a bundle file. */
 function staticImports(file: string): ReadonlySet<string> {
@@ -12,7 +12,7 @@ function staticImports(file: string): ReadonlySet<string> {
     if (visited.has(name)) return;
     visited.add(name);
     if (!name.startsWith('./')) return;
-    const text = readFileSync(join(folder, name), 'utf8');
+    const text = readFileSync(join(dir, name), 'utf8');
     for (const [, from = ''] of text.matchAll(/^(?:import|export|\})[^;]*? ?["']([^"']+)["'];$/gm))
       visit(from);
   };
@@ -22,8 +22,8 @@ function staticImports(file: string): ReadonlySet<string> {
 
 /** The chunk that contains a compiled module. esbuild precedes each module with a comment that gives its path. */
 const chunkContaining = (file: string): string =>
-  readdirSync(folder).find((name) =>
-    readFileSync(join(folder, name), 'utf8').includes(`// tools/trace/dist/${file}.js\n`),
+  readdirSync(dir).find((name) =>
+    readFileSync(join(dir, name), 'utf8').includes(`// tools/trace/dist/${file}.js\n`),
   ) ?? `no ${file}`;
 
 describe('the CLI bundle', () => {
@@ -46,7 +46,7 @@ describe('the CLI bundle', () => {
     const chunks = [...staticImports(chunkContaining('checker/validate/handler'))].filter((name) =>
       name.startsWith('./'),
     );
-    const text = chunks.map((name) => readFileSync(join(folder, name), 'utf8')).join('');
+    const text = chunks.map((name) => readFileSync(join(dir, name), 'utf8')).join('');
     const modules = text.match(/^\/\/ packages\/.*/gm);
     expect(modules).toContain('// packages/models/dist/project.js');
     expect(
@@ -61,15 +61,15 @@ describe('the CLI bundle', () => {
       [...staticImports(chunkContaining(file))].some(
         (name) =>
           name.startsWith('./') &&
-          readFileSync(join(folder, name), 'utf8').includes('// packages/checker/prover/'),
+          readFileSync(join(dir, name), 'utf8').includes('// packages/checker/prover/'),
       );
     const files = ['run', 'checker/explore/handler', 'checker/prove/command', 'checker/prove/handler'];
     expect(files.filter(loadsProver)).toEqual(['checker/prove/handler']);
   });
 
   it('contains no path of the build machine', () => {
-    for (const name of readdirSync(folder)) {
-      expect(readFileSync(join(folder, name), 'utf8').includes(root), name).toBe(false);
+    for (const name of readdirSync(dir)) {
+      expect(readFileSync(join(dir, name), 'utf8').includes(root), name).toBe(false);
     }
   });
 });

@@ -15,10 +15,10 @@ interface Case {
   readonly rationale: string;
 }
 
-const folder = join(import.meta.dirname, 'cases');
+const dir = join(import.meta.dirname, 'cases');
 
-it.each(readdirSync(folder))('%s', async (name) => {
-  const cwd = join(folder, name);
+it.each(readdirSync(dir))('%s', async (name) => {
+  const cwd = join(dir, name);
   const {
     command,
     exit,

@@ -8,7 +8,7 @@ import { start, threeNodes } from './cluster/nodes.js';
 import { expectChecked } from './paxos/check-table.js';
 import { type RunOptions, synod } from './synod.js';
 
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-commands-'));
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-commands-'));
 const traces = 'traces/executions';
 const noJava = { env: { PATH: '/nowhere', JAVA_HOME: undefined } };
 
@@ -25,7 +25,7 @@ const runs: readonly (readonly [string, readonly string[], number, RegExp, RunOp
   ['generate', ['--model', 'MCPaxosOne', '--cover', 'steps'], 0, /^ {2}covered +81 of 81 transitions$/m],
   ['drive', ['--model', 'MCPaxosOne', '--roles'], 0, /covering 81 of 81 transitions \(100%\)$/m],
   ['simulate', ['--seeds', '1..20', '--workers', '1'], 0, /^runs +20 with 3 nodes;/m],
-  ['page', ['duel', '--out', join(folder, 'duel.html')], 0, /duel\.html$/m],
+  ['page', ['duel', '--out', join(dir, 'duel.html')], 0, /duel\.html$/m],
   ['story', ['duel'], 0, /ballot/],
   ['study', ['OneLeader', 'Majority'], 0, /^majority voting +yes +yes +yes +no, 3 +no, 3$/m],
   ['valence', ['Majority'], 0, /^The next step of n\d determines the outcome:$/m],
@@ -39,13 +39,13 @@ const runs: readonly (readonly [string, readonly string[], number, RegExp, RunOp
   ['types', ['--model', 'MCConsensus'], 0, /^export interface Consensus \{$/m],
   ['completion', ['bash'], 0, /^complete .* synod$/m],
   ['complete', ['--', 'expl'], 0, /^explore\b/m],
-  ['history', [join(folder, 'register.ndjson')], 0, /linearizable/],
-  ['init', ['tickets'], 0, /tickets\/Tickets\.tla/, { cwd: folder }],
+  ['history', [join(dir, 'register.ndjson')], 0, /linearizable/],
+  ['init', ['tickets'], 0, /tickets\/Tickets\.tla/, { cwd: dir }],
 ];
 
 /** A history in which one client writes a value and reads it back. */
 writeFileSync(
-  join(folder, 'register.ndjson'),
+  join(dir, 'register.ndjson'),
   ['invoke write 1', 'ok write 1', 'invoke read null', 'ok read 1']
     .map((line) => line.split(' '))
     .map(([type, f, value]) => `{"process":0,"type":"${type}","f":"${f}","value":${value}}\n`)
@@ -125,7 +125,7 @@ describe('cluster commands', () => {
       expect(await synod(['query', ...flags])).toEqual(chosen);
       child.kill('SIGTERM');
       await exited;
-      const { status, stdout } = await synod(['ledger', join(nodes.folder, 'a1')]);
+      const { status, stdout } = await synod(['ledger', join(nodes.dir, 'a1')]);
       expect(stdout).toContain('law');
       expect(status).toBe(0);
     } finally {
@@ -135,7 +135,7 @@ describe('cluster commands', () => {
   });
 
   it('synod cluster starts a cluster and chooses a value', async () => {
-    const data = join(folder, 'cluster');
+    const data = join(dir, 'cluster');
     const { status, stdout } = await synod(['cluster', '--nodes', '1', '--propose', 'A', '--data', data]);
     expect(stdout).toMatch(/"A" is chosen\n$/);
     expect(status).toBe(0);
@@ -145,9 +145,9 @@ describe('cluster commands', () => {
 
 it('a server stores keys, locks and variables', async () => {
   const [port, http] = await freePorts(2);
-  const config = join(folder, 'synod.json');
+  const config = join(dir, 'synod.json');
   const members = { a1: `127.0.0.1:${port}` };
-  const data = join(folder, 'store');
+  const data = join(dir, 'store');
   writeFileSync(config, JSON.stringify({ cluster: 'shop', members, data, http: `127.0.0.1:${http}` }));
   const server = start(['serve', '--config', config]);
   try {
@@ -171,4 +171,4 @@ it('a server stores keys, locks and variables', async () => {
   }
 });
 
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));

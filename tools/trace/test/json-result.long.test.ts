@@ -8,9 +8,9 @@ import { program } from '../dist/program.js';
 import { freePorts } from '../src/cluster/local/ports.js';
 import { root } from './synod.js';
 
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-json-'));
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-json-'));
 const writeTemp = (name: string, text: string): string => {
-  const file = join(folder, name);
+  const file = join(dir, name);
   writeFileSync(file, text);
   return file;
 };
@@ -22,7 +22,7 @@ const history = writeTemp(
   'history.edn',
   '{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value 3}\n',
 );
-mkdirSync(join(folder, 'n1'));
+mkdirSync(join(dir, 'n1'));
 // The configuration of a single-member store that is stopped before the tests run.
 const stopped = writeTemp(
   'synod.json',
@@ -128,13 +128,13 @@ beforeAll(async () => {
   const [port] = await freePorts(1);
   address = `127.0.0.1:${port}`;
   const options = { id: 'a1', members: { a1: address } };
-  await (await replicate(store, { ...options, cluster: 'shop', data: join(folder, 'a1') })).stop();
+  await (await replicate(store, { ...options, cluster: 'shop', data: join(dir, 'a1') })).stop();
   member = await replicate(store, options);
 });
 afterEach(() => vi.restoreAllMocks());
 afterAll(async () => {
   await member.stop();
-  rmSync(folder, { recursive: true });
+  rmSync(dir, { recursive: true });
 });
 
 describe('a JSON result', () => {

@@ -16,10 +16,10 @@ Next == s' = s \\cup {[a |-> n, b |-> [i \\in 1..3000 |-> i + n]]} /\\ n' = n + 
 `;
 
 it('running out of memory gives a one-line error with advice', async () => {
-  await withFolder((folder) => {
-    const file = join(folder, 'Grow.tla');
+  await withFolder((dir) => {
+    const file = join(dir, 'Grow.tla');
     writeFileSync(file, growing);
-    writeFileSync(join(folder, 'Grow.cfg'), 'INIT Init NEXT Next');
+    writeFileSync(join(dir, 'Grow.cfg'), 'INIT Init NEXT Next');
     const env = { NODE_OPTIONS: '--max-old-space-size=40' };
     const { status, stdout, stderr } = spawnSynod(['explore', file, '--json'], { env });
     expect(stderr).toMatch(/^synod: out of memory at \d+ MB; .* NODE_OPTIONS=--max-old-space-size=\d+\n$/);
@@ -37,10 +37,10 @@ Next == n' = n + 1 /\\ (n = 9 => PrintT("begun"))
 `;
 
 it('a signal reaches the worker thread that runs a command', async () => {
-  await withFolder(async (folder) => {
-    const file = join(folder, 'Endless.tla');
+  await withFolder(async (dir) => {
+    const file = join(dir, 'Endless.tla');
     writeFileSync(file, endless);
-    writeFileSync(join(folder, 'Endless.cfg'), 'INIT Init NEXT Next');
+    writeFileSync(join(dir, 'Endless.cfg'), 'INIT Init NEXT Next');
     const args = [main, 'explore', file, '--tier', 'values', '--json'];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] });
     const printed = text(child.stdout);

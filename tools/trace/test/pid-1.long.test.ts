@@ -13,16 +13,16 @@ const mayUnshare = spawnSync('unshare', [...unshareFlags, 'true']).status === 0;
 const reason = mayUnshare ? '' : ' (skipped: unshare is not permitted here)';
 
 test.skipIf(!mayUnshare)(`a waiting command exits on SIGTERM as PID 1 of a container${reason}`, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-pid-1-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-pid-1-'));
   // A server that accepts connections and never responds.
   const silent = createServer().listen(0, '127.0.0.1');
   onTestFinished(() => {
     silent.close();
-    rmSync(folder, { recursive: true });
+    rmSync(dir, { recursive: true });
   });
   await once(silent, 'listening');
   const { port } = silent.address() as AddressInfo;
-  const config = join(folder, 'cluster.json');
+  const config = join(dir, 'cluster.json');
   const nodes = [{ id: 'a1', address: `127.0.0.1:${port}` }];
   writeFileSync(config, JSON.stringify({ cluster: 'silent', nodes }));
   const command = [join(root, 'tools/trace/dist/bundle/main.js'), 'propose', 'A', '--config', config];

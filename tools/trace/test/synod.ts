@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, vi } from 'vitest';
-import { packageFolder } from '../../dev/setup/packages.mjs';
+import { packageDir } from '../../dev/setup/packages.mjs';
 
 export const root: string = resolve(import.meta.dirname, '../../..');
 
@@ -82,7 +82,7 @@ const currentExitCode = (): number => Number(process.exitCode ?? 0);
 
 async function runInProcess(args: readonly string[], options: RunOptions): Promise<Run> {
   const { argv, exitCode, stdout, stderr } = process;
-  const [folder, environment, originalConsole] = [process.cwd(), { ...process.env }, globalThis.console];
+  const [dir, environment, originalConsole] = [process.cwd(), { ...process.env }, globalThis.console];
   const listeners = stdout.listeners('error');
   const [out, restoreOut] = capture(stdout);
   const [errors, restoreErrors] = capture(stderr);
@@ -104,7 +104,7 @@ async function runInProcess(args: readonly string[], options: RunOptions): Promi
     }
     globalThis.console = originalConsole;
     setEnvironment(environment);
-    process.chdir(folder);
+    process.chdir(dir);
     process.argv = argv;
     process.exitCode = exitCode;
   }
@@ -144,14 +144,14 @@ export async function synodWith(
 ): Promise<Run> {
   let run: Run | undefined;
   await withFolder(async (tree) => {
-    const copy = (folder: string): void => {
+    const copy = (dir: string): void => {
       // Library packages need their sources, because the CLI cites source lines. The tools need only their unbundled
       // compiled files.
-      const isTool = folder.startsWith('tools/');
+      const isTool = dir.startsWith('tools/');
       const excluded = isTool ? /\.d\.ts$|\.map$|\/dist\/bundle$/ : /\.d\.ts(?:\.map)?$/;
       for (const part of ['dist', ...(isTool ? [] : ['src']), 'package.json']) {
         const filter = (file: string): boolean => !excluded.test(file);
-        cpSync(join(root, folder, part), join(tree, folder, part), { recursive: true, filter });
+        cpSync(join(root, dir, part), join(tree, dir, part), { recursive: true, filter });
       }
     };
     // Copy the dependent packages too, or they would resolve the unpatched one.
@@ -160,14 +160,14 @@ export async function synodWith(
       : [];
     const copied = ['consensus', 'voting', 'paxos', 'models', ...checkerPackages];
     copy('tools/trace');
-    for (const name of copied) copy(packageFolder(root, name));
+    for (const name of copied) copy(packageDir(root, name));
     const modules = join(tree, 'node_modules');
-    for (const folder of ['tools/trace', ...checkerPackages.map((name) => packageFolder(root, name))]) {
-      linkPackages(join(root, folder, 'node_modules'), modules, (name) => !copied.includes(name));
+    for (const dir of ['tools/trace', ...checkerPackages.map((name) => packageDir(root, name))]) {
+      linkPackages(join(root, dir, 'node_modules'), modules, (name) => !copied.includes(name));
     }
-    for (const name of copied) linkDir(join(tree, packageFolder(root, name)), join(modules, '@synod', name));
+    for (const name of copied) linkDir(join(tree, packageDir(root, name)), join(modules, '@synod', name));
 
-    const file = join(tree, packageFolder(root, change.package), 'dist', change.file);
+    const file = join(tree, packageDir(root, change.package), 'dist', change.file);
     const text = readFileSync(file, 'utf8');
     if (!text.includes(change.from)) throw new Error(`${change.file} has no ${change.from}`);
     writeFileSync(file, text.replace(change.from, change.to));
@@ -189,11 +189,11 @@ function linkDir(target: string, path: string): void {
   if (!existsSync(path)) symlinkSync(target, path, 'dir');
 }
 
-export async function withFolder(action: (folder: string) => void | Promise<void>): Promise<void> {
-  const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
+export async function withFolder(action: (dir: string) => void | Promise<void>): Promise<void> {
+  const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
   try {
-    await action(folder);
+    await action(dir);
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   }
 }

@@ -4,10 +4,10 @@ import { fileURLToPath } from 'node:url';
 /**
  * The directory with a small model for each construct of TLA+ and TLC: `NAME.cfg` passes, and `NAME.wrong.cfg` fails.
  */
-export const folder: string = fileURLToPath(new URL('constructs/', import.meta.url));
+export const dir: string = fileURLToPath(new URL('constructs/', import.meta.url));
 
 /** The names of the cfg files, without the extension. */
-export const constructs: readonly string[] = readdirSync(folder)
+export const constructs: readonly string[] = readdirSync(dir)
   .filter((file) => file.endsWith('.cfg'))
   .map((file) => file.replace('.cfg', ''))
   .toSorted();
@@ -27,7 +27,7 @@ export interface Outcome {
 
 export const moduleOf = (name: string): string => name.replace('.wrong', '');
 
-export const textOf = (file: string): string => readFileSync(`${folder}${file}`, 'utf8');
+export const textOf = (file: string): string => readFileSync(`${dir}${file}`, 'utf8');
 
 /** TLC's recorded outcomes. */
 export function recordedOutcomes(): Readonly<Record<string, Outcome>> {

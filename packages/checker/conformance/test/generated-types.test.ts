@@ -7,8 +7,8 @@ import { stateJson } from '../src/behaviour/to-trace.js';
 import { generateTypes } from '../src/model/generate-types.js';
 import { modelOfText } from './text-model.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-generated-types-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(tmpdir(), 'synod-generated-types-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 
 const model = await modelOfText(
   String.raw`---- MODULE Desk ----
@@ -160,12 +160,12 @@ it('the compiler accepts idiomatic adapters and every state of the model, and re
       'synod/tla': [resolve(import.meta.dirname, '../../tla/dist/index.d.ts')],
     },
   };
-  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
-  writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
-  writeFileSync(join(folder, 'desk.ts'), types);
-  writeFileSync(join(folder, 'adapter.ts'), program);
+  writeFileSync(join(dir, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
+  writeFileSync(join(dir, 'package.json'), '{"type":"module"}');
+  writeFileSync(join(dir, 'desk.ts'), types);
+  writeFileSync(join(dir, 'adapter.ts'), program);
   const tsc = resolve(import.meta.dirname, '../../../../node_modules/.bin/tsc');
-  const { status, stdout } = spawnSync(tsc, ['-p', folder], { encoding: 'utf8' });
+  const { status, stdout } = spawnSync(tsc, ['-p', dir], { encoding: 'utf8' });
   expect(stdout).toBe('');
   expect(status).toBe(0);
 });

@@ -14,7 +14,7 @@ import { expect, onTestFinished, test } from 'vitest';
 
 /** Members connected over TCP. The state of each is a string, to which commands are appended. */
 interface TestCluster {
-  readonly folder: string;
+  readonly dir: string;
   readonly members: Readonly<Record<string, string>>;
   start(id: string, overrides?: Partial<LogOptions>): Promise<ReplicatedLog>;
   /** Starts a node that is not a member yet, or has lost its disk. Resolves when it logs that it is waiting to join. */
@@ -27,8 +27,8 @@ interface TestCluster {
 }
 
 async function createCluster(count: number): Promise<TestCluster> {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-members-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-members-'));
+  onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
   const ports = await freePorts(count);
   const members = Object.fromEntries(ports.map((port, i) => [`a${i + 1}`, `127.0.0.1:${port}`]));
   const texts = new Map<string, string>();
@@ -45,14 +45,14 @@ async function createCluster(count: number): Promise<TestCluster> {
     }
   };
   const cluster: TestCluster = {
-    folder,
+    dir,
     members,
     async start(id, overrides = {}) {
       let text = '';
       const log = await openLog({
         id,
         members,
-        data: join(folder, id),
+        data: join(dir, id),
         tick: 10,
         // Half a minute, so that a slow machine does not cause timeouts.
         timing: { requestTimeout: 3000 },
@@ -73,7 +73,7 @@ async function createCluster(count: number): Promise<TestCluster> {
         cluster.start(id, { log }).catch(reject);
       }),
     loseDisk(id) {
-      rmSync(join(folder, id), { recursive: true });
+      rmSync(join(dir, id), { recursive: true });
       texts.delete(id);
     },
     async change(change) {
@@ -129,7 +129,7 @@ test('a lost disk is replaced with an empty one; then a majority is lost, and on
 
   await Promise.all([a1.stop(), a2.stop()]);
   const survivor = {
-    folder: join(cluster.folder, 'a1'),
+    folder: join(cluster.dir, 'a1'),
     node: 'a1',
     cluster: 'log',
     address: cluster.members['a1'] ?? '',
@@ -159,7 +159,7 @@ test('a node that started with an empty directory while no peer was up also wait
 test('a node that waits to be added while no member is up writes no trace file for the first configuration', async () => {
   const cluster = await createCluster(2);
   const { a1: first = '', a2: address = '' } = cluster.members;
-  const directory = join(cluster.folder, 'traces');
+  const directory = join(cluster.dir, 'traces');
   const rotatingTrace = { directory, digests: () => ({ results: 0 }) };
   const early = await cluster.start('a2', { rotatingTrace });
   const a1 = await cluster.start('a1', { members: { a1: first }, rotatingTrace });

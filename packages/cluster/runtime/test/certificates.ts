@@ -7,29 +7,29 @@ const deploymentGuide = join(import.meta.dirname, '../../../../docs/deployment.m
 
 /** A directory with a CA and its certificates. */
 export interface Authority {
-  readonly folder: string;
+  readonly dir: string;
   /** Runs shell commands. They may call `issue NAME USES NAMES`, from docs/deployment.md, to create a certificate. */
   run(commands: string): void;
   files(name: string): TlsFiles;
 }
 
 /** Runs the commands in docs/deployment.md that create a CA, and certificates for members a1 to a3 and a client. */
-export function authority(folder: string): Authority {
+export function authority(dir: string): Authority {
   const [, section = ''] = readFileSync(deploymentGuide, 'utf8').split('\n## TLS certificates\n');
   const [, commands = ''] = /```sh\n(.*?)```/s.exec(section) ?? [];
-  mkdirSync(folder, { recursive: true });
+  mkdirSync(dir, { recursive: true });
   const shell = (text: string): void => {
-    execFileSync('bash', ['-euc', text], { cwd: folder, stdio: 'pipe' });
+    execFileSync('bash', ['-euc', text], { cwd: dir, stdio: 'pipe' });
   };
   shell(commands);
   const [issue = ''] = /^issue\(\) \{.*?^\}$/ms.exec(commands) ?? [];
   return {
-    folder,
+    dir,
     run: (commands) => shell(`${issue}\n${commands}`),
     files: (name) => ({
-      ca: join(folder, 'ca.pem'),
-      cert: join(folder, `${name}.pem`),
-      key: join(folder, `${name}.key`),
+      ca: join(dir, 'ca.pem'),
+      cert: join(dir, `${name}.pem`),
+      key: join(dir, `${name}.key`),
     }),
   };
 }

@@ -40,8 +40,8 @@ export async function readStoryModels(project: Project): Promise<readonly StoryM
 /** Reads the algorithms, in the order of the study. @throws InputError if the list is unreadable */
 export async function readAlgorithms(project: Project): Promise<readonly Algorithm[]> {
   const { algorithms } = await readStudy(project);
-  const folder = join(project.specs, 'study');
-  return algorithms.map((algorithm) => ({ ...algorithm, file: join(folder, `${algorithm.model}.tla`) }));
+  const dir = join(project.specs, 'study');
+  return algorithms.map((algorithm) => ({ ...algorithm, file: join(dir, `${algorithm.model}.tla`) }));
 }
 
 interface Study {

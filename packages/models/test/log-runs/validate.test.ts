@@ -8,8 +8,8 @@ import { openProject } from '../../src/project.js';
 import { generatedRun, header, lineOf } from './generate.js';
 import { root } from './root.js';
 
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-log-runs-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-log-runs-'));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 type Change = (lines: string[], process: string) => readonly string[] | string | Uint8Array | undefined;
 
@@ -25,7 +25,7 @@ async function validateChanged(
     const ownLines = events.filter((event) => event.process === process).map(lineOf);
     const content = change([JSON.stringify(header), ...ownLines], process);
     if (content === undefined) continue;
-    const file = join(folder, `${process}.ndjson`);
+    const file = join(dir, `${process}.ndjson`);
     const isRaw = typeof content === 'string' || content instanceof Uint8Array;
     writeFileSync(file, isRaw ? content : `${content.join('\n')}\n`);
     written.push(file);
@@ -41,7 +41,7 @@ function forProcess(target: string, change: (lines: string[]) => ReturnType<Chan
 
 /** Removes the temporary directory from a message. */
 function plain(text: string | undefined): string | undefined {
-  return text?.replaceAll(`${folder}/`, '');
+  return text?.replaceAll(`${dir}/`, '');
 }
 
 describe('a run of the replicated log', () => {

@@ -14,13 +14,13 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { openRecorder, type RecordedHeader, type WrittenEvent } from './index.js';
 
 const header = { trace: 1, spec: 'P', constants: { N: 3, M: { x: 1, y: 2 } } } as const;
-let folder: string;
+let dir: string;
 let path: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'recorder-'));
-  path = join(folder, 'a.ndjson');
+  dir = mkdtempSync(join(tmpdir(), 'recorder-'));
+  path = join(dir, 'a.ndjson');
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(dir, { recursive: true }));
 
 /** Simulates one run of a process that records one event. Returns the events that it found in the file. */
 function runOnce(action: string, process = 'a', runHeader: RecordedHeader = header): readonly WrittenEvent[] {
@@ -79,7 +79,7 @@ describe('a recorder on a file', () => {
     recorder.record({ action: 'B' });
     recorder.close();
     expect(runOnce('C').map(({ action }) => action)).toEqual(['A', 'B']);
-    expect(readdirSync(folder)).toEqual(['a.ndjson']);
+    expect(readdirSync(dir)).toEqual(['a.ndjson']);
   });
 
   it('rejects the trace of another process or header, and leaves it unchanged', () => {
@@ -104,8 +104,8 @@ describe('a recorder on a file', () => {
   });
 
   it('fails immediately if the file cannot be read or written', () => {
-    expect(() => openRecorder(folder, { process: 'a', header })).toThrow(/cannot read the trace .*EISDIR/u);
-    expect(() => openRecorder(join(folder, 'no', 'a'), { process: 'a', header })).toThrow(
+    expect(() => openRecorder(dir, { process: 'a', header })).toThrow(/cannot read the trace .*EISDIR/u);
+    expect(() => openRecorder(join(dir, 'no', 'a'), { process: 'a', header })).toThrow(
       /cannot write the trace .*ENOENT/u,
     );
   });

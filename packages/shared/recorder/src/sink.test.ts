@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createSink, type FileOperations, fileSink } from './sink.js';
 
-let folder: string;
+let dir: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'recorder-'));
+  dir = mkdtempSync(join(tmpdir(), 'recorder-'));
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(dir, { recursive: true }));
 
 /** A disk whose successive writes accept these numbers of bytes. */
 function disk(...writeSizes: readonly number[]): FileOperations & { text: string; readonly calls: string[] } {
@@ -36,7 +36,7 @@ function disk(...writeSizes: readonly number[]): FileOperations & { text: string
 }
 
 it('appends, and creates the file at the first write', () => {
-  const path = join(folder, 't.ndjson');
+  const path = join(dir, 't.ndjson');
   const sink = fileSink(path, { sync: true });
   expect(() => readFileSync(path)).toThrow(/ENOENT/u);
   sink.write('one\n');
@@ -69,6 +69,6 @@ it('reports a full or failing disk', () => {
   expect(() => createSink(full, 't').write('abc\n')).toThrow(
     message('ENOSPC: no space left on device, write'),
   );
-  const path = join(folder, 'nowhere', 't.ndjson');
+  const path = join(dir, 'nowhere', 't.ndjson');
   expect(() => fileSink(path).write('abc\n')).toThrow(/cannot write the trace .*ENOENT/u);
 });

@@ -16,13 +16,13 @@ test('the example behaves as the README describes', async () => {
   expect((await readTrace({ chunks: [inMemory()], file: 'a1' })).events[0]?.clock).toEqual(
     new Map(Object.entries({ p0: 1, a1: 1 })),
   );
-  const folder = mkdtempSync(join(tmpdir(), 'recorder-'));
+  const dir = mkdtempSync(join(tmpdir(), 'recorder-'));
   try {
-    const path = join(folder, 'a1.ndjson');
+    const path = join(dir, 'a1.ndjson');
     expect([inFile(path), inFile(path)]).toEqual([{ a1: 1 }, { a1: 2 }]);
     const { events } = await readTrace({ chunks: [readFileSync(path)], file: path });
     expect(events.map(({ seq }) => seq)).toEqual([0, 1]);
   } finally {
-    rmSync(folder, { recursive: true });
+    rmSync(dir, { recursive: true });
   }
 });

@@ -123,12 +123,12 @@ func connect(address, certificates string) *clientv3.Client {
 	return client
 }
 
-func readCertificates(folder string) *tls.Config {
-	certificate, err := tls.LoadX509KeyPair(filepath.Join(folder, "cert.pem"), filepath.Join(folder, "key.pem"))
+func readCertificates(dir string) *tls.Config {
+	certificate, err := tls.LoadX509KeyPair(filepath.Join(dir, "cert.pem"), filepath.Join(dir, "key.pem"))
 	if err != nil {
 		fail(err)
 	}
-	authority, err := os.ReadFile(filepath.Join(folder, "ca.pem"))
+	authority, err := os.ReadFile(filepath.Join(dir, "ca.pem"))
 	if err != nil {
 		fail(err)
 	}

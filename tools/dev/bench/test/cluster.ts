@@ -23,7 +23,7 @@ export interface MemberInfo {
 /** A cluster of `synod serve` processes that serve the etcd v3 API. */
 export interface TestCluster {
   /** With TLS, this directory contains `ca.pem`, `cert.pem` and `key.pem`. */
-  readonly folder: string;
+  readonly dir: string;
   readonly initial: readonly MemberInfo[];
   /** Addresses for three more members, which have been neither added nor started. */
   readonly spares: readonly MemberInfo[];
@@ -45,8 +45,8 @@ export interface TestCluster {
 }
 
 export async function startEtcdCluster(count: number, { isSecure = false } = {}): Promise<TestCluster> {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-etcd-'));
-  if (isSecure) makeCertificates(folder);
+  const dir = mkdtempSync(join(tmpdir(), 'synod-etcd-'));
+  if (isSecure) makeCertificates(dir);
   const tls = isSecure ? { ca: 'ca.pem', cert: 'cert.pem', key: 'key.pem' } : undefined;
   const free = (await freePorts(3 * (count + 3))).map((port) => `127.0.0.1:${port}`);
   const all = Array.from({ length: count + 3 }, (_, at) => {
@@ -56,11 +56,11 @@ export async function startEtcdCluster(count: number, { isSecure = false } = {})
   const initial = all.slice(0, count);
   const running = new Map<string, SynodProcess>();
   const members: TestCluster = {
-    folder,
+    dir,
     initial,
     spares: all.slice(count),
     configure(info, overrides) {
-      const file = join(folder, `${info.id}.json`);
+      const file = join(dir, `${info.id}.json`);
       const addresses = Object.fromEntries([...initial, info].map(({ id, address }) => [id, address]));
       writeFileSync(
         file,
@@ -100,7 +100,7 @@ export async function startEtcdCluster(count: number, { isSecure = false } = {})
     },
     stop: () =>
       Promise.all(all.map((info) => members.kill(info))).then(() =>
-        rmSync(folder, { recursive: true, force: true }),
+        rmSync(dir, { recursive: true, force: true }),
       ),
   };
   await Promise.all(initial.map((info) => members.start(info))).catch(async (error: unknown) => {

@@ -157,7 +157,7 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
   it('saves a snapshot that `synod restore` turns into a new cluster', async () => {
     const members = await startCluster(1);
     const [member] = members.initial as [MemberInfo];
-    const [ctl, file] = [etcdctlAt([member]), join(members.folder, 'shop.backup')];
+    const [ctl, file] = [etcdctlAt([member]), join(members.dir, 'shop.backup')];
     // Large enough to be sent in several chunks.
     const large = 'x'.repeat(300_000);
     await expectPrinted(
@@ -181,13 +181,13 @@ describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
   });
 
   it('requires a client certificate with TLS, and rejects user and role commands', async () => {
-    const { initial, folder } = await startCluster(1, { isSecure: true });
-    const caOption = `--cacert=${join(folder, 'ca.pem')}`;
+    const { initial, dir } = await startCluster(1, { isSecure: true });
+    const caOption = `--cacert=${join(dir, 'ca.pem')}`;
     const ctl = etcdctlAt(
       initial,
       caOption,
-      `--cert=${join(folder, 'cert.pem')}`,
-      `--key=${join(folder, 'key.pem')}`,
+      `--cert=${join(dir, 'cert.pem')}`,
+      `--key=${join(dir, 'key.pem')}`,
     );
     await expectPrinted(ctl, ['put fig 1', 'OK'], ['member list', /, https:\/\/[\d.:]+, false$/]);
     // etcdctl retries until its timeout.

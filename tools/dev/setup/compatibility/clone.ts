@@ -11,7 +11,7 @@ import type * as Log from '@synod/log';
 import type * as Runtime from '@synod/runtime';
 import type * as Services from '@synod/services';
 import type * as Trace from '@synod/trace';
-import { packageFolder } from '../packages.mjs';
+import { packageDir } from '../packages.mjs';
 
 export const thisClone: string = resolve(import.meta.dirname, '../../../..');
 
@@ -22,11 +22,11 @@ interface Packages {
   readonly trace: typeof Trace;
 }
 
-function manifestOf(root: string, name: string): { folder: string; main: string; bin: string } {
+function manifestOf(root: string, name: string): { dir: string; main: string; bin: string } {
   const isClone = existsSync(join(root, 'pnpm-workspace.yaml'));
-  const folder = isClone ? join(root, packageFolder(root, name)) : root;
-  const { exports, bin } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  return { folder, main: exports[isClone ? '.' : `./${name}`].default, bin: bin?.synod };
+  const dir = isClone ? join(root, packageDir(root, name)) : root;
+  const { exports, bin } = JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8'));
+  return { dir, main: exports[isClone ? '.' : `./${name}`].default, bin: bin?.synod };
 }
 
 /** Imports the main entry point of `@synod/NAME`. */
@@ -34,14 +34,14 @@ export function importPackage<Name extends keyof Packages>(
   root: string,
   name: Name,
 ): Promise<Packages[Name]> {
-  const { folder, main } = manifestOf(root, name);
-  return import(pathToFileURL(join(folder, main)).href);
+  const { dir, main } = manifestOf(root, name);
+  return import(pathToFileURL(join(dir, main)).href);
 }
 
 /** The path of the `synod` executable. */
 export function executable(root: string): string {
-  const { folder, bin } = manifestOf(root, 'trace');
-  return join(folder, bin);
+  const { dir, bin } = manifestOf(root, 'trace');
+  return join(dir, bin);
 }
 
 /** Runs a command in this process, which is much cheaper than starting another. Calls must not overlap. */
@@ -72,18 +72,18 @@ export async function runCommand(
 
 /** A temporary directory, and a way to register cleanup actions, which run in reverse order before it is removed. */
 export interface Scratch {
-  readonly folder: string;
+  readonly dir: string;
   readonly defer: (cleanup: () => unknown) => void;
 }
 
 export async function withScratch<Result>(work: (scratch: Scratch) => Promise<Result>): Promise<Result> {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-compatibility-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-compatibility-'));
   const cleanups: (() => unknown)[] = [];
   try {
-    return await work({ folder, defer: (cleanup) => void cleanups.unshift(cleanup) });
+    return await work({ dir, defer: (cleanup) => void cleanups.unshift(cleanup) });
   } finally {
     for (const cleanup of cleanups) await cleanup();
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   }
 }
 

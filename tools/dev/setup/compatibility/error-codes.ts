@@ -84,11 +84,11 @@ function sourceFiles(root: string): readonly SourceFile[] {
     languageVersion: ts.ScriptTarget.Latest,
     jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
   };
-  return publishedPackages(root).flatMap(({ folder }) =>
-    readdirSync(join(root, folder, 'src'), { recursive: true, encoding: 'utf8' })
+  return publishedPackages(root).flatMap(({ dir }) =>
+    readdirSync(join(root, dir, 'src'), { recursive: true, encoding: 'utf8' })
       .filter((name) => /(?<!\.test)\.tsx?$/.test(name))
       .map((name) => {
-        const text = readFileSync(join(root, folder, 'src', name), 'utf8');
+        const text = readFileSync(join(root, dir, 'src', name), 'utf8');
         let nodes: readonly ts.Node[] | undefined;
         return {
           text,

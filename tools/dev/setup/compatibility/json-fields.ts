@@ -36,10 +36,10 @@ export const standaloneCases: readonly string[] = [
 ];
 
 export function readStandaloneFields(root: string): Promise<Names> {
-  return withScratch(async ({ folder }) => {
-    unpack(nodeSample(), join(folder, 'stored/node'));
-    unpack(JSON.parse(readSample('4f5dd073/member.json')).files, join(folder, 'stored'));
-    const bases: Record<string, string> = { traces: root, inputs: import.meta.dirname, stored: folder };
+  return withScratch(async ({ dir }) => {
+    unpack(nodeSample(), join(dir, 'stored/node'));
+    unpack(JSON.parse(readSample('4f5dd073/member.json')).files, join(dir, 'stored'));
+    const bases: Record<string, string> = { traces: root, inputs: import.meta.dirname, stored: dir };
     const resolvePath = (arg: string): string => join(bases[/^(\w+)\//.exec(arg)?.[1] ?? ''] ?? '', arg);
     const fields: Record<string, readonly string[]> = {};
     for (const line of standaloneCases)

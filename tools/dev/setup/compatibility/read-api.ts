@@ -18,10 +18,10 @@ interface Reader {
 const maxInlineLength = 120;
 
 export function readApi(root: string): Api {
-  const entries = publishedPackages(root).flatMap(({ folder, manifest }) =>
+  const entries = publishedPackages(root).flatMap(({ dir, manifest }) =>
     Object.entries(manifest.exports as Record<string, { readonly types: string }>)
       .filter(([path]) => path !== './package.json' && !path.endsWith('/internal'))
-      .map(([path, { types }]) => ({ name: manifest.name + path.slice(1), file: join(root, folder, types) })),
+      .map(([path, { types }]) => ({ name: manifest.name + path.slice(1), file: join(root, dir, types) })),
   );
   const program = ts.createProgram(
     entries.map(({ file }) => file),

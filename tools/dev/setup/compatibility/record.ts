@@ -9,7 +9,7 @@ import { readConfigurationFields } from './configuration.js';
 import { readErrorCodes } from './error-codes.js';
 import { readStandaloneFields } from './json-fields.js';
 import { readApi } from './read-api.js';
-import { releasesFolder } from './releases.js';
+import { releasesDir } from './releases.js';
 import { observeServers } from './servers.js';
 import { writeMemberSample } from './stored-data.js';
 
@@ -38,10 +38,10 @@ function format(value: unknown, levels: number, indent = ''): string {
 const [commit, root = thisClone] = process.argv.slice(2);
 if (commit === undefined || !/^[\da-f]{7,40}$/.test(commit))
   throw new Error('usage: record.ts COMMIT [DIRECTORY]');
-const folder = join(releasesFolder, commit);
-mkdirSync(folder, { recursive: true });
+const dir = join(releasesDir, commit);
+mkdirSync(dir, { recursive: true });
 for (const [name, [read, levels]] of Object.entries(files)) {
-  const file = join(folder, name);
+  const file = join(dir, name);
   // A recorded file is never overwritten, because that would hide a breaking change.
   const isNew = !existsSync(file);
   if (isNew) writeFileSync(file, `${format(await read(resolve(root)), levels)}\n`);

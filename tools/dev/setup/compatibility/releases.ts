@@ -7,14 +7,14 @@ export type Names = Readonly<Record<string, readonly string[]>>;
 
 type Recorded<Content> = readonly [release: string, content: Content];
 
-export const releasesFolder: string = join(import.meta.dirname, 'releases');
+export const releasesDir: string = join(import.meta.dirname, 'releases');
 
-export const readSample = (path: string): string => readFileSync(join(releasesFolder, path), 'utf8');
+export const readSample = (path: string): string => readFileSync(join(releasesDir, path), 'utf8');
 
 /** Returns each release that has this JSON file, with its content. Throws if no release has it, so that no check passes vacuously. */
 export function recorded<Content>(file: string): readonly Recorded<Content>[] {
-  const releases = readdirSync(releasesFolder).filter((name) => existsSync(join(releasesFolder, name, file)));
-  if (releases.length === 0) throw new Error(`no release in ${releasesFolder} has ${file}`);
+  const releases = readdirSync(releasesDir).filter((name) => existsSync(join(releasesDir, name, file)));
+  if (releases.length === 0) throw new Error(`no release in ${releasesDir} has ${file}`);
   return releases.map((name) => [name, JSON.parse(readSample(join(name, file)))]);
 }
 

@@ -59,12 +59,10 @@ export function observeServers(root: string): Promise<ServerRecord> {
 }
 
 /** Runs a command line, and records the fields of its JSON output. `extra` has the arguments that differ between runs. */
-async function run({ root, folder, record }: Observer, line: string, ...extra: string[]): Promise<void> {
+async function run({ root, dir, record }: Observer, line: string, ...extra: string[]): Promise<void> {
   const args = line
     .split(' ')
-    .map((word) =>
-      word.replace(/^scratch\//, `${folder}/`).replace(/^inputs\//, `${import.meta.dirname}/$&`),
-    );
+    .map((word) => word.replace(/^scratch\//, `${dir}/`).replace(/^inputs\//, `${import.meta.dirname}/$&`));
   record.json[line] = await printedFields(root, [...args, ...extra]);
 }
 
@@ -76,8 +74,8 @@ function runUntilSuccess(observer: Observer, line: string, ...extra: string[]): 
   });
 }
 
-function writeConfiguration({ folder }: Observer, name: string, members: object): string {
-  const file = join(folder, `${name}.json`);
+function writeConfiguration({ dir }: Observer, name: string, members: object): string {
+  const file = join(dir, `${name}.json`);
   writeFileSync(file, JSON.stringify({ cluster: 'shop', members, data: `${name}/{id}` }));
   return file;
 }
@@ -150,14 +148,14 @@ async function observeMembership(observer: Observer, a1: string, client: readonl
   };
   await admit('a2', addresses.http2, 'member add a2', addresses.a2);
   await (await admit('a3', addresses.http3, 'member add a3', addresses.a3)).stop();
-  rmSync(join(observer.folder, 'grown/a3'), { recursive: true });
+  rmSync(join(observer.dir, 'grown/a3'), { recursive: true });
   await admit('a3', addresses.http3, 'member replace a3');
   await runUntilSuccess(observer, 'member remove a3', ...client);
   await run(observer, 'member remove absent', ...client);
 }
 
 /** Some metrics appear only after a failed request, or when TLS is configured. */
-async function observeLeaderless({ root, folder, defer, record }: Observer): Promise<void> {
+async function observeLeaderless({ root, dir, defer, record }: Observer): Promise<void> {
   const [{ replicate, store }, { memoryNetwork }] = [
     await importPackage(root, 'services'),
     await importPackage(root, 'log'),
@@ -166,11 +164,11 @@ async function observeLeaderless({ root, folder, defer, record }: Observer): Pro
   const members = ['a1', 'a2'];
   const transport = memoryNetwork(members).transport('a1');
   // The transport is in memory, so the certificate files are not needed.
-  const tls = { ca: join(folder, 'ca.pem'), cert: join(folder, 'a1.pem'), key: join(folder, 'a1.key') };
+  const tls = { ca: join(dir, 'ca.pem'), cert: join(dir, 'a1.pem'), key: join(dir, 'a1.key') };
   const options = {
     id: 'a1',
     members,
-    data: join(folder, 'leaderless'),
+    data: join(dir, 'leaderless'),
     transport,
     http,
     tls,
@@ -190,11 +188,11 @@ async function observeLeaderless({ root, folder, defer, record }: Observer): Pro
 }
 
 async function observeNode(observer: Observer): Promise<void> {
-  const { root, folder, defer, record } = observer;
+  const { root, dir, defer, record } = observer;
   const addresses = await freeAddresses('n1', 'metrics');
-  const config = join(folder, 'cluster.json');
+  const config = join(dir, 'cluster.json');
   writeFileSync(config, JSON.stringify({ cluster: 'senate', nodes: [{ id: 'n1', address: addresses.n1 }] }));
-  const args = ['--config', config, '--id', 'n1', '--data', join(folder, 'n1'), '--log-level', 'error'];
+  const args = ['--config', config, '--id', 'n1', '--data', join(dir, 'n1'), '--log-level', 'error'];
   const port = addresses.metrics.replace(/.*:/, '');
   const node = spawn(process.execPath, [executable(root), 'node', ...args, '--metrics', port], {
     stdio: ['ignore', 'pipe', 'inherit'],

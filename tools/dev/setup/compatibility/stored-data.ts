@@ -28,18 +28,18 @@ export interface StoreContent {
   readonly notes: readonly unknown[];
 }
 
-export function unpack(files: Files, folder: string): void {
+export function unpack(files: Files, dir: string): void {
   for (const [name, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), Buffer.from(content, 'base64'));
+    mkdirSync(dirname(join(dir, name)), { recursive: true });
+    writeFileSync(join(dir, name), Buffer.from(content, 'base64'));
   }
 }
 
-function pack(folder: string): Files {
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).toSorted();
+function pack(dir: string): Files {
+  const names = readdirSync(dir, { recursive: true, encoding: 'utf8' }).toSorted();
   // This omits the directory lock, which is a Unix socket.
-  const files = names.filter((name) => statSync(join(folder, name)).isFile());
-  return Object.fromEntries(files.map((name) => [name, readFileSync(join(folder, name), 'base64')]));
+  const files = names.filter((name) => statSync(join(dir, name)).isFile());
+  return Object.fromEntries(files.map((name) => [name, readFileSync(join(dir, name), 'base64')]));
 }
 
 /** The data directory of a single-decree Paxos node. */
@@ -49,10 +49,10 @@ export const nodeSample = (): Files => ({ ledger: readSample('661145b/ledger.bas
 const ttl = 3_600_000;
 
 export function writeMemberSample(root: string): Promise<MemberSample> {
-  return withScratch(async ({ folder, defer }) => {
+  return withScratch(async ({ dir, defer }) => {
     const { backUp, connectStore, serveStore } = await importPackage(root, 'services');
     const { a1, http, etcd } = await freeAddresses('a1', 'http', 'etcd');
-    const data = join(folder, 'member');
+    const data = join(dir, 'member');
     const member = await serveStore(
       { id: 'a1', cluster: 'shop', members: { a1 }, data, http, etcd },
       () => {},
@@ -69,10 +69,10 @@ export function writeMemberSample(root: string): Promise<MemberSample> {
     await writeEverything(client, etcd, 2);
     await client.compact(4);
     await post(etcd, 'maintenance/alarm', { action: 'ACTIVATE', memberID: '7', alarm: 'NOSPACE' });
-    await backUp([a1], join(folder, 'shop.backup'));
+    await backUp([a1], join(dir, 'shop.backup'));
 
     // The member is still running, so the copy looks like a data directory after a crash, with sessions still open.
-    const files = pack(folder);
+    const files = pack(dir);
     const sample = { files, ...(await readMemberSample(root, files)) };
     deepStrictEqual(sample.member, await readContent(member));
     return sample;
@@ -114,12 +114,12 @@ async function post(etcd: string, route: string, body: object): Promise<void> {
 export function readMemberSample(root: string, files: Files): Promise<Omit<MemberSample, 'files'>> {
   return withScratch(async (scratch) => {
     const { restoreBackup, store } = await importPackage(root, 'services');
-    const { folder } = scratch;
-    unpack(files, folder);
-    const data = join(folder, 'restored');
-    await restoreBackup(store, join(folder, 'shop.backup'), { id: 'a1', data, address: '', cluster: 'shop' });
+    const { dir } = scratch;
+    unpack(files, dir);
+    const data = join(dir, 'restored');
+    await restoreBackup(store, join(dir, 'shop.backup'), { id: 'a1', data, address: '', cluster: 'shop' });
     return {
-      member: await readContent(await openMember(root, join(folder, 'member'), scratch)),
+      member: await readContent(await openMember(root, join(dir, 'member'), scratch)),
       restored: await readContent(await openMember(root, data, scratch)),
     };
   });

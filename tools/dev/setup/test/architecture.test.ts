@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import ts from 'typescript6';
 import { describe, expect, it } from 'vitest';
-import { packageFolder, packageFolders } from '../packages.mjs';
+import { packageDir, packageDirs } from '../packages.mjs';
 import { repositoryFiles } from './repository-files.js';
 import { root } from './run.js';
 
@@ -51,16 +51,14 @@ const allowedGroups: Record<string, RegExp> = {
   'tools/dev': /^packages/,
 };
 
-const manifests = new Map(
-  packageFolders(root).map((folder) => [folder, JSON.parse(read(`${folder}/package.json`))]),
-);
-const folders = [...manifests.keys()];
-const ownerOf = (file: string) => folders.find((folder) => file.startsWith(`${folder}/`));
+const manifests = new Map(packageDirs(root).map((dir) => [dir, JSON.parse(read(`${dir}/package.json`))]));
+const dirs = [...manifests.keys()];
+const ownerOf = (file: string) => dirs.find((dir) => file.startsWith(`${dir}/`));
 
-const dependenciesOf = (folder: string): string[] =>
-  Object.keys(manifests.get(folder).dependencies ?? {})
+const dependenciesOf = (dir: string): string[] =>
+  Object.keys(manifests.get(dir).dependencies ?? {})
     .filter((name) => name.startsWith('@synod/'))
-    .map((name) => packageFolder(root, basename(name)));
+    .map((name) => packageDir(root, basename(name)));
 
 interface Import {
   readonly file: string;
@@ -88,7 +86,7 @@ function importsOf(file: string): Import[] {
     const specifier = node.text;
     const name = /^@synod\/([^/]+)/.exec(specifier)?.[1];
     const target = name
-      ? `${folders.find((folder) => basename(folder) === name)}/`
+      ? `${dirs.find((dir) => basename(dir) === name)}/`
       : join(dirname(file), specifier.replace(/\.js$/, '.ts'));
     if (name || specifier.startsWith('.')) imports.push({ file, specifier, target, kind });
   };
@@ -108,7 +106,7 @@ function importsOf(file: string): Import[] {
 
 const imports = new Map(repositoryFiles(/^(?:packages|tools)\/.*\.tsx?$/).map((f) => [f, importsOf(f)]));
 
-const sourcesIn = (folder: string) => repositoryFiles(new RegExp(`^${folder}/.*(?<!\\.test)\\.tsx?$`));
+const sourcesIn = (dir: string) => repositoryFiles(new RegExp(`^${dir}/.*(?<!\\.test)\\.tsx?$`));
 const importsIn = (files: readonly string[]) => files.flatMap((file) => imports.get(file) ?? []);
 const listed = (imports: readonly Import[]) => imports.map(({ file, specifier }) => `${file}: ${specifier}`);
 
@@ -116,33 +114,32 @@ describe('packages', () => {
   it('are all in the table of allowed dependencies, or are known tools', () => {
     const tools = ['trace', 'page', 'selfcheck/mutants', 'selfcheck/specrefs', 'selfcheck/trials'];
     const expected = [...tools, 'dev/bench', 'dev/setup'].map((name) => `tools/${name}`);
-    expect(folders).toEqual([...Object.keys(allowedDependencies), ...expected].toSorted());
+    expect(dirs).toEqual([...Object.keys(allowedDependencies), ...expected].toSorted());
   });
 
-  it.each(Object.entries(allowedDependencies))('%s depends only on: %s', (folder, allowed) => {
-    const names = dependenciesOf(folder).map((dependency) => basename(dependency));
+  it.each(Object.entries(allowedDependencies))('%s depends only on: %s', (dir, allowed) => {
+    const names = dependenciesOf(dir).map((dependency) => basename(dependency));
     expect(names.filter((name) => !allowed.split(' ').includes(name))).toEqual([]);
   });
 
-  it.each(folders)('%s depends only on the groups below it', (folder) => {
-    const groups = dependenciesOf(folder).map((dependency) => dirname(dependency));
+  it.each(dirs)('%s depends only on the groups below it', (dir) => {
+    const groups = dependenciesOf(dir).map((dependency) => dirname(dependency));
     const isAllowed = (group: string) =>
-      allowedGroups[dirname(folder)]?.test(group) ||
-      (folder === 'tools/trace' && group === 'tools/selfcheck');
+      allowedGroups[dirname(dir)]?.test(group) || (dir === 'tools/trace' && group === 'tools/selfcheck');
     expect(groups.filter((group) => !isAllowed(group))).toEqual([]);
   });
 
-  it.each(folders.filter((folder) => folder !== 'tools/dev/setup'))(
+  it.each(dirs.filter((dir) => dir !== 'tools/dev/setup'))(
     '%s imports only the entry points of its declared dependencies',
-    (folder) => {
-      const dependencies = dependenciesOf(folder);
+    (dir) => {
+      const dependencies = dependenciesOf(dir);
       const isAllowed = ({ specifier, target }: Import): boolean => {
-        if (specifier.startsWith('.')) return target.startsWith(`${folder}/src/`);
+        if (specifier.startsWith('.')) return target.startsWith(`${dir}/src/`);
         const owner = ownerOf(target) ?? '';
         const entryPoint = specifier.replace(/^@synod\/[^/]+/, '.');
         return dependencies.includes(owner) && entryPoint in manifests.get(owner).exports;
       };
-      const imports = importsIn(sourcesIn(`${folder}/src`));
+      const imports = importsIn(sourcesIn(`${dir}/src`));
       expect(listed(imports.filter((one) => !isAllowed(one)))).toEqual([]);
     },
   );
@@ -153,19 +150,19 @@ describe('packages', () => {
   });
 
   it('are private if and only if they are under tools/dev', () => {
-    const privateFolders = folders.filter((folder) => manifests.get(folder).private === true);
-    expect(privateFolders).toEqual(folders.filter((folder) => folder.startsWith('tools/dev/')));
+    const privateFolders = dirs.filter((dir) => manifests.get(dir).private === true);
+    expect(privateFolders).toEqual(dirs.filter((dir) => dir.startsWith('tools/dev/')));
   });
 
   it('each have a README', () => {
-    expect(folders.filter((folder) => !existsSync(join(root, folder, 'README.md')))).toEqual([]);
+    expect(dirs.filter((dir) => !existsSync(join(root, dir, 'README.md')))).toEqual([]);
   });
 
   it.each(['tla', 'spec', 'consensus', 'voting', 'paxos', 'multipaxos', 'roles', 'replica'])(
     '%s is pure: it uses no Node API, clock, timer or random source',
     (name) => {
       const impure = /from 'node:|\bDate\b|performance\.now|Math\.random|setTimeout|\bprocess\.\w/;
-      const files = sourcesIn(`${packageFolder(root, name)}/src`).filter(
+      const files = sourcesIn(`${packageDir(root, name)}/src`).filter(
         (file) => !file.startsWith('packages/checker/tla/src/node/'),
       );
       expect(files.filter((file) => impure.test(read(file)))).toEqual([]);
@@ -196,17 +193,17 @@ describe.each<[string, Record<string, string>]>([
       etcd: 'util protocol state client server store',
     },
   ],
-])('the source directories of %s', (folder, layers) => {
-  const layerOf = (file: string) => new RegExp(`^${folder}/src/([^/]+)/`).exec(file)?.[1];
+])('the source directories of %s', (dir, layers) => {
+  const layerOf = (file: string) => new RegExp(`^${dir}/src/([^/]+)/`).exec(file)?.[1];
 
   it('are all listed', () => {
-    const usedLayers = new Set(sourcesIn(`${folder}/src`).flatMap((file) => layerOf(file) ?? []));
+    const usedLayers = new Set(sourcesIn(`${dir}/src`).flatMap((file) => layerOf(file) ?? []));
     expect([...usedLayers].toSorted()).toEqual(Object.keys(layers).toSorted());
   });
 
   it.each(Object.entries(layers))('%s imports only: %s', (layer, allowed) => {
-    const violations = importsIn(sourcesIn(`${folder}/src/${layer}`)).filter(({ target }) => {
-      if (!target.startsWith(`${folder}/src/`)) return false;
+    const violations = importsIn(sourcesIn(`${dir}/src/${layer}`)).filter(({ target }) => {
+      if (!target.startsWith(`${dir}/src/`)) return false;
       const imported = layerOf(target) ?? basename(target);
       return imported !== layer && !allowed.split(' ').includes(imported);
     });

@@ -14,19 +14,19 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { packageFolders } from '../packages.mjs';
+import { packageDirs } from '../packages.mjs';
 import { removeStaleOutputs } from '../stale-outputs.mjs';
 import { beginBuild, isBuilt, isInstalled } from '../stamps.mjs';
 import { repositoryFiles } from './repository-files.js';
 import { bin, root } from './run.js';
 
-const manifestOf = (folder: string) => JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8'));
+const manifestOf = (dir: string) => JSON.parse(readFileSync(join(root, dir, 'package.json'), 'utf8'));
 
 it("the bootstrap runs the same scripts as the packages' build tasks", () => {
-  const scripts = packageFolders(root).flatMap((folder) =>
+  const scripts = packageDirs(root).flatMap((dir) =>
     Array.from(
-      String(manifestOf(folder).scripts?.build).matchAll(/\bnode (\S+)/g),
-      ([, script]) => `${folder}/${script}`,
+      String(manifestOf(dir).scripts?.build).matchAll(/\bnode (\S+)/g),
+      ([, script]) => `${dir}/${script}`,
     ),
   );
   const bootstrap = readFileSync(join(root, 'tools/dev/setup/bootstrap.mjs'), 'utf8');

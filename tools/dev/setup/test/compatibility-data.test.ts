@@ -51,8 +51,8 @@ describe.each(recorded<Files>('store.json'))('a store written by %s', (version, 
 
   it('is restored from its backup with its history', () =>
     withScratch(async (scratch) => {
-      unpack(files, scratch.folder);
-      const [backup, data] = [join(scratch.folder, 'shop.backup'), join(scratch.folder, 'new')];
+      unpack(files, scratch.dir);
+      const [backup, data] = [join(scratch.dir, 'shop.backup'), join(scratch.dir, 'new')];
       await restoreBackup(store, backup, { id: 'a1', data, address: '', cluster: 'shop' });
       const member = await openMember(thisClone, data, scratch);
       expect(await read(member)).toEqual(['plums=3']);
@@ -63,8 +63,8 @@ describe.each(recorded<Files>('store.json'))('a store written by %s', (version, 
 
   it('opens from a data directory that the same version restored from a backup', () =>
     withScratch(async (scratch) => {
-      unpack(files, scratch.folder);
-      const member = await openMember(thisClone, join(scratch.folder, 'restored'), scratch);
+      unpack(files, scratch.dir);
+      const member = await openMember(thisClone, join(scratch.dir, 'restored'), scratch);
       expect(await read(member)).toEqual(['figs=7', 'plums=3']);
       expect(await member.read({ type: 'status' })).toMatchObject({ compacted: 1_000_000_005 });
       await expect(read(member, 6)).rejects.toMatchObject(compacted);
@@ -75,10 +75,10 @@ describe.each(recorded<Files>('store.json'))('a store written by %s', (version, 
 });
 
 it('a single-decree node keeps the values that were chosen with version 661145b', () =>
-  withScratch(async ({ folder, defer }) => {
-    unpack(nodeSample(), folder);
+  withScratch(async ({ dir, defer }) => {
+    unpack(nodeSample(), dir);
     const cluster = clusterOf(['a1'], { name: 'promises' });
-    const ledger = await openLedger(folder, { cluster: cluster.name, node: 'a1' });
+    const ledger = await openLedger(dir, { cluster: cluster.name, node: 'a1' });
     expect(ledger.entries).toHaveLength(6);
     const transport = memoryNetwork(['a1']).transport('a1');
     const node = await startNode({ id: 'a1', cluster, ledger, transport });

@@ -17,9 +17,9 @@ const sample = (path: string): string => join(import.meta.dirname, '../compatibi
 const slow = { timeout: 60_000 };
 
 function temporaryFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-stored-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  return folder;
+  const dir = mkdtempSync(join(tmpdir(), 'synod-stored-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  return dir;
 }
 
 describe.each(['0773d21a', '4f5dd073'])('a coverage report written by %s', (version) => {

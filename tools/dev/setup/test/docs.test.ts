@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { packageFolders } from '../packages.mjs';
+import { packageDirs } from '../packages.mjs';
 
 const root = resolve(import.meta.dirname, '../../../..');
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
@@ -39,7 +39,7 @@ it('the documentation has no broken links', () => {
   const top = ['README.md', 'CONTRIBUTING.md', 'ARCHITECTURE.md', 'docs/README.md'];
   const files = [...top, ...pages.map((page) => `docs/${page}`)];
   const examples = readdirSync(join(root, 'examples')).map((name) => `examples/${name}/README.md`);
-  const readmes = packageFolders(root).map((folder) => `${folder}/README.md`);
+  const readmes = packageDirs(root).map((dir) => `${dir}/README.md`);
   const all = [...files, ...readmes, ...examples.filter((file) => existsSync(join(root, file)))];
   expect(all.flatMap(brokenLinks)).toEqual([]);
 });

@@ -15,8 +15,8 @@ it('every recommended entry point exists', () => {
   expect(entries.map(({ name }) => name)).toEqual(expect.arrayContaining([...recommendedEntryPoints]));
 });
 
-it.each(entries)('$name states its API tier in its package doc comment', ({ name, folder, types }) => {
-  const declarations = readFileSync(join(root, folder, types), 'utf8');
+it.each(entries)('$name states its API tier in its package doc comment', ({ name, dir, types }) => {
+  const declarations = readFileSync(join(root, dir, types), 'utf8');
   const [header = ''] = /^\/\*\*.*?\*\//s.exec(declarations) ?? [];
   expect(header).toContain('@packageDocumentation');
   expect(/(Low-level|Internal) API\b/.exec(header)?.[1] ?? 'Recommended').toBe(tierOf(name));

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { packageFolders } from '../packages.mjs';
+import { packageDirs } from '../packages.mjs';
 
 // `pnpm trials faults` checks that the tests detect each seeded bug ("fault") in faults.json.
 
@@ -27,8 +27,8 @@ it('the text that each fault replaces occurs exactly once in its file', () => {
 
 it('there are at least 20 faults, and one in every shipped package', () => {
   expect(faults.length).toBeGreaterThanOrEqual(20);
-  const packagesWithoutFault = packageFolders(root).filter(
-    (folder) => !faults.some(({ file }) => file.startsWith(folder)),
+  const packagesWithoutFault = packageDirs(root).filter(
+    (dir) => !faults.some(({ file }) => file.startsWith(dir)),
   );
   expect(packagesWithoutFault).toEqual(['tools/dev/bench', 'tools/dev/setup']);
 });

@@ -22,8 +22,8 @@ import { missingNames, type Names, recorded } from '../compatibility/releases.js
 import { bin, type RunResult, root, run } from './run.js';
 import { packRootPackage } from './tarballs.js';
 
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-install-'));
-const home = join(folder, 'home');
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-install-'));
+const home = join(dir, 'home');
 const slow = { timeout: 900_000 };
 /** `pnpm trials` sets `SYNOD_INSTALL=all`, which also tests yarn and `nodenext` module resolution. */
 const isFullRun = process.env['SYNOD_INSTALL'] === 'all';
@@ -37,19 +37,19 @@ let newerNode = '';
 
 beforeAll(async () => {
   mkdirSync(home);
-  tarball = await packRootPackage(folder);
+  tarball = await packRootPackage(dir);
   const { status, output } = await run('npm', npmExec('node@24', '-p', 'process.execPath'));
   if (status !== 0) throw new Error(output);
   newerNode = output.trim();
 }, slow.timeout);
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 const runWithEmptyHome = (program: string, args: readonly string[], cwd: string): Promise<RunResult> =>
   run(program, args, cwd, { HOME: home });
 
 /** Creates an empty project and installs the package in it. It retries once, because a registry may fail or hang. */
 async function projectWith(name: string, program: string, args: readonly string[]): Promise<string> {
-  const project = join(folder, name);
+  const project = join(dir, name);
   for (let attempt = 1; ; attempt += 1) {
     rmSync(project, { recursive: true, force: true });
     mkdirSync(project);
@@ -81,8 +81,8 @@ const models = (
   committed && !byName && distinct <= 400 ? [name] : [],
 );
 
-const filesIn = (folder: string): readonly string[] =>
-  readdirSync(folder, { recursive: true, encoding: 'utf8' }).toSorted();
+const filesIn = (dir: string): readonly string[] =>
+  readdirSync(dir, { recursive: true, encoding: 'utf8' }).toSorted();
 
 /** The exported values, commands and options of earlier releases that an installation lacks. */
 async function missingIn(project: string): Promise<readonly string[]> {
@@ -128,8 +128,8 @@ describe('from the tarball, with npm,', () => {
       );
       expect(countConforming(output), output).toBe(models.length);
       expect(status).toBe(0);
-      for (const folder of ['specs', 'traces']) {
-        expect(filesIn(join(project, 'node_modules/synod', folder))).toEqual(filesIn(join(root, folder)));
+      for (const dir of ['specs', 'traces']) {
+        expect(filesIn(join(project, 'node_modules/synod', dir))).toEqual(filesIn(join(root, dir)));
       }
     },
   );
@@ -283,7 +283,7 @@ describe('from the tarball, with npm,', () => {
 });
 
 it('npm pack omits old tarballs and Python caches', slow, async () => {
-  const clone = join(folder, 'clone');
+  const clone = join(dir, 'clone');
   const files = ['deploy/synod.service', 'deploy/synod-0.0.0.tgz', 'examples/__pycache__/wire.pyc'];
   for (const file of files) {
     mkdirSync(dirname(join(clone, file)), { recursive: true });

@@ -14,21 +14,21 @@ import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/co
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { packageFolder, packageFolders, publishedPackages } from '../packages.mjs';
+import { packageDir, packageDirs, publishedPackages } from '../packages.mjs';
 import { bin, root, run } from './run.js';
 import { packAll, tarballs } from './tarballs.js';
 
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-publish-'));
-const packed = tarballs(folder);
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-publish-'));
+const packed = tarballs(dir);
 const slow = { timeout: 300_000 };
 /** `pnpm trials` sets `SYNOD_INSTALL=all`, which installs the packages with npm and checks the types of each. */
 const isFullRun = process.env['SYNOD_INSTALL'] === 'all';
 
 beforeAll(async () => {
-  const { status, output } = await packAll(folder);
+  const { status, output } = await packAll(dir);
   if (status !== 0) throw new Error(output);
 }, 300_000);
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 describe('the published packages', () => {
   const published = publishedPackages(root);
@@ -83,7 +83,7 @@ describe('the published packages', () => {
 });
 
 describe('in an empty project', () => {
-  const project = join(folder, 'project');
+  const project = join(dir, 'project');
   const program = join(project, 'node_modules/@synod/trace/dist/bundle/synod.cjs');
   const synod = (...args: string[]) => run(process.execPath, [program, ...args], project);
 
@@ -177,9 +177,9 @@ async function install(project: string): Promise<void> {
     if (status !== 0) throw new Error(output);
   }
   const needed = new Map(tools.map((name) => [name, join(root, 'node_modules', name)]));
-  for (const { folder: packageFolder, manifest } of publishedPackages(root)) {
+  for (const { dir: packageDir, manifest } of publishedPackages(root)) {
     for (const name of Object.keys(manifest.dependencies ?? {})) {
-      if (!name.startsWith('@synod/')) needed.set(name, join(root, packageFolder, 'node_modules', name));
+      if (!name.startsWith('@synod/')) needed.set(name, join(root, packageDir, 'node_modules', name));
     }
   }
   for (const [name, location] of needed) {
@@ -210,14 +210,13 @@ async function installWithNpm(project: string): Promise<void> {
 }
 
 function devDependenciesOf(name: string): Record<string, string> {
-  return JSON.parse(readFileSync(join(root, packageFolder(root, name), 'package.json'), 'utf8'))
-    .devDependencies;
+  return JSON.parse(readFileSync(join(root, packageDir(root, name), 'package.json'), 'utf8')).devDependencies;
 }
 
 describe('the next release', () => {
   it('gives all packages one version and a changelog', slow, async () => {
-    const copy = join(folder, 'release');
-    const manifests = packageFolders(root).map((name) => join(name, 'package.json'));
+    const copy = join(dir, 'release');
+    const manifests = packageDirs(root).map((name) => join(name, 'package.json'));
     for (const file of ['package.json', 'pnpm-workspace.yaml', '.changeset', ...manifests]) {
       mkdirSync(dirname(join(copy, file)), { recursive: true });
       cpSync(join(root, file), join(copy, file), { recursive: true });

@@ -18,8 +18,8 @@ it('a program that cannot be started reports the error', async () => {
 });
 
 it('stopping ./synod stops the server that it runs', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-ended-'));
-  const printed = join(folder, 'printed');
+  const dir = mkdtempSync(join(tmpdir(), 'synod-ended-'));
+  const printed = join(dir, 'printed');
   const lines = [
     `./synod serve --dev > ${printed} &`,
     `until grep -qs Ctrl-C ${printed}; do sleep 0.1; done`,
@@ -27,5 +27,5 @@ it('stopping ./synod stops the server that it runs', async () => {
   ];
   // `run` waits until every process has closed its output.
   expect(await run('bash', ['-c', lines.join('\n')], root, {}, 100_000)).toEqual({ status: 143, output: '' });
-  rmSync(folder, { recursive: true });
+  rmSync(dir, { recursive: true });
 });

@@ -26,10 +26,10 @@ it('an unknown name or option, or an invalid seed, is rejected with a one-line e
 });
 
 it('a stress test whose program is missing is reported as skipped, and does not pass', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-path-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  symlinkSync(process.execPath, join(folder, 'node'));
-  const env = { PATH: folder };
+  const dir = mkdtempSync(join(tmpdir(), 'synod-path-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  symlinkSync(process.execPath, join(dir, 'node'));
+  const env = { PATH: dir };
   const { status, stdout } = spawnSync(process.execPath, [script, 'from etcd'], { encoding: 'utf8', env });
   expect(stdout).toContain('skipped: etcd is not on PATH');
   expect(stdout).toMatch(/^import from etcd +skipped /m);

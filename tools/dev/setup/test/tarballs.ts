@@ -8,30 +8,30 @@ export interface Tarball {
   readonly file: string;
 }
 
-/** The tarballs that {@link packAll} writes to `folder`, one per published package. */
-export function tarballs(folder: string): readonly Tarball[] {
+/** The tarballs that {@link packAll} writes to `dir`, one per published package. */
+export function tarballs(dir: string): readonly Tarball[] {
   return publishedPackages(root).map(({ manifest: { name, version } }) => ({
     name,
-    file: join(folder, `${name.replace('@', '').replace('/', '-')}-${version}.tgz`),
+    file: join(dir, `${name.replace('@', '').replace('/', '-')}-${version}.tgz`),
   }));
 }
 
 /** Packs all published packages with pnpm, which resolves `workspace:*`. */
-export function packAll(folder: string): Promise<RunResult> {
+export function packAll(dir: string): Promise<RunResult> {
   const { packageManager } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
     packageManager: string;
   };
   const filters = publishedPackages(root).flatMap(({ manifest }) => ['--filter', manifest.name]);
   const pnpm = ['exec', '--yes', `--package=${packageManager}`, '--', 'pnpm'];
-  return run('npm', [...pnpm, '-r', ...filters, 'pack', '--pack-destination', folder]);
+  return run('npm', [...pnpm, '-r', ...filters, 'pack', '--pack-destination', dir]);
 }
 
 /** Copies the cached tarball of `synod` into a directory, and returns its path. */
-export async function packRootPackage(folder: string): Promise<string> {
+export async function packRootPackage(dir: string): Promise<string> {
   const { status, output } = await run(process.execPath, [join(root, 'tools/dev/setup/tarball.mjs')]);
   const cached = /^.*\.tgz$/m.exec(output)?.[0];
   if (status !== 0 || cached === undefined) throw new Error(output);
-  const file = join(folder, basename(cached));
+  const file = join(dir, basename(cached));
   copyFileSync(cached, file);
   return file;
 }

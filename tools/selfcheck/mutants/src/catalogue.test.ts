@@ -3,7 +3,7 @@ import { transcriptions } from '@synod/models/internal';
 import { parse } from 'acorn';
 import { describe, expect, it } from 'vitest';
 import { catalogue } from './catalogue.js';
-import { packageFolder } from './compiled-source.js';
+import { packageDir } from './compiled-source.js';
 import { applyMutation } from './tree.js';
 
 const mutants = await catalogue();
@@ -42,7 +42,7 @@ describe('the mutant catalogue', () => {
       original: 'm.bal >= at(s.maxBal, a)',
       mutated: 'm.bal > at(s.maxBal, a)',
     });
-    const lines = readFileSync(`${packageFolder('paxos')}/src/Phase2b.ts`, 'utf8').split('\n');
+    const lines = readFileSync(`${packageDir('paxos')}/src/Phase2b.ts`, 'utf8').split('\n');
     expect(lines[(mutant?.source.line ?? 0) - 1]).toContain('if (!(m.bal >= at(s.maxBal, a))) continue;');
   });
 
@@ -60,7 +60,7 @@ describe('the mutant catalogue', () => {
 
   it('always produces different, valid code with the same line numbers', () => {
     const invalid = mutants.filter((mutant) => {
-      const text = readFileSync(`${packageFolder(mutant.transcription)}/dist/${mutant.file}`, 'utf8');
+      const text = readFileSync(`${packageDir(mutant.transcription)}/dist/${mutant.file}`, 'utf8');
       const mutated = applyMutation(text, mutant);
       parse(mutated, { ecmaVersion: 2023, sourceType: 'module' });
       const lines = (source: string): number =>

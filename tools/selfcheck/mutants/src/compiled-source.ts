@@ -21,7 +21,7 @@ export interface SourceFile {
 }
 
 /** The directory of a Synod package. */
-export function packageFolder(name: string): string {
+export function packageDir(name: string): string {
   return dirname(dirname(fileURLToPath(import.meta.resolve(`@synod/${name}`))));
 }
 
@@ -34,25 +34,25 @@ const skippedFiles = new Set(['index.js', 'state.js']);
  * @throws InputError if the package has not been built
  */
 export async function sourceFiles(transcription: TranscriptionName): Promise<readonly SourceFile[]> {
-  const folder = packageFolder(transcription);
-  const names = await readdir(join(folder, 'dist'), { recursive: true }).catch((cause: unknown) => {
-    throw new InputError('not-built', 'no such directory; run "npm run build"', { file: folder }, { cause });
+  const dir = packageDir(transcription);
+  const names = await readdir(join(dir, 'dist'), { recursive: true }).catch((cause: unknown) => {
+    throw new InputError('not-built', 'no such directory; run "npm run build"', { file: dir }, { cause });
   });
   const compiled = names
     .filter((file) => file.endsWith('.js') && !skippedFiles.has(basename(file)))
     .filter((file) => findModule({ transcription, file }) !== undefined)
     .toSorted();
-  const sources = await Promise.all(compiled.map((file) => readSource(transcription, folder, file)));
+  const sources = await Promise.all(compiled.map((file) => readSource(transcription, dir, file)));
   return sources.filter((source) => source !== undefined);
 }
 
 /** Returns undefined for a stale build output whose TypeScript source no longer exists. */
 async function readSource(
   transcription: TranscriptionName,
-  folder: string,
+  dir: string,
   file: string,
 ): Promise<SourceFile | undefined> {
-  const path = join(folder, 'dist', file);
+  const path = join(dir, 'dist', file);
   const text = await readFile(path, 'utf8');
   const map = new SourceMap(JSON.parse(await readFile(`${path}.map`, 'utf8')));
   const sourcePath = join(dirname(path), map.payload.sources[0] ?? '');
@@ -126,6 +126,6 @@ function findModule({ transcription, file }: CompiledFile): string | undefined {
   const modules = transcriptions.filter(({ package: name }) => name === transcription);
   const [only, second] = modules.map(({ specification }) => specification.name);
   if (second === undefined) return only;
-  const [folder] = file.split('/');
-  return modules.find(({ specification }) => specification.name === folder)?.specification.name;
+  const [dir] = file.split('/');
+  return modules.find(({ specification }) => specification.name === dir)?.specification.name;
 }

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { cp, mkdir, mkdtemp, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { packageFolder } from './compiled-source.js';
+import { packageDir } from './compiled-source.js';
 
 /**
  * Copies compiled packages to a new directory, and links their dependencies to the originals.
@@ -12,13 +12,13 @@ import { packageFolder } from './compiled-source.js';
 export async function copyPackages(
   names: readonly string[],
   scratch: string = tmpdir(),
-): Promise<{ readonly folder: string; readonly scope: string }> {
-  const folder = await mkdtemp(join(scratch, 'synod-mutant-'));
+): Promise<{ readonly dir: string; readonly scope: string }> {
+  const dir = await mkdtemp(join(scratch, 'synod-mutant-'));
   // Test runners do not transform files in `node_modules`.
-  const modules = join(folder, 'node_modules');
+  const modules = join(dir, 'node_modules');
   const scope = join(modules, '@synod');
   for (const name of names) {
-    const from = packageFolder(name);
+    const from = packageDir(name);
     // Keep the source maps, which are needed to report the TypeScript line of a failed guard.
     await cp(join(from, 'dist'), join(scope, name, 'dist'), {
       recursive: true,
@@ -35,7 +35,7 @@ export async function copyPackages(
     }
   }
   await linkSiblings(names, scope);
-  return { folder, scope };
+  return { dir, scope };
 }
 
 /**
@@ -44,19 +44,19 @@ export async function copyPackages(
  * does not list the siblings as dependencies.
  */
 async function linkSiblings(copied: readonly string[], scope: string): Promise<void> {
-  const tlaFolder = packageFolder('tla');
-  const { name } = JSON.parse(await readFile(join(tlaFolder, 'package.json'), 'utf8')) as {
+  const tlaDir = packageDir('tla');
+  const { name } = JSON.parse(await readFile(join(tlaDir, 'package.json'), 'utf8')) as {
     readonly name?: string;
   };
   if (name !== undefined) return;
-  for (const sibling of await readdir(dirname(tlaFolder))) {
+  for (const sibling of await readdir(dirname(tlaDir))) {
     if (!copied.includes(sibling))
-      await symlink(join(dirname(tlaFolder), sibling), join(scope, sibling), 'junction');
+      await symlink(join(dirname(tlaDir), sibling), join(scope, sibling), 'junction');
   }
 }
 
 /** Resolves a package's directory as Node would from `from`. */
 function resolvePackageDir(name: string, from: string): string {
-  const folder = join(from, 'node_modules', name);
-  return existsSync(folder) || dirname(from) === from ? folder : resolvePackageDir(name, dirname(from));
+  const dir = join(from, 'node_modules', name);
+  return existsSync(dir) || dirname(from) === from ? dir : resolvePackageDir(name, dirname(from));
 }

@@ -4,7 +4,7 @@ import type { Specification } from '@synod/spec';
 import { InputError, parseValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { catalogue } from './catalogue.js';
-import { packageFolder } from './compiled-source.js';
+import { packageDir } from './compiled-source.js';
 import type { Mutant } from './mutant.js';
 import { applyMutation, createMutatedTree } from './tree.js';
 
@@ -31,16 +31,16 @@ async function evaluateVotedFor(url: string): Promise<unknown> {
 
 describe('createMutatedTree', () => {
   it('makes a mutation visible in the copied packages that import the mutated one, and leaves the originals unchanged', async () => {
-    const before = readFileSync(join(packageFolder('voting'), 'dist', votedFor.file), 'utf8');
+    const before = readFileSync(join(packageDir('voting'), 'dist', votedFor.file), 'utf8');
     const tree = await createMutatedTree([votedFor]);
     try {
       expect(await evaluateVotedFor(tree.urlOf('Paxos'))).toBe(true);
       expect(await evaluateVotedFor(import.meta.resolve('@synod/paxos'))).toBe(false);
-      expect(readFileSync(join(packageFolder('voting'), 'dist', votedFor.file), 'utf8')).toBe(before);
+      expect(readFileSync(join(packageDir('voting'), 'dist', votedFor.file), 'utf8')).toBe(before);
     } finally {
       await tree.remove();
     }
-    expect(existsSync(tree.folder)).toBe(false);
+    expect(existsSync(tree.dir)).toBe(false);
   });
 
   it('applies several mutations to one file', async () => {
@@ -50,7 +50,7 @@ describe('createMutatedTree', () => {
     ];
     const tree = await createMutatedTree(ids.map(mutant));
     try {
-      const file = join(tree.folder, 'node_modules/@synod/voting/dist/assumptions.js');
+      const file = join(tree.dir, 'node_modules/@synod/voting/dist/assumptions.js');
       expect(readFileSync(file, 'utf8')).toContain('$exists(range(0, b - 1), (c) =>');
     } finally {
       await tree.remove();
@@ -61,7 +61,7 @@ describe('createMutatedTree', () => {
 describe('applyMutation', () => {
   it('appends the imports that the mutation needs', () => {
     const quantifier = mutant('Paxos!Phase2a:forAll(Q)→exists');
-    const text = readFileSync(join(packageFolder('paxos'), 'dist', quantifier.file), 'utf8');
+    const text = readFileSync(join(packageDir('paxos'), 'dist', quantifier.file), 'utf8');
     expect(applyMutation(text, quantifier)).toMatch(
       /import \{ exists as \$exists \} from 'file:.+\/tla\/dist\/index.js';\n\/\/# sourceMappingURL/,
     );

@@ -14,7 +14,7 @@ import type { Mutant } from './mutant.js';
  * copies import each other; all other imports resolve to the original packages.
  */
 export interface MutatedTree {
-  readonly folder: string;
+  readonly dir: string;
   /** The URL of the package that transcribes a module. */
   urlOf(module: string): string;
   remove(): Promise<void>;
@@ -32,20 +32,20 @@ export async function createMutatedTree(
 ): Promise<MutatedTree> {
   const names = transcribedPackages;
   const firstMutated = Math.min(...mutants.map(({ transcription }) => names.indexOf(transcription)));
-  const { folder, scope } = await copyPackages(names.slice(firstMutated), scratch);
+  const { dir, scope } = await copyPackages(names.slice(firstMutated), scratch);
   // Apply the changes back to front, so that the remaining offsets stay valid.
   for (const mutant of mutants.toSorted((left, right) => right.change.start - left.change.start)) {
     const file = join(scope, mutant.transcription, 'dist', mutant.file);
     await writeFile(file, applyMutation(await readFile(file, 'utf8'), mutant));
   }
   return {
-    folder,
+    dir,
     urlOf(module) {
       const transcription = transcriptions.find(({ specification }) => specification.name === module);
       if (transcription === undefined) throw new Error(`${module} has no TypeScript transcription`);
       return pathToFileURL(join(scope, transcription.package, 'dist', 'index.js')).href;
     },
-    remove: () => rm(folder, { recursive: true, force: true }),
+    remove: () => rm(dir, { recursive: true, force: true }),
   };
 }
 

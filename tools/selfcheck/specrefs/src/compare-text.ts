@@ -47,17 +47,17 @@ export interface Comparison {
  * Checks that each definition of the TLA+ modules has a TypeScript counterpart whose comments quote it exactly.
  *
  * @param specsFolder the directory that contains the modules
- * @param packageFolders maps each module to the directory of the package that transcribes it; paths in the result start
+ * @param packageDirs maps each module to the directory of the package that transcribes it; paths in the result start
  * with these directories as given
  * @throws InputError if a file cannot be read or has a syntax error
  */
 export async function compareText(
   specsFolder: string,
-  packageFolders: { readonly [module: string]: string },
-  exceptions: readonly Exception[] = exceptionsFor(packageFolders),
+  packageDirs: { readonly [module: string]: string },
+  exceptions: readonly Exception[] = exceptionsFor(packageDirs),
 ): Promise<Comparison> {
-  const modules = Object.entries(packageFolders);
-  const transcriptions = await Promise.all(modules.map(([name, folder]) => readTranscription(name, folder)));
+  const modules = Object.entries(packageDirs);
+  const transcriptions = await Promise.all(modules.map(([name, dir]) => readTranscription(name, dir)));
   const definitions = new Map<string, SpecDefinition>();
   for (const [module] of modules) {
     for (const definition of await readDefinitions(specsFolder, module)) {
@@ -65,7 +65,7 @@ export async function compareText(
     }
   }
   const tagged = transcriptions.map((transcription) =>
-    collectCounterparts(transcription, definitions, packageFolders),
+    collectCounterparts(transcription, definitions, packageDirs),
   );
   const counterpartsOf = (key: string) => tagged.flatMap(({ counterparts }) => counterparts.get(key) ?? []);
   const exceptionFor = (key: string) => exceptions.find((exception) => exception.definitions.includes(key));
@@ -100,9 +100,9 @@ interface TaggedCounterparts {
 
 /** Collects a package's counterparts by `Module!Name`, and reports invalid `@spec` tags. */
 function collectCounterparts(
-  { module, folder, sources }: Transcription,
+  { module, dir, sources }: Transcription,
   definitions: ReadonlyMap<string, SpecDefinition>,
-  packageFolders: { readonly [module: string]: string },
+  packageDirs: { readonly [module: string]: string },
 ): TaggedCounterparts {
   const counterparts = new Map<string, readonly Counterpart[]>();
   const problems: Problem[] = [];
@@ -113,11 +113,11 @@ function collectCounterparts(
         problems.push({ type: 'reference', file, line, message: `"@spec ${reference}" ${reason}` });
       };
       if (targetModule === undefined) report('is not of the form Module!Name');
-      else if (!Object.hasOwn(packageFolders, targetModule))
+      else if (!Object.hasOwn(packageDirs, targetModule))
         report(`refers to the module ${targetModule}, which no package transcribes`);
       else if (!definitions.has(reference))
         report(`cannot be resolved: ${targetModule} does not define ${name}`);
-      else if (targetModule !== module) report(`is in ${folder}, which transcribes ${module}`);
+      else if (targetModule !== module) report(`is in ${dir}, which transcribes ${module}`);
       else if (declaration === undefined) {
         report('is not in a doc comment directly above an exported function or type, or a field of one');
       } else {
@@ -149,8 +149,8 @@ function toEntry(
 }
 
 /** The built-in exceptions that apply to these modules. */
-function exceptionsFor(packageFolders: { readonly [module: string]: string }): readonly Exception[] {
-  const isCompared = (key: string): boolean => Object.hasOwn(packageFolders, key.split('!', 1)[0] ?? '');
+function exceptionsFor(packageDirs: { readonly [module: string]: string }): readonly Exception[] {
+  const isCompared = (key: string): boolean => Object.hasOwn(packageDirs, key.split('!', 1)[0] ?? '');
   return allExceptions.map((exception) => ({
     ...exception,
     definitions: exception.definitions.filter(isCompared),
@@ -223,7 +223,7 @@ function missingMessage({ definition, transcription }: DefinitionCheck): string 
     }
   }
   const expected = isConstantOrVariable ? 'a field' : 'an exported function';
-  return `${name} has no counterpart in ${transcription.folder}; add ${expected} of that name tagged "@spec ${module}!${name}", or an exception in ${exceptionsFile}`;
+  return `${name} has no counterpart in ${transcription.dir}; add ${expected} of that name tagged "@spec ${module}!${name}", or an exception in ${exceptionsFile}`;
 }
 
 function duplicateProblem(
@@ -255,7 +255,7 @@ async function checkNames(check: DefinitionCheck, names: readonly string[]): Pro
   }
   const absent = names.filter((name) => counterparts.every((counterpart) => counterpart.name !== name));
   const problems = absent.map((name) =>
-    problem('missing', check, `${definition.name} has no counterpart ${name} in ${transcription.folder}`),
+    problem('missing', check, `${definition.name} has no counterpart ${name} in ${transcription.dir}`),
   );
   for (const counterpart of counterparts) {
     if (!names.includes(counterpart.name)) problems.push(wrongName(check, counterpart));

@@ -35,7 +35,7 @@ export const exceptions: readonly Exception[] = [
       'ReplicatedLog!Spec',
     ],
     reason:
-      'a temporal formula; `explore` uses Init and Next, and their transitions are compared with those from TLC',
+      'a temporal formula; its initial predicate and next-state action are transcribed, and compared with TLC',
   },
   {
     type: 'none',

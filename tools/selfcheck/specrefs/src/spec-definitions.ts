@@ -20,11 +20,11 @@ export interface SpecDefinition {
 /**
  * Reads a module's named units in source order: definitions, instances, assumptions, theorems, constants and variables.
  *
- * @param folder the directory that contains `<module>.tla`
+ * @param dir the directory that contains `<module>.tla`
  * @throws InputError if the file cannot be read or has a syntax error
  */
-export async function readDefinitions(folder: string, module: string): Promise<readonly SpecDefinition[]> {
-  const file = join(folder, `${module}.tla`);
+export async function readDefinitions(dir: string, module: string): Promise<readonly SpecDefinition[]> {
+  const file = join(dir, `${module}.tla`);
   const text = await readModuleText(file);
   if (text === undefined) throw new InputError('no-module', 'module not found', { file });
   return moduleDefinitions(await parseModule(text, file));

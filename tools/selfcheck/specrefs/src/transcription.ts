@@ -7,7 +7,7 @@ import { type Declaration, readSource, type Source } from './typescript-source.j
 /** A package that transcribes a TLA+ module, that is, translates it line by line to TypeScript. */
 export interface Transcription {
   readonly module: string;
-  readonly folder: string;
+  readonly dir: string;
   /** The source directory: `src`, or `src/MultiPaxos` if the package transcribes several modules. */
   readonly sourceDir: string;
   readonly sources: readonly Source[];
@@ -25,9 +25,9 @@ export interface Counterpart extends Declaration {
  *
  * @throws InputError if the source directory is missing or a file has a syntax error
  */
-export async function readTranscription(module: string, folder: string): Promise<Transcription> {
-  const moduleDir = join(folder, 'src', module);
-  const sourceDir = existsSync(moduleDir) ? moduleDir : join(folder, 'src');
+export async function readTranscription(module: string, dir: string): Promise<Transcription> {
+  const moduleDir = join(dir, 'src', module);
+  const sourceDir = existsSync(moduleDir) ? moduleDir : join(dir, 'src');
   const names = await readdir(sourceDir, { recursive: true }).catch((cause: unknown) => {
     throw new InputError(
       'no-sources',
@@ -44,5 +44,5 @@ export async function readTranscription(module: string, folder: string): Promise
   );
   const index = sources.find(({ file }) => file === join(sourceDir, 'index.ts'));
   const exported = [...(index?.reexports ?? []), ...(index?.declarations.map(({ name }) => name) ?? [])];
-  return { module, folder, sourceDir, sources, exported: new Set(exported) };
+  return { module, dir, sourceDir, sources, exported: new Set(exported) };
 }

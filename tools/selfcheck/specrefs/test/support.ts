@@ -40,8 +40,8 @@ export async function withTree<T>(
     for (const [module, name] of modules) {
       if (!allModules && !singleDecree.has(module)) continue;
       cpSync(join(root, 'specs', `${module}.tla`), join(tree, 'specs', `${module}.tla`));
-      const folder = join('packages', name, 'src');
-      cpSync(join(root, folder), join(tree, folder), { recursive: true });
+      const dir = join('packages', name, 'src');
+      cpSync(join(root, dir), join(tree, dir), { recursive: true });
     }
     for (const { file, from, to } of edits) {
       const text = readFileSync(join(tree, file), 'utf8');

@@ -220,17 +220,17 @@ function createControlChannel(
 }
 
 /** Finds the member script of an earlier version. */
-function findEarlierEntry(folder: string): URL {
+function findEarlierEntry(dir: string): URL {
   // The script's path depends on the version.
   const files = [
     'tools/trials/dist/member-process.js',
     'tools/selfcheck/trials/dist/member-process.js',
     'tools/trace/dist/cluster/log/member-process.js',
   ];
-  const entry = files.map((file) => join(folder, file)).find((file) => existsSync(file));
+  const entry = files.map((file) => join(dir, file)).find((file) => existsSync(file));
   if (entry !== undefined) return pathToFileURL(entry);
   throw new InputError(
     'options',
-    `${folder} is not a built clone of synod; run "node tools/dev/setup/earlier.mjs" to create one and print its path`,
+    `${dir} is not a built clone of synod; run "node tools/dev/setup/earlier.mjs" to create one and print its path`,
   );
 }

@@ -65,7 +65,7 @@ export interface FaultTestHost {
   /** Asks processes to stop, and kills those that do not. */
   readonly stopChildren: (children: readonly Child[]) => Promise<void>;
   /** Writes the configuration of a single-decree cluster to a directory, without starting the nodes. */
-  readonly valueNodes: (folder: string, count: number, timing: object) => Promise<SingleDecreeCluster>;
+  readonly valueNodes: (dir: string, count: number, timing: object) => Promise<SingleDecreeCluster>;
   /**
    * Adds a member back to the cluster after it has lost its disk.
    *

@@ -11,14 +11,14 @@ import type { MemberTask } from './cluster.js';
 const entry = resolve(import.meta.dirname, '../dist/member-process.js');
 
 test.each(['log', 'store', 'faulty store'] as const)('starts and stops a member: %s', async (program) => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-member-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-member-'));
   try {
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port } = server.address() as { readonly port: number };
     server.close();
-    const options = { members: { a1: `127.0.0.1:${port}` }, data: join(folder, 'a1'), snapshotEvery: 65_536 };
-    const task: MemberTask = { id: 'a1', program, commands: join(folder, 'commands'), options };
+    const options = { members: { a1: `127.0.0.1:${port}` }, data: join(dir, 'a1'), snapshotEvery: 65_536 };
+    const task: MemberTask = { id: 'a1', program, commands: join(dir, 'commands'), options };
     const member = spawn(process.execPath, [entry, JSON.stringify(task)]);
     const output = Promise.all([text(member.stdout), text(member.stderr)]);
     member.stdout.once('data', () => member.stdin.end());
@@ -26,6 +26,6 @@ test.each(['log', 'store', 'faulty store'] as const)('starts and stops a member:
     expect([code, ...(await output)]).toEqual([0, `a1 is ready at 127.0.0.1:${port}\n`, '']);
     expect(readFileSync(task.commands, 'utf8')).toBe('');
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   }
 });

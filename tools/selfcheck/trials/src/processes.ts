@@ -94,10 +94,10 @@ export async function eventually<T>(
  *
  * @throws InputError if the directory is not empty
  */
-export function ensureEmptyDirectory(folder: string): void {
-  makeFolder(folder);
-  const [firstEntry] = readdirSync(folder);
+export function ensureEmptyDirectory(dir: string): void {
+  makeFolder(dir);
+  const [firstEntry] = readdirSync(dir);
   if (firstEntry === undefined) return;
-  const message = `the test needs a new or empty directory, but ${folder} contains ${firstEntry}. Choose another with --data.`;
+  const message = `the test needs a new or empty directory, but ${dir} contains ${firstEntry}. Choose another with --data.`;
   throw new InputError('folder', message);
 }

@@ -10,9 +10,9 @@ it.each([
   ['a comment', '{\n  // the shop\n  "cluster": "shop"\n}', 2, 'comments are not allowed'],
   ['a trailing comma', '{\n  "cluster": "shop",\n}', 3, 'trailing comma before }'],
 ])('reports the line number for a configuration with %s', async (_, text, line, message) => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-configured-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const file = join(folder, 'synod.json');
+  const dir = mkdtempSync(join(tmpdir(), 'synod-configured-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const file = join(dir, 'synod.json');
   writeFileSync(file, text);
   for (const read of [readServerConfiguration, readConfiguration])
     await expect(readConfigFile<unknown>(read, file)).rejects.toMatchObject({

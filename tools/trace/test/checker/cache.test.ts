@@ -22,18 +22,18 @@ interface TempProject {
 
 /** Runs `work` with a modifiable copy of the project and a separate cache. */
 function withTempProject(work: (project: TempProject) => Promise<void>): Promise<void> {
-  return withFolder((folder) => {
+  return withFolder((dir) => {
     for (const part of ['specs', 'traces/tlc/MCConsensus'])
-      cpSync(join(root, part), join(folder, part), { recursive: true });
-    const cacheDirectory = join(folder, 'sides');
+      cpSync(join(root, part), join(dir, part), { recursive: true });
+    const cacheDirectory = join(dir, 'sides');
     return work({
       async output(args) {
-        const run = await synod(['--project', folder, ...args], { env: { SYNOD_CACHE: folder } });
+        const run = await synod(['--project', dir, ...args], { env: { SYNOD_CACHE: dir } });
         return `${run.status}\n${run.stdout}${run.stderr}`.replaceAll(/[\d.]+ s\b/g, '');
       },
       cacheFiles: () => readdirSync(cacheDirectory).map((name) => join(cacheDirectory, name)),
       change: (file, edit) =>
-        writeFileSync(join(folder, file), edit(readFileSync(join(folder, file), 'latin1')), 'latin1'),
+        writeFileSync(join(dir, file), edit(readFileSync(join(dir, file), 'latin1')), 'latin1'),
     });
   });
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   constructs,
-  folder,
+  dir,
   moduleOf,
   type Outcome,
   recordedOutcomes,
@@ -18,7 +18,7 @@ const rejected: Readonly<Record<string, unknown>> = {
 /** The result of `synod explore`, with the field names of TLC's outcome. */
 async function resultFor(name: string, { generated }: Outcome): Promise<object> {
   const args = ['explore', `${moduleOf(name)}.tla`, '--cfg', `${name}.cfg`, '--json'];
-  const { status, stdout, stderr } = await synod(args, { cwd: folder });
+  const { status, stdout, stderr } = await synod(args, { cwd: dir });
   if (status === 2) return { status, refusal: stderr };
   const report = JSON.parse(stdout);
   // If synod does not report the number of generated states, use TLC's.

@@ -15,8 +15,8 @@ const hasTlc = await findTlc({ offline: true }).then(
   () => true,
   () => false,
 );
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-foreign-'));
-const out = join(folder, 'export');
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-foreign-'));
+const out = join(dir, 'export');
 const printed: string[] = [];
 
 beforeEach(() => {
@@ -24,13 +24,13 @@ beforeEach(() => {
   vi.spyOn(console, 'log').mockImplementation((text: string) => printed.push(text));
   vi.spyOn(console, 'error').mockImplementation((text: string) => printed.push(text));
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 /** Writes a model into the temporary directory and returns the options to export it. */
 function model(name: string, body: string, cfg: string): ExportSpecOptions {
-  writeFileSync(join(folder, `${name}.tla`), `---- MODULE ${name} ----\nEXTENDS Integers\n${body}\n====\n`);
-  writeFileSync(join(folder, `${name}.cfg`), cfg);
-  return { spec: join(folder, `${name}.tla`), out };
+  writeFileSync(join(dir, `${name}.tla`), `---- MODULE ${name} ----\nEXTENDS Integers\n${body}\n====\n`);
+  writeFileSync(join(dir, `${name}.cfg`), cfg);
+  return { spec: join(dir, `${name}.tla`), out };
 }
 
 async function exportError(options: ExportSpecOptions, models: readonly string[] = []): Promise<InputError> {
@@ -79,7 +79,7 @@ Behaviour == sent = {} /\\ got = 0 /\\ [][Move]_<<sent, got>>`,
     const body = "CONSTANT Most\nVARIABLE x\nInit == x = 0\nUp == x < Most /\\ x' = x + 1\nNext == Up";
     const cfg = (max: number): string => `CONSTANT Most = ${max}\nCHECK_DEADLOCK FALSE\nINIT Init\nNEXT Next`;
     const options = model('Up', body, cfg(1));
-    const other = join(folder, 'five-steps.cfg');
+    const other = join(dir, 'five-steps.cfg');
     writeFileSync(other, cfg(5));
     const exitCodes: number[] = [];
     const synod = program((exitCode) => exitCodes.push(exitCode));
@@ -120,7 +120,7 @@ describe('synod export --spec', () => {
     ['two cfg files', { spec, out, cfg: 'a.cfg', config: 'b.cfg' }, [], /--config is an alias of --cfg/],
     ['an option that applies only to bundled models', { spec, out, compare: true }, [], /--compare/],
     ['a file that is not a module', { spec: join(root, 'README.md'), out }, [], /\.tla/],
-    ['a missing module', { spec: join(folder, 'None.tla'), out }, [], /None\.tla|cannot be read/],
+    ['a missing module', { spec: join(dir, 'None.tla'), out }, [], /None\.tla|cannot be read/],
     [
       'a module without its cfg',
       { spec: spec.replace('MCTwo', 'Two'), out },

@@ -5,8 +5,8 @@ import type { PageContent } from '@synod/page';
 import { afterAll, expect, it } from 'vitest';
 import { synod } from '../synod.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-page-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(tmpdir(), 'synod-page-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 
 const files = {
   'Wait.tla': `---- MODULE Wait ----
@@ -27,13 +27,13 @@ Served == <>served
 `,
   'map.json': '{"map":1,"spec":"Wait","lines":[{"action":"$.op"}]}',
 };
-for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+for (const [name, text] of Object.entries(files)) writeFileSync(join(dir, name), text);
 
 /** Runs a command that finds a violation, and returns the content of its HTML report. */
 async function reportOf(...args: string[]): Promise<PageContent> {
-  const { status, stderr } = await synod([...args, '--html', 'report.html'], { cwd: folder });
+  const { status, stderr } = await synod([...args, '--html', 'report.html'], { cwd: dir });
   expect(status, stderr).toBe(1);
-  const html = readFileSync(join(folder, 'report.html'), 'utf8');
+  const html = readFileSync(join(dir, 'report.html'), 'utf8');
   return JSON.parse(/id="content">(.*)<\/script>/.exec(html)?.[1] ?? '') as PageContent;
 }
 

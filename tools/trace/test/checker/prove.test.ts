@@ -7,15 +7,15 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { bundledModules } from '../../src/checker/prove/bundled.js';
 import { expectOneLine, main, type Run, root, synod } from '../synod.js';
 
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-prove-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-prove-'));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 function writeModule(name: string, units: string): string {
-  writeFileSync(join(folder, `${name}.tla`), `---- MODULE ${name} ----\nEXTENDS Integers\n${units}\n====\n`);
+  writeFileSync(join(dir, `${name}.tla`), `---- MODULE ${name} ----\nEXTENDS Integers\n${units}\n====\n`);
   return `${name}.tla`;
 }
 
-const prove = (...args: string[]): Promise<Run> => synod(['prove', ...args], { cwd: folder });
+const prove = (...args: string[]): Promise<Run> => synod(['prove', ...args], { cwd: dir });
 
 const counter = writeModule(
   'Counter',
@@ -44,7 +44,7 @@ describe('synod prove', { timeout: 120_000 }, () => {
     expect(stdout).toMatch(/^ {2}not attempted +Live: /m);
     expect(stdout).toMatch(/^1 theorem proved, 1 not attempted$/m);
     expect(status).toBe(0);
-    expect(existsSync(join(folder, 'Counter.proof.json'))).toBe(true);
+    expect(existsSync(join(dir, 'Counter.proof.json'))).toBe(true);
   });
 
   it('exits with 1 if one of several invariants fails, and prints its counterexample as JSON', async () => {
@@ -75,7 +75,7 @@ describe('synod prove', { timeout: 120_000 }, () => {
   });
 
   it('prints the results so far after Ctrl-C', async () => {
-    const child = spawn(process.execPath, [main, 'prove', fermat, '--rounds', '5'], { cwd: folder });
+    const child = spawn(process.execPath, [main, 'prove', fermat, '--rounds', '5'], { cwd: dir });
     let stdout = '';
     child.stdout.on('data', (chunk: Buffer) => {
       stdout += chunk.toString();

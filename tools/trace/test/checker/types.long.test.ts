@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { root, synod } from '../synod.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-types-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(tmpdir(), 'synod-types-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 
 const example = 'examples/two-phase-commit';
 
@@ -41,7 +41,7 @@ describe('synod types', () => {
   });
 
   it('generates an interface from a TLC export, and the output file compiles', async () => {
-    const out = join(folder, 'two-phase.ts');
+    const out = join(dir, 'two-phase.ts');
     const { status, stdout } = await synod(['types', '--graph', `${example}/export`, '--out', out]);
     expect([status, stdout]).toEqual([0, '']);
     // Without the module, the parameter names are unknown.

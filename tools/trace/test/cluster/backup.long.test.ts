@@ -7,14 +7,14 @@ import { expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../src/cluster/local/ports.js';
 import { synod } from '../synod.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-backup-'));
+const dir = mkdtempSync(join(tmpdir(), 'synod-backup-'));
 
 /** Starts a store member that stops when the test ends. */
 async function start(id: string, members: Record<string, string>, data: string): Promise<StoreMember> {
   const member = await replicate(store, {
     id,
     members,
-    data: join(folder, data, id),
+    data: join(dir, data, id),
     cluster: 'shop',
     check: false,
     log: () => {},
@@ -40,7 +40,7 @@ async function writeCounter(
 }
 
 it('backs up a store under load, and restores the backup as a new cluster', async () => {
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
   const ports = await freePorts(3);
   const members = Object.fromEntries(ports.map((port, index) => [`a${index + 1}`, `127.0.0.1:${port}`]));
   const [address = '', secondAddress = ''] = Object.values(members);
@@ -54,7 +54,7 @@ it('backs up a store under load, and restores the backup as a new cluster', asyn
   while (Math.min(...acknowledged) < 3) await new Promise((resolve) => setTimeout(resolve, 5));
 
   const before = [...acknowledged];
-  const file = join(folder, 'shop.backup');
+  const file = join(dir, 'shop.backup');
   const endpoints = ['--endpoints', address];
   expect(await synod(['backup', file, ...endpoints])).toMatchObject({ status: 0, stderr: '' });
   const after = [...acknowledged];
@@ -70,7 +70,7 @@ it('backs up a store under load, and restores the backup as a new cluster', asyn
   const watching = client.watch('one/1').next();
   watching.catch(() => undefined);
   await Promise.all(all.map((member) => member.stop()));
-  const config = join(folder, 'synod.json');
+  const config = join(dir, 'synod.json');
   writeFileSync(config, JSON.stringify({ cluster: 'shop', members, data: 'new/{id}' }));
   const restored = await synod(['restore', file, '--config', config, '--id', 'a1']);
   expect(restored).toMatchObject({ status: 0, stdout: expect.stringContaining('synod member add a2') });
@@ -110,11 +110,11 @@ it('backs up a store under load, and restores the backup as a new cluster', asyn
   expect((await joining).status().identity).toBe(first.status().identity);
 
   await first.stop();
-  const corrupt = join(folder, 'corrupt.backup');
+  const corrupt = join(dir, 'corrupt.backup');
   writeFileSync(corrupt, readFileSync(file).with(10_000, 1));
   expect(await synod(['ledger', corrupt])).toMatchObject({
     status: 1,
     stdout: expect.stringMatching(/corrupt: .* is corrupt at byte \d+: .*cannot be restored/),
   });
-  expect(await synod(['ledger', join(folder, 'new/a1'), '--verify'])).toMatchObject({ status: 0 });
+  expect(await synod(['ledger', join(dir, 'new/a1'), '--verify'])).toMatchObject({ status: 0 });
 }, 60_000);

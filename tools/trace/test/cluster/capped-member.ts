@@ -40,14 +40,14 @@ export interface CappedOptions {
 const capMegabytes = 1000;
 
 export async function cappedMember(options: CappedOptions = {}): Promise<CappedMember> {
-  const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-capped-'));
+  const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-capped-'));
   const [native = 0, metrics = 0, etcd = 0, absent = 0] = await freePorts(4);
   const localAddress = (port: number): string => `127.0.0.1:${port}`;
   const members = {
     a1: localAddress(native),
     ...(options.lacksQuorum === true && { a2: localAddress(absent) }),
   };
-  const config = join(folder, 'synod.json');
+  const config = join(dir, 'synod.json');
   const fields = {
     cluster: 'shop',
     members,
@@ -75,7 +75,7 @@ export async function cappedMember(options: CappedOptions = {}): Promise<CappedM
   onTestFinished(async () => {
     child.kill('SIGKILL');
     await exited;
-    rmSync(folder, { recursive: true });
+    rmSync(dir, { recursive: true });
   });
   const rejectOnExit = <T>(work: Promise<T>): Promise<T> =>
     Promise.race([work, exited.then(() => Promise.reject(new Error(`the member exited: ${reason}`)))]);

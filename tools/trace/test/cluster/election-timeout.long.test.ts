@@ -8,12 +8,12 @@ import { freePorts } from '../../src/cluster/local/ports.js';
 import { run, start } from './nodes.js';
 
 it('keeps a paused leader if the election timeout is long', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-election-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-election-'));
   const ids = ['a1', 'a2', 'a3'];
   const addresses = (await freePorts(9)).map((port) => `127.0.0.1:${port}`);
   const members = Object.fromEntries(ids.map((id, index) => [id, addresses[index]]));
   const servers = ids.map((id, index) => {
-    const config = join(folder, `${id}.json`);
+    const config = join(dir, `${id}.json`);
     const ports = { http: addresses[3 + index], etcd: addresses[6 + index] };
     const timing = { heartbeatIntervalMs: 100, electionTimeoutMs: 500 };
     writeFileSync(config, JSON.stringify({ cluster: 'shop', members, data: id, ...ports, ...timing }));
@@ -22,7 +22,7 @@ it('keeps a paused leader if the election timeout is long', async () => {
   onTestFinished(async () => {
     for (const { child } of servers) child.kill('SIGKILL');
     await Promise.all(servers.map(({ exited }) => exited));
-    rmSync(folder, { recursive: true });
+    rmSync(dir, { recursive: true });
   });
   const leader = (): Promise<ServiceStatus> =>
     vi.waitFor(

@@ -7,14 +7,14 @@ import { freePorts } from '../../src/cluster/local/ports.js';
 import { synod } from '../synod.js';
 
 it('import-etcd applies the limits of the configuration, and prints the next steps', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-import-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-import-'));
   const [address = '', http = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const options = { id: 'old', cluster: 'old', members: { old: address }, http, etcd: '127.0.0.1:0' };
-  const source = await serveStore({ ...options, data: join(folder, 'old') }, () => {});
-  onTestFinished(() => source.stop().finally(() => rmSync(folder, { recursive: true })));
+  const source = await serveStore({ ...options, data: join(dir, 'old') }, () => {});
+  onTestFinished(() => source.stop().finally(() => rmSync(dir, { recursive: true })));
   await source.execute({ type: 'put', key: Buffer.from('k'), value: Buffer.alloc(2000) });
   const run = (settings: object, ...flags: readonly string[]): ReturnType<typeof synod> => {
-    const config = join(folder, 'synod.json');
+    const config = join(dir, 'synod.json');
     const members = { a1: '127.0.0.1:7501', a2: '127.0.0.1:7502' };
     writeFileSync(config, JSON.stringify({ cluster: 'new', members, data: '{id}', ...settings }));
     return synod(['import-etcd', source.etcd ?? '', '--config', config, '--id', 'a1', ...flags]);

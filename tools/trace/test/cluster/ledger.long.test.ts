@@ -7,16 +7,16 @@ import { openLedger } from '@synod/runtime';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { synod } from '../synod.js';
 
-let folder: string;
+let dir: string;
 let file: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'synod-ledger-'));
-  file = join(folder, 'ledger');
+  dir = mkdtempSync(join(tmpdir(), 'synod-ledger-'));
+  file = join(dir, 'ledger');
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(dir, { recursive: true }));
 
 async function writeLedger(): Promise<void> {
-  const ledger = await openLedger(folder, { cluster: 'synod', node: 'a1' });
+  const ledger = await openLedger(dir, { cluster: 'synod', node: 'a1' });
   ledger.append({ instance: 'law', record: { type: 'ballot', bal: 3 } });
   ledger.append({ instance: 'law', record: { type: 'promise', bal: 3 } });
   ledger.append({
@@ -30,7 +30,7 @@ async function writeLedger(): Promise<void> {
 describe('synod ledger on the WAL of a single-decree node', () => {
   test('prints the records as text', async () => {
     await writeLedger();
-    const { status, stdout, stderr } = await synod(['ledger', folder]);
+    const { status, stdout, stderr } = await synod(['ledger', dir]);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(stdout).toBe(`${file}: node a1 of cluster synod, 4 records, 510 bytes
 
@@ -46,7 +46,7 @@ instance "a \\"bill\\""
 
   test('prints the records as JSON', async () => {
     await writeLedger();
-    const { status, stdout } = await synod(['ledger', folder, '--json']);
+    const { status, stdout } = await synod(['ledger', dir, '--json']);
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({
       format: 1,
@@ -61,19 +61,19 @@ instance "a \\"bill\\""
 
   test('prints the configuration digest stored in the WAL', async () => {
     const configuration = 'f39e0cd0348f3021';
-    await (await openLedger(folder, { cluster: 'synod', node: 'a1', configuration })).close();
+    await (await openLedger(dir, { cluster: 'synod', node: 'a1', configuration })).close();
     const owner = `node a1 of cluster synod (configuration ${configuration}), 0 records, 149 bytes`;
-    expect((await synod(['ledger', folder])).stdout).toBe(`${file}: ${owner}\n`);
+    expect((await synod(['ledger', dir])).stdout).toBe(`${file}: ${owner}\n`);
   });
 
   test('reports a torn tail and a missing final line feed', async () => {
     await writeLedger();
     truncateSync(file, 509);
-    const { status, stdout } = await synod(['ledger', folder]);
+    const { status, stdout } = await synod(['ledger', dir]);
     expect(status).toBe(0);
     expect(stdout).toContain('lacks its trailing newline at byte 509, but is valid');
     truncateSync(file, 459);
-    const shorter = await synod(['ledger', folder]);
+    const shorter = await synod(['ledger', dir]);
     expect(shorter.stdout).toMatch(/\ntorn write at byte 436 \(23 bytes\): /);
     expect(shorter.stdout).not.toContain('4  voted');
   });
@@ -83,7 +83,7 @@ instance "a \\"bill\\""
     const bytes = readFileSync(file);
     bytes[199] = 0;
     writeFileSync(file, bytes);
-    const { status, stdout, stderr } = await synod(['ledger', folder]);
+    const { status, stdout, stderr } = await synod(['ledger', dir]);
     expect(status).toBe(2);
     expect(stdout).toContain('corrupt at byte 180: record checksum mismatch');
     expect(stderr).toBe(
@@ -93,10 +93,10 @@ instance "a \\"bill\\""
 
   test('with --verify, exits with 0 if the WAL is intact, and with 1 and the byte offset if it is corrupt', async () => {
     await writeLedger();
-    const intact = await synod(['ledger', folder, '--verify']);
+    const intact = await synod(['ledger', dir, '--verify']);
     expect(intact).toMatchObject({ status: 0, stdout: expect.stringMatching(/4 records, .*\nintact: /) });
     writeFileSync(file, readFileSync(file).with(199, 0));
-    const { status, stdout } = await synod(['ledger', folder, '--verify', '--json']);
+    const { status, stdout } = await synod(['ledger', dir, '--verify', '--json']);
     expect([status, JSON.parse(stdout)]).toMatchObject([
       1,
       { verdict: 'damaged', damage: [expect.stringContaining('is corrupt at byte 180: record checksum')] },
@@ -105,7 +105,7 @@ instance "a \\"bill\\""
 
   test('exits with 2 if the header is missing, which a crash cannot cause', async () => {
     writeFileSync(file, '');
-    const { status, stdout, stderr } = await synod(['ledger', folder]);
+    const { status, stdout, stderr } = await synod(['ledger', dir]);
     expect([status, stdout]).toEqual([2, `${file}, 0 records, 0 bytes\n`]);
     expect(stderr).toBe(
       `synod: ${file} is corrupt at byte 0: the header is incomplete. The node will refuse to start.\n`,
@@ -130,7 +130,7 @@ instance "a \\"bill\\""
 
 describe('synod ledger on the WAL of a replicated log member', () => {
   const open = (): Promise<LogStorage> =>
-    openLogStorage({ folder, node: 'a1', cluster: clusterOf(['a1', 'a2', 'a3'], { name: 'shop' }) });
+    openLogStorage({ folder: dir, node: 'a1', cluster: clusterOf(['a1', 'a2', 'a3'], { name: 'shop' }) });
 
   test('prints text and JSON, and reports corruption', async () => {
     const storage = await open();
@@ -143,7 +143,7 @@ describe('synod ledger on the WAL of a replicated log member', () => {
       { type: 'promise', bal: 7 },
     ]);
     await storage.close();
-    const { status, stdout } = await synod(['ledger', folder]);
+    const { status, stdout } = await synod(['ledger', dir]);
     expect([status, stdout.split('\n').slice(1)]).toEqual([
       0,
       [
@@ -158,11 +158,11 @@ describe('synod ledger on the WAL of a replicated log member', () => {
     expect(stdout).toMatch(
       /: member a1 of cluster shop \(configuration 1, [0-9a-f]{16}\), 2 records, [\d,]+ bytes in 2 files/,
     );
-    const json = JSON.parse((await synod(['ledger', folder, '--json'])).stdout);
+    const json = JSON.parse((await synod(['ledger', dir, '--json'])).stdout);
     expect(json.records[0].batch.commands).toEqual(['b2xpdmVz', 'AAAAAA==']);
     const [{ file: path }] = json.files;
     writeFileSync(path, readFileSync(path).with(60_000, 1));
-    expect(await synod(['ledger', folder])).toMatchObject({
+    expect(await synod(['ledger', dir])).toMatchObject({
       status: 2,
       stderr: expect.stringMatching(
         /^synod: .*snapshot\.\d+ is corrupt at byte \d+: record checksum mismatch/,

@@ -8,12 +8,12 @@ import { freePorts } from '../../src/cluster/local/ports.js';
 import { start } from './nodes.js';
 
 it('a node can listen on an address other than its advertised one', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-listen-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-listen-'));
   const [advertisedPort = 0, listenPort = 0] = await freePorts(2);
   const listen = `127.0.0.1:${listenPort}`;
   // The --listen flag overrides the address in the file.
   const node = { id: 'a1', address: `127.0.0.1:${advertisedPort}`, listen: `127.0.0.1:${advertisedPort}` };
-  const config = join(folder, 'cluster.json');
+  const config = join(dir, 'cluster.json');
   writeFileSync(config, JSON.stringify({ cluster: 'parliament', nodes: [node] }));
   // Forward the port, as a router or a container runtime does.
   const router = createServer((from) => {
@@ -24,7 +24,7 @@ it('a node can listen on an address other than its advertised one', async () => 
   await new Promise<void>((resolve) => {
     router.listen(advertisedPort, '127.0.0.1', resolve);
   });
-  const data = join(folder, 'a1');
+  const data = join(dir, 'a1');
   const server = start(['node', '--config', config, '--id', 'a1', '--data', data, '--listen', listen]);
   try {
     expect(await server.firstLine).toBe(
@@ -37,6 +37,6 @@ it('a node can listen on an address other than its advertised one', async () => 
     server.child.kill('SIGTERM');
     expect(await server.exited).toMatchObject({ status: 0 });
     router.close();
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   }
 });

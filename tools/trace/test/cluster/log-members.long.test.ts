@@ -9,7 +9,7 @@ import { faultTestHost } from '../../src/cluster/local/fault-injection.js';
 import { terminalProgress } from '../../src/terminal/display.js';
 import { run } from './nodes.js';
 
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
 
 /** Proposes a command at a member until it is acknowledged. The command may be in the log more than once. */
 async function propose(members: TestCluster, id: string, command: string): Promise<number> {
@@ -36,7 +36,7 @@ describe('a replicated log of real processes', () => {
   beforeAll(async () => {
     members = await createTestCluster({
       host: faultTestHost(terminalProgress()),
-      folder,
+      folder: dir,
       program: 'log',
       snapshotEvery: 16_777_216,
       isTraced: false,
@@ -47,7 +47,7 @@ describe('a replicated log of real processes', () => {
     followers = members.ids.filter((id) => id !== leader) as [string, string];
     return async () => {
       await members.stop();
-      rmSync(folder, { recursive: true });
+      rmSync(dir, { recursive: true });
     };
   });
 
@@ -64,7 +64,7 @@ describe('a replicated log of real processes', () => {
   it('stays available when a member restarts with an empty disk, and can replace it under the same id', async () => {
     const [lost, survivor] = followers;
     await members.end(lost);
-    rmSync(join(folder, lost), { recursive: true });
+    rmSync(join(dir, lost), { recursive: true });
     void members.start(lost).catch(() => {});
     await waitUntil(async () => (await members.status(lost))?.joining !== undefined);
     await propose(members, survivor, 'two are enough');

@@ -60,7 +60,7 @@ describe('nodes in separate processes', () => {
     }
     const queried = await query('--instance', 'bill', '--node', 'a2', '--json');
     expect(JSON.parse(queried.stdout)).toMatchObject({ instance: 'bill', chosen: 'B', node: 'a2' });
-    expect(readdirSync(join(nodes.folder, 'traces', 'law'))).toEqual(['a1.ndjson', 'a2.ndjson', 'a3.ndjson']);
+    expect(readdirSync(join(nodes.dir, 'traces', 'law'))).toEqual(['a1.ndjson', 'a2.ndjson', 'a3.ndjson']);
   });
 
   it('serve metrics', async () => {
@@ -95,7 +95,7 @@ describe('invalid setups and requests', () => {
     ['the data directory of a running node', () => nodes.args('a1'), /^synod: .*a1/],
     [
       'a second node with the same id: its address is in use',
-      () => nodes.args('a1', { data: join(nodes.folder, 'second') }),
+      () => nodes.args('a1', { data: join(nodes.dir, 'second') }),
       /^synod: .*127\.0\.0\.1:\d+/,
     ],
     [
@@ -127,8 +127,8 @@ describe('invalid setups and requests', () => {
     [
       'a data directory whose parent is a regular file',
       () => {
-        writeFileSync(join(nodes.folder, 'file'), '');
-        return nodes.args('a1', { data: join(nodes.folder, 'file', 'data') });
+        writeFileSync(join(nodes.dir, 'file'), '');
+        return nodes.args('a1', { data: join(nodes.dir, 'file', 'data') });
       },
       /^synod: .*file/,
     ],
@@ -168,7 +168,7 @@ describe('invalid setups and requests', () => {
       address: `127.0.0.1:${id === 'a2' ? port : nodes.ports[index]}`,
     }));
     const config = nodes.writeConfig('second.json', { nodes: addresses });
-    const second = nodes.args('a2', { data: join(nodes.folder, 'third'), config }).toSpliced(-4, 2);
+    const second = nodes.args('a2', { data: join(nodes.dir, 'third'), config }).toSpliced(-4, 2);
     const { status, stderr } = await run(...second);
     const lines = stderr.trimEnd().split('\n');
     expect(lines.pop()).toMatch(
@@ -189,12 +189,12 @@ describe('invalid setups and requests', () => {
 
 /** Creates the data directory of a node that is not running. */
 async function createDataDir(node: string, configuration?: string): Promise<string> {
-  const folder = join(nodes.folder, `stopped-${node}-${configuration}`);
-  const ledger = await openLedger(folder, {
+  const dir = join(nodes.dir, `stopped-${node}-${configuration}`);
+  const ledger = await openLedger(dir, {
     cluster: 'parliament',
     node,
     ...(configuration !== undefined && { configuration }),
   });
   await ledger.close();
-  return folder;
+  return dir;
 }

@@ -45,7 +45,7 @@ export function run(...args: readonly string[]): Promise<Run> {
 
 /** A three-node cluster whose nodes the test starts individually. */
 export interface Nodes {
-  readonly folder: string;
+  readonly dir: string;
   readonly config: string;
   readonly ports: readonly number[];
   /** The arguments that start a node. */
@@ -60,20 +60,20 @@ export interface Nodes {
 }
 
 export async function threeNodes(): Promise<Nodes> {
-  const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
+  const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
   const ports = await freePorts(4);
   const nodes = ['a1', 'a2', 'a3'].map((id, i) => ({ id, address: `127.0.0.1:${ports[i]}` }));
   const writeConfig: Nodes['writeConfig'] = (file, overrides) => {
-    writeFileSync(join(folder, file), JSON.stringify({ cluster: 'parliament', nodes, ...overrides }));
-    return join(folder, file);
+    writeFileSync(join(dir, file), JSON.stringify({ cluster: 'parliament', nodes, ...overrides }));
+    return join(dir, file);
   };
   const config = writeConfig('cluster.json', {});
   const started: SynodProcess[] = [];
-  const traces = join(folder, 'traces');
-  const args: Nodes['args'] = (id, { config: file = config, data = join(folder, id) } = {}) =>
+  const traces = join(dir, 'traces');
+  const args: Nodes['args'] = (id, { config: file = config, data = join(dir, id) } = {}) =>
     `node --config ${file} --id ${id} --data ${data} --trace ${traces} --log-level warn`.split(' ');
   return {
-    folder,
+    dir,
     config,
     ports,
     args,
@@ -87,7 +87,7 @@ export async function threeNodes(): Promise<Nodes> {
     async stop() {
       for (const { child } of started) child.kill('SIGTERM');
       await Promise.all(started.map(({ exited }) => exited));
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(dir, { recursive: true, force: true });
     },
   };
 }

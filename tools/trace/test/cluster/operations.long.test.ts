@@ -28,12 +28,12 @@ describe('the files in deploy/', () => {
   const hasSystemd = spawnSync('systemd-analyze', ['--version']).status === 0;
 
   it.skipIf(!hasSystemd)('include a unit that systemd accepts', () => {
-    const folder = mkdtempSync(join(tmpdir(), 'synod-unit-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    copyFileSync(join(deploy, 'synod.service'), join(folder, 'synod.service'));
+    const dir = mkdtempSync(join(tmpdir(), 'synod-unit-'));
+    onTestFinished(() => rmSync(dir, { recursive: true }));
+    copyFileSync(join(deploy, 'synod.service'), join(dir, 'synod.service'));
     const { status, stderr } = spawnSync(
       'systemd-analyze',
-      ['verify', '--man=no', join(folder, 'synod.service')],
+      ['verify', '--man=no', join(dir, 'synod.service')],
       {
         encoding: 'utf8',
       },
@@ -45,10 +45,10 @@ describe('the files in deploy/', () => {
     const unit = readFileSync(join(deploy, 'synod.service'), 'utf8');
     const [, env = '', ...command] = /^ExecStart=(\S+) (\S+) (\S+)/m.exec(unit) ?? [];
     expect(command).toEqual(['synod', 'serve']);
-    const folder = mkdtempSync(join(tmpdir(), 'synod-path-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    symlinkSync(join(root, 'synod'), join(folder, 'synod'));
-    const PATH = `${folder}:${process.env['PATH']}`;
+    const dir = mkdtempSync(join(tmpdir(), 'synod-path-'));
+    onTestFinished(() => rmSync(dir, { recursive: true }));
+    symlinkSync(join(root, 'synod'), join(dir, 'synod'));
+    const PATH = `${dir}:${process.env['PATH']}`;
     const { stdout } = spawnSync(env, [...command, '--help'], {
       encoding: 'utf8',
       env: { ...process.env, PATH },

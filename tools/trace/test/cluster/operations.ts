@@ -75,11 +75,11 @@ export interface Machines {
 
 /** Starts the page's three members, and reserves ports for a fourth at 10.0.0.4:7501. */
 export async function startMachines(): Promise<Machines> {
-  const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-operations-'));
+  const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-operations-'));
   const ports = await findMemberPorts(4);
   const address = (id: string): string => `127.0.0.1:${ports[Number(id.slice(1)) - 1]}`;
   const members = Object.fromEntries(['a1', 'a2', 'a3'].map((id) => [id, address(id)]));
-  const config = join(folder, 'synod.json');
+  const config = join(dir, 'synod.json');
   writeFileSync(config, JSON.stringify({ cluster: 'shop', members, data: 'data/{id}' }));
   const running = new Map<string, SynodProcess>();
   const stopMember = async (id: string, signal: NodeJS.Signals): Promise<void> => {
@@ -88,7 +88,7 @@ export async function startMachines(): Promise<Machines> {
     running.delete(id);
   };
   const serve = async (id: string, args: readonly string[]): Promise<string> => {
-    const member = start(['serve', ...args, '--id', id, '--log-level', 'error'], folder);
+    const member = start(['serve', ...args, '--id', id, '--log-level', 'error'], dir);
     running.set(id, member);
     const firstLine = await member.firstLine;
     if (firstLine === '') throw new Error((await member.exited).stderr);
@@ -97,7 +97,7 @@ export async function startMachines(): Promise<Machines> {
   const configArgs = ['--config', config];
   await Promise.all(Object.keys(members).map((id) => serve(id, configArgs)));
   // Wait until the cluster has bootstrapped and elected a leader.
-  await shell(`synod kv range --config ${config}`, folder, []);
+  await shell(`synod kv range --config ${config}`, dir, []);
 
   /** Translates the page's addresses and directories to local ones. */
   const toLocal = (text: string): string =>
@@ -107,8 +107,8 @@ export async function startMachines(): Promise<Machines> {
         /\b127\.0\.0\.1:760(\d)\b/g,
         (_, index: string) => `127.0.0.1:${(ports[Number(index) - 1] ?? 0) + 100}`,
       )
-      .replaceAll('/var/lib/synod/', `${folder}/data/`)
-      .replaceAll('/etc/synod/', `${folder}/`);
+      .replaceAll('/var/lib/synod/', `${dir}/data/`)
+      .replaceAll('/etc/synod/', `${dir}/`);
   const toPage = (text: string): string =>
     ports
       .reduce(
@@ -118,15 +118,15 @@ export async function startMachines(): Promise<Machines> {
             .replaceAll(`127.0.0.1:${port}`, `10.0.0.${index + 1}:7501`),
         text,
       )
-      .replaceAll(`${folder}/data/`, '/var/lib/synod/')
-      .replaceAll(`${folder}/`, '/etc/synod/');
+      .replaceAll(`${dir}/data/`, '/var/lib/synod/')
+      .replaceAll(`${dir}/`, '/etc/synod/');
 
   return {
     async run(step) {
       if (step.type === 'lost') {
         for (const id of step.members) {
           await stopMember(id, 'SIGKILL');
-          rmSync(join(folder, 'data', id), { recursive: true, force: true });
+          rmSync(join(dir, 'data', id), { recursive: true, force: true });
         }
         return { status: 0, output: '' };
       }
@@ -143,12 +143,12 @@ export async function startMachines(): Promise<Machines> {
         const [, id = on] = /--id (\w+)/.exec(args) ?? [];
         return { status: 0, output: toPage(await serve(id, args.replace(/ ?--id \w+/, '').split(' '))) };
       }
-      const { status, output } = await shell(line, folder, Object.keys(members).map(address));
+      const { status, output } = await shell(line, dir, Object.keys(members).map(address));
       return { status, output: toPage(output) };
     },
     async stop() {
       await Promise.all(Array.from(running.keys(), (id) => stopMember(id, 'SIGTERM')));
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(dir, { recursive: true, force: true });
     },
   };
 }

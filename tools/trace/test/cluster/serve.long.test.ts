@@ -32,7 +32,7 @@ async function createServers(): Promise<Servers> {
   const ports = await freePorts(6);
   const members = Object.fromEntries(ids.map((id, index) => [id, `127.0.0.1:${ports[index]}`]));
   const http = Object.fromEntries(ids.map((id, index) => [id, `127.0.0.1:${ports[3 + index]}`]));
-  const configFile = (id: string): string => join(ca.folder, `synod-${id}.json`);
+  const configFile = (id: string): string => join(ca.dir, `synod-${id}.json`);
   const tls = { ca: 'ca.pem', cert: '{id}.pem', key: '{id}.key' };
   for (const id of ids)
     writeFileSync(
@@ -76,7 +76,7 @@ describe('a store of three servers', async () => {
   const cluster = await createServers();
   afterAll(async () => {
     await cluster.stop();
-    rmSync(cluster.ca.folder, { recursive: true });
+    rmSync(cluster.ca.dir, { recursive: true });
   });
 
   it('tolerates the loss of any one server over TLS, and keeps all acknowledged writes', async () => {
@@ -118,9 +118,9 @@ describe('a store of three servers', async () => {
     const [port] = await freePorts(1);
     const nodes = [{ id: 'a1', address: `127.0.0.1:${port}` }];
     const tls = { ca: 'ca.pem', cert: '{id}.pem', key: '{id}.key' };
-    const config = join(cluster.ca.folder, 'cluster.json');
+    const config = join(cluster.ca.dir, 'cluster.json');
     writeFileSync(config, JSON.stringify({ cluster: 'parliament', nodes, tls }));
-    const data = join(cluster.ca.folder, 'node');
+    const data = join(cluster.ca.dir, 'node');
     const node = start(['node', '--config', config, '--id', 'a1', '--data', data, '--log-level', 'error']);
     onTestFinished(() => void node.child.kill('SIGKILL'));
     expect(await node.firstLine).toMatch(/^a1 of parliament is ready/);

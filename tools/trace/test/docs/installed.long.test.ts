@@ -31,15 +31,15 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
 
   /** Packs a small wrapper around the synod installed above, because installing it again would double the test time. */
   const packWrapper = (): string => {
-    const folder = join(scratch, 'stand-in');
+    const dir = join(scratch, 'stand-in');
     const installed = join(project, 'node_modules/synod/dist/trace/dist/bundle/synod.cjs');
-    mkdirSync(folder);
+    mkdirSync(dir);
     writeFileSync(
-      join(folder, 'package.json'),
+      join(dir, 'package.json'),
       JSON.stringify({ name: 'synod', version: '0.0.1', bin: 'synod.cjs' }),
     );
-    writeFileSync(join(folder, 'synod.cjs'), `#!/usr/bin/env node\nrequire(${JSON.stringify(installed)});\n`);
-    const { status, output } = run(`npm pack --silent --pack-destination ${scratch} ${folder}`);
+    writeFileSync(join(dir, 'synod.cjs'), `#!/usr/bin/env node\nrequire(${JSON.stringify(installed)});\n`);
+    const { status, output } = run(`npm pack --silent --pack-destination ${scratch} ${dir}`);
     if (status !== 0) throw new Error(output);
     return join(scratch, output.trim());
   };
@@ -84,7 +84,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
 
   it('the generated workflow fails until SYNOD is set, then passes, and fails with the bug', () => {
     const workflow = join(project, '.github/workflows/synod.yml');
-    const job = { folder: project };
+    const job = { dir: project };
     const text = readFileSync(workflow, 'utf8');
     expect(text.match(/^.*<-.*$/gm)).toHaveLength(1);
     const unconfigured = runWorkflow(workflow, job);
@@ -112,7 +112,7 @@ describe('in a standalone project, installed from a tarball,', { timeout: 600_00
     const env = { RUNNER_TEMP: join(scratch, 'runner') };
     const runSynodAction = (inputs: Readonly<Record<string, string>>, skippedStep?: string) =>
       runAction(join(root, 'action.yml'), {
-        folder: project,
+        dir: project,
         env,
         inputs: { package: wrapperTarball, ...inputs },
         ...(skippedStep === undefined ? {} : { skippedStep }),

@@ -19,7 +19,7 @@ import { root } from '../synod.js';
 
 /** A temporary working directory with the commands that a reader would have on their PATH. */
 export interface Sandbox {
-  readonly folder: string;
+  readonly dir: string;
   /** Runs a shell command, merging standard error into standard output. */
   readonly run: (
     command: string,
@@ -32,12 +32,12 @@ export interface Sandbox {
 /** Creates a sandbox, optionally as a copy of a directory, with `synod`, `npx` and all packages available. */
 function createSandbox(from?: string): Sandbox {
   const scratch = mkdtempSync(join(realpathSync(tmpdir()), 'synod-page-'));
-  const folder = join(scratch, from === undefined ? 'project' : basename(from));
+  const dir = join(scratch, from === undefined ? 'project' : basename(from));
   const bin = join(scratch, 'bin');
   if (from !== undefined) {
-    cpSync(from, folder, { recursive: true, filter: (file) => !/node_modules|__pycache__/.test(file) });
+    cpSync(from, dir, { recursive: true, filter: (file) => !/node_modules|__pycache__/.test(file) });
   }
-  for (const directory of [folder, bin]) mkdirSync(directory, { recursive: true });
+  for (const directory of [dir, bin]) mkdirSync(directory, { recursive: true });
   symlinkSync(sharedNodeModules(), join(scratch, 'node_modules'), 'dir');
   const writeScript = (name: string, line: string): void => {
     writeFileSync(join(bin, name), `#!/bin/sh\n${line}\n`);
@@ -48,17 +48,14 @@ function createSandbox(from?: string): Sandbox {
   writeScript('npm', 'exit 0');
   const tools = join(root, 'node_modules', '.bin');
   // Rewrite repository paths in the output as they would appear from the original directory.
-  const [actualRoot, expectedRoot] = [
-    relative(folder, root),
-    from === undefined ? root : relative(from, root),
-  ];
+  const [actualRoot, expectedRoot] = [relative(dir, root), from === undefined ? root : relative(from, root)];
   const { GITHUB_ACTIONS: _, CI: __, ...inherited } = process.env;
   const path = [bin, tools, process.env['PATH']].join(delimiter);
   return {
-    folder,
+    dir,
     run(command, env = {}) {
       const { status, stdout } = spawnSync('sh', ['-c', `exec 2>&1\n${command}`], {
-        cwd: folder,
+        cwd: dir,
         encoding: 'utf8',
         env: { ...inherited, PATH: path, NO_COLOR: '1', PYTHONDONTWRITEBYTECODE: '1', ...env },
       });
@@ -95,11 +92,11 @@ function sharedNodeModules(): string {
 }
 
 /** Writes the files that a page shows, for a later page that continues in the same directory. */
-function writeFilesOf(file: string, { folder }: Sandbox): void {
+function writeFilesOf(file: string, { dir }: Sandbox): void {
   for (const [, name = '', content = ''] of readFileSync(file, 'utf8').matchAll(
     /^```(?!diff)\w+ (\S+)\n(.*?)^```$/gms,
   ))
-    writeFileSync(join(folder, name), content);
+    writeFileSync(join(dir, name), content);
 }
 
 /** Normalizes timings and the width of their column, which differ between runs. */
@@ -120,7 +117,7 @@ const withoutTimings = (text: string): string =>
  * A ` ```tla Lock.tla ` block is a file, and a ` ```diff lock.mjs ` block is a change to one. In a ` ```console
  * ` block, lines that start with `$ ` are commands.
  */
-function executePage(file: string, { run, folder }: Sandbox): string {
+function executePage(file: string, { run, dir }: Sandbox): string {
   let status = 0;
   const outputFor = (command: string, shown: string): string => {
     if (command === 'echo $?') return withoutTimings(shown) === `${status}` ? shown : `${status}\n`;
@@ -132,7 +129,7 @@ function executePage(file: string, { run, folder }: Sandbox): string {
     /^```(\w+)(?: (\S+))?\n(.*?)^```$/gms,
     (block: string, language: string, name: string | undefined, content: string) => {
       if (name !== undefined) {
-        const target = join(folder, name);
+        const target = join(dir, name);
         writeFileSync(
           target,
           language === 'diff' ? applyDiff(readFileSync(target, 'utf8'), content) : content,
@@ -165,7 +162,7 @@ function applyDiff(text: string, change: string): string {
 /** A page, the directory its commands run in, the tool it requires, and the page that it continues. */
 export type Page = readonly [
   page: string,
-  folder?: string | undefined,
+  dir?: string | undefined,
   requires?: 'TLC' | 'python3' | undefined,
   before?: string,
 ];

@@ -9,13 +9,13 @@ const page = readFileSync(join(root, 'docs/trace-format.md'), 'utf8');
 const blocks = (kind: string): readonly string[] =>
   Array.from(page.matchAll(new RegExp(`^\`\`\`${kind}\\n([^]*?)^\`\`\`$`, 'gm')), ([, text = '']) => text);
 
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-traces-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-traces-'));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 /** Writes the page's code blocks of one kind to files, and returns their paths. */
 function files(kind: string): readonly string[] {
   return blocks(kind).map((text, index) => {
-    const file = join(folder, `${kind.replace(' ', '-')}-${index}`);
+    const file = join(dir, `${kind.replace(' ', '-')}-${index}`);
     writeFileSync(file, text);
     return file;
   });
@@ -51,9 +51,9 @@ describe('docs/trace-format.md', { timeout: 60_000 }, () => {
   it.skipIf(spawnSync('python3', ['--version']).status !== 0)(
     'shows a trace writer whose output conforms',
     async () => {
-      const { status } = spawnSync('python3', ['-c', blocks('python')[0] ?? ''], { cwd: folder });
+      const { status } = spawnSync('python3', ['-c', blocks('python')[0] ?? ''], { cwd: dir });
       expect(status).toBe(0);
-      const logs = ['a1.ndjson', 'p0.ndjson'].map((log) => join(folder, log));
+      const logs = ['a1.ndjson', 'p0.ndjson'].map((log) => join(dir, log));
       const run = await synod(['validate', '--together', ...logs, '--model', 'MCPaxosTiny']);
       expect([run.status, run.stderr]).toEqual([0, '']);
     },

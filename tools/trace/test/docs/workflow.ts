@@ -14,7 +14,7 @@ interface Step {
 /** The context that GitHub gives a job. */
 export interface Job {
   /** The checked-out repository. */
-  readonly folder: string;
+  readonly dir: string;
   readonly env?: Readonly<Record<string, string>>;
   /** The inputs of an action, by name. */
   readonly inputs?: Readonly<Record<string, string>>;
@@ -53,7 +53,7 @@ export function runAction(file: string, job: Job): Outcome {
   return runSteps(runs.steps, { ...job, inputs: { ...Object.fromEntries(defaults), ...job.inputs } });
 }
 
-function runSteps(steps: readonly Step[], { folder, env = {}, inputs = {}, skippedStep }: Job): Outcome {
+function runSteps(steps: readonly Step[], { dir, env = {}, inputs = {}, skippedStep }: Job): Outcome {
   const skipped = steps.flatMap(({ uses }) => uses ?? []);
   let last = { step: '', status: 0 as number | null, output: '' };
   for (const { name = '', run, shell, env: stepEnv = {} } of steps) {
@@ -62,7 +62,7 @@ function runSteps(steps: readonly Step[], { folder, env = {}, inputs = {}, skipp
     // GitHub's shell options. Without `shell: bash`, a failure inside a pipeline is ignored.
     const options = shell === 'bash' ? ['--noprofile', '--norc', '-eo', 'pipefail'] : ['-e'];
     const { status, stdout, stderr } = spawnSync('bash', [...options, '-c', substituteInputs(run, inputs)], {
-      cwd: folder,
+      cwd: dir,
       encoding: 'utf8',
       env: { ...process.env, GITHUB_ACTIONS: 'true', NO_COLOR: '1', ...env, ...Object.fromEntries(values) },
     });

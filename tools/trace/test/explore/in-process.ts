@@ -12,11 +12,11 @@ export async function explore(
   cfg: string,
   options: Partial<ExploreFlags> = {},
 ): Promise<Run> {
-  const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-explore-'));
-  const file = join(folder, 'M.tla');
+  const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-explore-'));
+  const file = join(dir, 'M.tla');
   const text = `---- MODULE M ----\nEXTENDS Naturals, Sequences, TLC\nVARIABLE x\n${definitions}\n====\n`;
   writeFileSync(file, text);
-  writeFileSync(join(folder, 'M.cfg'), cfg);
+  writeFileSync(join(dir, 'M.cfg'), cfg);
   const out: string[] = [];
   const errors: string[] = [];
   const log = vi.spyOn(console, 'log').mockImplementation((line: string) => void out.push(line));
@@ -32,6 +32,6 @@ export async function explore(
   } finally {
     log.mockRestore();
     error.mockRestore();
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   }
 }

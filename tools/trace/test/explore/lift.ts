@@ -31,14 +31,14 @@ Below == 0 - 1
 ====
 `;
 
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-explore-'));
-const file = join(folder, 'Lift.tla');
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-explore-'));
+const file = join(dir, 'Lift.tla');
 writeFileSync(file, module.replace('EXTENDS Naturals', 'EXTENDS Naturals, TLC'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 /** Runs `synod explore` on the lift with the given cfg text. */
 export async function lift(cfg: string, ...options: readonly string[]): Promise<Run> {
-  const config = join(folder, 'a.cfg');
+  const config = join(dir, 'a.cfg');
   writeFileSync(config, cfg.includes('Top') ? cfg : `CONSTANTS Floors = {f1, f2, f3} Top = 3\n${cfg}`);
   return await synod(['explore', file, '--config', config, ...options]);
 }

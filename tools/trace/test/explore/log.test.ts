@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { synod } from '../synod.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-log-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(tmpdir(), 'synod-log-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 
 /** A specification that reads a log itself, like those of etcd and CCF. The expected counts come from TLC. */
 const module = `---- MODULE Door ----
@@ -33,11 +33,11 @@ async function explore(
   cfg: string,
   ...flags: readonly string[]
 ): Promise<{ status: number | null; stdout: string }> {
-  const log = join(folder, 'door.ndjson');
-  writeFileSync(join(folder, 'Door.tla'), module);
-  writeFileSync(join(folder, 'Door.cfg'), `SPECIFICATION Spec CHECK_DEADLOCK FALSE ${cfg}`);
+  const log = join(dir, 'door.ndjson');
+  writeFileSync(join(dir, 'Door.tla'), module);
+  writeFileSync(join(dir, 'Door.cfg'), `SPECIFICATION Spec CHECK_DEADLOCK FALSE ${cfg}`);
   writeFileSync(log, events.map((event) => `${JSON.stringify({ event })}\n`).join(''));
-  return synod(['explore', join(folder, 'Door.tla'), ...flags], { env: { DOOR_LOG: log } });
+  return synod(['explore', join(dir, 'Door.tla'), ...flags], { env: { DOOR_LOG: log } });
 }
 
 const validLog = ['open', 'knock', 'close', 'open'];

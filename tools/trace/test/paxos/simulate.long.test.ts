@@ -9,12 +9,12 @@ import { simulateCommand } from '../../src/paxos/simulate/handler.js';
 import type { SimulateOptions } from '../../src/paxos/simulate/options.js';
 import { synod } from '../synod.js';
 
-let folder: string;
+let dir: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'simulate-'));
+  dir = mkdtempSync(join(tmpdir(), 'simulate-'));
 });
 afterEach(() => {
-  rmSync(folder, { recursive: true });
+  rmSync(dir, { recursive: true });
   vi.restoreAllMocks();
 });
 
@@ -86,7 +86,7 @@ describe('synod simulate', { timeout: 120_000 }, () => {
   });
 
   it('records traces that validate accepts, with and without a model', async () => {
-    const [inModel, withoutModel] = [join(folder, 'model'), join(folder, 'free')];
+    const [inModel, withoutModel] = [join(dir, 'model'), join(dir, 'free')];
     await runSimulate({ seeds: '1..12', model: 'MCPaxosTiny', record: inModel });
     await runSimulate({ seeds: '1..4', record: withoutModel });
     expect(readdirSync(withoutModel)).toHaveLength(4);
@@ -97,7 +97,7 @@ describe('synod simulate', { timeout: 120_000 }, () => {
   });
 
   it('shrinks a failing run, saves it and replays it', async () => {
-    const save = join(folder, 'found.ndjson');
+    const save = join(dir, 'found.ndjson');
     const [exitCode, text] = await runSimulate({ save, faults: 'none' }, ignoresVotes);
     expect(exitCode).toBe(1);
     expect(text).toMatch(/\nseed \d+ failed\. Shrunk schedule with the same failure \(\d+ of \d+ moves, /u);
@@ -118,7 +118,7 @@ describe('synod simulate', { timeout: 120_000 }, () => {
   });
 
   it('also finds a bug when --model bounds the runs', async () => {
-    const save = join(folder, 'found.ndjson');
+    const save = join(dir, 'found.ndjson');
     const [exitCode, text] = await runSimulate(
       { seeds: '1..2000', save, model: 'MCPaxosTiny', json: true },
       ignoresVotes,
@@ -131,13 +131,13 @@ describe('synod simulate', { timeout: 120_000 }, () => {
   });
 
   it('rejects bad input with a one-line error', async () => {
-    const file = join(folder, 'bad.ndjson');
+    const file = join(dir, 'bad.ndjson');
     writeFileSync(file, '{"schedule":1}\n');
     for (const [args, message] of [
       [['--replay', file], `synod: ${file}:1: `],
       [
-        ['--replay', join(folder, 'none')],
-        `synod: ${join(folder, 'none')}: cannot read the schedule: no such file`,
+        ['--replay', join(dir, 'none')],
+        `synod: ${join(dir, 'none')}: cannot read the schedule: no such file`,
       ],
       // An endless file.
       [['--replay', '/dev/zero'], 'synod: /dev/zero: not a regular file'],

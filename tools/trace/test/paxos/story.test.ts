@@ -13,8 +13,8 @@ import {
 } from '../../src/paxos/story/handler.js';
 import { root, synod } from '../synod.js';
 
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-story-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-story-'));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 const leaderDies = findStory('leader-dies');
 
@@ -54,7 +54,7 @@ describe('synod story', () => {
   it('prints a schedule that can be narrated again and that conforms when replayed', async () => {
     const { status, stdout } = await synod(['story', 'chosen-before-known', '--schedule']);
     expect(status).toBe(0);
-    const file = join(folder, 'chosen.ndjson');
+    const file = join(dir, 'chosen.ndjson');
     writeFileSync(file, stdout);
     expect((await synod(['story', '--narrate', file])).stdout).toContain('p2 times out and starts ballot 7');
     const replayed = await synod(['simulate', '--replay', file]);
@@ -63,7 +63,7 @@ describe('synod story', () => {
   });
 
   it('narrates in the terms of the Part-Time Parliament', async () => {
-    const file = join(folder, 'bill.ndjson');
+    const file = join(dir, 'bill.ndjson');
     writeFileSync(file, storyScheduleText(findStory('parliament'), undefined));
     const { stdout } = await synod(['story', '--narrate', file, '--terminology', 'parliament']);
     expect(stdout).toContain('Ben wants to pass "Build a bridge", and calls an election: NextBallot(1).');
@@ -86,13 +86,11 @@ describe('synod story rejects with a one-line error', () => {
   });
 
   it('a file that is not a schedule, naming the invalid line', async () => {
-    const file = join(folder, 'bad.ndjson');
+    const file = join(dir, 'bad.ndjson');
     writeFileSync(file, `${storyScheduleText(leaderDies, 'two-met').split('\n')[0]}\n{"move":"jump"}\n`);
     expect(await errorLine(undefined, { narrate: file })).toContain(`${file}:2: `);
-    expect(await errorLine(undefined, { narrate: join(folder, 'none') })).toContain(
-      'cannot read the schedule',
-    );
-    expect(await errorLine(undefined, { narrate: folder })).toContain('not a regular file');
+    expect(await errorLine(undefined, { narrate: join(dir, 'none') })).toContain('cannot read the schedule');
+    expect(await errorLine(undefined, { narrate: dir })).toContain('not a regular file');
   });
 
   it('conflicting options', async () => {

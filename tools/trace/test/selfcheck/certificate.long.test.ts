@@ -12,14 +12,14 @@ const slow = { timeout: 120_000 };
  * Runs a callback on a project in which a small model has a certificate of its TLC export. `.ci/run` checks the large
  * models.
  */
-function withCertificate(action: (folder: string, file: string) => Promise<void>): Promise<void> {
-  return withProject(async (folder) => {
-    const project = await openProject(folder);
+function withCertificate(action: (dir: string, file: string) => Promise<void>): Promise<void> {
+  return withProject(async (dir) => {
+    const project = await openProject(dir);
     const entry = project.models.find(({ name }) => name === 'MCPaxosTiny');
     if (entry === undefined) throw new Error('MCPaxosTiny not found');
     const { graph } = await openGraph(join(project.traces, entry.name));
     await writeCertificate(project, await withMetadata(project, entry, certifyGraph(graph)));
-    await action(folder, join(project.traces, entry.name, 'certificate.json'));
+    await action(dir, join(project.traces, entry.name, 'certificate.json'));
   });
 }
 

@@ -1,6 +1,6 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { constructs, folder, moduleOf, type Outcome, recordedOutcomes, textOf } from '../constructs.js';
+import { constructs, dir, moduleOf, type Outcome, recordedOutcomes, textOf } from '../constructs.js';
 import { installedTlc, tlcRun } from './tlc/tlc.js';
 
 // `SYNOD_CORPUS=write` records TLC's outcomes in test/constructs/outcomes.json. That needs a TLC from 2026
@@ -12,7 +12,7 @@ const sampled =
 
 async function outcomeOf(name: string): Promise<Outcome> {
   const root = moduleOf(name);
-  const modules = readdirSync(folder).filter((file) => file.endsWith('.tla'));
+  const modules = readdirSync(dir).filter((file) => file.endsWith('.tla'));
   const texts = modules.map((file) => [file, textOf(file)] as const);
   const files = { ...Object.fromEntries(texts), [`${root}.cfg`]: textOf(`${name}.cfg`) };
   const { outcome, exitCode } = await tlcRun(tlc as NonNullable<typeof tlc>, root, files);
@@ -41,5 +41,5 @@ function write(name: string, found: Outcome): void {
   const sorted = constructs.flatMap((construct) =>
     outcomes[construct] === undefined ? [] : [[construct, outcomes[construct]]],
   );
-  writeFileSync(`${folder}outcomes.json`, `${JSON.stringify(Object.fromEntries(sorted), undefined, 2)}\n`);
+  writeFileSync(`${dir}outcomes.json`, `${JSON.stringify(Object.fromEntries(sorted), undefined, 2)}\n`);
 }

@@ -8,16 +8,16 @@ import { formatResult, resultOfError, tlcError } from './result.js';
 import { type RunSummary, summarizeEnding, summarizeRun } from './summary.js';
 import { tlcRun } from './tlc/tlc.js';
 
-const folder = new URL('../corpus/', import.meta.url);
+const dir = new URL('../corpus/', import.meta.url);
 
 /** The models of the corpus. Each is a cfg file with a module of the same name. */
-export const corpus: readonly string[] = readdirSync(folder)
+export const corpus: readonly string[] = readdirSync(dir)
   .filter((file) => file.endsWith('.cfg'))
   .map((file) => file.replace('.cfg', ''))
   .toSorted();
 
 function textOf(file: string): string {
-  return readFileSync(new URL(file, folder), 'utf8');
+  return readFileSync(new URL(file, dir), 'utf8');
 }
 
 /** TLC's recorded results. */
@@ -26,7 +26,7 @@ export function recordedSummaries(): Readonly<Record<string, RunSummary>> {
 }
 
 export async function tlcSummary(tlc: Tlc, name: string): Promise<RunSummary> {
-  const modules = readdirSync(folder).filter((file) => file.endsWith('.tla'));
+  const modules = readdirSync(dir).filter((file) => file.endsWith('.tla'));
   const files = Object.fromEntries([...modules, `${name}.cfg`].map((file) => [file, textOf(file)]));
   const run = await tlcRun(tlc, name, files);
   const summary = summarizeRun(run);
@@ -53,5 +53,5 @@ export async function compilerSummary(name: string): Promise<RunSummary & { read
 }
 
 function moduleText(module: string): string | undefined {
-  return readdirSync(folder).includes(`${module}.tla`) ? textOf(`${module}.tla`) : undefined;
+  return readdirSync(dir).includes(`${module}.tla`) ? textOf(`${module}.tla`) : undefined;
 }

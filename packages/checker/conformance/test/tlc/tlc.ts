@@ -23,10 +23,10 @@ export async function installedTlc(): Promise<TlcRunner | undefined> {
 
 /** Writes a model to a temporary directory that is removed after the test. */
 export function modelOf(module: string, texts: { readonly [file: string]: string }): TlcModel {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-test-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  for (const [file, text] of Object.entries(texts)) writeFileSync(join(folder, file), text);
-  return { folder, module, cfg: join(folder, `${module}.cfg`) };
+  const dir = mkdtempSync(join(tmpdir(), 'synod-test-'));
+  onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
+  for (const [file, text] of Object.entries(texts)) writeFileSync(join(dir, file), text);
+  return { dir, module, cfg: join(dir, `${module}.cfg`) };
 }
 
 /** Builds a trace from events, with defaults for the header. */

@@ -50,11 +50,11 @@ export interface OpenedTrace {
  *
  * @throws RuntimeError `lost-data` if the trace has a ballot that the WAL lacks
  */
-export function openTrace(folder: string, options: TraceOptions): OpenedTrace {
+export function openTrace(dir: string, options: TraceOptions): OpenedTrace {
   const { id, cluster, recovered } = options;
-  makeFolder(folder);
+  makeFolder(dir);
   const summary = createTraceSummary();
-  const { recorder } = openRecorder(join(folder, `${id}.ndjson`), {
+  const { recorder } = openRecorder(join(dir, `${id}.ndjson`), {
     process: id,
     header: logTraceHeader(cluster, options),
     onEvent: ({ action, params }) => updateTraceSummary(summary, { action, params } as LogAction),

@@ -77,7 +77,7 @@ it('a corrupt backup is distinguished from a file that is not a backup', async (
 });
 
 it('a later backup removes the leftovers of a crashed one, but no file that may still be in use', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-backup-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-backup-'));
   try {
     const old = new Date(Date.now() - 25 * 3_600_000);
     for (const name of [
@@ -86,19 +86,19 @@ it('a later backup removes the leftovers of a crashed one, but no file that may 
       'shop.backup.mine.new',
       'shop.backup',
     ]) {
-      writeFileSync(join(folder, name), 'x');
-      utimesSync(join(folder, name), old, old);
+      writeFileSync(join(dir, name), 'x');
+      utimesSync(join(dir, name), old, old);
     }
-    writeFileSync(join(folder, 'shop.backup.4567cdef.new'), 'x');
-    const writer = await createBackup(join(folder, 'shop.backup'), header);
+    writeFileSync(join(dir, 'shop.backup.4567cdef.new'), 'x');
+    const writer = await createBackup(join(dir, 'shop.backup'), header);
     await writer.commit();
-    expect(readdirSync(folder).toSorted()).toEqual([
+    expect(readdirSync(dir).toSorted()).toEqual([
       'other.0123abcd.new',
       'shop.backup',
       'shop.backup.4567cdef.new',
       'shop.backup.mine.new',
     ]);
   } finally {
-    rmSync(folder, { recursive: true });
+    rmSync(dir, { recursive: true });
   }
 });

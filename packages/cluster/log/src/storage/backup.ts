@@ -117,11 +117,11 @@ const abandonedAfterMs = 86_400_000;
 
 /** Removes the temporary files left by interrupted backups to `file`, because each may be as large as a full backup. */
 async function removeAbandoned(file: string, disk: LogDisk): Promise<void> {
-  const folder = dirname(file);
+  const dir = dirname(file);
   const prefix = `${basename(file)}.`;
-  for (const name of await disk.list(folder)) {
+  for (const name of await disk.list(dir)) {
     if (!name.startsWith(prefix) || !/^[\da-f]{8}\.new$/.test(name.slice(prefix.length))) continue;
-    const path = join(folder, name);
+    const path = join(dir, name);
     const reader = await disk.openToRead(path);
     await reader?.close();
     if ((reader?.written ?? Infinity) < Date.now() - abandonedAfterMs) await disk.remove(path);

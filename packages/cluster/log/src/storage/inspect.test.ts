@@ -35,8 +35,8 @@ async function writeTwoConfigurations(index = 3): Promise<void> {
   await second.close();
 }
 
-async function corruptionIn(folder: string): Promise<readonly string[]> {
-  return (await inspectLogs(folder)).damage.map(({ message }) => message.replace(`${folder}/`, ''));
+async function corruptionIn(dir: string): Promise<readonly string[]> {
+  return (await inspectLogs(dir)).damage.map(({ message }) => message.replace(`${dir}/`, ''));
 }
 
 it('after a membership change both logs are reported, and the second starts at the stop command of the first', async () => {
@@ -64,9 +64,9 @@ it('a log is corrupt if its predecessor ends elsewhere or is missing', async () 
 
 it('all corruption is reported, not only the first instance', async () => {
   await writeTwoConfigurations();
-  for (const folder of [data, join(data, 'configuration.2')])
-    for (const name of readdirSync(folder).filter((file) => file.startsWith('segment')))
-      writeFileSync(join(folder, name), readFileSync(join(folder, name)).with(40, 0));
+  for (const dir of [data, join(data, 'configuration.2')])
+    for (const name of readdirSync(dir).filter((file) => file.startsWith('segment')))
+      writeFileSync(join(dir, name), readFileSync(join(dir, name)).with(40, 0));
   expect(await corruptionIn(data)).toEqual([
     expect.stringMatching(/^segment\.1 is corrupt at byte 0: /),
     expect.stringMatching(/^configuration\.2\/segment\.1 is corrupt at byte 0: /),

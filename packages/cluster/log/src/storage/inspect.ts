@@ -51,8 +51,8 @@ const chunkBytes = 1024 ** 2;
  * @returns undefined if the directory has no log
  * @throws RuntimeError `damaged-ledger`, `damaged-snapshot`, `other-version`, `disk-failed`, `read-only`
  */
-export async function inspectLog(folder: string, disk: LogDisk = nodeDisk): Promise<StoredLog | undefined> {
-  const { logs, damage: corruptionErrors } = await inspectLogs(folder, disk);
+export async function inspectLog(dir: string, disk: LogDisk = nodeDisk): Promise<StoredLog | undefined> {
+  const { logs, damage: corruptionErrors } = await inspectLogs(dir, disk);
   if (corruptionErrors[0] !== undefined) throw corruptionErrors[0];
   return logs.at(-1);
 }
@@ -80,9 +80,9 @@ const maxAttempts = 5;
 async function listAllFiles(dataDir: string, disk: LogDisk): Promise<readonly string[]> {
   const configurations = await withDiskErrors(dataDir, 'read', () => listConfigurations(dataDir, disk));
   const files = configurations.map(async (number) => {
-    const folder = logDirectoryOf(dataDir, number);
-    const { segments, snapshots } = await listLogFiles({ disk, folder });
-    return [...segments.map(segmentName), ...snapshots.map(snapshotName)].map((name) => join(folder, name));
+    const dir = logDirectoryOf(dataDir, number);
+    const { segments, snapshots } = await listLogFiles({ disk, folder: dir });
+    return [...segments.map(segmentName), ...snapshots.map(snapshotName)].map((name) => join(dir, name));
   });
   return (await Promise.all(files)).flat();
 }

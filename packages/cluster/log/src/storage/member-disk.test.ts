@@ -60,9 +60,9 @@ async function crashDuringRemoval(
 
 /** Adds the subdirectories, which the in-memory disk does not list. */
 function withDirectories(disk: MemoryDisk): MemoryDisk {
-  const list = async (folder: string): Promise<readonly string[]> => [
-    ...(await disk.list(folder)),
-    ...(folder === 'data' ? ['configuration.2', 'configuration.3'] : []),
+  const list = async (dir: string): Promise<readonly string[]> => [
+    ...(await disk.list(dir)),
+    ...(dir === 'data' ? ['configuration.2', 'configuration.3'] : []),
   ];
   return { ...disk, list };
 }

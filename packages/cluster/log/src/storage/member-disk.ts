@@ -139,7 +139,9 @@ const maxHeaderBytes = 65_536;
 async function writeDowngradeGuard({ disk, folder }: LogDirectory, number: number): Promise<void> {
   const file = join(folder, segmentName(number));
   const header = { segment: segmentVersion + 1, goesOn: 'configuration.N' };
-  const handle = await replaceFile({ disk, folder, file, tempFile: `${file}.new` }, [framedJson(header)]);
+  const handle = await replaceFile({ disk, dir: folder, file, tempFile: `${file}.new` }, [
+    framedJson(header),
+  ]);
   await handle.close();
 }
 

@@ -330,10 +330,10 @@ describe('recovery', () => {
 });
 
 it('on real files, the log is locked but can be inspected, and a replaced snapshot stays readable', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-log-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-log-'));
   try {
-    const storage = await openOn(nodeDisk as MemoryDisk, { folder });
-    await expect(openOn(nodeDisk as MemoryDisk, { folder })).rejects.toMatchObject({ code: 'locked' });
+    const storage = await openOn(nodeDisk as MemoryDisk, { folder: dir });
+    await expect(openOn(nodeDisk as MemoryDisk, { folder: dir })).rejects.toMatchObject({ code: 'locked' });
     storage.append(votes(1, 3));
     await takeSnapshot(storage, 1, Uint8Array.of(1));
     const old = await storage.readSnapshot();
@@ -341,17 +341,17 @@ it('on real files, the log is locked but can be inspected, and a replaced snapsh
     expect(await old?.read(0, 9)).toEqual(Uint8Array.of(1));
     await old?.close();
     await storage.close();
-    expect(readdirSync(folder).toSorted()).toEqual(['segment.1', 'snapshot.5']);
-    const log = await inspectLog(folder);
+    expect(readdirSync(dir).toSorted()).toEqual(['segment.1', 'snapshot.5']);
+    const log = await inspectLog(dir);
     expect(log).toMatchObject({
       node: 'a1',
       snapshot: { slot: 2, size: 1 },
       records: votes(1, 3),
       position: 3,
     });
-    truncateSync(join(folder, 'snapshot.5'), 100);
-    await expect(inspectLog(folder)).rejects.toMatchObject({ code: 'damaged-snapshot' });
+    truncateSync(join(dir, 'snapshot.5'), 100);
+    await expect(inspectLog(dir)).rejects.toMatchObject({ code: 'damaged-snapshot' });
   } finally {
-    rmSync(folder, { recursive: true });
+    rmSync(dir, { recursive: true });
   }
 });

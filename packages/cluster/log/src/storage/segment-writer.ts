@@ -125,7 +125,10 @@ async function createSegment(
     ...Array.from(handshakeRecords(), encodeHandshakeRecord),
     ...records,
   ];
-  const handle = await replaceFile({ ...logDir, file, tempFile: `${file}.new` }, chunks);
+  const handle = await replaceFile(
+    { disk: logDir.disk, dir: logDir.folder, file, tempFile: `${file}.new` },
+    chunks,
+  );
   return {
     handle,
     file,

@@ -8,8 +8,8 @@ import { type LogDisk, type MemoryDisk, memoryDisk, nodeDisk } from '@synod/runt
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type LogStorage, openLogStorage } from './open.js';
 
-const openOn = (disk: LogDisk, folder = 'data'): Promise<LogStorage> =>
-  openLogStorage({ disk, folder, node: 'a1', cluster: clusterOf(['a1']) });
+const openOn = (disk: LogDisk, dir = 'data'): Promise<LogStorage> =>
+  openLogStorage({ disk, folder: dir, node: 'a1', cluster: clusterOf(['a1']) });
 
 async function takeSnapshot(storage: LogStorage, slot: number, state: Uint8Array): Promise<void> {
   const writer = await storage.writeSnapshot({ slot, index: slot });
@@ -43,9 +43,9 @@ test('the latest snapshot is kept until the rename of the next one is durable', 
   const syncs = gate();
   const storage = await openOn({
     ...disk,
-    async syncFolder(folder) {
+    async syncFolder(dir) {
       await syncs.pass();
-      await disk.syncFolder(folder);
+      await disk.syncFolder(dir);
     },
   });
   await takeSnapshot(storage, 1, Uint8Array.of(1));
@@ -139,33 +139,33 @@ test('a snapshot that cannot be finished leaves neither a file nor a handle', as
 });
 
 describe('a large snapshot that is removed while its file is in use', () => {
-  let folder = '';
+  let dir = '';
   let storage: LogStorage;
   beforeEach(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'synod-log-'));
-    storage = await openOn(nodeDisk, folder);
+    dir = mkdtempSync(join(tmpdir(), 'synod-log-'));
+    storage = await openOn(nodeDisk, dir);
     await takeSnapshot(storage, 1, large);
   });
   afterEach(async () => {
     await storage.close();
-    rmSync(folder, { recursive: true });
+    rmSync(dir, { recursive: true });
   });
 
   const replace = async (): Promise<void> => {
     await takeSnapshot(storage, 2, Uint8Array.of(2));
-    await expect.poll(() => readdirSync(folder).filter((name) => name.startsWith('snapshot.3'))).toEqual([]);
+    await expect.poll(() => readdirSync(dir).filter((name) => name.startsWith('snapshot.3'))).toEqual([]);
   };
 
   test('stays intact for a copy that uses hard links', async () => {
-    const copy = join(folder, 'copy');
-    linkSync(join(folder, 'snapshot.3'), copy);
+    const copy = join(dir, 'copy');
+    linkSync(join(dir, 'snapshot.3'), copy);
     const { size } = statSync(copy);
     await replace();
     expect(statSync(copy).size).toBe(size);
   });
 
   test('stays intact for another process that is copying it', async ({ skip }) => {
-    const file = await open(join(folder, 'snapshot.3'));
+    const file = await open(join(dir, 'snapshot.3'));
     try {
       const readUpdatesAccessTime = async (): Promise<boolean> => {
         await file.read(Buffer.alloc(1), 0, 1, 0);

@@ -125,8 +125,8 @@ async function createWriter(
   };
 }
 
-function closedError(folder: string): RuntimeError {
-  return new RuntimeError('closed', `The log in ${folder} is closed.`);
+function closedError(dir: string): RuntimeError {
+  return new RuntimeError('closed', `The log in ${dir} is closed.`);
 }
 
 async function discard({ disk, folder }: LogDirectory, name: string): Promise<void> {

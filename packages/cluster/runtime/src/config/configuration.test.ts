@@ -96,8 +96,8 @@ describe('parseConfiguration', () => {
 
 describe('readConfiguration', () => {
   it('reads the encodings that Windows editors and shells write', () => {
-    const folder = mkdtempSync(join(tmpdir(), 'synod-config-'));
-    const file = join(folder, 'cluster.json');
+    const dir = mkdtempSync(join(tmpdir(), 'synod-config-'));
+    const file = join(dir, 'cluster.json');
     const text = JSON.stringify({ cluster: 'sénat', nodes }, undefined, 2).replaceAll('\n', '\r\n');
     const littleEndian = Buffer.from(`\uFEFF${text}`, 'utf16le');
     const written = [
@@ -114,7 +114,7 @@ describe('readConfiguration', () => {
     expect(parseConfiguration(`\uFEFF${text}`, file)).toEqual(parseConfiguration(text, file));
     writeFileSync(file, text, 'latin1');
     expect(() => readConfiguration(file)).toThrow(`${file}: the file must be encoded in UTF-8.`);
-    rmSync(folder, { recursive: true });
+    rmSync(dir, { recursive: true });
   });
 
   it.runIf(process.platform === 'linux')('stops reading an infinite file at the size limit', () => {

@@ -41,28 +41,28 @@ export interface TraceStore {
  *
  * @throws RuntimeError `trace-folder` if the directory cannot be created or read
  */
-export function fileTraces(folder: string, id: NodeId, cluster: Cluster): TraceStore {
+export function fileTraces(dir: string, id: NodeId, cluster: Cluster): TraceStore {
   const header: RecordedHeader = { ...traceHeader(cluster) };
-  const file = (instance: string): string => join(folder, instance, `${id}.ndjson`);
-  withTraceErrors(folder, () => makeFolder(folder));
+  const file = (instance: string): string => join(dir, instance, `${id}.ndjson`);
+  withTraceErrors(dir, () => makeFolder(dir));
   return {
     instances: () =>
-      withTraceErrors(folder, () =>
-        readdirSync(folder).filter((name) => statSync(file(name), { throwIfNoEntry: false })?.isFile()),
+      withTraceErrors(dir, () =>
+        readdirSync(dir).filter((name) => statSync(file(name), { throwIfNoEntry: false })?.isFile()),
       ),
     open(instance, onEvent) {
-      withTraceErrors(folder, () => makeFolder(join(folder, instance)));
+      withTraceErrors(dir, () => makeFolder(join(dir, instance)));
       const options = { process: id, header, ...(onEvent === undefined ? {} : { onEvent }) };
       return openRecorder(file(instance), options).recorder;
     },
   };
 }
 
-function withTraceErrors<T>(folder: string, work: () => T): T {
+function withTraceErrors<T>(dir: string, work: () => T): T {
   try {
     return work();
   } catch (cause) {
-    const message = `cannot write traces to ${folder} (${(cause as Error).message}). Use another directory.`;
+    const message = `cannot write traces to ${dir} (${(cause as Error).message}). Use another directory.`;
     throw new RuntimeError('trace-folder', message, { cause });
   }
 }

@@ -31,7 +31,7 @@ export interface DiskReader {
 /** The file system operations that a write-ahead log needs. Tests can inject failures. Errors carry Node's `code`. */
 export interface Disk {
   /** Durably creates a directory if it does not exist. */
-  makeFolder(folder: string): Promise<void>;
+  makeFolder(dir: string): Promise<void>;
   /** The contents of a file, or undefined if it does not exist. */
   read(file: string): Promise<Uint8Array | undefined>;
   /** Opens an existing file for writing. */
@@ -40,25 +40,25 @@ export interface Disk {
   create(file: string): Promise<DiskFile>;
   rename(from: string, to: string): Promise<void>;
   /** Makes the entries of a directory durable. */
-  syncFolder(folder: string): Promise<void>;
+  syncFolder(dir: string): Promise<void>;
   /**
    * Locks a directory exclusively. The lock is released when this process exits, for whatever reason.
    *
    * @returns a function that releases the lock
    * @throws RuntimeError `locked`
    */
-  lock(folder: string): Promise<() => Promise<void>>;
+  lock(dir: string): Promise<() => Promise<void>>;
   /**
    * The file names in a directory, or an empty list if it does not exist. Only a replicated log needs `list`, `remove`
    * and `openToRead`.
    */
-  list?(folder: string): Promise<readonly string[]>;
+  list?(dir: string): Promise<readonly string[]>;
   /** Removes a file. It may reappear after a crash. */
   remove?(file: string): Promise<void>;
   /** Opens a file for reading, or returns undefined if it does not exist. */
   openToRead?(file: string): Promise<DiskReader | undefined>;
   /** The free space in bytes on a directory's file system. Optional. */
-  free?(folder: string): Promise<number>;
+  free?(dir: string): Promise<number>;
 }
 
 /** A disk that can hold a replicated log. */

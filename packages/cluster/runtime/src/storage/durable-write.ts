@@ -6,7 +6,7 @@ import { totalLength } from './write-queue.js';
 /** The paths for replacing a file atomically. */
 export interface AtomicFilePaths {
   readonly disk: Disk;
-  readonly folder: string;
+  readonly dir: string;
   readonly file: string;
   /** The temporary file, which is written first and then renamed. */
   readonly tempFile: string;
@@ -76,7 +76,7 @@ function* coalesce(chunks: readonly Uint8Array[]): Iterable<Uint8Array> {
  * @returns the new file, open for writing, with durable contents
  */
 export async function replaceFile(
-  { disk, folder, file, tempFile }: AtomicFilePaths,
+  { disk, dir, file, tempFile }: AtomicFilePaths,
   chunks: readonly Uint8Array[],
 ): Promise<DiskFile> {
   const created = await withDiskErrors(tempFile, 'created', () => disk.create(tempFile));
@@ -85,7 +85,7 @@ export async function replaceFile(
     write: () => writeAll(created, chunks, 0, tempFile),
     sync: () => withDiskErrors(tempFile, 'synced', () => created.sync()),
     rename: () => withDiskErrors(file, 'replaced', () => disk.rename(tempFile, file)),
-    'sync-folder': () => withDiskErrors(folder, 'synced', () => disk.syncFolder(folder)),
+    'sync-folder': () => withDiskErrors(dir, 'synced', () => disk.syncFolder(dir)),
   };
   try {
     for (const step of replaceSteps) {

@@ -32,14 +32,14 @@ it.skipIf(process.platform !== 'linux')('reports the same size as df', async () 
 it.skipIf(process.platform !== 'linux')(
   'retries the lookup of the fragment size after a failure',
   async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'synod-unit-'));
+    const dir = mkdtempSync(join(tmpdir(), 'synod-unit-'));
     onTestFinished(() => {
       vi.unstubAllEnvs();
-      rmSync(folder, { recursive: true });
+      rmSync(dir, { recursive: true });
     });
-    vi.stubEnv('PATH', folder);
-    expect(await diskSpaceOf(folder, statHostMount)).toMatchObject({ free: 1000 * 1_048_576 });
-    writeFileSync(join(folder, 'stat'), '#!/bin/sh\necho 4096\n', { mode: 0o755 });
-    expect(await diskSpaceOf(folder, statHostMount)).toMatchObject({ free: 4_096_000 });
+    vi.stubEnv('PATH', dir);
+    expect(await diskSpaceOf(dir, statHostMount)).toMatchObject({ free: 1000 * 1_048_576 });
+    writeFileSync(join(dir, 'stat'), '#!/bin/sh\necho 4096\n', { mode: 0o755 });
+    expect(await diskSpaceOf(dir, statHostMount)).toMatchObject({ free: 4_096_000 });
   },
 );

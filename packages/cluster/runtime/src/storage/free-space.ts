@@ -27,12 +27,12 @@ const fragmentSizes = new Map<string, Promise<number | undefined>>();
  * @param fragmentSizeOf queries `frsize` where Node does not provide it
  */
 export async function diskSpaceOf(
-  folder: string,
-  statFileSystem: (folder: string) => Promise<FileSystemStats> = statfs,
-  fragmentSizeOf: (folder: string) => Promise<number | undefined> = fragmentSizeOnLinux,
+  dir: string,
+  statFileSystem: (dir: string) => Promise<FileSystemStats> = statfs,
+  fragmentSizeOf: (dir: string) => Promise<number | undefined> = fragmentSizeOnLinux,
 ): Promise<DiskSpace> {
-  const { bavail, blocks, bsize, frsize } = await statFileSystem(folder);
-  const unit = frsize ?? (await fragmentSizeOf(resolve(folder))) ?? bsize;
+  const { bavail, blocks, bsize, frsize } = await statFileSystem(dir);
+  const unit = frsize ?? (await fragmentSizeOf(resolve(dir))) ?? bsize;
   return { free: bavail * unit, total: blocks * unit };
 }
 
@@ -40,18 +40,18 @@ export async function diskSpaceOf(
  * Queries `frsize` with the `stat` command. Returns undefined, so that `bsize` is used, if the command fails or the
  * system is not Linux. On other systems, Node's `bsize` is already the fragment size.
  */
-function fragmentSizeOnLinux(folder: string): Promise<number | undefined> {
+function fragmentSizeOnLinux(dir: string): Promise<number | undefined> {
   if (process.platform !== 'linux') return Promise.resolve(undefined);
   const size =
-    fragmentSizes.get(folder) ??
-    promisify(execFile)('stat', ['-f', '-c', '%S', folder], { timeout: 5000 }).then(
+    fragmentSizes.get(dir) ??
+    promisify(execFile)('stat', ['-f', '-c', '%S', dir], { timeout: 5000 }).then(
       ({ stdout }) => Number(stdout) || undefined,
       () => {
         // The failure may be transient, such as too little memory to spawn a process, so the next call retries.
-        fragmentSizes.delete(folder);
+        fragmentSizes.delete(dir);
         return undefined;
       },
     );
-  fragmentSizes.set(folder, size);
+  fragmentSizes.set(dir, size);
   return size;
 }

@@ -4,23 +4,23 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { makeFolder } from '../storage/node-disk.js';
 
-let folder: string;
+let dir: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'synod-folder-'));
+  dir = mkdtempSync(join(tmpdir(), 'synod-folder-'));
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(dir, { recursive: true }));
 
 test('creates missing parents, and accepts an existing directory', () => {
-  const path = join(folder, 'a', 'b', 'c');
+  const path = join(dir, 'a', 'b', 'c');
   makeFolder(path);
   makeFolder(path);
   expect(statSync(path).isDirectory()).toBe(true);
 });
 
 test('throws the system error if the directory cannot be created', () => {
-  writeFileSync(join(folder, 'file'), '');
-  expect(() => makeFolder(join(folder, 'file'))).toThrow('EEXIST');
-  expect(() => makeFolder(join(folder, 'file', 'a'))).toThrow(/ENOTDIR|EEXIST/);
+  writeFileSync(join(dir, 'file'), '');
+  expect(() => makeFolder(join(dir, 'file'))).toThrow('EEXIST');
+  expect(() => makeFolder(join(dir, 'file', 'a'))).toThrow(/ENOTDIR|EEXIST/);
 });
 
 test.runIf(process.platform === 'linux')(

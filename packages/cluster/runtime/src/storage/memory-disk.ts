@@ -108,10 +108,10 @@ export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
       names.set(to, file);
       changed.add(from).add(to);
     },
-    async syncFolder(folder) {
-      const changedPaths = [...changed].filter((path) => isIn(path, folder));
+    async syncFolder(dir) {
+      const changedPaths = [...changed].filter((path) => isIn(path, dir));
       for (const path of changedPaths) changed.delete(path);
-      await injectFault('sync-folder', folder);
+      await injectFault('sync-folder', dir);
       for (const path of changedPaths) {
         const file = names.get(path);
         if (file === undefined) durableNames.delete(path);
@@ -119,11 +119,11 @@ export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
       }
     },
     ...replicatedLogOperations(names, changed, injectFault),
-    async lock(folder) {
-      await injectFault('lock', folder);
-      if (locked.has(folder)) throw new RuntimeError('locked', `${folder} is in use.`);
-      locked.add(folder);
-      return async () => void locked.delete(folder);
+    async lock(dir) {
+      await injectFault('lock', dir);
+      if (locked.has(dir)) throw new RuntimeError('locked', `${dir} is in use.`);
+      locked.add(dir);
+      return async () => void locked.delete(dir);
     },
   };
 }
@@ -135,9 +135,9 @@ function replicatedLogOperations(
   injectFault: (type: DiskOperation['type'], path: string) => Promise<unknown>,
 ): Pick<LogDisk, 'list' | 'remove' | 'openToRead'> {
   return {
-    async list(folder) {
-      await injectFault('list', folder);
-      return [...names.keys()].filter((path) => isIn(path, folder)).map((path) => basename(path));
+    async list(dir) {
+      await injectFault('list', dir);
+      return [...names.keys()].filter((path) => isIn(path, dir)).map((path) => basename(path));
     },
     async remove(path) {
       await injectFault('remove', path);
@@ -157,8 +157,8 @@ function replicatedLogOperations(
   };
 }
 
-function isIn(path: string, folder: string): boolean {
-  return resolve(dirname(path)) === resolve(folder);
+function isIn(path: string, dir: string): boolean {
+  return resolve(dirname(path)) === resolve(dir);
 }
 
 function diskFile(

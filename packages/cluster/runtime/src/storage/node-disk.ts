@@ -25,11 +25,11 @@ export const nodeDisk: LogDisk = {
   create: async (file) => diskFile(file, await open(file, 'w')),
   rename,
   syncFolder,
-  lock: (folder) => withDescriptor(folder, () => lockDataDirectory(folder)),
-  list: async (folder) => (await ifExists(() => withDescriptor(folder, () => readdir(folder)))) ?? [],
+  lock: (dir) => withDescriptor(dir, () => lockDataDirectory(dir)),
+  list: async (dir) => (await ifExists(() => withDescriptor(dir, () => readdir(dir)))) ?? [],
   remove: (file) => rm(file, { force: true }),
   openToRead,
-  free: async (folder) => (await diskSpaceOf(folder)).free,
+  free: async (dir) => (await diskSpaceOf(dir)).free,
 };
 
 /** The retry interval while no file descriptor is free, and the number of retries before a warning is emitted. */
@@ -92,8 +92,8 @@ async function diskFile(file: string, handle: FileHandle): Promise<DiskFile> {
   };
 }
 
-async function makeDirectoryDurably(folder: string): Promise<void> {
-  const path = resolve(folder);
+async function makeDirectoryDurably(dir: string): Promise<void> {
+  const path = resolve(dir);
   const created: string[] = [];
   try {
     makeFolders(path, created);
@@ -181,8 +181,8 @@ async function openToRead(file: string): Promise<DiskReader | undefined> {
   };
 }
 
-async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder, 'r');
+async function syncFolder(dir: string): Promise<void> {
+  const handle = await open(dir, 'r');
   try {
     await handle.sync();
   } finally {
@@ -196,8 +196,8 @@ async function syncFolder(folder: string): Promise<void> {
  *
  * @throws the system error
  */
-export function makeFolder(folder: string): void {
-  makeFolders(resolve(folder), []);
+export function makeFolder(dir: string): void {
+  makeFolders(resolve(dir), []);
 }
 
 /**

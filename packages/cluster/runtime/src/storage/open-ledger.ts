@@ -48,13 +48,13 @@ export const ledgerFile = 'ledger';
  * @throws RuntimeError `damaged-ledger`, `other-version`, `other-cluster`, `other-node`, `other-configuration`,
  * `locked`, `read-only`, `disk-full`, `disk-failed`, `unknown-option`
  */
-export async function openLedger(folder: string, options: LedgerOptions): Promise<DiskLedger> {
+export async function openLedger(dir: string, options: LedgerOptions): Promise<DiskLedger> {
   const { disk = nodeDisk } = options;
   rejectUnknownOptions(options, optionNames, 'openLedger');
-  const file = join(folder, ledgerFile);
-  const paths: AtomicFilePaths = { disk, folder, file, tempFile: `${file}.new` };
-  await withDiskErrors(folder, 'created', () => disk.makeFolder(folder));
-  const release = await withDiskErrors(folder, 'locked', () => disk.lock(folder));
+  const file = join(dir, ledgerFile);
+  const paths: AtomicFilePaths = { disk, dir, file, tempFile: `${file}.new` };
+  await withDiskErrors(dir, 'created', () => disk.makeFolder(dir));
+  const release = await withDiskErrors(dir, 'locked', () => disk.lock(dir));
   try {
     return createDiskLedger({
       ...(await recover(paths, options)),
@@ -180,13 +180,13 @@ export interface StoredLedger {
  *
  * @throws RuntimeError `no-ledger`, `disk-failed`, `read-only`, or `damaged-ledger` if the file exceeds 1 GiB
  */
-export async function inspectLedger(folder: string): Promise<StoredLedger> {
-  const file = join(folder, ledgerFile);
+export async function inspectLedger(dir: string): Promise<StoredLedger> {
+  const file = join(dir, ledgerFile);
   const bytes = await withDiskErrors(file, 'read', () => nodeDisk.read(file));
   if (bytes === undefined) {
     throw new RuntimeError(
       'no-ledger',
-      `${folder} does not contain a write-ahead log. Specify a node's data directory.`,
+      `${dir} does not contain a write-ahead log. Specify a node's data directory.`,
     );
   }
   return { file, length: bytes.length, reading: readLedger(bytes) };

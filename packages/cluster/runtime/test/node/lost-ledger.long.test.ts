@@ -17,7 +17,7 @@ const cluster = clusterOf(ids, {
 });
 
 interface Fixture {
-  readonly folder: (id: NodeId) => string;
+  readonly dir: (id: NodeId) => string;
   readonly running: Map<NodeId, RunningNode>;
   readonly log: NodeLogLine[];
   readonly start: (...nodes: readonly NodeId[]) => Promise<void>;
@@ -31,7 +31,7 @@ async function setup(): Promise<Fixture> {
   const addresses = unboundAddresses(ids);
   const running = new Map<NodeId, RunningNode>();
   const log: NodeLogLine[] = [];
-  const folder = (id: NodeId): string => join(root, id);
+  const dir = (id: NodeId): string => join(root, id);
   const stop = async (...nodes: readonly NodeId[]): Promise<void> => {
     await Promise.all(
       nodes.map(async (id) =>
@@ -47,13 +47,13 @@ async function setup(): Promise<Fixture> {
     await rm(root, { recursive: true });
   });
   return {
-    folder,
+    dir,
     running,
     log,
     stop,
     async start(...nodes) {
       for (const id of nodes) {
-        const ledger = await openLedger(folder(id), { cluster: cluster.name, node: id });
+        const ledger = await openLedger(dir(id), { cluster: cluster.name, node: id });
         const limits = { backoff: { least: 1, most: 20 } };
         const transport = tcpTransport({ id, cluster, addresses, limits });
         const node = await startNode({ id, cluster, ledger, transport, log: (line) => log.push(line) });
@@ -73,13 +73,13 @@ describe('an acceptor whose data directory was emptied', () => {
   it.each([[['a2', 'a3']], [['a3', 'a2']], [['a2', 'a1']], [['a3', 'a1', 'a2']]])(
     'never votes again, with the start order %j',
     async (order) => {
-      const { start, stop, propose, folder, running } = await setup();
+      const { start, stop, propose, dir, running } = await setup();
       await start(...ids);
       expect(await propose('a1', 'FIRST', 'bill')).toMatchObject({ val: 'FIRST' });
       await stop('a3');
       expect(await propose('a1', 'OLD')).toEqual(oldValueChosen);
       await stop('a1', 'a2');
-      await rm(folder('a2'), { recursive: true });
+      await rm(dir('a2'), { recursive: true });
       await start(...order);
       // If a2 participated, it could report that nothing was chosen and help choose another value.
       const intact = order.find((id) => id !== 'a2') as string;
@@ -98,33 +98,33 @@ describe('an acceptor whose data directory was emptied', () => {
   );
 
   it('participates again when its original directory is restored', async () => {
-    const { start, stop, propose, folder, running } = await setup();
+    const { start, stop, propose, dir, running } = await setup();
     await start(...ids);
     expect(await propose('a1', 'OLD')).toEqual(oldValueChosen);
     await stop('a2');
-    await cp(folder('a2'), folder('mounted'), { recursive: true });
-    await rm(folder('a2'), { recursive: true });
+    await cp(dir('a2'), dir('mounted'), { recursive: true });
+    await rm(dir('a2'), { recursive: true });
     await start('a2');
     await expect(running.get('a2')?.stopped).rejects.toMatchObject({ code: 'lost-ledger' });
-    await rm(folder('a2'), { recursive: true });
-    await cp(folder('mounted'), folder('a2'), { recursive: true });
+    await rm(dir('a2'), { recursive: true });
+    await cp(dir('mounted'), dir('a2'), { recursive: true });
     await start('a2');
     await stop('a3');
     expect(await propose('a2', 'NEW', 'bill')).toMatchObject({ val: 'NEW' });
   });
 
   it('is detected by its WAL position if a stale copy is restored', async () => {
-    const { start, stop, propose, folder, running } = await setup();
+    const { start, stop, propose, dir, running } = await setup();
     await start(...ids);
     await propose('a2', 'A', 'bill');
     await stop('a2');
-    await cp(folder('a2'), folder('copy'), { recursive: true });
+    await cp(dir('a2'), dir('copy'), { recursive: true });
     await start('a2');
     expect(await propose('a2', 'OLD')).toEqual(oldValueChosen);
     // Restart all nodes, so that none has the value in memory.
     await stop(...ids);
-    await rm(folder('a2'), { recursive: true });
-    await cp(folder('copy'), folder('a2'), { recursive: true });
+    await rm(dir('a2'), { recursive: true });
+    await cp(dir('copy'), dir('a2'), { recursive: true });
     await start('a1', 'a2');
     await expect(running.get('a2')?.stopped).rejects.toMatchObject({
       code: 'old-ledger',

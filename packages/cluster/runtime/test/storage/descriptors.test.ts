@@ -9,16 +9,16 @@ const script = `
 import { closeSync, openSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { nodeDisk as disk } from '@synod/runtime';
-const folder = process.argv[1];
-const file = folder + '/file';
+const dir = process.argv[1];
+const file = dir + '/file';
 const operations = {
   create: async () => (await disk.create(file)).close(),
   open: async () => (await disk.open(file)).close(),
   read: () => disk.read(file),
   openToRead: async () => (await disk.openToRead(file)).close(),
-  list: () => disk.list(folder),
-  syncFolder: () => disk.syncFolder(folder),
-  lock: async () => (await disk.lock(folder))(),
+  list: () => disk.list(dir),
+  syncFolder: () => disk.syncFolder(dir),
+  lock: async () => (await disk.lock(dir))(),
 };
 const results = {};
 for (const [name, operation] of Object.entries(operations)) {
@@ -33,9 +33,9 @@ console.log(JSON.stringify(results));
 `;
 
 it.skipIf(process.platform === 'win32')('waits for a file descriptor instead of failing', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-descriptors-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const node = [process.execPath, '--input-type=module', '-e', script, folder];
+  const dir = mkdtempSync(join(tmpdir(), 'synod-descriptors-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const node = [process.execPath, '--input-type=module', '-e', script, dir];
   const output = execFileSync('sh', ['-c', 'ulimit -n 256 && exec "$@"', 'sh', ...node], {
     cwd: import.meta.dirname,
     encoding: 'utf8',

@@ -3,19 +3,19 @@
 import { readdir, readFile, unlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-export async function lockByProcess(folder) {
+export async function lockByProcess(dir) {
   const own = `lock.${process.pid}.${await startTimeOf(process.pid)}.1`;
-  await writeFile(join(folder, own), '', { flag: 'wx' });
-  for (const name of await readdir(folder)) {
+  await writeFile(join(dir, own), '', { flag: 'wx' });
+  for (const name of await readdir(dir)) {
     const [, pid, started] = /^lock\.([1-9]\d*)\.([\w-]+)\.\d+$/.exec(name) ?? [];
     if (name === own || pid === undefined) continue;
     if ((await startTimeOf(pid)) === started) {
-      await unlink(join(folder, own));
+      await unlink(join(dir, own));
       throw new Error(`in use by process ${pid}`);
     }
-    await unlink(join(folder, name));
+    await unlink(join(dir, name));
   }
-  return () => unlink(join(folder, own));
+  return () => unlink(join(dir, own));
 }
 
 /** The start time of a process and the boot ID, or undefined if the process does not exist. */

@@ -12,12 +12,12 @@ const owner = { cluster: 'synod', node: 'a1' };
 const vote = (bal: number): LedgerEntry => ({ instance: 'law', record: { type: 'vote', bal, val: 'K' } });
 
 let parent: string;
-let folder: string;
+let dir: string;
 const started: ChildProcess[] = [];
 beforeEach(() => {
   parent = mkdtempSync(join(tmpdir(), 'synod-lock-'));
-  folder = join(parent, 'a1');
-  mkdirSync(folder);
+  dir = join(parent, 'a1');
+  mkdirSync(dir);
 });
 afterEach(() => {
   for (const child of started.splice(0)) child.kill('SIGKILL');
@@ -41,7 +41,7 @@ function start(bal: number, { wrapper = [], old = false }: StartOptions = {}): C
     const { lockByProcess } = ${load('lock-by-process.mjs')};
     const disk = ${old} ? { ...nodeDisk, lock: lockByProcess } : nodeDisk;
     try {
-      const ledger = await openLedger(${JSON.stringify(folder)}, { ...${JSON.stringify(owner)}, disk });
+      const ledger = await openLedger(${JSON.stringify(dir)}, { ...${JSON.stringify(owner)}, disk });
       ledger.append(${JSON.stringify(vote(bal))});
       await ledger.sync();
       console.log(JSON.stringify({ pid: process.pid, found: ledger.entries.length }));
@@ -68,15 +68,15 @@ async function kill(child: ChildProcess): Promise<void> {
 test('a lock is held by another process until that process is killed', async () => {
   const child = start(1);
   expect(await outputOf(child)).toMatchObject({ found: 0 });
-  const rejected = openLedger(folder, owner);
+  const rejected = openLedger(dir, owner);
   await expect(rejected).rejects.toMatchObject({ code: 'locked' });
-  await expect(rejected).rejects.toThrow(`${folder} is in use by process ${child.pid ?? 0}:`);
+  await expect(rejected).rejects.toThrow(`${dir} is in use by process ${child.pid ?? 0}:`);
   await kill(child);
-  const ledger = await openLedger(folder, owner);
+  const ledger = await openLedger(dir, owner);
   expect(ledger.entries).toEqual([vote(1)]);
-  await expect(openLedger(folder, owner)).rejects.toMatchObject({ code: 'locked' });
+  await expect(openLedger(dir, owner)).rejects.toMatchObject({ code: 'locked' });
   await ledger.close();
-  expect(readdirSync(folder)).toEqual(['ledger']);
+  expect(readdirSync(dir)).toEqual(['ledger']);
 });
 
 describe('across containers with separate PID namespaces', () => {
@@ -92,7 +92,7 @@ describe('across containers with separate PID namespaces', () => {
       expect(await outputOf(first)).toEqual({ pid: 1, found: 0 });
       expect(await outputOf(start(2, { wrapper }))).toEqual({
         code: 'locked',
-        message: `${folder} is in use by process 1 in another container: two nodes must not share a data directory. Stop that process, or use another directory.`,
+        message: `${dir} is in use by process 1 in another container: two nodes must not share a data directory. Stop that process, or use another directory.`,
       });
       await kill(first);
       expect(await outputOf(start(3, { wrapper }))).toEqual({ pid: 1, found: 1 });
@@ -124,13 +124,13 @@ describe('a plain-file lock, from an older release or a file system without sock
   test('is held while its process runs, and older releases honour a socket lock by its file name', async () => {
     const { pid, startTime } = await thisProcess();
     const name = `lock.${pid}.${startTime}.1`;
-    writeFileSync(join(folder, name), '');
-    await expect(lockDataDirectory(folder)).rejects.toThrow(
-      `${folder} is in use by process ${pid}: two nodes must not share a data directory. Stop that process (if it has exited or is not a node, remove ${name} from`,
+    writeFileSync(join(dir, name), '');
+    await expect(lockDataDirectory(dir)).rejects.toThrow(
+      `${dir} is in use by process ${pid}: two nodes must not share a data directory. Stop that process (if it has exited or is not a node, remove ${name} from`,
     );
-    rmSync(join(folder, name));
-    const release = await lockDataDirectory(folder);
-    expect(readdirSync(folder)).toEqual([expect.stringMatching(`^lock\\.${pid}\\.${startTime}\\.\\d+$`)]);
+    rmSync(join(dir, name));
+    const release = await lockDataDirectory(dir);
+    expect(readdirSync(dir)).toEqual([expect.stringMatching(`^lock\\.${pid}\\.${startTime}\\.\\d+$`)]);
     expect(await outputOf(start(1, { old: true }))).toMatchObject({
       message: expect.stringContaining(`could not be locked (in use by process ${pid})`),
     });
@@ -138,34 +138,34 @@ describe('a plain-file lock, from an older release or a file system without sock
   });
 
   test('is stale if its PID now belongs to another process', async () => {
-    writeFileSync(join(folder, `lock.${process.pid}.1-00000000.1`), '');
-    writeFileSync(join(folder, 'lock.999999999.1-00000000.1'), '');
-    await (await lockDataDirectory(folder))();
-    expect(readdirSync(folder)).toEqual([]);
+    writeFileSync(join(dir, `lock.${process.pid}.1-00000000.1`), '');
+    writeFileSync(join(dir, 'lock.999999999.1-00000000.1'), '');
+    await (await lockDataDirectory(dir))();
+    expect(readdirSync(dir)).toEqual([]);
   });
 
   test('blocks both kinds of lock, and counts as held if it is from another container', async () => {
-    const release = await lockDataDirectory(folder, withoutSockets);
-    await expect(lockDataDirectory(folder)).rejects.toMatchObject({ code: 'locked' });
-    await expect(lockDataDirectory(folder, withoutSockets)).rejects.toMatchObject({ code: 'locked' });
+    const release = await lockDataDirectory(dir, withoutSockets);
+    await expect(lockDataDirectory(dir)).rejects.toMatchObject({ code: 'locked' });
+    await expect(lockDataDirectory(dir, withoutSockets)).rejects.toMatchObject({ code: 'locked' });
     await release();
     const { startTime } = await thisProcess();
-    writeFileSync(join(folder, `lock.1.1${startTime}.1`), 'pid:[1]');
-    await expect(lockDataDirectory(folder)).rejects.toThrow(/process 1 in another container: .* remove lock/);
-    expect(readdirSync(folder)).toHaveLength(1);
+    writeFileSync(join(dir, `lock.1.1${startTime}.1`), 'pid:[1]');
+    await expect(lockDataDirectory(dir)).rejects.toThrow(/process 1 in another container: .* remove lock/);
+    expect(readdirSync(dir)).toHaveLength(1);
     // The machine has rebooted since, so that process is gone.
-    rmSync(join(folder, `lock.1.1${startTime}.1`));
-    writeFileSync(join(folder, 'lock.1.1-00000000.1'), 'pid:[1]');
-    await (await lockDataDirectory(folder))();
-    expect(readdirSync(folder)).toEqual([]);
+    rmSync(join(dir, `lock.1.1${startTime}.1`));
+    writeFileSync(join(dir, 'lock.1.1-00000000.1'), 'pid:[1]');
+    await (await lockDataDirectory(dir))();
+    expect(readdirSync(dir)).toEqual([]);
   });
 });
 
 test('at most one of many concurrent callers gets the lock', async () => {
-  const locks = await Promise.allSettled(Array.from({ length: 20 }, () => lockDataDirectory(folder)));
+  const locks = await Promise.allSettled(Array.from({ length: 20 }, () => lockDataDirectory(dir)));
   const acquired = locks.filter((lock) => lock.status === 'fulfilled');
   expect(acquired.length).toBeLessThanOrEqual(1);
   for (const { value: release } of acquired) await release();
-  await (await lockDataDirectory(folder))();
-  expect(readdirSync(folder)).toEqual([]);
+  await (await lockDataDirectory(dir))();
+  expect(readdirSync(dir)).toEqual([]);
 });

@@ -21,30 +21,30 @@ import { openLedger } from '../../src/storage/open-ledger.js';
 const owner = { cluster: 'synod', node: 'a1' };
 const vote = (bal: number): LedgerEntry => ({ instance: 'law', record: { type: 'vote', bal, val: 'K' } });
 
-let folder: string;
+let dir: string;
 beforeEach(() => {
-  folder = join(mkdtempSync(join(tmpdir(), 'synod-ledger-')), 'nodes', 'a1');
+  dir = join(mkdtempSync(join(tmpdir(), 'synod-ledger-')), 'nodes', 'a1');
 });
 afterEach(() => {
-  rmSync(join(folder, '..', '..'), { recursive: true });
+  rmSync(join(dir, '..', '..'), { recursive: true });
 });
 
 test('a WAL survives a torn write and a compaction', async () => {
-  const ledger = await openLedger(folder, owner);
+  const ledger = await openLedger(dir, owner);
   for (let bal = 0; bal < 50; bal += 1) {
     ledger.append(vote(bal));
     if (bal % 7 === 0) await ledger.sync();
   }
   await ledger.close();
-  expect(readdirSync(folder)).toEqual(['ledger']);
+  expect(readdirSync(dir)).toEqual(['ledger']);
 
-  truncateSync(join(folder, 'ledger'), ledger.size - 5);
-  const torn = await openLedger(folder, owner);
+  truncateSync(join(dir, 'ledger'), ledger.size - 5);
+  const torn = await openLedger(dir, owner);
   expect(torn.entries).toEqual(Array.from({ length: 49 }, (_, bal) => vote(bal)));
   await torn.compact();
   torn.append(vote(60));
   await torn.close();
-  expect(readLedger(readFileSync(join(folder, 'ledger')))).toMatchObject({
+  expect(readLedger(readFileSync(join(dir, 'ledger')))).toMatchObject({
     rest: 'whole',
     entries: [vote(48), vote(60)],
     end: torn.size,
@@ -53,15 +53,15 @@ test('a WAL survives a torn write and a compaction', async () => {
 
 test('nodes can start concurrently in a directory that does not exist', async () => {
   const nodes = Array.from({ length: 9 }, (_, i) => `a${i}`);
-  const open = (node: string) => openLedger(join(folder, node), { cluster: 'synod', node });
+  const open = (node: string) => openLedger(join(dir, node), { cluster: 'synod', node });
   const ledgers = await Promise.all(nodes.map(open));
   for (const ledger of ledgers) await ledger.close();
-  expect(readdirSync(folder)).toEqual(nodes);
+  expect(readdirSync(dir)).toEqual(nodes);
 });
 
 test('a file in place of the directory is an error', async () => {
-  writeFileSync(join(folder, '..', '..', 'file'), '');
-  const opened = openLedger(join(folder, '..', '..', 'file', 'a1'), owner);
+  writeFileSync(join(dir, '..', '..', 'file'), '');
+  const opened = openLedger(join(dir, '..', '..', 'file', 'a1'), owner);
   await expect(opened).rejects.toMatchObject({ code: 'disk-failed' });
 });
 
@@ -74,7 +74,7 @@ test.runIf(process.platform === 'linux')('a data directory that cannot be create
 test.runIf(process.platform === 'linux')(
   'a file counts as shared only once another program reads it',
   async ({ skip }) => {
-    const file = `${folder.replace(/nodes.*/, '')}file`;
+    const file = `${dir.replace(/nodes.*/, '')}file`;
     const isShared = async (): Promise<boolean | undefined> => {
       const reader = await nodeDisk.openToRead(file);
       await reader?.read(0, 1);
@@ -108,13 +108,13 @@ test.runIf(process.platform === 'linux')(
       synced.push(readlinkSync(`/proc/self/fd/${this.fd}`));
     });
     try {
-      const parent = realpathSync(join(folder, '..', '..'));
-      await expect(openLedger(folder, owner)).rejects.toThrow(`${folder} could not be created (EIO)`);
+      const parent = realpathSync(join(dir, '..', '..'));
+      await expect(openLedger(dir, owner)).rejects.toThrow(`${dir} could not be created (EIO)`);
       expect(readdirSync(parent)).toEqual([]);
       failing = false;
       for (const _ of ['newly created', 'already exists']) {
         synced.length = 0;
-        await (await openLedger(folder, owner)).close();
+        await (await openLedger(dir, owner)).close();
         expect(synced.slice(0, 3)).toEqual([join(parent, 'nodes'), parent, join(parent, '..')]);
       }
     } finally {

@@ -17,9 +17,9 @@ import { helloOf, numberedMessage, startNode, type TestNode, unboundAddresses } 
 
 const cluster = clusterOf(['a1', 'a2', 'a3'], { name: 'test' });
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-certificates-'));
-afterAll(() => rmSync(folder, { recursive: true }));
-const ca = authority(folder);
+const dir = mkdtempSync(join(tmpdir(), 'synod-certificates-'));
+afterAll(() => rmSync(dir, { recursive: true }));
+const ca = authority(dir);
 
 function start(id: NodeId, addresses: Record<NodeId, Address>, tls?: TlsFiles): Promise<TestNode> {
   return startNode(id, addresses, { cluster, ...(tls && { tls }) });
@@ -78,8 +78,8 @@ describe('nodes with certificates', () => {
 
   it('reject a client whose certificate is from another CA, with the reason', async () => {
     const a1 = await start('a1', unboundAddresses(cluster.acceptors), ca.files('a1'));
-    const other = authority(join(folder, 'other'));
-    const foreign = { ...other.files('client'), ca: join(other.folder, 'both.pem') };
+    const other = authority(join(dir, 'other'));
+    const foreign = { ...other.files('client'), ca: join(other.dir, 'both.pem') };
     other.run(`cat ca.pem ${ca.files('a1').ca} > both.pem`);
     await expect(connect(a1.transport.address, { tls: foreign })).rejects.toMatchObject({
       code: 'certificate',
@@ -98,7 +98,7 @@ describe('nodes with certificates', () => {
     async (certificate) => {
       const { transport } = await start('a1', unboundAddresses(cluster.acceptors), ca.files('a1'));
       ca.run('openssl x509 -new -subj /CN=a1 -key a1.key -days 9 -out self.pem');
-      const read = (file: string): Buffer => readFileSync(join(folder, file));
+      const read = (file: string): Buffer => readFileSync(join(dir, file));
       const identity = certificate === undefined ? {} : { cert: read(certificate), key: read('a1.key') };
       const options = { ...transport.address, ...identity, rejectUnauthorized: false };
       const hello = encodeFrame({ type: 'hello', as: 'client', version: 1 });
@@ -145,20 +145,20 @@ describe('nodes with certificates', () => {
     [{ key: 'locked.key' }, /locked\.key is encrypted\. Remove its passphrase/],
     [{ cert: 'old.pem', key: 'a1.key' }, /old\.pem: it expired on /],
   ])('report why %j is invalid', (change, message) => {
-    if (!existsSync(join(folder, 'old.pem')))
+    if (!existsSync(join(dir, 'old.pem')))
       ca.run(`openssl ec -in a1.key -aes128 -passout pass:x -out locked.key
         openssl x509 -new -subj /CN=a1 -key a1.key -days -1 -out old.pem`);
     const files = Object.entries({ ca: 'ca.pem', cert: 'a1.pem', key: 'a1.key', ...change });
-    const tls = Object.fromEntries(files.map(([use, file]) => [use, join(folder, file)]));
+    const tls = Object.fromEntries(files.map(([use, file]) => [use, join(dir, file)]));
     expect(() => credentials(tls as unknown as TlsFiles)).toThrow(message);
   });
 
   it('use new certificates for new connections, and keep the old ones if the new ones are invalid', async () => {
-    const live = join(folder, 'live');
-    const tls = { ca: join(folder, 'ca.pem'), cert: `${live}.pem`, key: `${live}.key` };
+    const live = join(dir, 'live');
+    const tls = { ca: join(dir, 'ca.pem'), cert: `${live}.pem`, key: `${live}.key` };
     const install = (name: string): void => {
       for (const extension of ['pem', 'key'])
-        copyFileSync(join(folder, `${name}.${extension}`), `${live}.${extension}`);
+        copyFileSync(join(dir, `${name}.${extension}`), `${live}.${extension}`);
     };
     install('a1');
     const a1 = await start('a1', unboundAddresses(cluster.acceptors), tls);

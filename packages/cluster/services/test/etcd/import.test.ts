@@ -19,9 +19,9 @@ const range = async (member: ServedMember, overrides = {}) =>
 
 /** Synod's own etcd port is the source. `npm run trials -- etcd` imports from the real etcd. */
 async function startSource() {
-  const { initialMembers, folder, start } = await servedMembers('a1');
+  const { initialMembers, dir, start } = await servedMembers('a1');
   const [source] = initialMembers;
-  const target = { id: 'b1', cluster: 'new', data: join(folder, 'b1'), address: await freeAddress() };
+  const target = { id: 'b1', cluster: 'new', data: join(dir, 'b1'), address: await freeAddress() };
   const success = Array.from({ length: 100 }, (_, i) => ({
     request_put: { key: bytes(`key/${i}`), value: bytes('v'.repeat(100)) },
   }));

@@ -38,20 +38,20 @@ export type ServedMember = ServedStore & { readonly call: ReturnType<typeof grpc
 
 /** Members of a store in this process, with real disks and sockets. `start` restarts one or starts a new one. */
 export async function servedMembers(...ids: readonly string[]) {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-etcd-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-etcd-'));
   const members: Record<string, string> = {};
   for (const id of ids) members[id] = await freeAddress();
   const running: ServedStore[] = [];
   onTestFinished(async () => {
     await Promise.allSettled(running.map((member) => member.stop()));
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   });
   const start = async (id: string, overrides: object = {}, log: NodeLog = () => {}) => {
     const options = {
       id,
       cluster: 'test',
       members: { ...members },
-      data: join(folder, id),
+      data: join(dir, id),
       etcd: '127.0.0.1:0',
     };
     const member = await serveStore({ ...options, http: await freeAddress(), ...overrides }, log);
@@ -62,7 +62,7 @@ export async function servedMembers(...ids: readonly string[]) {
   await eventually(() =>
     Promise.all(initialMembers.map(({ call }) => call('MemberList', { linearizable: true }))),
   );
-  return { folder, members, start, initialMembers: initialMembers as [ServedMember, ...ServedMember[]] };
+  return { dir, members, start, initialMembers: initialMembers as [ServedMember, ...ServedMember[]] };
 }
 
 /** Retries until the work succeeds, so that the result does not depend on the machine's speed. */

@@ -50,7 +50,7 @@ it('without a leader, immediately fails requests that require one, and still ser
 });
 
 it("returns responses beyond the state machine's size limit, and a snapshot of all keys", async () => {
-  const { call, folder } = await singleMember();
+  const { call, dir } = await singleMember();
   for (let i = 0; i < 10; i += 1) await call('Put', { key: b(`k${i}`), value: Buffer.alloc(1_000_000, i) });
   const lastBytes = (kvs: { value: Buffer }[]) => kvs.map(({ value }) => value[999_999]).join('');
   const [{ kvs }] = await call('Range', all);
@@ -63,16 +63,16 @@ it("returns responses beyond the state machine's size limit, and a snapshot of a
     32,
     createHash('sha256').update(file.subarray(0, -32)).digest(),
   ]);
-  writeFileSync(join(folder, 'backup'), file);
+  writeFileSync(join(dir, 'backup'), file);
   const other = await servedMembers();
   other.members['b1'] = await freeAddress();
   const restoreOptions = {
     id: 'b1',
     cluster: 'test',
-    data: join(other.folder, 'b1'),
+    data: join(other.dir, 'b1'),
     address: other.members['b1'],
   };
-  await restoreBackup(store as never, join(folder, 'backup'), restoreOptions);
+  await restoreBackup(store as never, join(dir, 'backup'), restoreOptions);
   const [restored] = await (await other.start('b1')).call('Range', all);
   expect(lastBytes(restored.kvs)).toBe('0123456789');
 });

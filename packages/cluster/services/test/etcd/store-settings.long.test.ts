@@ -45,7 +45,7 @@ it('raises NOSPACE for live data only, unless compaction is left to clients', as
 
 it('accepts requests up to the raised limits through every API, and keeps the limits in snapshots and backups', async () => {
   const limits = { maxRequestBytes: 10_485_760, maxTxnOps: 1024 };
-  const { served, client, folder, members, start } = await startConfiguredCluster(['a1', 'a2', 'a3'], limits);
+  const { served, client, dir, members, start } = await startConfiguredCluster(['a1', 'a2', 'a3'], limits);
   await eventually(async () => expect((await client.quota()).settings).toEqual(limits));
   const follower = served.find((member) => member.status().role !== 'leading') as ServedMember;
   const value = Buffer.alloc(10_000_000, 'x');
@@ -75,9 +75,9 @@ it('accepts requests up to the raised limits through every API, and keeps the li
   const [{ kvs }] = await eventually(() => restarted.call('Range', { key: b('big'), range_end: b('z') }));
   expect([kvs.length, value.equals(kvs[0].value)]).toEqual([1025, true]);
 
-  const [file, address] = [join(folder, 'backup'), await freeAddress()];
+  const [file, address] = [join(dir, 'backup'), await freeAddress()];
   await backUp(Object.values(members), file);
-  await restoreBackup(store, file, { id: 'b1', data: join(folder, 'b1'), address, cluster: 'test' });
+  await restoreBackup(store, file, { id: 'b1', data: join(dir, 'b1'), address, cluster: 'test' });
   const restored = await start('b1', { ...limits, members: { b1: address } });
   const [{ prev_kv: previous }] = await eventually(() =>
     restored.call('Put', { key: b('big'), value, prev_kv: true }),

@@ -97,13 +97,13 @@ export async function benchServers(
   root: string,
   { etcd: withEtcd, folder: parent, json, write, clients: _, ...plan }: ServerOptions,
   { headings, goals, markers, workloads }: ServerTable,
-  start: (folder: string, signal: AbortSignal) => SynodSetup | Promise<SynodSetup>,
+  start: (dir: string, signal: AbortSignal) => SynodSetup | Promise<SynodSetup>,
 ): Promise<number> {
-  const [results, extras] = await withDurableTempDir(parent, async (folder, signal) => {
-    const { synod: synodTarget, certificates, viaEtcdApi, measureExtras } = await start(folder, signal);
+  const [results, extras] = await withDurableTempDir(parent, async (dir, signal) => {
+    const { synod: synodTarget, certificates, viaEtcdApi, measureExtras } = await start(dir, signal);
     const etcd = withEtcd ? findEtcd(logProgress, certificates) : [];
     const targets = [synodTarget, ...etcd, ...etcd.flatMap((target) => viaEtcdApi?.(target) ?? [])];
-    const runs = await measureTargets(targets, { ...plan, workloads, folder, signal }, logProgress);
+    const runs = await measureTargets(targets, { ...plan, workloads, dir, signal }, logProgress);
     return [runs, await measureExtras?.()] as const;
   });
   const synodResult = results.find(({ name }) => name === 'synod') as (typeof results)[number];

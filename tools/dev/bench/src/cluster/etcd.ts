@@ -29,7 +29,7 @@ function etcdTarget(program: string, certificates: string | undefined): Benchmar
   return {
     name: 'etcd',
     loadCommand: [program, 'load', ...(certificates === undefined ? [] : [`--certificates=${certificates}`])],
-    async start(folder): Promise<readonly Server[]> {
+    async start(dir): Promise<readonly Server[]> {
       const ports = await freePorts(6);
       const members = ['a1', 'a2', 'a3'].map((name, i) => ({
         name,
@@ -39,12 +39,12 @@ function etcdTarget(program: string, certificates: string | undefined): Benchmar
       const initialCluster = members.map(({ name, peer }) => `${name}=${peer}`).join(',');
       return members.map(({ name, client, peer }) => ({
         address: client,
-        logFile: join(folder, `${name}.log`),
+        logFile: join(dir, `${name}.log`),
         process: startServer(
-          join(folder, `${name}.log`),
+          join(dir, `${name}.log`),
           program,
           `--name=${name}`,
-          `--data-dir=${join(folder, name)}`,
+          `--data-dir=${join(dir, name)}`,
           `--listen-client-urls=${client}`,
           `--advertise-client-urls=${client}`,
           `--listen-peer-urls=${peer}`,
@@ -66,11 +66,11 @@ function etcdTarget(program: string, certificates: string | undefined): Benchmar
   };
 }
 
-function tlsFlags(folder: string): readonly string[] {
+function tlsFlags(dir: string): readonly string[] {
   return ['', 'peer-'].flatMap((side) => [
-    `--${side}cert-file=${join(folder, 'cert.pem')}`,
-    `--${side}key-file=${join(folder, 'key.pem')}`,
-    `--${side}trusted-ca-file=${join(folder, 'ca.pem')}`,
+    `--${side}cert-file=${join(dir, 'cert.pem')}`,
+    `--${side}key-file=${join(dir, 'key.pem')}`,
+    `--${side}trusted-ca-file=${join(dir, 'ca.pem')}`,
     `--${side}client-cert-auth`,
   ]);
 }

@@ -14,7 +14,7 @@ export interface BenchmarkPlan {
   /** How long each run is measured, excluding the warm-up. */
   readonly seconds: number;
   readonly warmUp: number;
-  readonly folder: string;
+  readonly dir: string;
   /** Aborts the benchmark. */
   readonly signal: AbortSignal;
 }
@@ -101,7 +101,7 @@ export async function measureTargets(
 }
 
 /** Returns a target's cluster, starting one if necessary. */
-async function ensureCluster(state: TargetState, { folder, signal }: BenchmarkPlan): Promise<RunningCluster> {
-  state.cluster ??= await startCluster(state.target, await mkdtemp(join(folder, `${state.name}-`)), signal);
+async function ensureCluster(state: TargetState, { dir, signal }: BenchmarkPlan): Promise<RunningCluster> {
+  state.cluster ??= await startCluster(state.target, await mkdtemp(join(dir, `${state.name}-`)), signal);
   return state.cluster;
 }

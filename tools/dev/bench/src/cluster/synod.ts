@@ -17,18 +17,18 @@ export function synodViaEtcdApi(etcd: BenchmarkTarget, certificates: string | un
   return {
     ...etcd,
     name: 'synod-etcd',
-    async start(folder): Promise<readonly Server[]> {
+    async start(dir): Promise<readonly Server[]> {
       const addresses = (await freePorts(9)).map((port) => `127.0.0.1:${port}`);
       const members = { a1: addresses[0], a2: addresses[1], a3: addresses[2] };
       return Object.keys(members).map((id, i) => {
-        const memberConfig = { id, data: join(folder, id), http: addresses[3 + i], etcd: addresses[6 + i] };
+        const memberConfig = { id, data: join(dir, id), http: addresses[3 + i], etcd: addresses[6 + i] };
         const configuration = JSON.stringify({
           cluster: 'bench',
           members,
           ...memberConfig,
           ...tlsOptions(certificates),
         });
-        const logFile = join(folder, `${id}.log`);
+        const logFile = join(dir, `${id}.log`);
         return {
           address: `${certificates === undefined ? 'http' : 'https'}://${memberConfig.etcd}`,
           logFile,
@@ -59,21 +59,21 @@ export function synodTarget(
   reportsStalls: boolean = false,
   trace: string = '',
 ): BenchmarkTarget {
-  const certificateFolders = certificates === undefined ? [] : [certificates];
+  const certificateDirs = certificates === undefined ? [] : [certificates];
   return {
     name: 'synod',
     loadCommand: [
       process.execPath,
       program(`${kind}-load`),
-      ...certificateFolders.map((folder) => `--certificates=${folder}`),
+      ...certificateDirs.map((dir) => `--certificates=${dir}`),
     ],
-    async start(folder): Promise<readonly Server[]> {
+    async start(dir): Promise<readonly Server[]> {
       const ports = await freePorts(3);
       const members = Object.fromEntries(ports.map((port, i) => [`a${i + 1}`, `127.0.0.1:${port}`]));
       return Object.entries(members).map(([id, address]) => {
-        const logFile = join(folder, `${id}.log`);
+        const logFile = join(dir, `${id}.log`);
         const args = kind === 'service' ? [heapGrowthFlag] : [];
-        args.push(program(`${kind}-member`), id, JSON.stringify(members), join(folder, id));
+        args.push(program(`${kind}-member`), id, JSON.stringify(members), join(dir, id));
         args.push(certificates ?? '', reportsStalls ? 'stalls' : '', trace);
         return { address, logFile, process: startServer(logFile, process.execPath, ...args) };
       });

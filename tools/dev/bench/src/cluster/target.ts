@@ -23,7 +23,7 @@ export interface BenchmarkTarget {
   /** `synod-etcd` is Synod's store accessed through the etcd v3 API. */
   readonly name: 'synod' | 'etcd' | 'synod-etcd';
   /** Starts three servers with their data in this directory. */
-  start(folder: string): readonly Server[] | Promise<readonly Server[]>;
+  start(dir: string): readonly Server[] | Promise<readonly Server[]>;
   isLeader(server: Server): Promise<boolean>;
   /** The load generator's command and its leading arguments. */
   readonly loadCommand: readonly [string, ...string[]];
@@ -32,10 +32,10 @@ export interface BenchmarkTarget {
 /** Starts a cluster and waits until it has a leader. */
 export async function startCluster(
   target: BenchmarkTarget,
-  folder: string,
+  dir: string,
   signal: AbortSignal,
 ): Promise<RunningCluster> {
-  const servers = await target.start(folder);
+  const servers = await target.start(dir);
   const deadline = Date.now() + 30_000;
   for (;;) {
     for (const server of servers) {

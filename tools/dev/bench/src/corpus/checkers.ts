@@ -43,7 +43,7 @@ export async function runTlcOn(model: CorpusModel, context: CheckerContext): Pro
   const compositionFlags = model.composesActions ? ['-Dtlc2.tool.impl.Tool.cdot=true'] : [];
   const options = tlcArguments(context, 'states', model.workers, model.cfg);
   const args = [...compositionFlags, ...options, '-tool', model.module];
-  const finished = await run({ command: context.tlc.java, arguments: args, cwd: model.folder }, context);
+  const finished = await run({ command: context.tlc.java, arguments: args, cwd: model.dir }, context);
   // TLC leaves its state files behind unless it succeeds.
   await rm(join(context.scratch, 'states'), { recursive: true, force: true });
   return { ...parseTlcResult(finished, context), isDepthExact: model.workers === '1' };
@@ -90,7 +90,7 @@ export async function runSynodOn(
 ): Promise<CheckerResult> {
   const program = join(context.root, 'tools/trace/dist/bundle/main.js');
   const args = [program, 'explore', model.module, '--cfg', model.cfg, '--json', ...options];
-  const finished = await run({ command: process.execPath, arguments: args, cwd: model.folder }, context);
+  const finished = await run({ command: process.execPath, arguments: args, cwd: model.dir }, context);
   return { ...parseSynodResult(finished, context), peakBytes: finished.peakBytes };
 }
 

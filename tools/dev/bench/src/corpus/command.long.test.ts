@@ -20,21 +20,21 @@ it('compares Synod with TLC on a directory of models, and exits with 1 on a disa
 }, () => {
   const scratch = mkdtempSync(join(tmpdir(), 'synod-corpus-'));
   onTestFinished(() => rmSync(scratch, { recursive: true }));
-  const [folder, cache] = [join(scratch, 'models'), join(scratch, 'tlc.json')];
-  mkdirSync(folder);
-  writeFileSync(join(folder, 'Counter.tla'), counter);
-  writeFileSync(join(folder, 'Counter.cfg'), 'INIT Init NEXT Next');
-  writeFileSync(join(folder, 'CounterLow.cfg'), 'INIT Init NEXT Next INVARIANT Low');
-  writeFileSync(join(folder, 'CounterTypo.cfg'), 'INIT Init NEXT Nxet');
-  const files = readdirSync(folder);
+  const [dir, cache] = [join(scratch, 'models'), join(scratch, 'tlc.json')];
+  mkdirSync(dir);
+  writeFileSync(join(dir, 'Counter.tla'), counter);
+  writeFileSync(join(dir, 'Counter.cfg'), 'INIT Init NEXT Next');
+  writeFileSync(join(dir, 'CounterLow.cfg'), 'INIT Init NEXT Next INVARIANT Low');
+  writeFileSync(join(dir, 'CounterTypo.cfg'), 'INIT Init NEXT Nxet');
+  const files = readdirSync(dir);
   const run = (...options: string[]): { status: number | null; stdout: string } =>
-    spawnSync(process.execPath, [bench, 'corpus', folder, '--tlc', cache, ...options], { encoding: 'utf8' });
+    spawnSync(process.execPath, [bench, 'corpus', dir, '--tlc', cache, ...options], { encoding: 'utf8' });
 
   const first = run();
   expect(first.stdout).toContain('4 models: agrees 4, unsupported 0, not comparable 0, disagrees 0');
   expect(first.stdout).toMatch(/^Counter \(no deadlock check\) +4 +4 +holds/m);
   expect(first.status).toBe(0);
-  expect(readdirSync(folder)).toEqual(files);
+  expect(readdirSync(dir)).toEqual(files);
 
   writeFileSync(cache, readFileSync(cache, 'utf8').replace('"distinct": 4', '"distinct": 5'));
   const second = run();

@@ -39,8 +39,8 @@ export function corpusCommand(root: string): Command {
     .option('--tlc <file>', "cache TLC's results in this file")
     .option('--write', 'update the table of large models in docs/performance.md')
     .exitOverride()
-    .action(async (folder: string, options: CorpusOptions) => {
-      process.exitCode = await benchCorpus(root, resolve(folder), options);
+    .action(async (dir: string, options: CorpusOptions) => {
+      process.exitCode = await benchCorpus(root, resolve(dir), options);
     });
 }
 

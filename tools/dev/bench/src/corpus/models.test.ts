@@ -6,13 +6,13 @@ import { expect, it, onTestFinished } from 'vitest';
 import { type CorpusModel, findModels, incomparableReason, withoutDeadlockCheck } from './models.js';
 
 function folderWith(files: Readonly<Record<string, string>>): string {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-corpus-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-corpus-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
   for (const [file, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, file)), { recursive: true });
-    writeFileSync(join(folder, file), text);
+    mkdirSync(dirname(join(dir, file)), { recursive: true });
+    writeFileSync(join(dir, file), text);
   }
-  return folder;
+  return dir;
 }
 
 const moduleWithCfg =
@@ -34,10 +34,10 @@ it('pairs each cfg file of a plain directory with its module', () => {
 });
 
 it('uses the module specified for a model, and rejects unknown names', () => {
-  const folder = folderWith({ 'A.cfg': '', 'A.tla': '', 'B.tla': '' });
-  expect(pairs(findModels(folder, new Map([['A', 'B.tla']])))).toEqual(['A with B.tla: B.tla']);
-  expect(() => findModels(folder, new Map([['C', 'B.tla']]))).toThrow('no model C');
-  expect(() => findModels(folder, new Map([['A', 'C.tla']]))).toThrow('no C.tla');
+  const dir = folderWith({ 'A.cfg': '', 'A.tla': '', 'B.tla': '' });
+  expect(pairs(findModels(dir, new Map([['A', 'B.tla']])))).toEqual(['A with B.tla: B.tla']);
+  expect(() => findModels(dir, new Map([['C', 'B.tla']]))).toThrow('no model C');
+  expect(() => findModels(dir, new Map([['A', 'C.tla']]))).toThrow('no C.tla');
 });
 
 it('selects only the models for which the manifest lists a state count', () => {
@@ -46,8 +46,8 @@ it('selects only the models for which the manifest lists a state count', () => {
     { path: 'specifications/x/Big.cfg' },
   ];
   const manifest = JSON.stringify({ modules: [{ path: 'specifications/x/M.tla', features: [], models }] });
-  const folder = folderWith({ 'specifications/x/manifest.json': manifest, 'specifications/x/Big.cfg': '' });
-  expect(pairs(findModels(folder, new Map()))).toEqual(['x/Small: M.tla']);
+  const dir = folderWith({ 'specifications/x/manifest.json': manifest, 'specifications/x/Big.cfg': '' });
+  expect(pairs(findModels(dir, new Map()))).toEqual(['x/Small: M.tla']);
 });
 
 it('turns off the deadlock check of an embedded cfg', () => {
@@ -57,7 +57,7 @@ it('turns off the deadlock check of an embedded cfg', () => {
 });
 
 it('finds random operators and Java overrides in imported modules, but not in comments', () => {
-  const folder = folderWith({
+  const dir = folderWith({
     'A.cfg': '',
     'A.tla': 'EXTENDS Naturals, Dice',
     'B.cfg': '',
@@ -68,7 +68,7 @@ it('finds random operators and Java overrides in imported modules, but not in co
     'Native.tla': '',
     'Native.class': '',
   });
-  expect(findModels(folder, new Map()).map(incomparableReason)).toEqual([
+  expect(findModels(dir, new Map()).map(incomparableReason)).toEqual([
     'random: Dice uses RandomElement',
     'module Native has Java overrides',
     undefined,

@@ -6,8 +6,8 @@ import { InputError } from '@synod/tla';
 export interface CorpusModel {
   /** The path of the cfg file without `.cfg`, or the path of a module that embeds its cfg. It is also the cache key. */
   readonly name: string;
-  readonly folder: string;
-  /** Both paths are absolute or relative to `folder`. */
+  readonly dir: string;
+  /** Both paths are absolute or relative to `dir`. */
   readonly module: string;
   readonly cfg: string;
   /** TLC accepts `A \cdot B` only if a system property enables it. */
@@ -17,7 +17,7 @@ export interface CorpusModel {
 }
 
 /**
- * Lists the models of a clone of tlaplus/Examples, or of a plain folder and its subfolders.
+ * Lists the models of a clone of tlaplus/Examples, or of a plain directory tree.
  *
  * @param modules maps model names to module files, where the file names do not reveal the module
  * @throws InputError if `modules` names an unknown model or module
@@ -34,7 +34,7 @@ export function findModels(collection: string, modules: ReadonlyMap<string, stri
   for (const [name, module] of modules) {
     const model = models.find((candidate) => candidate.name === name);
     if (model === undefined) throw new InputError('corpus', `--module: no model ${name}`);
-    if (!existsSync(join(model.folder, module))) {
+    if (!existsSync(join(model.dir, module))) {
       throw new InputError('corpus', `--module: no ${module} in the directory of ${name}`);
     }
   }
@@ -60,7 +60,7 @@ function manifestModels(collection: string, file: string): readonly CorpusModel[
       .filter(({ distinctStates }) => distinctStates !== undefined)
       .map((model) => ({
         name: model.path.replace(/^specifications\/|\.cfg$/g, ''),
-        folder: join(collection, dirname(path)),
+        dir: join(collection, dirname(path)),
         module: basename(path),
         cfg: join(collection, model.path),
         composesActions: features.includes('action composition'),
@@ -72,23 +72,23 @@ function manifestModels(collection: string, file: string): readonly CorpusModel[
 const embeddedCfg = /^-{4,}\s*CONFIG\s.*\r?\n([^]*?)(?:^={4}|(?![^]))/m;
 
 function plainModel(collection: string, file: string): CorpusModel | undefined {
-  const folder = join(collection, dirname(file));
+  const dir = join(collection, dirname(file));
   const cfg = basename(file);
-  const common = { folder, cfg, composesActions: true, workers: '1' } as const;
+  const common = { dir, cfg, composesActions: true, workers: '1' } as const;
   if (file.endsWith('.cfg')) {
     const name = file.slice(0, -'.cfg'.length);
-    return { ...common, name, module: `${guessModule(folder, basename(name))}.tla` };
+    return { ...common, name, module: `${guessModule(dir, basename(name))}.tla` };
   }
-  const embedsCfg = file.endsWith('.tla') && embeddedCfg.test(readFileSync(join(folder, cfg), 'utf8'));
+  const embedsCfg = file.endsWith('.tla') && embeddedCfg.test(readFileSync(join(dir, cfg), 'utf8'));
   return embedsCfg ? { ...common, name: file, module: cfg } : undefined;
 }
 
 /**
  * Picks the module whose name is the longest prefix of the cfg file's name, or else the one that shares the longest prefix with it.
- * If the folder has no modules, returns the cfg file's name, and both TLC and Synod report the missing file.
+ * If the directory has no modules, returns the cfg file's name, and both TLC and Synod report the missing file.
  */
-function guessModule(folder: string, cfgName: string): string {
-  const names = readdirSync(folder)
+function guessModule(dir: string, cfgName: string): string {
+  const names = readdirSync(dir)
     .filter((file) => file.endsWith('.tla'))
     .map((file) => basename(file, '.tla'))
     .toSorted();
@@ -103,7 +103,7 @@ function guessModule(folder: string, cfgName: string): string {
 
 /** Disables a model's deadlock check, because stopping at a deadlock hides the state count and later violations. */
 export function withoutDeadlockCheck(model: CorpusModel, scratch: string): CorpusModel {
-  const text = readFileSync(resolve(model.folder, model.cfg), 'utf8');
+  const text = readFileSync(resolve(model.dir, model.cfg), 'utf8');
   const original = model.cfg.endsWith('.tla') ? (embeddedCfg.exec(text)?.[1] ?? '') : text;
   const cfg = join(scratch, 'NoDeadlockCheck.cfg');
   writeFileSync(cfg, `CHECK_DEADLOCK FALSE\n${original.replace(/CHECK_DEADLOCK\s+TRUE/g, '')}`);
@@ -115,12 +115,12 @@ const imports = /\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)/g;
 const randomOperator = /\bRandom(?:Element|Subset|SetOfSubsets|SubsetSet)\b/;
 
 /** Returns the reason why TLC and Synod may legitimately differ on a model, if there is one. */
-export function incomparableReason({ folder, module }: CorpusModel): string | undefined {
+export function incomparableReason({ dir, module }: CorpusModel): string | undefined {
   const names = new Set([basename(module, '.tla')]);
   for (const name of names) {
-    const file = join(folder, `${name}.tla`);
+    const file = join(dir, `${name}.tla`);
     if (!existsSync(file)) continue;
-    if (['class', 'jar'].some((extension) => existsSync(join(folder, `${name}.${extension}`)))) {
+    if (['class', 'jar'].some((extension) => existsSync(join(dir, `${name}.${extension}`)))) {
       return `module ${name} has Java overrides`;
     }
     const text = readFileSync(file, 'utf8').replace(comments, '');

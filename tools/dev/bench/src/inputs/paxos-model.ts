@@ -14,7 +14,7 @@ export type PropertySet = 'none' | 'Inv and Voting' | 'Inv, Voting and Consensus
 
 /** A model in its own directory, with the modules that it needs. */
 export interface ModelFiles {
-  readonly folder: string;
+  readonly dir: string;
   readonly module: string;
 }
 
@@ -64,10 +64,10 @@ export async function writePaxosModel(
   properties: PropertySet,
 ): Promise<ModelFiles> {
   const module = `Paxos${size.acceptors}x${size.values}x${size.ballots}`;
-  const folder = join(scratch, `${module}-${properties.replaceAll(/\W+/g, '-')}`);
-  await mkdir(folder, { recursive: true });
+  const dir = join(scratch, `${module}-${properties.replaceAll(/\W+/g, '-')}`);
+  await mkdir(dir, { recursive: true });
   for (const file of await readdir(specs)) {
-    if (/^(?:Consensus|Voting|Paxos)\.tla$/.test(file)) await cp(join(specs, file), join(folder, file));
+    if (/^(?:Consensus|Voting|Paxos)\.tla$/.test(file)) await cp(join(specs, file), join(dir, file));
   }
   const text = [
     `---- MODULE ${module} ----`,
@@ -77,7 +77,7 @@ export async function writePaxosModel(
     '====',
     '',
   ].join('\n');
-  await writeFile(join(folder, `${module}.tla`), text);
-  await writeFile(join(folder, `${module}.cfg`), paxosCfg(size, properties));
-  return { folder, module };
+  await writeFile(join(dir, `${module}.tla`), text);
+  await writeFile(join(dir, `${module}.cfg`), paxosCfg(size, properties));
+  return { dir, module };
 }

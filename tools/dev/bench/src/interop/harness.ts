@@ -16,12 +16,12 @@ export interface Output {
 
 /** The scratch directory and the server processes of one interoperability test. */
 export class Harness {
-  readonly folder: string;
+  readonly dir: string;
   readonly #signal: AbortSignal;
   readonly #servers = new Map<string, ChildProcess>();
 
-  constructor(folder: string, signal: AbortSignal) {
-    this.folder = folder;
+  constructor(dir: string, signal: AbortSignal) {
+    this.dir = dir;
     this.#signal = signal;
   }
 
@@ -89,7 +89,7 @@ export class Harness {
   }
 
   #logOf(name: string): string {
-    return join(this.folder, `${name}.log`);
+    return join(this.dir, `${name}.log`);
   }
 }
 

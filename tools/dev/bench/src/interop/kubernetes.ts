@@ -16,7 +16,7 @@ import { SynodCluster } from './stores.js';
 /** Runs `kube-apiserver` against a three-member Synod cluster, and then validates the members' traces. */
 export async function testKubernetes(harness: Harness): Promise<void> {
   const cluster = await SynodCluster.configure(harness, 'kubernetes');
-  const api = new ApiServer(harness, makeCertificates(harness.folder));
+  const api = new ApiServer(harness, makeCertificates(harness.dir));
   await harness.step('start', async () => {
     await cluster.startAll();
     // The compaction interval is much longer than a failover, so that watches never resume at a compacted revision.

@@ -33,8 +33,8 @@ async function main(definition: Definition | undefined): Promise<number> {
     }
     console.log(stdout.split('\n')[0]);
   }
-  return withTempDir(tmpdir(), async (folder, signal) => {
-    const harness = new Harness(folder, signal);
+  return withTempDir(tmpdir(), async (dir, signal) => {
+    const harness = new Harness(dir, signal);
     try {
       await run(harness);
       return 0;

@@ -8,7 +8,7 @@ import { allKeys, base64, gateway, largePrefix, SynodCluster, startEtcd } from '
 
 /** Imports from a real etcd: under load, and with TLS and authentication. */
 export async function testEtcdImport(harness: Harness): Promise<void> {
-  const { url, tlsUrl } = await startEtcd(harness, makeCertificates(harness.folder));
+  const { url, tlsUrl } = await startEtcd(harness, makeCertificates(harness.dir));
   await fill(url);
   await harness.step('import under load', async () => {
     const cluster = await SynodCluster.configure(harness, 'loaded');
@@ -30,7 +30,7 @@ export async function testEtcdImport(harness: Harness): Promise<void> {
     await gateway(url, 'auth/role/add', { name: 'root' });
     await gateway(url, 'auth/user/grant', { user: 'root', role: 'root' });
     await gateway(url, 'auth/enable');
-    const tls = ['ca', 'cert', 'key'].map((name) => `--tls-${name}=${join(harness.folder, `${name}.pem`)}`);
+    const tls = ['ca', 'cert', 'key'].map((name) => `--tls-${name}=${join(harness.dir, `${name}.pem`)}`);
     const rejected = [
       [tls.slice(1), 'secret', /certificate/],
       [tls.slice(0, 1), 'secret', /cannot read from/],
@@ -104,7 +104,7 @@ async function compareStores(
 
 /** Moves the data of `kube-apiserver` from etcd to Synod, as docs/kubernetes.md describes. */
 export async function testKubernetesMigration(harness: Harness): Promise<void> {
-  const certificates = makeCertificates(harness.folder);
+  const certificates = makeCertificates(harness.dir);
   const { url } = await startEtcd(harness, certificates);
   const cluster = await SynodCluster.configure(harness, 'migrated');
   const api = new ApiServer(harness, certificates);

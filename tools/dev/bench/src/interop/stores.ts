@@ -71,7 +71,7 @@ export async function startEtcd(
   harness.start(
     'etcd',
     'etcd',
-    `--data-dir=${join(harness.folder, 'etcd')}`,
+    `--data-dir=${join(harness.dir, 'etcd')}`,
     `--listen-client-urls=${url},${tlsUrl}`,
     `--advertise-client-urls=${url}`,
     `--listen-peer-urls=${peer}`,
@@ -199,10 +199,10 @@ export class SynodCluster {
   }
 
   get #traces(): string {
-    return join(this.#harness.folder, `${this.#name}-traces`);
+    return join(this.#harness.dir, `${this.#name}-traces`);
   }
 
   #config(id: Id): string {
-    return join(this.#harness.folder, `${this.#name}-${id}.json`);
+    return join(this.#harness.dir, `${this.#name}-${id}.json`);
   }
 }

@@ -7,14 +7,14 @@ import { expect, test } from 'vitest';
 const program = resolve(import.meta.dirname, '../../dist/bench-main.js');
 
 test('benchmarks the log with real processes and leaves no files behind', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-bench-test-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-bench-test-'));
   try {
-    const json = join(folder, 'result.json');
+    const json = join(dir, 'result.json');
     // Measure for two seconds, because a busy machine might not complete any request in one.
     const shortRun = ['--clients', '3', '--runs', '1', '--seconds', '2', '--warm-up', '1'];
     const { status, stdout } = spawnSync(
       process.execPath,
-      [program, 'log', '--no-etcd', ...shortRun, '--folder', folder, '--json', json],
+      [program, 'log', '--no-etcd', ...shortRun, '--folder', dir, '--json', json],
       { encoding: 'utf8' },
     );
     // Whether the goals are met depends on the machine.
@@ -24,8 +24,8 @@ test('benchmarks the log with real processes and leaves no files behind', () => 
     expect(run.name).toBe('synod');
     expect(run.loads['3'][0].opsPerSecond).toBeGreaterThan(1);
     expect(run.outageSeconds[0]).toBeGreaterThan(0);
-    expect(readdirSync(folder)).toEqual(['result.json']);
+    expect(readdirSync(dir)).toEqual(['result.json']);
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   }
 });

@@ -10,7 +10,7 @@ const tmpfs = 0x01021994;
 /** Like `withTempDir`, but rejects an in-memory file system, where fsync costs nothing. */
 export async function withDurableTempDir<T>(
   parent: string,
-  measure: (folder: string, signal: AbortSignal) => Promise<T>,
+  measure: (dir: string, signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const { type } = await statfs(parent);
   if (type === tmpfs)
@@ -24,16 +24,16 @@ export async function withDurableTempDir<T>(
 /** Runs a measurement in a temporary directory, which is removed afterwards. The signal is aborted on Ctrl-C. */
 export async function withTempDir<T>(
   parent: string,
-  measure: (folder: string, signal: AbortSignal) => Promise<T>,
+  measure: (dir: string, signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
-  const folder = await mkdtemp(join(parent, 'synod-bench-'));
+  const dir = await mkdtemp(join(parent, 'synod-bench-'));
   try {
     return await untilInterrupted((signal) => {
       // Every server and load generator listens to this signal.
       setMaxListeners(0, signal);
-      return measure(folder, signal);
+      return measure(dir, signal);
     });
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    await rm(dir, { recursive: true, force: true });
   }
 }

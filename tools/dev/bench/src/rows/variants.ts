@@ -23,7 +23,7 @@ export function tlcArguments(
 /** Runs TLC on a model with two workers. */
 export function tlcVariant(
   bench: BenchContext,
-  { folder, module }: ModelFiles,
+  { dir, module }: ModelFiles,
   { distinct, generated }: StateCounts,
   maxRuns?: number,
 ): Variant {
@@ -34,7 +34,7 @@ export function tlcVariant(
     command: {
       command: bench.tlc.java,
       arguments: [...args, module],
-      cwd: folder,
+      cwd: dir,
       expectedOutput: new RegExp(countsPattern, 'm'),
     },
     ...(maxRuns === undefined ? {} : { maxRuns }),
@@ -44,10 +44,10 @@ export function tlcVariant(
 /** Runs `synod explore` on a model. */
 export function exploreVariant(
   { root }: BenchContext,
-  { folder, module }: ModelFiles,
+  { dir, module }: ModelFiles,
   { distinct, generated }: StateCounts,
 ): Variant {
-  const file = join(folder, `${module}.tla`);
+  const file = join(dir, `${module}.tla`);
   return {
     name: 'synod',
     command: synodCommand(

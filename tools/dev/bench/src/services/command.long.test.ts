@@ -7,9 +7,9 @@ import { expect, test } from 'vitest';
 const program = resolve(import.meta.dirname, '../../dist/bench-main.js');
 
 test('benchmarks the store with TLS and a snapshot, and leaves no files behind', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-bench-test-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-bench-test-'));
   try {
-    const json = join(folder, 'result.json');
+    const json = join(dir, 'result.json');
     // Measure for two seconds, because a busy machine might not complete any request in one.
     const shortRun = [
       '--clients',
@@ -27,7 +27,7 @@ test('benchmarks the store with TLS and a snapshot, and leaves no files behind',
     ];
     const { status, stdout, stderr } = spawnSync(
       process.execPath,
-      [program, 'services', '--no-etcd', ...shortRun, '--folder', folder, '--json', json],
+      [program, 'services', '--no-etcd', ...shortRun, '--folder', dir, '--json', json],
       { encoding: 'utf8' },
     );
     // Whether the goals are met depends on the machine.
@@ -38,8 +38,8 @@ test('benchmarks the store with TLS and a snapshot, and leaves no files behind',
     expect(runs[0].loads['2, get'][0].opsPerSecond).toBeGreaterThan(1);
     expect(snapshot.during.get).toBeGreaterThan(0);
     expect(tls).toBe(true);
-    expect(readdirSync(folder)).toEqual(['result.json']);
+    expect(readdirSync(dir)).toEqual(['result.json']);
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   }
 });

@@ -62,8 +62,8 @@ function benchServices(
   );
   const headings = ['Clients, operation', ...loadHeadings];
   const table = { headings, goals: serviceGoals, markers: servicesMarkers, workloads };
-  return benchServers(root, options, table, (folder, signal) => {
-    const certificates = tls ? makeCertificates(join(folder, 'certificates')) : undefined;
+  return benchServers(root, options, table, (dir, signal) => {
+    const certificates = tls ? makeCertificates(join(dir, 'certificates')) : undefined;
     const synod = synodTarget('service', certificates);
     return {
       synod,
@@ -71,11 +71,9 @@ function benchServices(
       viaEtcdApi: (etcd) => synodViaEtcdApi(etcd, certificates),
       async measureExtras() {
         const failover =
-          stops === 0
-            ? undefined
-            : await measureFailover(synod, { rounds: stops, folder, signal }, logProgress);
+          stops === 0 ? undefined : await measureFailover(synod, { rounds: stops, dir, signal }, logProgress);
         const stallReportingTarget = synodTarget('service', certificates, true);
-        const plan = { keys, warmUp: options.warmUp, folder, certificates, signal };
+        const plan = { keys, warmUp: options.warmUp, dir, certificates, signal };
         const snapshot =
           keys === 0 ? undefined : await measureSnapshot(stallReportingTarget, plan, logProgress);
         const goalResults: GoalResult[] = [];

@@ -30,7 +30,7 @@ export interface Write {
 
 export interface FailoverPlan {
   readonly rounds: number;
-  readonly folder: string;
+  readonly dir: string;
   readonly signal: AbortSignal;
 }
 
@@ -45,10 +45,10 @@ const settleMs = 1500;
 /** Repeatedly shuts down the leader and then pauses its successor, while a client puts a key every 5 ms. */
 export async function measureFailover(
   synod: BenchmarkTarget,
-  { rounds, folder, signal }: FailoverPlan,
+  { rounds, dir, signal }: FailoverPlan,
   onProgress: (text: string) => void,
 ): Promise<FailoverStats> {
-  const cluster = await startCluster(synod, await mkdtemp(join(folder, 'failover-')), signal);
+  const cluster = await startCluster(synod, await mkdtemp(join(dir, 'failover-')), signal);
   const servers = [...cluster.servers];
   const load = startLoad(synod.loadCommand, signal, {
     endpoints: cluster.leader.address,

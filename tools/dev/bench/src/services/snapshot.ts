@@ -47,7 +47,7 @@ export interface SnapshotPlan {
    * Half the duration of the warm-up, in seconds. The baseline measurement that follows lasts as long as the warm-up.
    */
   readonly warmUp: number;
-  readonly folder: string;
+  readonly dir: string;
   readonly certificates: string | undefined;
   readonly signal: AbortSignal;
 }
@@ -64,11 +64,11 @@ const snapshotsPerMember = 2;
 /** Fills a store, then measures read and write latency while each member takes snapshots. */
 export async function measureSnapshot(
   synod: BenchmarkTarget,
-  { keys, warmUp, folder, certificates, signal }: SnapshotPlan,
+  { keys, warmUp, dir, certificates, signal }: SnapshotPlan,
   onProgress: (text: string) => void,
 ): Promise<SnapshotStats> {
   onProgress(`synod: writing ${thousands(keys)} keys and taking snapshots`);
-  const cluster = await startCluster(synod, await mkdtemp(join(folder, 'snapshot-')), signal);
+  const cluster = await startCluster(synod, await mkdtemp(join(dir, 'snapshot-')), signal);
   const { servers, leader } = cluster;
   let probeProcess: ChildProcess | undefined;
   try {

@@ -67,9 +67,7 @@ export function tracingCommand(root: string): Command {
     .option('--folder <folder>', 'directory on the disk to benchmark', tmpdir())
     .exitOverride()
     .action(async (options: TracingOptions) => {
-      process.exitCode = await withDurableTempDir(options.folder, (folder) =>
-        benchTracing(root, folder, options),
-      );
+      process.exitCode = await withDurableTempDir(options.folder, (dir) => benchTracing(root, dir, options));
     });
 }
 
@@ -82,7 +80,7 @@ async function benchTracing(root: string, parent: string, options: TracingOption
     for (let run = 1; run <= options.runs; run += 1) {
       logProgress(`${clients} clients, run ${run}`);
       runs.push(
-        await withTempDir(parent, (folder, signal) => compare(root, folder, { ...options, clients, signal })),
+        await withTempDir(parent, (dir, signal) => compare(root, dir, { ...options, clients, signal })),
       );
     }
     const median = (value: (run: Comparison) => number): number => summarize(runs.map(value)).median;
@@ -111,12 +109,12 @@ async function benchTracing(root: string, parent: string, options: TracingOption
 /** Measures one cluster with tracing and one without. They run concurrently, so background load affects them equally. */
 async function compare(
   root: string,
-  folder: string,
+  dir: string,
   load: Parameters<typeof measureLoad>[2],
 ): Promise<Comparison> {
-  const traces = join(folder, 'traces');
+  const traces = join(dir, 'traces');
   const measure = (trace?: string): Promise<LoadStats> =>
-    withTempDir(folder, async (data) => {
+    withTempDir(dir, async (data) => {
       const target = synodTarget('service', undefined, false, trace);
       const cluster = await startCluster(target, data, load.signal);
       try {

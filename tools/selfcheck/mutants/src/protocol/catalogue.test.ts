@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { validateCluster } from '@synod/roles';
 import { parse } from 'acorn';
 import { describe, expect, it } from 'vitest';
-import { packageFolder } from '../compiled-source.js';
+import { packageDir } from '../compiled-source.js';
 import { parseBugs } from './bug.js';
 import { seededBugs, undetectableBugs } from './catalogue.js';
 import { applyPatch } from './patch.js';
@@ -34,7 +34,7 @@ describe('the catalogue of seeded bugs', () => {
   it.each(all)(
     '$id applies to the built code and yields valid JavaScript',
     async ({ id, patches, scenario }) => {
-      const built = join(packageFolder(packageUnderTest(scenario)), 'dist');
+      const built = join(packageDir(packageUnderTest(scenario)), 'dist');
       const texts = new Map<string, string>();
       for (const patch of patches) {
         // The compiled file may be left over from an earlier build.

@@ -55,7 +55,7 @@ async function loadCopy(
   scratch: string | undefined,
   extraFiles: readonly string[] = [],
 ): Promise<readonly unknown[]> {
-  const { folder, scope } = await copyPackages([name], scratch);
+  const { dir, scope } = await copyPackages([name], scratch);
   const copy = join(scope, name, 'dist');
   try {
     for (const patch of patches) {
@@ -70,7 +70,7 @@ async function loadCopy(
       ['index.js', ...extraFiles].map((file) => import(pathToFileURL(join(copy, file)).href)),
     );
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    await rm(dir, { recursive: true, force: true });
   }
 }
 

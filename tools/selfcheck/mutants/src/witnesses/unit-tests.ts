@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { type TranscriptionName, transcribedPackages } from '@synod/models/internal';
 import { InputError, key, type TlaValue } from '@synod/tla';
-import { packageFolder } from '../compiled-source.js';
+import { packageDir } from '../compiled-source.js';
 import { notEvaluatedError, rethrowUnlessFromMutant } from '../errors.js';
 import type { Mutant } from '../mutant.js';
 import { identityMutant, importCopy, type MutatedTree, withMutatedTree } from '../tree.js';
@@ -99,7 +99,7 @@ interface Tests {
 
 /** Runs the tests against a mutated copy of the code, lazily and one at a time. */
 async function* runTests({ compiledDir, name, file }: Tests, tree: MutatedTree): AsyncIterable<Result> {
-  const copy = join(tree.folder, 'node_modules/@synod', name);
+  const copy = join(tree.dir, 'node_modules/@synod', name);
   const helpers = join(compiledDir, name, 'test');
   if (existsSync(helpers)) cpSync(helpers, join(copy, 'test'), { recursive: true });
   const script = file.replace(/ts$/, 'js');
@@ -117,12 +117,12 @@ async function* runTests({ compiledDir, name, file }: Tests, tree: MutatedTree):
 
 /** Compiles the tests to a new directory. */
 function compile(scratch: string): string {
-  const packages = dirname(packageFolder('paxos'));
-  const filesIn = (folder: string, pattern: RegExp): readonly string[] =>
-    existsSync(join(packages, folder))
-      ? readdirSync(join(packages, folder), { recursive: true, encoding: 'utf8' })
+  const packages = dirname(packageDir('paxos'));
+  const filesIn = (dir: string, pattern: RegExp): readonly string[] =>
+    existsSync(join(packages, dir))
+      ? readdirSync(join(packages, dir), { recursive: true, encoding: 'utf8' })
           .filter((name) => pattern.test(name))
-          .map((name) => join(packages, folder, name))
+          .map((name) => join(packages, dir, name))
       : [];
   const sources = transcribedPackages.flatMap((name) => [
     ...filesIn(`${name}/src`, /\.test\.ts$/),
@@ -135,18 +135,18 @@ function compile(scratch: string): string {
       'only unit tests kill this mutant, and an installed package does not include them',
     );
   }
-  const folder = mkdtempSync(join(scratch, 'tests-'));
+  const dir = mkdtempSync(join(scratch, 'tests-'));
   const compiler = join(packages, '../node_modules/typescript/bin/tsc');
   const options =
     '--ignoreConfig --noCheck --noResolve --verbatimModuleSyntax --module nodenext --target es2023';
-  const directoryOptions = ['--rootDir', packages, '--outDir', folder];
+  const directoryOptions = ['--rootDir', packages, '--outDir', dir];
   const { status, stdout } = spawnSync(
     process.execPath,
     [compiler, ...options.split(' '), ...directoryOptions, ...sources],
     { encoding: 'utf8' },
   );
   if (status !== 0) throw new Error(`the unit tests cannot be compiled: ${stdout}`);
-  return folder;
+  return dir;
 }
 
 async function runTest(title: string, run: () => unknown): Promise<Result> {

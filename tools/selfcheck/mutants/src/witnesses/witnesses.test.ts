@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { catalogue } from '../catalogue.js';
-import { packageFolder } from '../compiled-source.js';
+import { packageDir } from '../compiled-source.js';
 import { witnesses } from './index.js';
 import {
   drainTests,
@@ -26,7 +26,7 @@ describe('the witnesses', () => {
 
   it("name existing test files in their mutants' packages", () => {
     const missing = witnesses.flatMap(({ file, mutants: ids }) =>
-      ids.filter((id) => !existsSync(join(packageFolder(mutants.get(id)?.transcription ?? ''), 'src', file))),
+      ids.filter((id) => !existsSync(join(packageDir(mutants.get(id)?.transcription ?? ''), 'src', file))),
     );
     expect(missing).toEqual([]);
     expect(witnesses.filter(({ file }) => !file.endsWith('.test.ts'))).toEqual([]);

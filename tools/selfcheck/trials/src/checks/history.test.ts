@@ -14,8 +14,8 @@ async function check(
   name: ServiceName,
   ...responses: readonly Outcome[]
 ): Promise<Findings & { readonly folder: string }> {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-test-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-test-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
   const history = createHistory(name, services[name].model);
   const caller = { name: 'c', incarnation: 0 };
   for (const [f, answer, value] of responses) {
@@ -26,8 +26,8 @@ async function check(
     await history.call(caller, { f, key: 'k', value, invoke });
   }
   const findings = createFindings();
-  checkHistories([history], folder, findings);
-  return { ...findings, folder };
+  checkHistories([history], dir, findings);
+  return { ...findings, folder: dir };
 }
 
 const errorWithCode = (code: string): Error => Object.assign(new Error(code), { code });

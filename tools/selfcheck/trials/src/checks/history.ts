@@ -92,9 +92,9 @@ const checkTimeoutSeconds = 20;
 /**
  * Checks each history for linearizability, and adds the results to `findings`.
  *
- * @param folder where the histories are saved if a check fails or is inconclusive
+ * @param dir where the histories are saved if a check fails or is inconclusive
  */
-export function checkHistories(histories: readonly History[], folder: string, findings: Findings): void {
+export function checkHistories(histories: readonly History[], dir: string, findings: Findings): void {
   for (const { name, model, events } of histories) {
     const calls = findings.services.get(name) ?? { operations: 0, unknown: 0 };
     const unknown = events.filter(({ type }) => type === 'info').length;
@@ -110,12 +110,9 @@ export function checkHistories(histories: readonly History[], folder: string, fi
     else if (verdict.type === 'not-linearizable') findings.failures.push(describeViolation(name, verdict));
   }
   if (hasPassed(findings)) return;
-  mkdirSync(folder, { recursive: true });
+  mkdirSync(dir, { recursive: true });
   for (const { name, events } of histories)
-    writeFileSync(
-      join(folder, `${name}.jsonl`),
-      events.map((event) => `${JSON.stringify(event)}\n`).join(''),
-    );
+    writeFileSync(join(dir, `${name}.jsonl`), events.map((event) => `${JSON.stringify(event)}\n`).join(''));
 }
 
 function describeViolation(name: string, { key, operation, possible }: NotLinearizable): string {

@@ -5,24 +5,24 @@ import { encodeEntry, encodeLedgerHeader, type LedgerRecord } from '@synod/roles
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createWalChecker } from './crashing-nodes.js';
 
-let folder: string;
+let dir: string;
 let failures: string[];
 let checkWal: (id: string) => void;
 
 beforeEach(() => {
-  folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
-  mkdirSync(join(folder, 'a1'));
+  dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
+  mkdirSync(join(dir, 'a1'));
   failures = [];
-  checkWal = createWalChecker(folder, failures);
+  checkWal = createWalChecker(dir, failures);
 });
 
 afterEach(() => {
-  rmSync(folder, { recursive: true });
+  rmSync(dir, { recursive: true });
 });
 
 function write(...records: readonly LedgerRecord[]): void {
   const entries = records.map((record) => encodeEntry({ instance: 'law', record }));
-  writeFileSync(join(folder, 'a1', 'ledger'), Buffer.concat([encodeLedgerHeader('local', 'a1'), ...entries]));
+  writeFileSync(join(dir, 'a1', 'ledger'), Buffer.concat([encodeLedgerHeader('local', 'a1'), ...entries]));
   checkWal('a1');
 }
 
@@ -43,7 +43,7 @@ describe('the WAL check after a node is killed', () => {
   });
 
   it('reports a corrupt WAL', () => {
-    writeFileSync(join(folder, 'a1', 'ledger'), 'this is not a valid write-ahead log!!\n'.repeat(9));
+    writeFileSync(join(dir, 'a1', 'ledger'), 'this is not a valid write-ahead log!!\n'.repeat(9));
     checkWal('a1');
     expect(failures).toHaveLength(1);
   });

@@ -140,10 +140,10 @@ function createChangeNotifier(): Pick<CrashingNodes, 'stableForMs'> & {
 }
 
 /** Returns a function that checks a node's WAL after a kill: its promises, votes and ballots must never regress. */
-export function createWalChecker(folder: string, failures: string[]): (id: string) => void {
+export function createWalChecker(dir: string, failures: string[]): (id: string) => void {
   const previousBallots = new Map<string, ReadonlyMap<string, number>>();
   return (id) => {
-    const file = join(folder, id, ledgerFile);
+    const file = join(dir, id, ledgerFile);
     const { entries, rest, reason } = readLedger(readFileSync(file));
     if (rest === 'damaged') failures.push(`${file} is corrupt: ${reason ?? ''}`);
     const ballots = new Map<string, number>();

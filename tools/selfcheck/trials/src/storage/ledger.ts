@@ -1,11 +1,11 @@
 import { type DiskLedger, type LedgerEntry, type MemoryDisk, openLedger } from '@synod/runtime';
 import type { StorageUnderTest, WriteProgress } from './recovery.js';
 
-const folder = 'data';
+const dir = 'data';
 
 /** Opens a node's write-ahead log (WAL) as on startup. */
 function openLedgerOn(disk: MemoryDisk): Promise<DiskLedger> {
-  return openLedger(folder, { cluster: 'synod', node: 'a1', disk });
+  return openLedger(dir, { cluster: 'synod', node: 'a1', disk });
 }
 
 /** Returns one entry of a realistic sequence: a ballot, a promise and a vote record for each successive ballot. */
@@ -38,7 +38,7 @@ const recordsBeforeRestart = 100;
 /** The WAL of a single-decree node. The workload appends and syncs one record at a time. */
 export const walStorage: StorageUnderTest<WriteProgress> = {
   name: '',
-  folder,
+  folder: dir,
   corruptionCodes: ['damaged-ledger'],
   initial: { appended: 0, acknowledged: 0 },
   async write(disk, records, written, afterRecord) {

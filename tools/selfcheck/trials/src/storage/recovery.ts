@@ -132,8 +132,8 @@ class RecoveryChecker<W extends WriteProgress> {
   }
 }
 
-async function readAllFiles(disk: MemoryDisk, folder: string): Promise<ReadonlyMap<string, Uint8Array>> {
-  const paths = (await disk.list(folder)).map((name) => `${folder}/${name}`);
+async function readAllFiles(disk: MemoryDisk, dir: string): Promise<ReadonlyMap<string, Uint8Array>> {
+  const paths = (await disk.list(dir)).map((name) => `${dir}/${name}`);
   return new Map(paths.map((path) => [path, disk.bytes(path) ?? new Uint8Array()]));
 }
 

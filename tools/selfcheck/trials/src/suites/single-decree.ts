@@ -271,15 +271,15 @@ async function request(
 function writeMergedTrace(
   instance: string,
   { ids, config }: SingleDecreeCluster,
-  folder: string,
+  dir: string,
 ): string | undefined {
   const texts = ids
-    .map((id) => join(folder, 'traces', instance, `${id}.ndjson`))
+    .map((id) => join(dir, 'traces', instance, `${id}.ndjson`))
     .filter((file) => existsSync(file))
     .map((file) => readFileSync(file, 'utf8'));
   const text = mergeTraces(traceHeader(readConfiguration(config).cluster), texts);
   if (text === undefined) return undefined;
-  const merged = join(folder, 'merged');
+  const merged = join(dir, 'merged');
   mkdirSync(merged, { recursive: true });
   const file = join(merged, `${instance}.ndjson`);
   writeFileSync(file, text);

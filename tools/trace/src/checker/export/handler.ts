@@ -72,9 +72,9 @@ async function writeExport(project: Project, entry: ModelEntry, tlc: Tlc, out: s
 }
 
 async function compareWithNewExport(project: Project, entry: ModelEntry, tlc: Tlc): Promise<number> {
-  return withScratch(async (folder, signal) => {
+  return withScratch(async (dir, signal) => {
     const { name } = entry;
-    const fresh = join(folder, name);
+    const fresh = join(dir, name);
     await exportWithProgress(await planExport(project, entry), fresh, { tlc, signal });
     const difference = await compareExports(join(project.traces, name), fresh, entry);
     console.log(`${name}: ${difference ?? 'matches a fresh export'}`);

@@ -20,10 +20,10 @@ import { terminalProgress } from '../../terminal/display.js';
  */
 export async function planExport(project: Project, entry: ModelEntry): Promise<ExportPlan> {
   if (isTranscribed(entry)) return planTranscribedExport(project, await openModel(project, entry));
-  const folder = folderOf(project, entry);
-  const file = (extension: string): string => join(folder, `${entry.name}.${extension}`);
+  const dir = folderOf(project, entry);
+  const file = (extension: string): string => join(dir, `${entry.name}.${extension}`);
   const { planUserExport } = await import('./module-plan.js');
-  const { plan } = await planUserExport(await openModule(file('tla'), file('cfg')), folder);
+  const { plan } = await planUserExport(await openModule(file('tla'), file('cfg')), dir);
   return { ...plan, module: entry.module, expected: expectedCounts(entry) };
 }
 
@@ -58,13 +58,13 @@ function instancesOf({ actions }: TransitionSystem): ExportPlan['instances'] {
 /** Runs the TLC export and shows its progress. */
 export async function exportWithProgress(
   plan: ExportPlan,
-  folder: string,
+  dir: string,
   options: Parameters<typeof exportModel>[2],
 ): Promise<Manifest> {
   const progress = terminalProgress();
   try {
     const onProgress = (text: string): void => progress(`${plan.model}: ${text}`);
-    return await exportModel(plan, folder, { ...options, onProgress });
+    return await exportModel(plan, dir, { ...options, onProgress });
   } finally {
     progress.done();
   }

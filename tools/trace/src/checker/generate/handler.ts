@@ -12,7 +12,7 @@ import { colours, type Progress, terminalProgress } from '../../terminal/display
 import { writeToStandardOutput } from '../../terminal/write-output.js';
 import { assertSpecificationOptions, openFromOptions, rejectOptions } from '../open/specification.js';
 import type { GenerateCommandOptions } from './options.js';
-import { assertEmptyOrMissing, type NewFile, writeNewDirectory } from './output-folder.js';
+import { assertEmptyOrMissing, type NewFile, writeNewDirectory } from './output-directory.js';
 import { generatedText, statisticsJson, toStatistics } from './report.js';
 
 /**

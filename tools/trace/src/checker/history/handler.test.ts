@@ -14,12 +14,12 @@ vi.mock(import('@synod/linearizable'), async (load) => {
   };
 });
 
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-history-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-history-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 afterEach(() => vi.restoreAllMocks());
 
 function file(name: string, content: string | Uint8Array): string {
-  const path = join(folder, name);
+  const path = join(dir, name);
   writeFileSync(path, content);
   return path;
 }
@@ -27,7 +27,7 @@ function file(name: string, content: string | Uint8Array): string {
 /** Runs the command and returns its output, with relative paths, followed by its exit code. */
 async function run(files: readonly string[], options: Partial<HistoryOptions> = {}): Promise<string> {
   const lines: string[] = [];
-  const print = (line: string): void => void lines.push(line.replaceAll(`${folder}/`, ''));
+  const print = (line: string): void => void lines.push(line.replaceAll(`${dir}/`, ''));
   vi.spyOn(console, 'log').mockImplementation(print);
   vi.spyOn(console, 'error').mockImplementation(print);
   const exitCode = await historyCommand(files, { color: false, ...options });
@@ -47,7 +47,7 @@ it('reports and draws the offending response in a UTF-16 file with CRLF line end
     'stale.txt',
     Buffer.from(`\uFEFF${staleReadHistory.replaceAll('\n', '\r\n')}`, 'utf16le'),
   );
-  const svgFile = join(folder, 'wrong.svg');
+  const svgFile = join(dir, 'wrong.svg');
   expect(await run([utf16], { picture: svgFile })).toBe(
     `stale.txt:5: not linearizable: process 1: read → "<b>" cannot be linearized
   valid results: 7
@@ -75,7 +75,7 @@ it('notes that the counterexample may not be minimal if minimization times out',
 it('checks the remaining files if one is unreadable, and reports inconclusive results', async () => {
   const good = file('good.txt', staleReadHistory.replace(/<b>\n$/, '7\n'));
   const zero = file('zero.txt', '1 :invoke :read nil\n1 :ok :read 0\n');
-  expect(await run([join(folder, 'none.edn'), good, zero])).toBe(
+  expect(await run([join(dir, 'none.edn'), good, zero])).toBe(
     `synod: none.edn: No such file.
 good.txt: linearizable (3 operations on a register)
 zero.txt: inconclusive: the history is linearizable only if each register is initially 0; specify --initial 0 if so, or else --initial nil

@@ -115,12 +115,12 @@ it.each([
   },
 );
 
-it.each(['.', '..', 'two words', '../elsewhere', "it's"])('rejects the directory %j', (folder) => {
-  expect(() => initCommand(folder, repository)).toThrow('expected a directory inside this repository');
+it.each(['.', '..', 'two words', '../elsewhere', "it's"])('rejects the directory %j', (dir) => {
+  expect(() => initCommand(dir, repository)).toThrow('expected a directory inside this repository');
   expect(files()).toEqual(['.git']);
 });
 
 it('writes the same workflow as examples/ci (update it with vitest -u)', async () => {
   const example = join(import.meta.dirname, '../../../../../examples/ci/conformance.yml');
-  await expect(workflow({ name: 'synod', folder: 'synod', source: '' })).toMatchFileSnapshot(example);
+  await expect(workflow({ name: 'synod', dir: 'synod', source: '' })).toMatchFileSnapshot(example);
 });

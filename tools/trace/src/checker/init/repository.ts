@@ -2,15 +2,15 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 
 /**
- * Returns the repository root, the only place where GitHub looks for workflows. Outside a repository, returns `folder`.
+ * Returns the repository root, the only place where GitHub looks for workflows. Outside a repository, returns `dir`.
  */
-export function repositoryRoot(folder: string): string {
-  return selfAndAncestors(folder).find((directory) => existsSync(join(directory, '.git'))) ?? folder;
+export function repositoryRoot(dir: string): string {
+  return selfAndAncestors(dir).find((directory) => existsSync(join(directory, '.git'))) ?? dir;
 }
 
 /** Whether synod is installed for a directory, so that imports and `npx synod` work there. */
-export function hasSynod(folder: string): boolean {
-  return selfAndAncestors(folder).some((directory) =>
+export function hasSynod(dir: string): boolean {
+  return selfAndAncestors(dir).some((directory) =>
     existsSync(join(directory, 'node_modules', 'synod', 'package.json')),
   );
 }
@@ -20,8 +20,8 @@ export function hasSynod(folder: string): boolean {
  *
  * @returns '' if no package.json lists synod, or the dependency is a path that exists only on this machine
  */
-export function findInstallSource(folder: string, root: string): string {
-  for (const directory of selfAndAncestors(folder)) {
+export function findInstallSource(dir: string, root: string): string {
+  for (const directory of selfAndAncestors(dir)) {
     const specifier = readSynodDependency(join(directory, 'package.json'));
     if (specifier !== undefined) return toInstallArgument(specifier, directory, root);
     if (directory === root) break;
@@ -51,9 +51,9 @@ function readSynodDependency(file: string): string | undefined {
 }
 
 /** Whether `source` is a git dependency that no .npmrc allows yet. npm 12 and later require `allow-git`. */
-export function needsAllowGit(source: string, folder: string, root: string): boolean {
+export function needsAllowGit(source: string, dir: string, root: string): boolean {
   if (!/^(?:git(?:\b|hub:|lab:)|bitbucket:|[\w-]+\/)|\.git(?:#|$)/.test(source)) return false;
-  const inRepository = selfAndAncestors(folder).filter(
+  const inRepository = selfAndAncestors(dir).filter(
     (directory) => !relative(root, directory).startsWith('..'),
   );
   return !inRepository.some((directory) => /^allow-git\b/m.test(readIfExists(join(directory, '.npmrc'))));
@@ -69,9 +69,9 @@ interface Manifest {
 }
 
 /** Returns a directory and its ancestors, nearest first. */
-function selfAndAncestors(folder: string): readonly string[] {
-  const parent = dirname(folder);
-  return parent === folder ? [folder] : [folder, ...selfAndAncestors(parent)];
+function selfAndAncestors(dir: string): readonly string[] {
+  const parent = dirname(dir);
+  return parent === dir ? [dir] : [dir, ...selfAndAncestors(parent)];
 }
 
 /** Converts a path to forward slashes, which workflows and URLs require even on Windows. */

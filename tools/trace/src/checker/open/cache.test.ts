@@ -15,24 +15,24 @@ import { type ModelEntry, openProject, type Project } from '@synod/models/intern
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type CacheableSide, cachePath, evictLeastRecentlyUsed, readCache, writeCache } from './cache.js';
 
-let folder = '';
+let dir = '';
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'synod-kept-'));
+  dir = mkdtempSync(join(tmpdir(), 'synod-kept-'));
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
 const data = { texts: ['TRUE', '{1}'], numbers: Int32Array.of(0, 1, -1), missing: undefined };
 
 describe('cache entries', () => {
   it('round-trip, and the directory is created if needed', async () => {
-    const file = join(folder, 'sides', 'one');
+    const file = join(dir, 'sides', 'one');
     writeCache(file, data);
     expect(readCache(file)).toEqual(data);
-    expect(readdirSync(join(folder, 'sides'))).toEqual(['one']);
+    expect(readdirSync(join(dir, 'sides'))).toEqual(['one']);
   });
 
   it('are ignored if any byte is corrupt or the file is truncated', async () => {
-    const file = join(folder, 'one');
+    const file = join(dir, 'one');
     writeCache(file, data);
     const intact = readFileSync(file);
     for (let offset = 0; offset < intact.length; offset++) {
@@ -46,10 +46,10 @@ describe('cache entries', () => {
   });
 
   it('are absent if the file is missing or cannot be written', async () => {
-    expect(readCache(join(folder, 'none'))).toBeUndefined();
-    writeFileSync(join(folder, 'file'), '');
-    writeCache(join(folder, 'file', 'one'), data);
-    expect(readdirSync(folder)).toEqual(['file']);
+    expect(readCache(join(dir, 'none'))).toBeUndefined();
+    writeFileSync(join(dir, 'file'), '');
+    writeCache(join(dir, 'file', 'one'), data);
+    expect(readdirSync(dir)).toEqual(['file']);
   });
 
   it('are evicted in LRU order when the cache is too large', async () => {
@@ -58,16 +58,12 @@ describe('cache entries', () => {
       ['middle', 200],
       ['new', 100],
     ] as const) {
-      writeFileSync(join(folder, name), Buffer.alloc(10));
+      writeFileSync(join(dir, name), Buffer.alloc(10));
       const time = new Date(Date.UTC(2026, 0, 1) - age * 1000);
-      utimesSync(join(folder, name), time, time);
+      utimesSync(join(dir, name), time, time);
     }
-    evictLeastRecentlyUsed(folder, 29);
-    expect(['old', 'middle', 'new'].map((name) => existsSync(join(folder, name)))).toEqual([
-      false,
-      true,
-      true,
-    ]);
+    evictLeastRecentlyUsed(dir, 29);
+    expect(['old', 'middle', 'new'].map((name) => existsSync(join(dir, name)))).toEqual([false, true, true]);
   });
 });
 

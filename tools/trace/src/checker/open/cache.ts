@@ -95,10 +95,10 @@ function programDigest(): string {
   const hash = createHash('sha256').update(process.version);
   // package.json lists the dependency versions.
   hash.update(readFileSync(fileURLToPath(new URL('../../../package.json', import.meta.url))));
-  const folder = dirname(fileURLToPath(new URL('../../main.js', import.meta.url)));
+  const dir = dirname(fileURLToPath(new URL('../../main.js', import.meta.url)));
   const { resolve } = createRequire(import.meta.url);
   // The bundle's entry points refer to all of its other files by content hash.
-  if (basename(folder) === 'bundle') addFiles(hash, folder, /^[a-z-]+\.js$/, false);
+  if (basename(dir) === 'bundle') addFiles(hash, dir, /^[a-z-]+\.js$/, false);
   else
     for (const name of packages)
       addFiles(hash, join(dirname(resolve(`@synod/${name}/package.json`)), 'dist'), /\.js$/);
@@ -107,10 +107,10 @@ function programDigest(): string {
 }
 
 /** Hashes the names and contents of the files in a directory that match `pattern`. */
-function addFiles(hash: Hash, folder: string, pattern: RegExp, recursive = true): void {
-  const names = readdirSync(folder, { recursive, encoding: 'utf8' });
+function addFiles(hash: Hash, dir: string, pattern: RegExp, recursive = true): void {
+  const names = readdirSync(dir, { recursive, encoding: 'utf8' });
   for (const name of names.filter((candidate) => pattern.test(candidate)).toSorted()) {
-    const bytes = readFileSync(join(folder, name));
+    const bytes = readFileSync(join(dir, name));
     hash.update(`\n${name} ${bytes.length}\n`).update(bytes);
   }
 }
@@ -148,9 +148,9 @@ function sha256(bytes: Uint8Array): Buffer {
 }
 
 /** Deletes the least recently used files in a directory until at most `maxBytes` remain. */
-export function evictLeastRecentlyUsed(folder: string, maxBytes: number): void {
-  const files = readdirSync(folder).map((name) => {
-    const file = join(folder, name);
+export function evictLeastRecentlyUsed(dir: string, maxBytes: number): void {
+  const files = readdirSync(dir).map((name) => {
+    const file = join(dir, name);
     const { size, mtimeMs } = statSync(file);
     return { file, size, mtimeMs };
   });

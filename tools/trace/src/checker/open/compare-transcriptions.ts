@@ -12,12 +12,12 @@ import type { Comparison } from '@synod/specrefs';
 export async function compareTranscriptions({ specs }: Project): Promise<Comparison> {
   // Imported lazily: most commands do not need a TypeScript parser.
   const { compareText } = await import('@synod/specrefs');
-  const folders = transcribedModules.map((module) => [module, displayPath(packageFolder(module))]);
-  return compareText(displayPath(specs), Object.fromEntries(folders));
+  const dirs = transcribedModules.map((module) => [module, displayPath(packageDir(module))]);
+  return compareText(displayPath(specs), Object.fromEntries(dirs));
 }
 
 /** Returns the directory of the package that transcribes a module. */
-function packageFolder(module: string): string {
+function packageDir(module: string): string {
   return dirname(dirname(fileURLToPath(transcriptionOf(module).url)));
 }
 

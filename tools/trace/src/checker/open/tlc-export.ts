@@ -35,14 +35,14 @@ export async function committedExport(
  */
 export async function committedSource(project: Project, entry: ModelEntry): Promise<TlcExportSource> {
   const { name, committed } = entry;
-  const folder = join(project.traces, name);
-  if (!committed && !existsSync(join(folder, 'manifest.json'))) {
+  const dir = join(project.traces, name);
+  if (!committed && !existsSync(join(dir, 'manifest.json'))) {
     const message = `the export of ${name} is too large to commit; use "check ${name} --tlc", which runs TLC, or "certificate ${name}"`;
     throw new InputError('no-export', message);
   }
-  const manifest = await readManifest(folder);
+  const manifest = await readManifest(dir);
   await verifyFreshness(manifest, project);
-  return openExportSource(folder, manifest, entry);
+  return openExportSource(dir, manifest, entry);
 }
 
 /** Runs TLC on a model, reads the export and deletes its files. */
@@ -53,8 +53,8 @@ export async function exportWithTlc(
 ): Promise<TlcExport & Pick<TlcExportSource, 'counts'>> {
   // Drop the expected state counts: a specification with different counts should be compared, not rejected.
   const { expected: _, ...plan } = await planExport(project, entry);
-  return withTemporaryExport(plan, onProgress, async (folder, manifest) => {
-    const source = await openExportSource(folder, manifest, entry);
+  return withTemporaryExport(plan, onProgress, async (dir, manifest) => {
+    const source = await openExportSource(dir, manifest, entry);
     return { ...(await readTlcExport(source)), counts: source.counts };
   });
 }
@@ -66,9 +66,9 @@ export async function certifyWithTlc(
   onProgress: (text: string) => void,
 ): Promise<GraphCertificate> {
   const plan = { ...(await planExport(project, entry)), operators: [] };
-  return withTemporaryExport(plan, onProgress, async (folder, manifest) => {
-    const source = await openExportSource(folder, manifest, entry);
-    const open = (): AsyncIterable<Uint8Array> => readExportFile(folder, manifest, 'steps.dot');
+  return withTemporaryExport(plan, onProgress, async (dir, manifest) => {
+    const source = await openExportSource(dir, manifest, entry);
+    const open = (): AsyncIterable<Uint8Array> => readExportFile(dir, manifest, 'steps.dot');
     return certifyExport({ ...source, steps: { open, file: source.steps.file } });
   });
 }
@@ -76,11 +76,11 @@ export async function certifyWithTlc(
 async function withTemporaryExport<T>(
   plan: ExportPlan,
   onProgress: (text: string) => void,
-  read: (folder: string, manifest: Manifest) => Promise<T>,
+  read: (dir: string, manifest: Manifest) => Promise<T>,
 ): Promise<T> {
   const tlc = await findTlc({ log: onProgress });
-  return withScratch(async (folder, signal) => {
-    const out = join(folder, plan.model);
+  return withScratch(async (dir, signal) => {
+    const out = join(dir, plan.model);
     // `judge: false` skips the separate TLC run that checks invariants and properties.
     const options = { tlc, raw: true, judge: false, workers: 'auto', onProgress, signal } as const;
     const manifest = await exportModel(plan, out, options);
@@ -103,17 +103,17 @@ export function assertStateCounts(
 }
 
 /** Reads an export after checking that its manifest belongs to this model. */
-export async function readExport(folder: string, manifest: Manifest, entry: ModelEntry): Promise<TlcExport> {
-  return readTlcExport(await openExportSource(folder, manifest, entry));
+export async function readExport(dir: string, manifest: Manifest, entry: ModelEntry): Promise<TlcExport> {
+  return readTlcExport(await openExportSource(dir, manifest, entry));
 }
 
 /** @throws InputError if the export belongs to another model */
 async function openExportSource(
-  folder: string,
+  dir: string,
   manifest: Manifest,
   entry: ModelEntry,
 ): Promise<TlcExportSource> {
-  if (manifest.model === entry.name && manifest.module === entry.module) return openExportDirectory(folder);
+  if (manifest.model === entry.name && manifest.module === entry.module) return openExportDirectory(dir);
   const message = `expected the export of ${entry.name}, but found the export of ${manifest.model} (a model of ${manifest.module}); replace it, or run "synod export ${entry.name}"`;
-  throw new InputError('other-model', message, { file: join(folder, 'manifest.json') });
+  throw new InputError('other-model', message, { file: join(dir, 'manifest.json') });
 }

@@ -134,7 +134,7 @@ async function bundledTlcModel(project: Project, entry: ModelEntry, trace: Trace
     ([name, value]) => [name, key(value)] as const,
   );
   return {
-    folder: folderOf(project, entry),
+    dir: folderOf(project, entry),
     module: entry.name,
     cfg: join(folderOf(project, entry), `${entry.name}.cfg`),
     spec: entry.module,
@@ -150,5 +150,5 @@ function userTlcModel({ spec, cfg, library }: ValidateOptions): TlcModel {
     );
   }
   const module = basename(spec, '.tla');
-  return { folder: dirname(spec), module, cfg: cfg ?? join(dirname(spec), `${module}.cfg`), library };
+  return { dir: dirname(spec), module, cfg: cfg ?? join(dirname(spec), `${module}.cfg`), library };
 }

@@ -68,8 +68,8 @@ export async function validateWithTlcEngine(
 function groupByModel(cases: readonly TlcCase[]): readonly (readonly TlcCase[])[] {
   const groups = new Map<string, TlcCase[]>();
   for (const tlcCase of cases) {
-    const { folder, module, cfg, constants = [] } = tlcCase.model;
-    const name = JSON.stringify([folder, module, cfg, ...constants]);
+    const { dir, module, cfg, constants = [] } = tlcCase.model;
+    const name = JSON.stringify([dir, module, cfg, ...constants]);
     getOrCreate(groups, name, () => []).push(tlcCase);
   }
   return [...groups.values()];

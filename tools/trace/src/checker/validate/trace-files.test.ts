@@ -7,15 +7,15 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { readExecutions } from './executions.js';
 import { separateNonTraces, skippedByName, skippedFilesText, traceFiles } from './trace-files.js';
 
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-files-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-files-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 
 const trace = '{"trace":1,"spec":"S"}\n{"action":"A"}\n';
 
 function write(...names: readonly string[]): void {
   for (const name of names) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), name.endsWith('.gz') ? gzipSync(trace) : trace);
+    mkdirSync(dirname(join(dir, name)), { recursive: true });
+    writeFileSync(join(dir, name), name.endsWith('.gz') ? gzipSync(trace) : trace);
   }
 }
 
@@ -31,12 +31,11 @@ describe('expanding a directory', () => {
     'b/run.csv',
   );
   write('b/c/used.json', '.git/x.json', 'node_modules/x/package.json', '.DS_Store');
-  writeFileSync(join(folder, 'a/report.json'), '{"format":1}');
-  symlinkSync('..', join(folder, 'b/up'));
-  symlinkSync('../b', join(folder, 'a/link'));
-  const expanded = traceFiles([folder], [join(folder, 'b/c/used.json'), undefined]);
-  const inFolder = (files: readonly string[]): readonly string[] =>
-    files.map((file) => relative(folder, file));
+  writeFileSync(join(dir, 'a/report.json'), '{"format":1}');
+  symlinkSync('..', join(dir, 'b/up'));
+  symlinkSync('../b', join(dir, 'a/link'));
+  const expanded = traceFiles([dir], [join(dir, 'b/c/used.json'), undefined]);
+  const inFolder = (files: readonly string[]): readonly string[] => files.map((file) => relative(dir, file));
 
   it('lists each file with a trace extension once, in a deterministic order', () => {
     expect(inFolder(expanded.files)).toEqual([
@@ -64,14 +63,14 @@ describe('expanding a directory', () => {
   });
 
   it('reports errors instead of skipping if no file is a trace', async () => {
-    const file = join(folder, 'a/report.json');
+    const file = join(dir, 'a/report.json');
     const results = await readExecutions([file], { ambiguousFiles: new Set([file]) });
     expect(separateNonTraces(results)).toEqual({ executions: results, skipped: [] });
   });
 });
 
 it('a dangling symlink in a directory is included so that its error is reported', () => {
-  const links = mkdtempSync(join(folder, 'links-'));
+  const links = mkdtempSync(join(dir, 'links-'));
   const dangling = join(links, 'gone.ndjson');
   symlinkSync('nowhere', dangling);
   expect(traceFiles([links], [undefined, join(links, 'none')]).files).toEqual([dangling]);

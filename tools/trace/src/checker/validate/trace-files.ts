@@ -74,31 +74,31 @@ function* walkFiles(root: string, visited: Set<string>): Generator<string> {
       if (directory !== root && visited.has(real)) continue;
       visited.add(real);
     }
-    const folders: string[] = [];
+    const dirs: string[] = [];
     for (const entry of readSortedEntries(directory)) {
       const path = join(directory, entry.name);
       // A dangling symlink has no real path, so it is yielded and reported later.
       if (ignoredFiles.test(entry.name) || visited.has(realPath(path) ?? '')) continue;
       const isFolder = tryStat(path)?.isDirectory() === true && !toolDirectories.test(entry.name);
-      if (isFolder) (entry.isSymbolicLink() ? queue : folders).push(path);
+      if (isFolder) (entry.isSymbolicLink() ? queue : dirs).push(path);
       else yield path;
       count += 1;
       if (count <= maxFiles) continue;
       const message = `This directory contains more than ${maxFiles} files. Specify the directory that holds the traces.`;
       throw new InputError('no-traces', message, { file: root });
     }
-    queue.unshift(...folders);
+    queue.unshift(...dirs);
   }
 }
 
 /** Lists a directory in a platform-independent order. */
-function readSortedEntries(folder: string): readonly Dirent[] {
+function readSortedEntries(dir: string): readonly Dirent[] {
   try {
-    const entries = readdirSync(folder, { withFileTypes: true });
+    const entries = readdirSync(dir, { withFileTypes: true });
     return entries.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   } catch (cause) {
     const message = `Cannot read the directory: ${describeFileError(cause)}`;
-    throw new InputError('no-traces', message, { file: folder }, { cause });
+    throw new InputError('no-traces', message, { file: dir }, { cause });
   }
 }
 

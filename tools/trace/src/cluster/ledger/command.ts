@@ -10,8 +10,8 @@ Print the promises and votes in the write-ahead log (WAL) of a node or member. E
 --json         print the result as JSON
 synod ledger n1
 synod ledger shop.backup`,
-  async ({ color }, folder: string | undefined, options: Omit<LedgerOptions, 'color'>) =>
-    (await import('./handler.js')).ledgerCommand(folder, { ...options, color }),
+  async ({ color }, dir: string | undefined, options: Omit<LedgerOptions, 'color'>) =>
+    (await import('./handler.js')).ledgerCommand(dir, { ...options, color }),
   {},
   // Commander cannot generate a usage line in which an option replaces an argument.
   (command) => command.usage('[options] <path>\n       synod ledger --crash-test [options]'),

@@ -15,13 +15,13 @@ import { isFile, verify } from './verify.js';
  * @returns the exit code: 1 if `--crash-test` or `--verify` finds a problem, 2 if the printed WAL is corrupt
  * @throws InputError if there is no WAL
  */
-export async function ledgerCommand(folder: string | undefined, options: LedgerOptions): Promise<number> {
+export async function ledgerCommand(dir: string | undefined, options: LedgerOptions): Promise<number> {
   const { crashTest = false, everyValue = false, verify: shouldVerify = false, json = false } = options;
-  if ((folder === undefined) !== crashTest) {
+  if ((dir === undefined) !== crashTest) {
     throw new InputError('options', 'specify either a data directory or --crash-test, but not both');
   }
   if (everyValue && !crashTest) throw new InputError('options', '--every-value requires --crash-test');
-  if (folder === undefined) {
+  if (dir === undefined) {
     if (shouldVerify)
       throw new InputError(
         'options',
@@ -30,12 +30,12 @@ export async function ledgerCommand(folder: string | undefined, options: LedgerO
     return runCrashTest(options);
   }
   return withUserErrors(async () =>
-    shouldVerify || (await isFile(folder)) ? verify(folder, json) : printRecords(folder, options),
+    shouldVerify || (await isFile(dir)) ? verify(dir, json) : printRecords(dir, options),
   );
 }
 
-async function printRecords(folder: string, { json = false }: LedgerOptions): Promise<number> {
-  const { logs, damage: corruptions } = await inspectLogs(folder);
+async function printRecords(dir: string, { json = false }: LedgerOptions): Promise<number> {
+  const { logs, damage: corruptions } = await inspectLogs(dir);
   if (corruptions[0] !== undefined) throw corruptions[0];
   const [log, ...earlierLogs] = logs.toReversed();
   if (log !== undefined) {
@@ -43,11 +43,11 @@ async function printRecords(folder: string, { json = false }: LedgerOptions): Pr
     console.log(
       json
         ? successJson({ ...logJson(log), ...earlierField })
-        : logs.map((storedLog) => logText(folder, storedLog)).join('\n\n'),
+        : logs.map((storedLog) => logText(dir, storedLog)).join('\n\n'),
     );
     return 0;
   }
-  const ledger = await inspectLedger(folder);
+  const ledger = await inspectLedger(dir);
   const { file, length, reading: contents } = ledger;
   // A WAL file is renamed into place only after its header is durable, so a crash cannot explain a missing header.
   const isIntact = contents.rest !== 'damaged' && contents.head !== undefined;

@@ -75,11 +75,11 @@ type LogRecord = StoredLog['records'][number];
 type Batch = Extract<LogRecord, { type: 'vote' }>['batch'];
 
 /** Formats a member's log: its owner, its snapshot, and the records after the snapshot. */
-export function logText(folder: string, log: StoredLog): string {
+export function logText(dir: string, log: StoredLog): string {
   const { node, cluster, configuration, members, files, snapshot, records } = log;
   const length = files.reduce((sum, file) => sum + file.length, 0);
   const lines = [
-    `${folder}: member ${formatName(node)} of cluster ${formatName(cluster)} (configuration ${configuration}, ${members}), ${counted(records.length, 'record')}, ${counted(length, 'byte')} in ${counted(files.length, 'file')}`,
+    `${dir}: member ${formatName(node)} of cluster ${formatName(cluster)} (configuration ${configuration}, ${members}), ${counted(records.length, 'record')}, ${counted(length, 'byte')} in ${counted(files.length, 'file')}`,
   ];
   if (snapshot !== undefined) {
     const { slot, index, size } = snapshot;

@@ -88,23 +88,23 @@ function corruptionMessage(error: unknown): string {
 const retryDelayMs = 100;
 const maxAttempts = 5;
 
-async function verifyLogs(folder: string): Promise<Verification | undefined> {
-  let { logs, damage: corruptions } = await inspectLogs(folder);
+async function verifyLogs(dir: string): Promise<Verification | undefined> {
+  let { logs, damage: corruptions } = await inspectLogs(dir);
   for (let attempt = 1; corruptions.length > 0 && attempt < maxAttempts; attempt += 1) {
     await sleep(retryDelayMs);
     const before = corruptions.map(({ message }) => message).join('\n');
-    ({ logs, damage: corruptions } = await inspectLogs(folder));
+    ({ logs, damage: corruptions } = await inspectLogs(dir));
     if (corruptions.map(({ message }) => message).join('\n') === before) break;
   }
   if (logs.length === 0 && corruptions.length === 0) return undefined;
   return {
-    lines: logs.flatMap((log) => summarizeLog(folder, log)),
+    lines: logs.flatMap((log) => summarizeLog(dir, log)),
     json: { logs: logs.map(({ records, ...log }) => ({ ...log, records: records.length })) },
     corruptions: corruptions.map(({ message }) => message),
   };
 }
 
-function summarizeLog(folder: string, log: StoredLog): readonly string[] {
+function summarizeLog(dir: string, log: StoredLog): readonly string[] {
   const { node, cluster, configuration, members, files, records, executed, hasEnded, beginning: start } = log;
   const length = files.reduce((sum, file) => sum + file.length, 0);
   const memberList = start === undefined ? members : Object.keys(start.configuration.members).join(', ');
@@ -114,15 +114,15 @@ function summarizeLog(folder: string, log: StoredLog): readonly string[] {
       : `complete up to index ${thousands(executed.index)}`;
   const tornTail = tornWriteText(log);
   return [
-    `${folder}: member ${formatName(node)} of cluster ${formatName(cluster)}, configuration ${configuration} (${memberList})${hasEnded === true ? ', superseded' : ''}`,
+    `${dir}: member ${formatName(node)} of cluster ${formatName(cluster)}, configuration ${configuration} (${memberList})${hasEnded === true ? ', superseded' : ''}`,
     `  ${state}; ${counted(records.length, 'record')}, ${counted(length, 'byte')} in ${counted(files.length, 'file')}`,
     ...(tornTail === undefined ? [] : [`  ${tornTail}`]),
   ];
 }
 
 /** Verifies the write-ahead log of a single-decree node. */
-async function verifyLedger(folder: string): Promise<Verification> {
-  const { file, length, reading: contents } = await inspectLedger(folder);
+async function verifyLedger(dir: string): Promise<Verification> {
+  const { file, length, reading: contents } = await inspectLedger(dir);
   const { head: header, entries, rest: tail, at: offset, reason = 'the header is incomplete' } = contents;
   const isIntact = tail !== 'damaged' && header !== undefined;
   const owner =

@@ -25,14 +25,14 @@ import { startProcess, stopChildren } from './processes.js';
 
 /** Runs the fault-injection test that the options of `synod cluster` select. @returns its exit code */
 export async function runFaultInjection(
-  folder: string,
+  dir: string,
   options: ClusterCommandOptions,
   signal: AbortSignal,
 ): Promise<0 | 1 | 2> {
   const progress = terminalProgress();
   const { data, nodes, rounds, decisionTimeout, commands = 10_000, lifecycle, upgradeFrom } = options;
   const { seed = randomInt(2 ** 31) } = options;
-  const common = { host: faultTestHost(progress), folder, seed, signal, progress };
+  const common = { host: faultTestHost(progress), folder: dir, seed, signal, progress };
   const run = (): Promise<FaultTestResult> => {
     if (options.soak !== undefined) return runSoakTest({ ...common, quotaBytes: options.soak * 2 ** 20 });
     if (lifecycle !== undefined)
@@ -59,8 +59,8 @@ export function faultTestHost(progress: Progress): FaultTestHost {
     startProcess,
     stopChildren,
     /** Configures a cluster of single-decree Paxos nodes, which agree on one value. */
-    async valueNodes(folder, nodes, timing) {
-      const { start, ...cluster } = await createLocalCluster(folder, { nodes, timing });
+    async valueNodes(dir, nodes, timing) {
+      const { start, ...cluster } = await createLocalCluster(dir, { nodes, timing });
       const silent = { logLevel: 'silent' } as const;
       return { ...cluster, start: (id, dieAfter) => start(id, { ...silent, ...(dieAfter && { dieAfter }) }) };
     },

@@ -23,24 +23,24 @@ export async function clusterCommand(options: ClusterCommandOptions): Promise<0 
 /** Runs in `--data` or a temporary directory. The latter is removed even after a signal, but kept if the run returns a nonzero code. */
 async function runInDataDir(options: ClusterCommandOptions, signal: AbortSignal): Promise<0 | 1 | 2> {
   const { data } = options;
-  const folder = data ?? mkdtempSync(join(tmpdir(), 'synod-cluster-'));
+  const dir = data ?? mkdtempSync(join(tmpdir(), 'synod-cluster-'));
   let keepsData = data !== undefined;
   try {
-    const exitCode = await run(folder, options, signal);
+    const exitCode = await run(dir, options, signal);
     keepsData ||= exitCode !== 0;
     return exitCode;
   } finally {
-    if (!keepsData) rmSync(folder, { recursive: true, force: true });
+    if (!keepsData) rmSync(dir, { recursive: true, force: true });
   }
 }
 
-async function run(folder: string, options: ClusterCommandOptions, signal: AbortSignal): Promise<0 | 1 | 2> {
+async function run(dir: string, options: ClusterCommandOptions, signal: AbortSignal): Promise<0 | 1 | 2> {
   const { nodes, propose } = options;
   if (isFaultInjection(options)) {
     const { runFaultInjection } = await import('./fault-injection.js');
-    return runFaultInjection(folder, options, signal);
+    return runFaultInjection(dir, options, signal);
   }
-  const cluster = await createLocalCluster(folder, { nodes });
+  const cluster = await createLocalCluster(dir, { nodes });
   if (propose === undefined) return runUntilInterrupted(cluster, signal);
   return (await runOnce(cluster, parseProposals(propose))) ? 0 : 1;
 }

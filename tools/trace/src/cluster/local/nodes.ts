@@ -9,7 +9,7 @@ import { type Child, type LogLine, startProcess, stopChildren } from './processe
 /** A cluster on this machine: its files, and a way to start its nodes. */
 export interface LocalCluster {
   readonly name: string;
-  readonly folder: string;
+  readonly dir: string;
   readonly config: string;
   readonly ids: readonly string[];
   readonly addresses: Readonly<Record<string, Address>>;
@@ -39,18 +39,18 @@ const localClusterName = 'local';
  * @throws InputError if the directory is not writable
  */
 export async function createLocalCluster(
-  folder: string,
+  dir: string,
   { nodes, timing }: LocalClusterOptions,
 ): Promise<LocalCluster> {
   const name = localClusterName;
   const ids = Array.from({ length: nodes }, (_, i) => `a${i + 1}`);
   const ports = await freePorts(nodes);
   const entries = ids.map((id, i) => ({ id, address: `127.0.0.1:${ports[i]}` }));
-  const config = join(folder, 'cluster.json');
-  await writeClusterConfig(folder, config, 'synod cluster', { cluster: name, nodes: entries, timing });
+  const config = join(dir, 'cluster.json');
+  await writeClusterConfig(dir, config, 'synod cluster', { cluster: name, nodes: entries, timing });
   return {
     name,
-    folder,
+    dir,
     config,
     ids,
     addresses: Object.fromEntries(ids.map((id, i) => [id, { host: '127.0.0.1', port: ports[i] ?? 0 }])),
@@ -58,8 +58,8 @@ export async function createLocalCluster(
       const options: NodeCommandOptions = {
         config,
         id,
-        data: join(folder, id),
-        trace: join(folder, 'traces'),
+        data: join(dir, id),
+        trace: join(dir, 'traces'),
         logLevel: 'debug',
         ...overrides,
       };
@@ -76,14 +76,14 @@ export async function createLocalCluster(
  * @throws InputError if the file cannot be written
  */
 export async function writeClusterConfig(
-  folder: string,
+  dir: string,
   config: string,
   command: string,
   content: { readonly cluster: string; readonly [field: string]: unknown },
 ): Promise<void> {
   try {
     const { makeFolder } = await import('@synod/runtime');
-    makeFolder(folder);
+    makeFolder(dir);
     if (existsSync(config) && parseClusterName(readFileSync(config, 'utf8')) !== content.cluster) {
       const message = `${config} already exists and was not written by ${command}. Specify another directory with --data.`;
       throw new InputError('folder', message);
@@ -91,7 +91,7 @@ export async function writeClusterConfig(
     writeFileSync(config, `${JSON.stringify(content, undefined, 2)}\n`);
   } catch (cause) {
     if (cause instanceof InputError) throw cause;
-    const message = `cannot use ${folder} as the data directory (${(cause as Error).message}). Specify another directory with --data.`;
+    const message = `cannot use ${dir} as the data directory (${(cause as Error).message}). Specify another directory with --data.`;
     throw new InputError('folder', message, undefined, { cause });
   }
 }

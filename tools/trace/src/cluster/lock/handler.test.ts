@@ -6,21 +6,21 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { runUnderLock } from './handler.js';
 
-let folder = '';
+let dir = '';
 let stderr: string[] = [];
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'synod-run-'));
+  dir = mkdtempSync(join(tmpdir(), 'synod-run-'));
   stderr = [];
   vi.spyOn(console, 'error').mockImplementation((line: string) => void stderr.push(line));
 });
 afterEach(() => {
   vi.restoreAllMocks();
-  rmSync(folder, { recursive: true });
+  rmSync(dir, { recursive: true });
 });
 
 /** Waits until the command has written a file, and returns its content. */
 async function waitForFile(name: string): Promise<string> {
-  const file = join(folder, name);
+  const file = join(dir, name);
   await vi.waitFor(() => expect(existsSync(file) && readFileSync(file, 'utf8')).toMatch(/\n$/), 60_000);
   return readFileSync(file, 'utf8').trim();
 }
@@ -37,7 +37,7 @@ const lock = { token: 7, lost: new AbortController().signal };
 
 describe('a command run under a lock', () => {
   it('is named in the error if it does not exist or is not executable', async () => {
-    const script = join(folder, 'backup.sh');
+    const script = join(dir, 'backup.sh');
     writeFileSync(script, 'true');
     const run = (program: string): Promise<unknown> => runUnderLock(lock, 'job', [program]);
     await expect(run('no-such-program')).rejects.toThrow('cannot run no-such-program: command not found.');
@@ -52,17 +52,17 @@ describe('a command run under a lock', () => {
 
   it('finishes only when all its descendants have exited, and keeps its exit code', async () => {
     const background = 'until [ -e go ]; do sleep 0.02; done; echo > late';
-    const script = `cd ${folder}; (sh -c '${background}' &); echo $$ > first; exit 5`;
+    const script = `cd ${dir}; (sh -c '${background}' &); echo $$ > first; exit 5`;
     const run = runUnderLock(lock, 'job', ['sh', '-c', script]);
     const first = await waitForFile('first');
     await vi.waitFor(() => expect(isRunning(first)).toBe(false), 60_000);
-    writeFileSync(join(folder, 'go'), '');
+    writeFileSync(join(dir, 'go'), '');
     expect(await run).toBe(5);
-    expect(existsSync(join(folder, 'late'))).toBe(true);
+    expect(existsSync(join(dir, 'late'))).toBe(true);
   });
 
   it.runIf(process.platform === 'linux')('does not wait for a daemon in another session', async () => {
-    const daemon = `cd ${folder}; setsid sh -c 'echo $$ > daemon; exec sleep 60' & until [ -s daemon ]; do sleep 0.02; done`;
+    const daemon = `cd ${dir}; setsid sh -c 'echo $$ > daemon; exec sleep 60' & until [ -s daemon ]; do sleep 0.02; done`;
     expect(await runUnderLock(lock, 'job', ['sh', '-c', daemon])).toBe(0);
     const pid = await waitForFile('daemon');
     expect(isRunning(pid)).toBe(true);
@@ -74,14 +74,14 @@ describe('a command run under a lock', () => {
     async () => {
       const loss = new AbortController();
       // timeout(1) starts a new process group.
-      const script = `cd ${folder}; timeout 60 sh -c 'echo $$ > inner; sleep 60'; echo > next`;
+      const script = `cd ${dir}; timeout 60 sh -c 'echo $$ > inner; sleep 60'; echo > next`;
       const run = runUnderLock({ token: 7, lost: loss.signal }, 'job', ['sh', '-c', script]);
       const inner = await waitForFile('inner');
       loss.abort();
       expect(await run).toBe(2);
       expect(isRunning(inner)).toBe(false);
       // The script did not continue after its child was terminated.
-      expect(existsSync(join(folder, 'next'))).toBe(false);
+      expect(existsSync(join(dir, 'next'))).toBe(false);
     },
   );
 

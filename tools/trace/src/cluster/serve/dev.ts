@@ -27,13 +27,13 @@ export function runDev(options: DevOptions): Promise<0> {
   const { data, trace, traceMaxBytes } = options;
   return withUserErrors(() =>
     untilInterrupted(async (signal) => {
-      const folder = data ?? mkdtempSync(join(tmpdir(), 'synod-dev-'));
+      const dir = data ?? mkdtempSync(join(tmpdir(), 'synod-dev-'));
       try {
-        const cluster = await createDevCluster(folder, { trace, traceMaxBytes });
+        const cluster = await createDevCluster(dir, { trace, traceMaxBytes });
         if (data === undefined && trace !== undefined) rejectEarlierTraces(trace);
         return await run(cluster, options, signal);
       } finally {
-        if (data === undefined) rmSync(folder, { recursive: true, force: true });
+        if (data === undefined) rmSync(dir, { recursive: true, force: true });
       }
     }),
   );
@@ -215,14 +215,14 @@ const maxAttempts = 9;
  * @throws InputError if the directory is unusable, or no ports are free
  */
 async function createDevCluster(
-  folder: string,
+  dir: string,
   tracing: Readonly<Record<keyof TraceOptions, unknown>>,
 ): Promise<DevCluster> {
   // The path is absolute because the user may restart a member from another directory.
-  const config = resolvePath(folder, 'synod.json');
+  const config = resolvePath(dir, 'synod.json');
   const first = await findFreePorts();
   const members = Object.fromEntries(ids.map((id, index) => [id, `127.0.0.1:${first + index}`]));
-  await writeClusterConfig(folder, config, 'synod serve --dev', {
+  await writeClusterConfig(dir, config, 'synod serve --dev', {
     cluster: clusterName,
     members,
     data: '{id}',

@@ -8,12 +8,12 @@ afterEach(() => vi.restoreAllMocks());
 
 /** The events that a store member can log, each with the source text that follows it. */
 const events = ['runtime', 'log', 'services'].flatMap((name) => {
-  const folder = join(root, 'packages/cluster', name, 'src');
-  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  const dir = join(root, 'packages/cluster', name, 'src');
+  const files = readdirSync(dir, { recursive: true, encoding: 'utf8' });
   return files
     .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
     .flatMap((file) => {
-      const text = readFileSync(join(folder, file), 'utf8');
+      const text = readFileSync(join(dir, file), 'utf8');
       return Array.from(text.matchAll(/event: '([\w-]+)'/g), ({ 1: event = '', index }) => ({
         event,
         source: text.slice(index, text.indexOf('}', text.indexOf('fields', index)) + 30),

@@ -8,10 +8,10 @@ synod var set color blue
 synod var get color`;
 
 const commands = `
-get <name>  print the value
+get <name>  print a variable's value
 synod var get color
 
-set <name> <value>  set the value
+set <name> <value>  set a variable's value
 --absent  only if the variable is unset
 synod var set color blue
 

@@ -27,8 +27,8 @@ export async function tlcVerdict(
   dropped: string | undefined,
 ): Promise<TlcVerdict> {
   const start = performance.now();
-  return withScratch(async (folder, signal) => {
-    const cfg = join(folder, `${model.entry.name}.cfg`);
+  return withScratch(async (dir, signal) => {
+    const cfg = join(dir, `${model.entry.name}.cfg`);
     await writeFile(cfg, cfgDroppingConjunct(model, dropped));
     const outcome = await checkWithTlc(tlc, model.entry.name, { cwd: project.specs, signal, cfg });
     const { exitCode } = outcome;

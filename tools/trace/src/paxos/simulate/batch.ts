@@ -62,8 +62,8 @@ function simulateSeed(
 }
 
 /** Writes a run's trace to a directory. Callers skip runs without events, because readers reject an empty trace. */
-export function writeTrace(folder: string, seed: number, text: string): void {
-  const file = join(folder, `seed-${seed}.ndjson`);
+export function writeTrace(dir: string, seed: number, text: string): void {
+  const file = join(dir, `seed-${seed}.ndjson`);
   try {
     writeFileSync(file, text);
   } catch (cause) {

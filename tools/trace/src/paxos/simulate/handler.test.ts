@@ -6,8 +6,8 @@ import { afterAll, describe, expect, it, vi } from 'vitest';
 import { simulateLogCommand } from './log/handler.js';
 import type { SimulateOptions } from './options.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'simulate-log-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(tmpdir(), 'simulate-log-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 
 /** Runs the command and returns its exit code and output. */
 async function runSimulate(
@@ -34,17 +34,17 @@ const losesPromises: LogProtocol = {
 
 describe('synod simulate --log', () => {
   it('prints statistics and writes traces', async () => {
-    const [exitCode, text] = await runSimulate({ record: folder, nodes: 5 });
+    const [exitCode, text] = await runSimulate({ record: dir, nodes: 5 });
     expect(exitCode).toBe(0);
     expect(text).toMatch(/^runs {5}5, replicated log with 5 nodes; faults: all\n/u);
     expect(text).toMatch(/\nconforms: every run is a behaviour of ReplicatedLog; [^\n]+$/u);
-    expect(readdirSync(folder)).toHaveLength(5);
-    const [header] = readFileSync(join(folder, 'seed-1.ndjson'), 'utf8').split('\n');
+    expect(readdirSync(dir)).toHaveLength(5);
+    const [header] = readFileSync(join(dir, 'seed-1.ndjson'), 'utf8').split('\n');
     expect(JSON.parse(header ?? '')).toMatchObject({ trace: 1, spec: 'ReplicatedLog' });
   });
 
   it('shows a failing run and the commands that reproduce it', async () => {
-    const save = join(folder, 'failing.ndjson');
+    const save = join(dir, 'failing.ndjson');
     const [exitCode, text] = await runSimulate(
       { seeds: '1..100', faults: 'crash,loss', save },
       losesPromises,

@@ -117,15 +117,15 @@ export function clusterFrom(count: number, learning: NonNullable<SimulateOptions
   return clusterOf(nodes, { learning: strategies[learning] });
 }
 
-export function createRecordDir(folder: string | undefined): string | undefined {
-  if (folder === undefined) return undefined;
+export function createRecordDir(dir: string | undefined): string | undefined {
+  if (dir === undefined) return undefined;
   try {
-    makeFolder(folder);
+    makeFolder(dir);
   } catch (cause) {
     const message = `cannot create the directory: ${(cause as Error).message}`;
-    throw new InputError('record', message, { file: folder }, { cause });
+    throw new InputError('record', message, { file: dir }, { cause });
   }
-  return folder;
+  return dir;
 }
 
 export function rejectOptions(message: string): never {

@@ -74,15 +74,15 @@ async function runTlc(
   specification: string,
 ): Promise<TlcVerdict> {
   const { modules, root } = openedEngine.spec;
-  return withScratch(async (folder, signal) => {
-    for (const [name, { lines }] of modules) await writeFile(join(folder, `${name}.tla`), lines.join('\n'));
+  return withScratch(async (dir, signal) => {
+    for (const [name, { lines }] of modules) await writeFile(join(dir, `${name}.tla`), lines.join('\n'));
     const cfg = cfgWithProperties(
       await readText(algorithm.file.replace(/\.tla$/, '.cfg')),
       selected,
       specification,
     );
-    await writeFile(join(folder, `${root}.cfg`), cfg);
-    const outcome = await checkWithTlc(tlc, root, { cwd: folder, signal });
+    await writeFile(join(dir, `${root}.cfg`), cfg);
+    const outcome = await checkWithTlc(tlc, root, { cwd: dir, signal });
     const { exitCode, counts, trace } = outcome;
     const isViolated = exitCode === 12 || exitCode === 13;
     if (!isViolated && !isComplete(outcome, exitCode))

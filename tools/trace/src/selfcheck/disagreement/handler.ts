@@ -98,17 +98,17 @@ export async function findPathWithTlc(
   log: (text: string) => void,
 ): Promise<Path> {
   const tlc = await findTlc({ log });
-  return withScratch(async (folder, signal) => {
+  return withScratch(async (dir, signal) => {
     // Copy Paxos and every module that it refines.
     await loadModules('Paxos', async (name) => {
       const file = `${name}.tla`;
       const text = await readModuleText(join(project.specs, file));
-      if (text !== undefined) await writeFile(join(folder, file), await withoutAssumption(text, file));
+      if (text !== undefined) await writeFile(join(dir, file), await withoutAssumption(text, file));
       return text;
     });
-    await writeFile(join(folder, 'Disagreement.tla'), module);
-    await writeFile(join(folder, 'Disagreement.cfg'), cfg);
-    const { exitCode, trace, errors } = await checkWithTlc(tlc, 'Disagreement', { cwd: folder, signal });
+    await writeFile(join(dir, 'Disagreement.tla'), module);
+    await writeFile(join(dir, 'Disagreement.cfg'), cfg);
+    const { exitCode, trace, errors } = await checkWithTlc(tlc, 'Disagreement', { cwd: dir, signal });
     if (!isViolation(exitCode)) {
       const firstError = errors[0] ?? 'no error';
       throw new InputError(

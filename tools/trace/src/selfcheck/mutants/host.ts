@@ -6,8 +6,8 @@ import { committedExport } from '../../checker/open/tlc-export.js';
 
 /** Provides the models to the mutation workers. */
 export const host: Host = {
-  async model(folder, name) {
-    const project = await openProject(folder);
+  async model(dir, name) {
+    const project = await openProject(dir);
     const [entry] = chooseModels(project, [name], () => false);
     if (entry === undefined) throw new Error(`no model was selected for ${name}`);
     return {

@@ -3,6 +3,6 @@ import type { GuardsOf } from '@synod/mutants';
 import { guardExplainerFactory } from '../../checker/open/explain-bundled.js';
 
 /** Provides the guards of Paxos.tla to the workers that test protocol mutants. */
-export async function guards(folder: string): Promise<GuardsOf> {
-  return guardExplainerFactory(await openProject(folder), 'Paxos');
+export async function guards(dir: string): Promise<GuardsOf> {
+  return guardExplainerFactory(await openProject(dir), 'Paxos');
 }

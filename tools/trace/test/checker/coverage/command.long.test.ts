@@ -6,7 +6,7 @@ import { root } from '../../synod.js';
 import { recorded, slow } from '../validate/fixtures.js';
 import { createLampFixture, lampTrace } from './lamp.js';
 
-const { folder, write, read, coverage } = createLampFixture();
+const { dir, write, read, coverage } = createLampFixture();
 const json = async (args: readonly string[]): Promise<CoverageReport> =>
   JSON.parse((await coverage([...args, '--json'])).stdout) as CoverageReport;
 
@@ -177,7 +177,7 @@ describe('output files', () => {
     const { status, stderr } = await coverage(['on.ndjson', '--out', 'gone/r.json']);
     expect(status).toBe(2);
     expect(stderr).toMatch(/^synod: gone\/r\.json: Cannot write the file: .*\n$/);
-    expect(existsSync(join(folder, 'gone'))).toBe(false);
-    expect(readdirSync(folder).filter((name) => name.endsWith('.tmp'))).toEqual([]);
+    expect(existsSync(join(dir, 'gone'))).toBe(false);
+    expect(readdirSync(dir).filter((name) => name.endsWith('.tmp'))).toEqual([]);
   });
 });

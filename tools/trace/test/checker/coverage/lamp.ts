@@ -35,13 +35,13 @@ export function lampTrace(...events: readonly (string | object)[]): readonly str
 }
 
 /** A temporary directory with lamp traces, in which commands run. */
-export interface LampFixture extends Pick<ReturnType<typeof createFixture>, 'folder' | 'write' | 'read'> {
+export interface LampFixture extends Pick<ReturnType<typeof createFixture>, 'dir' | 'write' | 'read'> {
   /** Runs `synod coverage`, against the lamp's graph unless the arguments select another. */
   readonly coverage: (args: readonly string[], options?: RunOptions) => Promise<Run>;
 }
 
 export function createLampFixture(): LampFixture {
-  const { folder, write, read } = createFixture();
+  const { dir, write, read } = createFixture();
   write('lamp.graph.ndjson', lamp);
   write('on-off.ndjson', lampTrace('On', 'Off'));
   write('on.ndjson', lampTrace('On'));
@@ -49,19 +49,19 @@ export function createLampFixture(): LampFixture {
   write('dim.ndjson', lampTrace('On', 'Dim'));
   write('wrong.ndjson', lampTrace('On', 'Mend'));
   write('cut.ndjson', ['{"trace":1,"spec":"Lamp"}', '{"action":', '{}']);
-  mkdirSync(join(folder, 'runs'));
+  mkdirSync(join(dir, 'runs'));
   write('runs/b.ndjson', lampTrace('On', 'Break'));
   write('runs/a.ndjson', lampTrace('On'));
   write('runs/notes.txt', 'not a trace');
-  mkdirSync(join(folder, 'empty'));
+  mkdirSync(join(dir, 'empty'));
   return {
-    folder,
+    dir,
     write,
     read,
     coverage(args, options = {}) {
       const hasSpecification = args.some((arg) => arg === '--graph' || arg === '--model');
       const all = hasSpecification ? args : [...args, '--graph', 'lamp.graph.ndjson'];
-      return synod(['coverage', ...all], { cwd: folder, ...options });
+      return synod(['coverage', ...all], { cwd: dir, ...options });
     },
   };
 }

@@ -102,19 +102,19 @@ describe.each([
   });
 
   it('get the brute-force result from the compiled specification', async () => {
-    const { folder, module } = spec;
-    const space = specSpace(await openEngine({ spec: join(folder, `${module}.tla`), asked: true }));
+    const { dir, module } = spec;
+    const space = specSpace(await openEngine({ spec: join(dir, `${module}.tla`), asked: true }));
     expectAgreement(oracleCases, ({ trace }) => searchResult(trace, space, spec.graph));
   });
 
   it.skipIf(tlc === undefined)('get the brute-force result from TLC', async () => {
     const sample = smallCases(oracleCases, Math.ceil(slowEngineCases * share));
-    const { folder, module } = spec;
+    const { dir, module } = spec;
     const outcomes = await validateWithTlc({
       tlc: tlcRunner(tlc as Tlc),
-      folder,
+      dir,
       module,
-      cfg: join(folder, `${module}.cfg`),
+      cfg: join(dir, `${module}.cfg`),
       traces: sample.map(({ trace }) => trace),
     });
     const actual = new Map(sample.map((oracleCase, index) => [oracleCase, outcomes[index]] as const));

@@ -17,7 +17,7 @@ export interface Subject {
   /** The TypeScript version of the specification, if there is one. */
   readonly system: TransitionSystem | undefined;
   /** The directory with the modules. TLC is given `module` and the cfg file of the same name. */
-  readonly folder: string;
+  readonly dir: string;
   readonly module: string;
 }
 
@@ -29,7 +29,7 @@ export async function openSubject(name: string): Promise<Subject> {
       sampled: jobsSpec,
       graph: jobsSpec.graph,
       system: undefined,
-      folder: import.meta.dirname,
+      dir: import.meta.dirname,
       module: name,
     };
   }
@@ -49,7 +49,7 @@ export async function openSubject(name: string): Promise<Subject> {
     sampled: sampleSpec({ graph, formals, operators, model: name, constants: json }),
     graph,
     system,
-    folder: project.specs,
+    dir: project.specs,
     module: name,
   };
 }

@@ -4,12 +4,12 @@ import { describe, expect, it } from 'vitest';
 import { slow } from '../validate/fixtures.js';
 import { createGenerateFixture, dumpOf, edge } from './fixtures.js';
 
-const { folder, write, files, run } = createGenerateFixture();
+const { dir, write, files, run } = createGenerateFixture();
 write('line.dot', dumpOf(2, 1, [edge(0, 1, 'A')]));
 write('still.dot', dumpOf(2, 2, []));
 write('stuck.dot', dumpOf(3, 1, [edge(1, 2, 'A')]));
 write('trace.ndjson', '{"trace":1,"spec":"A"}\n{"action":"A"}\n');
-mkdirSync(join(folder, 'used'));
+mkdirSync(join(dir, 'used'));
 write('used/notes.txt', 'mine');
 
 const validArgs = ['--graph', 'line.dot', '--cover', 'steps'];

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { slow } from '../validate/fixtures.js';
 import { createGenerateFixture, dumpOf, edge, twoPhaseExport } from './fixtures.js';
 
-const { folder, write, files, lines, run } = createGenerateFixture();
+const { dir, write, files, lines, run } = createGenerateFixture();
 
 /** Asserts that all traces in a directory conform. */
 async function expectAllConform(name: string, ...args: readonly string[]): Promise<void> {
@@ -153,7 +153,7 @@ describe('synod generate', () => {
   });
 
   it('writes into an empty directory, deterministically', slow, async () => {
-    mkdirSync(join(folder, 'empty'));
+    mkdirSync(join(dir, 'empty'));
     for (const out of ['empty', 'deep/down/new']) {
       expect((await run('generate', '--graph', 'line.dot', '--cover', 'steps', '--out', out)).status).toBe(0);
     }

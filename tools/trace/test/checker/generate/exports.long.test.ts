@@ -49,8 +49,8 @@ describe('generation from TLC exports', () => {
     ['two-phase commit', twoPhaseExport, 'states', 416, 918, 126],
     ['two-phase commit', twoPhaseExport, 'actions', 6, 6, 1],
   ])('%s (%s): all %s are covered with the minimum number of events', slow, async (...row) => {
-    const [, folder, cover, total, events, behaviours] = row;
-    const { graph } = await openGraph(folder);
+    const [, dir, cover, total, events, behaviours] = row;
+    const { graph } = await openGraph(dir);
     const generated = generateBehaviours(graph, { cover });
     expect(generated).toMatchObject({ total, covered: total, events, uncovered: [] });
     expect(generated.bound).toEqual({ events, behaviours, exact: true });

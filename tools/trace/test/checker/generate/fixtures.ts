@@ -8,7 +8,7 @@ export const twoPhaseExport: string = join(root, 'examples/two-phase-commit/expo
 
 /** A temporary directory in which commands run. It is removed after the test file. */
 export interface GenerateFixture {
-  readonly folder: string;
+  readonly dir: string;
   readonly write: (name: string, content: string) => void;
   readonly files: (name: string) => readonly string[];
   readonly lines: (name: string) => readonly unknown[];
@@ -16,18 +16,18 @@ export interface GenerateFixture {
 }
 
 export function createGenerateFixture(): GenerateFixture {
-  const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-generate-'));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-generate-'));
+  afterAll(() => rmSync(dir, { recursive: true, force: true }));
   return {
-    folder,
-    write: (name, content) => writeFileSync(join(folder, name), content),
-    files: (name) => readdirSync(join(folder, name)).toSorted(),
+    dir,
+    write: (name, content) => writeFileSync(join(dir, name), content),
+    files: (name) => readdirSync(join(dir, name)).toSorted(),
     lines: (name) =>
-      readFileSync(join(folder, name), 'utf8')
+      readFileSync(join(dir, name), 'utf8')
         .trimEnd()
         .split('\n')
         .map((line): unknown => JSON.parse(line)),
-    run: (...args) => synod(args, { cwd: folder }),
+    run: (...args) => synod(args, { cwd: dir }),
   };
 }
 

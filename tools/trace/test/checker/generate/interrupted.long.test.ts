@@ -3,17 +3,17 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { type NewFile, writeNewDirectory } from '../../../src/checker/generate/output-folder.js';
+import { type NewFile, writeNewDirectory } from '../../../src/checker/generate/output-directory.js';
 import { root } from '../../synod.js';
 import { slow } from '../validate/fixtures.js';
 import { createGenerateFixture } from './fixtures.js';
 
-const { folder, files } = createGenerateFixture();
-const writer = pathToFileURL(join(root, 'tools/trace/dist/checker/generate/output-folder.js')).href;
+const { dir, files } = createGenerateFixture();
+const writer = pathToFileURL(join(root, 'tools/trace/dist/checker/generate/output-directory.js')).href;
 
 describe('writing an output directory', () => {
   it.each([['new'], ['existing']])('leaves nothing behind after SIGINT (%s directory)', slow, (name) => {
-    if (name === 'existing') mkdirSync(join(folder, name));
+    if (name === 'existing') mkdirSync(join(dir, name));
     const before = files('.');
     const script = `
       import { writeNewDirectory } from ${JSON.stringify(writer)};
@@ -25,7 +25,7 @@ describe('writing an output directory', () => {
       }
       await writeNewDirectory(${JSON.stringify(name)}, texts());`;
     const result = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
-      cwd: folder,
+      cwd: dir,
       encoding: 'utf8',
     });
     expect({ signal: result.signal, stdout: result.stdout }).toEqual({ signal: 'SIGINT', stdout: '' });
@@ -39,7 +39,7 @@ describe('writing an output directory', () => {
       yield { name: 'a', text: 'a' };
       throw new Error('no more');
     }
-    await expect(writeNewDirectory(join(folder, 'failed'), failing())).rejects.toThrow('no more');
+    await expect(writeNewDirectory(join(dir, 'failed'), failing())).rejects.toThrow('no more');
     expect(files('.')).toEqual(before);
   });
 });

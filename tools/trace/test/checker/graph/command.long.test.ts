@@ -18,11 +18,11 @@ const slow = { timeout: 60_000 };
 const paxosOne = join(root, 'traces/tlc/MCPaxosOne');
 const fixture = (name: string): string => join(root, 'packages/checker/tla/fixtures', name);
 
-let folder = '';
+let dir = '';
 beforeEach(() => {
-  folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-graph-'));
+  dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-graph-'));
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => rmSync(dir, { recursive: true, force: true }));
 
 describe('synod graph', () => {
   it('writes NDJSON, and warns about missing information on standard error', slow, async () => {
@@ -49,28 +49,28 @@ describe('synod graph', () => {
   });
 
   it('replaces the output file through a symlink, and writes to a device', slow, async () => {
-    const out = join(folder, 'graph.json');
-    const link = join(folder, 'link.json');
+    const out = join(dir, 'graph.json');
+    const link = join(dir, 'link.json');
     writeFileSync(out, 'old');
     symlinkSync(out, link);
     const run = await synod(['graph', paxosOne, '--to', 'json', '--out', link]);
     expect(run).toEqual({ status: 0, stdout: '', stderr: '' });
     expect((JSON.parse(readFileSync(out, 'utf8')) as { states: unknown[] }).states).toHaveLength(25);
-    expect(readdirSync(folder).toSorted()).toEqual(['graph.json', 'link.json']);
+    expect(readdirSync(dir).toSorted()).toEqual(['graph.json', 'link.json']);
     expect((await synod(['graph', paxosOne, '--out', '/dev/null'])).status).toBe(0);
   });
 
   it('leaves the output file unchanged on failure', slow, async () => {
-    const out = join(folder, 'graph.ndjson');
+    const out = join(dir, 'graph.ndjson');
     writeFileSync(out, 'old');
-    writeFileSync(join(folder, 'cut.dot'), readFileSync(fixture('ConL-tlc174.dot')).subarray(0, 900));
-    expect((await synod(['graph', join(folder, 'cut.dot'), '--out', out])).status).toBe(2);
+    writeFileSync(join(dir, 'cut.dot'), readFileSync(fixture('ConL-tlc174.dot')).subarray(0, 900));
+    expect((await synod(['graph', join(dir, 'cut.dot'), '--out', out])).status).toBe(2);
     expect(readFileSync(out, 'utf8')).toBe('old');
-    expect(readdirSync(folder).toSorted()).toEqual(['cut.dot', 'graph.ndjson']);
+    expect(readdirSync(dir).toSorted()).toEqual(['cut.dot', 'graph.ndjson']);
   });
 
   it('prints statistics while writing the graph to a file', slow, async () => {
-    const out = join(folder, 'graph.ndjson');
+    const out = join(dir, 'graph.ndjson');
     const run = await synod(['graph', paxosOne, '--stats', '--json', '--out', out]);
     expect(JSON.parse(run.stdout)).toMatchObject({ format: 1, states: 25, steps: 81, depth: 9 });
     expect(existsSync(out)).toBe(true);

@@ -35,12 +35,12 @@ const models = readdirSync(exportOf(''))
       !/^MC(?:VotingAll|Voting|MultiPaxos|ReplicatedLog|Raft)$/.test(name),
   );
 
-const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-graph-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-graph-'));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 /** Writes a temporary file and returns its path. */
 function file(content: string | Uint8Array, name = 'file'): string {
-  const path = join(folder, name);
+  const path = join(dir, name);
   writeFileSync(path, content);
   return path;
 }
@@ -106,11 +106,11 @@ describe('an export directory', () => {
     file(manifest, 'manifest.json');
     const steps = file(gzipSync(dot.replace('a1 :> 0', 'a1 :> 7')), 'steps.dot.gz');
     expect(await openError(steps)).toMatch(/steps\.dot\.gz: .*modified after TLC wrote it/);
-    expect(await openError(folder)).toMatch(/steps\.dot\.gz: .*modified after TLC wrote it/);
+    expect(await openError(dir)).toMatch(/steps\.dot\.gz: .*modified after TLC wrote it/);
     expect(await openError(steps, { log: 'x' })).toMatch(/--tlc-output does not apply here/);
-    rmSync(join(folder, 'manifest.json'));
+    rmSync(join(dir, 'manifest.json'));
     rmSync(steps);
-    expect(await openError(folder)).toMatch(/manifest\.json: no export found/);
+    expect(await openError(dir)).toMatch(/manifest\.json: no export found/);
   });
 });
 
@@ -191,7 +191,7 @@ describe('the TLC output given with --tlc-output', () => {
     ],
     ['an unfinished run', () => tlcOutput(sixStates, { end: '' }), /TLC did not report that it finished/],
     ['not TLC output', () => file('hello\n', 'hello'), /hello: This is not the output of a TLC run/],
-    ['no file', () => join(folder, 'nowhere'), /nowhere: No such file/],
+    ['no file', () => join(dir, 'nowhere'), /nowhere: No such file/],
   ])('does not confirm completeness: %s', async (_, createFile, message) => {
     expect(await openError(graph(), { log: createFile() })).toMatch(message);
   });
@@ -258,7 +258,7 @@ describe('an unreadable file', () => {
       () => file(Buffer.concat([Buffer.from('State 1:\nx = "'), Buffer.from([0xe9]), Buffer.from('"\n\n')])),
       /Invalid UTF-8/,
     ],
-    ['a missing file', () => join(folder, 'nowhere'), /nowhere: No such file/],
+    ['a missing file', () => join(dir, 'nowhere'), /nowhere: No such file/],
   ])('%s', async (_, createFile, message) => {
     expect(await openError(createFile())).toMatch(message);
   });

@@ -22,15 +22,15 @@ const blocks = (language: string): readonly string[] =>
 
 /** Runs a command from the page in a shell. */
 function output(command: string): string {
-  const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-docs-'));
+  const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-docs-'));
   try {
-    writeFileSync(join(folder, 'terminal.py'), blocks('python')[0] ?? '');
+    writeFileSync(join(dir, 'terminal.py'), blocks('python')[0] ?? '');
     const script = command
       .replace('./synod', `"${process.execPath}" tools/trace/dist/bundle/main.js`)
-      .replace('terminal.py', join(folder, 'terminal.py'));
+      .replace('terminal.py', join(dir, 'terminal.py'));
     return execFileSync('sh', ['-c', script], { cwd: root, encoding: 'utf8' });
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   }
 }
 

@@ -6,9 +6,9 @@ import { expect, it } from 'vitest';
 import { root, withFolder } from '../../synod.js';
 
 /** Returns this repository's modules in which a function ran, using V8 coverage of the unbundled program. */
-function executedModules(args: readonly string[], folder: string, run: string): readonly string[] {
-  const coverage = join(folder, run);
-  const env = { ...process.env, SYNOD_CACHE: folder, NODE_V8_COVERAGE: coverage };
+function executedModules(args: readonly string[], dir: string, run: string): readonly string[] {
+  const coverage = join(dir, run);
+  const env = { ...process.env, SYNOD_CACHE: dir, NODE_V8_COVERAGE: coverage };
   const { status } = spawnSync(process.execPath, ['tools/trace/dist/main.js', ...args], { cwd: root, env });
   expect(status).toBe(1);
   const wasExecuted = ({ functionName, ranges }: Profiler.FunctionCoverage): boolean =>
@@ -26,11 +26,11 @@ function executedModules(args: readonly string[], folder: string, run: string): 
 }
 
 it('executes fewer than 170 JavaScript modules to validate a trace, and skips the TLA+ parser on the second run', () =>
-  withFolder(async (folder) => {
+  withFolder(async (dir) => {
     const args = ['validate', 'traces/executions/paxos-forgotten-promise.ndjson', '--model', 'MCPaxosTiny'];
     const parser = expect.stringContaining('/parse/module.js');
-    const first = executedModules(args, folder, 'first');
+    const first = executedModules(args, dir, 'first');
     expect(first.length).toBeLessThan(170);
     expect(first).toContainEqual(parser);
-    expect(executedModules(args, folder, 'second')).not.toContainEqual(parser);
+    expect(executedModules(args, dir, 'second')).not.toContainEqual(parser);
   }));

@@ -26,7 +26,7 @@ export function linesOf(name: string): readonly string[] {
 
 /** A temporary directory that is removed after the test file. */
 export interface ValidateFixture {
-  readonly folder: string;
+  readonly dir: string;
   /** Writes a file and returns its name. An array is written as lines. */
   readonly write: (name: string, content: readonly string[] | string | Uint8Array) => string;
   readonly read: (name: string) => string;
@@ -35,17 +35,17 @@ export interface ValidateFixture {
 }
 
 export function createFixture(): ValidateFixture {
-  const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-validate-'));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-validate-'));
+  afterAll(() => rmSync(dir, { recursive: true, force: true }));
   return {
-    folder,
+    dir,
     write(name, content) {
       const isRawContent = typeof content === 'string' || content instanceof Uint8Array;
-      writeFileSync(join(folder, name), isRawContent ? content : content.map((line) => `${line}\n`).join(''));
+      writeFileSync(join(dir, name), isRawContent ? content : content.map((line) => `${line}\n`).join(''));
       return name;
     },
-    read: (name) => readFileSync(join(folder, name), 'utf8'),
-    validate: (args, options = {}) => validate(args, { cwd: folder, ...options }),
+    read: (name) => readFileSync(join(dir, name), 'utf8'),
+    validate: (args, options = {}) => validate(args, { cwd: dir, ...options }),
   };
 }
 

@@ -7,7 +7,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { baseEnv, main } from '../../synod.js';
 import { createFixture, linesOf, rows, slow } from './fixtures.js';
 
-const { folder, write } = createFixture();
+const { dir, write } = createFixture();
 
 interface ProcessResult {
   readonly status: number | null;
@@ -28,7 +28,7 @@ function follow(args: readonly string[]): {
   readonly ended: Promise<ProcessResult>;
 } {
   const child = spawn(process.execPath, [main, 'validate', ...args, '--follow'], {
-    cwd: folder,
+    cwd: dir,
     env: { ...process.env, ...baseEnv },
   });
   running.add(child);
@@ -71,9 +71,9 @@ describe('a growing trace', () => {
     const file = write('grow.ndjson', diverging.slice(0, 4));
     const { ended } = follow([file, '--engine', engine]);
     for (const line of diverging.slice(4, 10)) {
-      appendFileSync(join(folder, file), line.slice(0, 20));
+      appendFileSync(join(dir, file), line.slice(0, 20));
       await pause(50);
-      appendFileSync(join(folder, file), `${line.slice(20)}\n`);
+      appendFileSync(join(dir, file), `${line.slice(20)}\n`);
     }
     const { status, stdout, stderr } = await ended;
     expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
@@ -99,7 +99,7 @@ describe('a growing trace', () => {
     ]);
     // The warning about the invariant shows that the first file has been read.
     await once(child.stderr as NodeJS.ReadableStream, 'data');
-    renameSync(join(folder, file), join(folder, `${file}.1`));
+    renameSync(join(dir, file), join(dir, `${file}.1`));
     write(file, ['msg=sat user=ben']);
     const { status, stdout, stderr } = await ended;
     expect(stdout, stderr).toContain('desk.log:1: Desk does not allow Sit(ben)');
@@ -144,7 +144,7 @@ describe('a growing trace', () => {
   it('is rejected at an invalid line', slow, async () => {
     const file = write('bad.ndjson', chosen);
     const { ended } = follow([file]);
-    appendFileSync(join(folder, file), '{"action":"Nxt"}\n');
+    appendFileSync(join(dir, file), '{"action":"Nxt"}\n');
     const { status, stdout, stderr } = await ended;
     expect(stderr).toBe(
       'synod: bad.ndjson:5: action: MCConsensus has no action Nxt (did you mean Next?); its only action is Next.\n',

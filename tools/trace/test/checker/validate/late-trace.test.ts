@@ -5,7 +5,7 @@ import { fileTraces, memoryDisk, memoryNetwork as nodeNetwork, openLedger, start
 import { describe, expect, it } from 'vitest';
 import { createFixture, linesOf, slow } from './fixtures.js';
 
-const { folder, read, write, validate } = createFixture();
+const { dir, read, write, validate } = createFixture();
 
 /** For each start of a cluster, the members that write a trace. The disks survive from one start to the next. */
 type Runs = readonly (readonly string[])[];
@@ -31,7 +31,7 @@ async function runLog(
           data,
           tick: 10,
           snapshot: () => ['no state'],
-          ...(traced.includes(id) && { trace: join(folder, name) }),
+          ...(traced.includes(id) && { trace: join(dir, name) }),
         }),
       ),
     );
@@ -62,7 +62,7 @@ async function runNodes(name: string, runs: Runs): Promise<void> {
           cluster,
           ledger: await openLedger(id, { cluster: cluster.name, node: id, disk }),
           transport: network.transport(id),
-          ...(traced.includes(id) && { traces: fileTraces(join(folder, name), id, cluster) }),
+          ...(traced.includes(id) && { traces: fileTraces(join(dir, name), id, cluster) }),
         }),
       ),
     );

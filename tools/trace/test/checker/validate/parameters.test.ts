@@ -33,11 +33,11 @@ Next == ${next}
 `;
   const lines = [{ trace: 1, spec: 'Many', ...header }, ...events];
   let run: Run | undefined;
-  await withFolder(async (folder) => {
-    writeFileSync(join(folder, 'Many.tla'), text);
-    writeFileSync(join(folder, 'Many.cfg'), 'INIT Init\nNEXT Next\nCONSTANT Keys = {a, b, c}\n');
-    writeFileSync(join(folder, 'log.ndjson'), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
-    run = await synod(['validate', 'log.ndjson', '--spec', 'Many.tla'], { cwd: folder });
+  await withFolder(async (dir) => {
+    writeFileSync(join(dir, 'Many.tla'), text);
+    writeFileSync(join(dir, 'Many.cfg'), 'INIT Init\nNEXT Next\nCONSTANT Keys = {a, b, c}\n');
+    writeFileSync(join(dir, 'log.ndjson'), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+    run = await synod(['validate', 'log.ndjson', '--spec', 'Many.tla'], { cwd: dir });
   });
   return run as Run;
 }

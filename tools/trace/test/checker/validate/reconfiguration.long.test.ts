@@ -9,8 +9,8 @@ import { terminalProgress } from '../../../src/terminal/display.js';
 import { root } from '../../synod.js';
 import { createFixture } from './fixtures.js';
 
-const { folder } = createFixture();
-const traces = join(folder, 'traces');
+const { dir } = createFixture();
+const traces = join(dir, 'traces');
 
 /** Runs three members with tracing, and removes one of them. */
 async function runReconfiguration(): Promise<void> {

@@ -4,8 +4,8 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { type Run, root } from '../../synod.js';
 import { recorded, rows, slow, validate } from './fixtures.js';
 
-const folder = join(root, 'traces/executions');
-const readme = readFileSync(join(folder, 'README.md'), 'utf8');
+const dir = join(root, 'traces/executions');
+const readme = readFileSync(join(dir, 'README.md'), 'utf8');
 
 /** The rows of the README's table: `files | options | verdict | shows`. */
 const claims = Array.from(
@@ -21,7 +21,7 @@ const claims = Array.from(
 describe('the README of the recorded runs', () => {
   it('describes every file', () => {
     const documented = new Set(claims.flatMap(({ files }) => files));
-    const existing = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    const existing = readdirSync(dir, { recursive: true, encoding: 'utf8' })
       .map((name) => name.replaceAll('\\', '/'))
       .filter((name) => name.endsWith('.ndjson'));
     expect([...documented].toSorted()).toEqual(existing.toSorted());

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { separateReplicatedLogRuns } from '../../../src/checker/validate/executions.js';
 import { createFixture } from './fixtures.js';
 
-const { folder, write } = createFixture();
+const { dir, write } = createFixture();
 const header = { trace: 1, spec: 'ReplicatedLog', order: 'clock', meta: { configuration: 1 } };
 
 describe('a run of the replicated log', () => {
@@ -11,7 +11,7 @@ describe('a run of the replicated log', () => {
     const log = write('log.ndjson', [JSON.stringify(header)]);
     const paxos = write('paxos.ndjson', ['{"trace":1,"spec":"Paxos","model":"MCPaxosTiny"}']);
     const notes = write('notes.txt', 'ReplicatedLog');
-    const [logPath, paxosPath, notesPath] = [log, paxos, notes].map((name) => join(folder, name)) as [
+    const [logPath, paxosPath, notesPath] = [log, paxos, notes].map((name) => join(dir, name)) as [
       string,
       string,
       string,

@@ -38,8 +38,8 @@ async function run(
   { lines = good, text = module }: { lines?: readonly object[]; text?: string } = {},
 ): Promise<Run> {
   let result: Run | undefined;
-  await withFolder(async (folder) => {
-    const file = (name: string): string => join(folder, name);
+  await withFolder(async (dir) => {
+    const file = (name: string): string => join(dir, name);
     writeFileSync(file('Queue.tla'), text);
     writeFileSync(file('Queue.cfg'), cfg);
     writeFileSync(file('trace.ndjson'), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));

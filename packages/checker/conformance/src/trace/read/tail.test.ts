@@ -15,12 +15,12 @@ import { rotationMarker } from './split-lines.js';
 import { streamTrace } from './stream.js';
 import { tail } from './tail.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-tail-'));
-const file = join(folder, 'log');
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const dir = mkdtempSync(join(tmpdir(), 'synod-tail-'));
+const file = join(dir, 'log');
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
 beforeEach(() => {
-  rmSync(folder, { recursive: true });
-  mkdirSync(folder);
+  rmSync(dir, { recursive: true });
+  mkdirSync(dir);
   writeFileSync(file, 'one\n');
 });
 
@@ -69,7 +69,7 @@ describe('tailing a growing file', () => {
   });
 
   it('fails if the file does not exist', async () => {
-    const chunks = tail(join(folder, 'gone'), new AbortController().signal);
+    const chunks = tail(join(dir, 'gone'), new AbortController().signal);
     await expect(textOf(chunks)).rejects.toThrow('cannot be read: no such file');
   });
 });

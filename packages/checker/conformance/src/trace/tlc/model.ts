@@ -6,7 +6,7 @@ import type { TraceModel } from './generate-module.js';
 /** The model that TLC validates traces against: a directory of modules and a cfg file. */
 export interface TlcModel {
   /** The directory of the `.tla` files. */
-  readonly folder: string;
+  readonly dir: string;
   /** The root module, such as `MCPaxosTiny`. */
   readonly module: string;
   /** The path of its cfg file. */
@@ -32,7 +32,7 @@ interface ParsedModel {
  * @throws InputError if a file cannot be read, or the specification cannot be split into actions
  */
 export async function readTlcModel({
-  folder,
+  dir,
   module,
   cfg,
   library,
@@ -41,7 +41,7 @@ export async function readTlcModel({
 }: TlcModel): Promise<ParsedModel> {
   const config = await readConfig(cfg);
   const files = new Map<string, string>();
-  const find = findModules(folder, library);
+  const find = findModules(dir, library);
   const modules = await loadModules(module, async (name) => {
     const source = await find(name);
     if (source !== undefined) files.set(`${name}.tla`, source.text);

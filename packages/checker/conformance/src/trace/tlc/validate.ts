@@ -101,12 +101,12 @@ export async function validateEachWithTlc(
     const variant = exactTrace(trace);
     if (variant !== undefined) exact.set(trace, { trace: variant, order: orderEvents(variant) });
   }
-  await request.tlc.withScratch(async (folder, interrupted) => {
-    for (const [name, text] of files) await writeFile(join(folder, name), text);
+  await request.tlc.withScratch(async (dir, interrupted) => {
+    for (const [name, text] of files) await writeFile(join(dir, name), text);
     await withTimeout(request, interrupted, async (signal) => {
       const run: TlcRun = {
         tlc: request.tlc,
-        folder,
+        dir,
         signal,
         onProgress: request.onProgress ?? (() => {}),
         invariants: request.invariants === true ? model.config.invariants : [],
@@ -261,7 +261,7 @@ export interface TlcTraceOutcome extends TlcOutcome {
 interface TlcRun {
   readonly tlc: TlcRunner;
   /** The working directory. It contains the model's modules, the generated module and TLC's output. */
-  readonly folder: string;
+  readonly dir: string;
   readonly signal: AbortSignal;
   readonly invariants: readonly string[];
   /** Receives each of TLC's `Progress` lines. */
@@ -287,18 +287,18 @@ const printedFile = 'printed.txt';
 async function runModule(
   generated: TraceModule,
   traces: readonly OrderedTrace[],
-  { tlc, folder, signal, onProgress }: TlcRun,
+  { tlc, dir, signal, onProgress }: TlcRun,
 ): Promise<(tag?: string) => AsyncIterable<ReachedCut>> {
   const { name, module, cfg } = generated;
-  await writeFile(join(folder, `${name}.tla`), module);
-  await writeFile(join(folder, `${name}.cfg`), cfg);
-  const file = join(folder, printedFile);
+  await writeFile(join(dir, `${name}.tla`), module);
+  await writeFile(join(dir, `${name}.cfg`), cfg);
+  const file = join(dir, printedFile);
   await writeFile(file, '');
   const reader = outcomeReader(onProgress);
   const exitCode = await tlc.run({
     java: jvmOptions,
     arguments: ['-tool', '-fp', '0', '-workers', 'auto', '-userFile', printedFile, name],
-    cwd: folder,
+    cwd: dir,
     onLine: reader.line,
     signal,
   });

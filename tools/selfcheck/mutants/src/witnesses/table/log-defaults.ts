@@ -15,7 +15,7 @@ interface LogWitness extends Omit<StateWitness, 'why' | 'test' | 'constants'> {
   readonly constants?: StateWitness['constants'];
 }
 
-const folder = 'packages/multipaxos/src';
+const dir = 'packages/multipaxos/src';
 
 const defaultConstants = {
   Command: '{v1, v2, noop}',
@@ -62,7 +62,7 @@ export function logWitnesses(why: string, list: readonly LogWitness[]): readonly
       file,
       constants: declaredOnly({ ...common, ...constants }),
       state: declaredOnly({ ...initial, ...state }),
-      ...(title === undefined ? {} : { test: { file: `${folder}/${file}`, title } }),
+      ...(title === undefined ? {} : { test: { file: `${dir}/${file}`, title } }),
     };
   });
 }

@@ -15,18 +15,18 @@ export interface NewFile {
  * @returns whether it exists
  * @throws InputError if the path is a file or a non-empty directory
  */
-export async function assertEmptyOrMissing(folder: string): Promise<boolean> {
+export async function assertEmptyOrMissing(dir: string): Promise<boolean> {
   try {
-    if (!(await stat(folder)).isDirectory()) {
-      throw new InputError('out', '--out must be a directory, but this is a file', { file: folder });
+    if (!(await stat(dir)).isDirectory()) {
+      throw new InputError('out', '--out must be a directory, but this is a file', { file: dir });
     }
-    const [firstEntry] = await readdir(folder);
+    const [firstEntry] = await readdir(dir);
     if (firstEntry === undefined) return true;
     const message = `the directory must be new or empty, but it contains ${firstEntry}; remove it, or choose another with --out`;
-    throw new InputError('out', message, { file: folder });
+    throw new InputError('out', message, { file: dir });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false;
-    throw toWriteError(error, folder);
+    throw toWriteError(error, dir);
   }
 }
 
@@ -36,9 +36,9 @@ export async function assertEmptyOrMissing(folder: string): Promise<boolean> {
  * @param files consumed lazily, one file at a time
  * @throws InputError if the directory cannot be written
  */
-export async function writeNewDirectory(folder: string, files: Iterable<NewFile>): Promise<void> {
-  const target = resolve(folder);
-  const exists = await assertEmptyOrMissing(folder);
+export async function writeNewDirectory(dir: string, files: Iterable<NewFile>): Promise<void> {
+  const target = resolve(dir);
+  const exists = await assertEmptyOrMissing(dir);
   await untilInterrupted(async (signal) => {
     let scratch: string | undefined;
     const moved: string[] = [];
@@ -65,7 +65,7 @@ export async function writeNewDirectory(folder: string, files: Iterable<NewFile>
       }
     } catch (error) {
       for (const name of moved) await rm(join(target, name), { force: true });
-      throw toWriteError(error, folder);
+      throw toWriteError(error, dir);
     } finally {
       if (scratch !== undefined) await rm(scratch, { recursive: true, force: true });
     }
@@ -73,8 +73,8 @@ export async function writeNewDirectory(folder: string, files: Iterable<NewFile>
 }
 
 /** Converts a file system error to an InputError. Other errors are returned unchanged. */
-function toWriteError(error: unknown, folder: string): unknown {
+function toWriteError(error: unknown, dir: string): unknown {
   if (!(error instanceof Error) || !('syscall' in error)) return error;
   const message = `Cannot write to the directory: ${error.message}.`;
-  return new InputError('cannot-write', message, { file: folder }, { cause: error });
+  return new InputError('cannot-write', message, { file: dir }, { cause: error });
 }
