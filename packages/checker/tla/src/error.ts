@@ -1,4 +1,4 @@
-/** The base class of all Synod errors. `message` is for people, and `code` is for programs. */
+/** The base class of all Synod errors. `message` is human-readable, and `code` is machine-readable. */
 export class SynodError extends Error {
   override readonly name: string = 'SynodError';
   readonly code: string;
@@ -61,7 +61,7 @@ const reasons: { readonly [code: string]: string } = {
   EPERM: 'permission denied',
 };
 
-/** Turns an error of Node's file system API into a short reason for a message. */
+/** Turns a Node.js file system error into a short reason for a message. */
 export function describeFileError(cause: unknown): string {
   if (!(cause instanceof Error)) return String(cause);
   const code = 'code' in cause && typeof cause.code === 'string' ? cause.code : '';

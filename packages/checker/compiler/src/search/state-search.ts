@@ -160,7 +160,10 @@ function hasMemory(seen: SeenSet, maxBytes = machineMemory() / 2): boolean {
   return seen.bytesAfterGrowing <= maxBytes && used < limit * 0.9;
 }
 
-/** A container's memory limit may be lower than the host's memory. If there is no limit, Node reports 0 or a huge number. */
+/**
+ * The host's memory in bytes, or the container's memory limit if that is lower. If there is no limit, Node reports 0 or
+ * a huge number.
+ */
 function machineMemory(): number {
   // Browsers do not report their memory.
   if (nodeProcess === undefined) return 2 ** 31;

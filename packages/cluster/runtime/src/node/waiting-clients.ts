@@ -3,7 +3,7 @@ import { createDeferred } from '../deferred.js';
 
 /** The clients that are waiting for the result of one Paxos instance. */
 export interface WaitingClients {
-  /** Adds a client that waits for a chosen value. If `acceptsNone` is true, a call of `noneChosen` also ends the wait. */
+  /** Adds a client that waits for a chosen value. If `acceptsNone` is true, a call to `noneChosen` also ends the wait. */
   wait(acceptsNone: boolean, signal: AbortSignal): WaitingClient;
   readonly size: number;
   chosen(val: string): void;

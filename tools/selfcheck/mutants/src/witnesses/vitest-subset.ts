@@ -1,7 +1,7 @@
 import { AssertionError } from 'node:assert';
 import { format, isDeepStrictEqual } from 'node:util';
 
-// The subset of vitest used by the unit tests of the specifications' TypeScript ports. Vitest takes seconds to start,
+// The subset of vitest used by the unit tests of the TypeScript transcriptions. Vitest takes seconds to start,
 // and these tests run hundreds of times, each time against a different mutant.
 
 /** A test in the most recently imported file. */

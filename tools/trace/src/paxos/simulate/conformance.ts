@@ -28,7 +28,7 @@ export type RunChecker = (run: Run) => RunVerdict;
 
 /**
  * Creates the checker for simulation runs. It uses TLC's exported graph if the plan has a model, and otherwise the
- * TypeScript specification, instantiated with each run's ballots.
+ * TypeScript transcription, instantiated with each run's ballots.
  */
 export async function openRunChecker(plan: SimulationPlan): Promise<RunChecker> {
   const model = plan.model === undefined ? undefined : await openBundled(plan.project, plan.model);
@@ -89,7 +89,7 @@ export function serializeTrace(run: Run, plan: Pick<SimulationPlan, 'model' | 'v
 
 /**
  * Builds the trace to validate, with each learner observation attached to the preceding step. In a general trace, an
- * observation could follow an unlogged step. The simulator logs every step, so this check is both stricter and faster.
+ * observation could follow a hidden step. The simulator logs every step, so this check is both stricter and faster.
  *
  * @returns undefined if the run has no events
  */

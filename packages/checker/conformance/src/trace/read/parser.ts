@@ -94,7 +94,7 @@ export class TraceParser {
   }
 }
 
-/** Events without a process and `seq` never appear in error messages, so they need no location. */
+/** Events with neither a process nor a `seq` never appear in error messages, so they need no location. */
 const noLocation = {};
 
 const empty = new Uint8Array();

@@ -189,7 +189,7 @@ function sortByBehaviour(
 ): readonly LaneRow[] {
   const positions = new Map(
     lanes.flatMap((rows) =>
-      rows.map((row, position) => [row.event.index, { lane: row.lane, place: position }] as const),
+      rows.map((row, indexInLane) => [row.event.index, { lane: row.lane, indexInLane }] as const),
     ),
   );
   const emitted = lanes.map(() => 0);
@@ -202,7 +202,7 @@ function sortByBehaviour(
   };
   for (const { label, event } of behaviour) {
     const position = event === undefined ? undefined : positions.get(event);
-    if (position !== undefined) emitUpTo(position.lane, position.place + 1);
+    if (position !== undefined) emitUpTo(position.lane, position.indexInLane + 1);
     else if (event === undefined) result.push({ type: 'hidden', label });
   }
   for (const [lane, rows] of lanes.entries()) emitUpTo(lane, rows.length);
