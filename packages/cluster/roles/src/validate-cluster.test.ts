@@ -35,7 +35,7 @@ describe('an invalid configuration is reported', () => {
     ],
     ['no learner is configured to receive votes.', { learning: { type: 'set', learners: [] } }],
     [
-      'at most 16 acceptors are supported, because a trace cannot represent the quorums of more.',
+      'at most 16 acceptors are supported, because a trace header lists every quorum.',
       { acceptors: Array.from({ length: 17 }, (_, i) => `a${i}`) },
     ],
     ['timing: retry must be a positive number.', { timing: { ...defaultTiming, retry: Number.NaN } }],

@@ -32,7 +32,7 @@ export function validateCluster(cluster: Cluster): readonly string[] {
   reportIf(learning.type === 'set' && recipients.length === 0, 'no learner is configured to receive votes.');
   reportIf(
     acceptors.length > maxAcceptors,
-    `at most ${maxAcceptors} acceptors are supported, because a trace cannot represent the quorums of more.`,
+    `at most ${maxAcceptors} acceptors are supported, because a trace header lists every quorum.`,
   );
   return [...problems, ...validateTiming(timing), ...validateQuorums(quorums, acceptors)];
 }
@@ -79,8 +79,10 @@ function validateGrid(rows: readonly (readonly NodeId[])[], acceptors: readonly 
   if (rows.some((row) => row.length !== rows[0]?.length)) return ['all grid rows must have the same length.'];
   const nonAcceptor = cells.find((node) => !acceptors.includes(node));
   if (nonAcceptor !== undefined) return [`${nonAcceptor} is in the grid, but is not an acceptor.`];
-  const missing = acceptors.find((node) => cells.filter((other) => other === node).length !== 1);
-  return missing === undefined ? [] : [`${missing} must appear in the grid exactly once.`];
+  const missingOrRepeated = acceptors.find((node) => cells.filter((other) => other === node).length !== 1);
+  return missingOrRepeated === undefined
+    ? []
+    : [`${missingOrRepeated} must appear in the grid exactly once.`];
 }
 
 function validateExplicitQuorums(

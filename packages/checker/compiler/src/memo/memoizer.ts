@@ -20,6 +20,7 @@ interface PackedReadSet extends Pick<ReadSet, 'parts'> {
   readonly fields: readonly WordMask[];
 }
 
+/** A memo table whose mask may need widening when a new set element appears. */
 type Listener = Pick<ReadSet, 'parts'> & { readonly table: MemoTable };
 
 /** Creates memo tables for read sets, and widens their masks when new set elements appear. */
@@ -144,7 +145,7 @@ export interface ReadSet {
 /** Exceeds the domain size of any packed function. */
 const maxArguments = 1024;
 
-/** The fields of a function for a set of arguments; undefined unless all of them are in its domain. */
+/** The bit fields that store a packed function's values at a set of arguments; undefined if any is outside its domain. */
 function fieldsOf(f: PackedFunction, set: Value): readonly WordMask[] | undefined {
   if (!(sizeOf(set) <= maxArguments)) return undefined;
   const fields = elementsOf(set, unknownSpan).map((argument) => f.field(argument));

@@ -59,7 +59,7 @@ export function specText({ spec, against }: Pick<TraceReport, 'spec' | 'against'
   return spec === '' ? against : spec;
 }
 
-/** A source location. It is empty if there is no single location. */
+/** A location in a trace file. It is empty if there is no single location. */
 export interface ReportPlace {
   readonly file?: string;
   readonly line?: number;

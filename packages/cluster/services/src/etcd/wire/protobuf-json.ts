@@ -73,7 +73,7 @@ function preprocessJson(name: MessageName, text: string, maxFields: number): str
  * Parses a message in the JSON mapping of Protocol Buffers. Unknown fields and enum names are ignored, as in etcd.
  *
  * @param maxFields includes the fields of nested messages, and the elements of lists
- * @throws EtcdError for a transaction with too many entries or levels, and RangeError if the input is malformed
+ * @throws EtcdError for a transaction that is too large or too deeply nested, and RangeError if the input is malformed
  */
 export function messageFromJson<Name extends MessageName>(
   name: Name,
@@ -96,21 +96,21 @@ function stringify(type: MessageType, message: object): string {
   return protojson.toJsonString(type.proto, toProto(type, message));
 }
 
-/** Serializes a message as etcd's gateway does, with the prefix `before` and the suffix `after`. */
+/** Serializes a message as etcd's gateway does, between `prefix` and `suffix`. */
 export function* messageToJson(
   name: MessageName,
   message: object,
-  [before, after]: readonly [string, string],
+  [prefix, suffix]: readonly [string, string],
 ): Chunks {
-  if (!isLarge(message)) return Buffer.from(before + stringify(types[name], message) + after);
-  let pending = before;
+  if (!isLarge(message)) return Buffer.from(prefix + stringify(types[name], message) + suffix);
+  let pending = prefix;
   for (const text of jsonFragments(types[name], message)) {
     pending += text;
     if (pending.length < minChunkLength) continue;
     yield Buffer.from(pending);
     pending = '';
   }
-  return Buffer.from(pending + after);
+  return Buffer.from(pending + suffix);
 }
 
 /** Shorter output, such as punctuation or a small field, is buffered and written with the next fragment. */
