@@ -69,8 +69,9 @@ export function finishWriting({ bytes, offset }: Writer): Uint8Array {
 export interface Reader {
   readonly bytes: Uint8Array;
   offset: number;
-  /** Whether each batch carries a stop flag, and whether one of the flags was set. */
+  /** Whether each batch carries a stop flag. */
   readonly hasStopFlags: boolean;
+  /** Whether any stop flag read so far was set. */
   hasStopCommand: boolean;
 }
 

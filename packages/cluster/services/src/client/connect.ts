@@ -92,7 +92,7 @@ const startupErrorCodes: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Waits until a member is reachable and has finished the bootstrap handshake.
+ * Waits until a member is reachable and has finished the identity handshake with its peers.
  *
  * @throws RuntimeError if none is reachable in time
  */
@@ -188,7 +188,7 @@ export function createServiceClient<Command, Result, Query, Reply>(
       if (shutdown.signal.aborted) throw clientClosedError();
       const { send, options } = currentContext();
       const lease = await openSession(send, { ...options, ttl }).catch((error: unknown) => {
-        // If the cluster was replaced, open the session in the new one: it had no state to lose yet.
+        // If the cluster was replaced, open the session in the new one: the session had no state to lose yet.
         if (options.over?.aborted === true) return client.openSession(ttl);
         throw error;
       });
@@ -257,7 +257,7 @@ function createQueryRunner(
       for (let attempt = 0; caller.isWaiting; attempt += 1) {
         try {
           const connection = await currentCluster().connection();
-          // A single read saves a round trip by asking a second member to confirm the leader (quorum read).
+          // A lone read saves a round trip by asking a second member to confirm the leader (a client-confirmed read).
           // Concurrent reads go only to the leader, where they share one ReadIndex round.
           const isOnlyQuery = type === 'read' && inFlight === 1;
           const response = await (isOnlyQuery

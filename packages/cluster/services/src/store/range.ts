@@ -46,7 +46,7 @@ export function checkRevision({ revision, compacted }: State, requested: number)
 export function checkReadable(state: State, requested: number): void {
   checkRevision(state, requested);
   const { history, restoredAt } = state;
-  // Revision 1 is the empty store, and has no change.
+  // Revision 1 is the empty store, so the history has no entry for it.
   if (requested <= 1 || requested >= restoredAt) return;
   const next = firstChangeFrom(history, requested);
   if (next < history.end && revisionOf(history, next) <= requested + 1) return;
@@ -116,7 +116,7 @@ function firstItems(
   maxItems: number,
 ): number[] {
   if (range.sort === 'key') return itemsAt(state, range, revision, maxItems, range.descending);
-  // In any other order, every item is a candidate. Keep only the best so far, because sorting a million would be slow.
+  // In any other order, every item is a candidate. Keep only the top `maxItems`, because a full sort is slow.
   const order = orderOf(state.slabs.buffers, range);
   let best: number[] = [];
   let cutoff: number | undefined;
