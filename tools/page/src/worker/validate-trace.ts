@@ -36,9 +36,12 @@ export interface ValidationOptions {
 }
 
 /** The length to which a line of an application log is truncated. */
-const maxLoggedLength = 2000;
+const maxLogLineLength = 2000;
 
-/** The page gets the states of the last N events, and those before and after each step that caused a divergence. */
+/**
+ * The number of final events whose states are sent to the page. The states before and after each step that caused a
+ * divergence are sent as well.
+ */
 const retainedStates = 500;
 
 /**
@@ -108,7 +111,7 @@ export function withLoggedLine(
   const text = textOf(file)?.split('\n', line)[line - 1]?.trimEnd();
   return text === undefined || text === ''
     ? result
-    : { ...result, loggedLine: shorten(text, maxLoggedLength) };
+    : { ...result, loggedLine: shorten(text, maxLogLineLength) };
 }
 
 /**

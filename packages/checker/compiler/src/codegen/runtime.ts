@@ -101,6 +101,7 @@ export const runtime: Readonly<Record<string, unknown>> = {
   fail,
   unionOfParts,
   lazily,
+  // Evaluates a primed expression, in which `TLCGet("level")` is the level of the next state.
   // The result is forced, because a lazy value would be evaluated later, outside the primed context.
   atNextLevel: (evaluate: () => Value, span: Span) =>
     withContext({ isPrimed: true }, () => concrete(evaluate(), span)),

@@ -1,7 +1,10 @@
 import { InputError, thousands } from '@synod/tla';
 import type { CoverageCount, CoverageReport } from './report.js';
 
-/** Minimum coverage, in percent (0 to 100). Only actions, steps and states that were definitely covered count. */
+/**
+ * Minimum coverage, in percent (0 to 100). Only actions, transitions (`steps`) and states that were definitely covered
+ * count.
+ */
 export interface Thresholds {
   readonly actions?: number | undefined;
   readonly steps?: number | undefined;

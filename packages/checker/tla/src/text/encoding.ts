@@ -52,7 +52,7 @@ export function decodeText(bytes: Uint8Array, place: Place = {}): string {
   const content = bytes.subarray(bomLength);
   if (name === 'utf-8') {
     const text = strictDecoder()(content);
-    if (text === undefined) throw notUtf8Text(content, place);
+    if (text === undefined) throw invalidUtf8Error(content, place);
     return text;
   }
   const decode = utf16Decoder(name, place);
@@ -78,7 +78,7 @@ export function utf16Decoder(name: TextEncoding['name'], place: Place): (bytes?:
 }
 
 /** Creates the error for invalid UTF-8, with the line and value of the first invalid byte. */
-function notUtf8Text(bytes: Uint8Array, place: Place): InputError {
+function invalidUtf8Error(bytes: Uint8Array, place: Place): InputError {
   // Invalid bytes decode to U+FFFD, so the re-encoded text first differs at the invalid sequence.
   const reencoded = new TextEncoder().encode(
     new TextDecoder('utf-8', { fatal: false, ignoreBOM: true }).decode(bytes),

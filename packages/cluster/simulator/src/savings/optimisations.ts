@@ -12,6 +12,14 @@ import { type Cost, costOfCommand, costOfValue, messageDelayMs, type ValueScenar
 
 /** A Paxos optimisation, and the cost of consensus without and with it. */
 export interface Saving {
+  /**
+   * One of:
+   * - `one proposer for all clients`: a distinguished proposer
+   * - `acceptors that refuse`: explicit rejections (NACKs)
+   * - `phase 1 once for all slots`: Multi-Paxos
+   * - `votes sent to all learners`: broadcast votes, instead of a distinguished learner
+   * - `smaller quorums for phase 2`: Flexible Paxos
+   */
   readonly optimisation: string;
   /** The scenario in which both costs were measured. */
   readonly situation: string;
@@ -38,7 +46,7 @@ const commands = 10;
 export function savings(options: SavingsOptions): readonly Saving[] {
   const { runs } = options;
   validateOptions(options, { runs: true } satisfies Record<keyof SavingsOptions, true>, 'savings');
-  return [distinguishedProposer(runs), rejections(), phase1Once(), votesToAll(), smallerQuorums()];
+  return [distinguishedProposer(runs), rejections(), multiPaxos(), broadcastVotes(), flexiblePaxos()];
 }
 
 function distinguishedProposer(runs: number): Saving {
@@ -88,7 +96,7 @@ function rejections(): Saving {
   };
 }
 
-function phase1Once(): Saving {
+function multiPaxos(): Saving {
   return {
     optimisation: 'phase 1 once for all slots',
     situation: 'per log command, averaged over ten',
@@ -97,7 +105,7 @@ function phase1Once(): Saving {
   };
 }
 
-function votesToAll(): Saving {
+function broadcastVotes(): Saving {
   const cost = (learning: Cluster['learning']): Cost => {
     const moves = [{ time: 0, move: { move: 'propose', node: first, value: 'new' } }] as const;
     return costOfValue({ cluster: { ...cluster, learning }, moves }, 0);
@@ -115,7 +123,7 @@ const isInLeaderRegion = (node: NodeId): boolean => node === first || node === s
 const distance = (from: NodeId, to: NodeId): number =>
   isInLeaderRegion(from) === isInLeaderRegion(to) ? 1 : 3;
 
-function smallerQuorums(): Saving {
+function flexiblePaxos(): Saving {
   return {
     optimisation: 'smaller quorums for phase 2',
     situation: 'the same log, with three distant nodes',

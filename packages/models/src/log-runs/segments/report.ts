@@ -28,7 +28,7 @@ export function configurationReport(
   const omitted = validator.gapCount - validator.gaps.length;
   const gaps = [
     ...validator.gaps,
-    ...(omitted > 0 ? [`There are ${omitted} more gaps.`] : []),
+    ...(omitted > 0 ? [`${moreText(omitted, 'gap')}.`] : []),
     ...incompleteReasons,
   ];
   const spec = divergedCursor?.violation?.module ?? 'ReplicatedLog';
@@ -51,8 +51,12 @@ export function configurationReport(
     };
   const covered = coveredRange(validator, gaps);
   if (gaps.length === 0) return { ...report, covered, verdict: 'conforms' };
-  const more = gaps.length === 1 ? '' : ` There are ${gaps.length - 1} more problems of this kind.`;
+  const more = gaps.length === 1 ? '' : ` ${moreText(gaps.length - 1, 'problem')} of this kind.`;
   return { ...report, covered, verdict: 'could not tell', reason: `${gaps[0]}${more}` };
+}
+
+function moreText(count: number, noun: string): string {
+  return count === 1 ? `There is 1 more ${noun}` : `There are ${count} more ${noun}s`;
 }
 
 /** Summarizes what was validated. `trusted` lists the members' initial checkpoints, which are assumed to be correct. */

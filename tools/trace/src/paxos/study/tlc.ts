@@ -51,7 +51,7 @@ export async function crossCheckAlgorithm(checked: CheckedAlgorithm, tlc: Tlc): 
     const verdict = await runTlc(checked, tlc, satisfiedWithLeader, 'CalmSpec');
     if (verdict.isViolated)
       differences.push(
-        `${model}: TLC reports a violation of one of ${satisfiedWithLeader.join(', ')} under CalmSpec`,
+        `${model}: TLC reports a violation of one of ${satisfiedWithLeader.join(', ')} under a stable leader (CalmSpec)`,
       );
   }
   return differences;

@@ -33,7 +33,7 @@ async function readOperators(
 ): Promise<OperatorTable> {
   if (operators.length === 0) return operatorTable([], [], []);
   const columns = operators.map(() => createValueInterner());
-  const numbers = operators.map(() => new Int32Array(states.size).fill(-1));
+  const valueIds = operators.map(() => new Int32Array(states.size).fill(-1));
   const parser = new StateLineParser(
     states,
     states.variables.map((_, i) => (text, place) => {
@@ -50,8 +50,8 @@ async function readOperators(
     chunks,
     (block, start, end, line) => {
       const state = parser.read(block, start, end, line);
-      for (let i = 0; i < numbers.length; i++) {
-        (numbers[i] as Int32Array)[state] = parser.operators[i] as number;
+      for (let i = 0; i < valueIds.length; i++) {
+        (valueIds[i] as Int32Array)[state] = parser.operators[i] as number;
       }
       statesWithValues += hasValues[state] === 1 ? 0 : 1;
       hasValues[state] = 1;
@@ -65,7 +65,7 @@ async function readOperators(
   return operatorTable(
     operators,
     operators.map(() => 1),
-    columns.map(({ texts }, i) => ({ texts, numbers: numbers[i] as Int32Array })),
+    columns.map(({ texts }, i) => ({ texts, numbers: valueIds[i] as Int32Array })),
   );
 }
 

@@ -185,7 +185,7 @@ function createActionCache(
   runQuery: (state: number, query: StepQuery, overrides: Partial<SuccessorQuery>) => readonly SpaceStep[],
 ): (state: number, action: string | undefined) => readonly SpaceStep[] | undefined {
   const cache = new Map<string, readonly SpaceStep[] | 'requested-once' | 'too-many'>();
-  const allIfFew = (state: number, action: string | undefined): readonly SpaceStep[] | 'too-many' => {
+  const tryEnumerate = (state: number, action: string | undefined): readonly SpaceStep[] | 'too-many' => {
     const notes: QueryDiagnostics = { leftOut: false, taken: new Map() };
     try {
       const steps = runQuery(state, { action, parameters: [] }, { notes, some: maxCachedElements });
@@ -199,7 +199,7 @@ function createActionCache(
   return (state, action) => {
     const id = `${state} ${action}`;
     let entry = cache.get(id);
-    if (entry === 'requested-once') entry = allIfFew(state, action);
+    if (entry === 'requested-once') entry = tryEnumerate(state, action);
     cache.set(id, entry ?? 'requested-once');
     return typeof entry === 'object' ? entry : undefined;
   };
