@@ -48,8 +48,8 @@ export function assignIntervals(operations: readonly Operation[], model: Model):
 }
 
 /**
- * Finds two writes with the same revision, or a result according to which a key changed at some revision although the
- * operation that created that revision did not access the key.
+ * Finds two writes with the same revision, or a result that reports a change to a key at a revision whose write did not
+ * access that key.
  */
 function findRevisionConflict(
   completed: readonly RevisionedOperation[],

@@ -105,6 +105,7 @@ async function writeIfSmall<Type extends Write['type']>(
   try {
     return await write<Type>(member, command, call);
   } catch (error) {
+    // `too-large` is also the code of an oversized request, which only its message distinguishes.
     if (!hasCode(error, 'too-large') || (error as Error).message.startsWith('a request')) throw error;
     return undefined;
   }

@@ -5,8 +5,9 @@ export type Bytes = Uint8Array;
 export interface KeyValue {
   readonly key: Bytes;
   readonly value: Bytes;
-  /** The revision that created the key. `modRevision` is that of its last change. */
+  /** The revision that created the key. */
   readonly createRevision: number;
+  /** The revision that last modified the key. */
   readonly modRevision: number;
   /** The number of writes since the key was created, starting at 1. */
   readonly version: number;
@@ -172,7 +173,7 @@ export interface StoreSize {
 export interface StoreSettings {
   /** The maximum size of all keys and values, plus 200 bytes per key (default 1 GiB). */
   readonly quotaBytes?: number | undefined;
-  /** A fixed size limit for the history (default: the part of the quota that is free, and at least 64 MiB). */
+  /** A fixed size limit for the history. Without it, the history may use the free quota, and at least 64 MiB. */
   readonly historyBytes?: number | undefined;
   /** Revisions older than this are compacted (default: 600 s, but the latest 64 MiB of history are kept regardless of age). */
   readonly historyRetentionSeconds?: number | undefined;

@@ -90,7 +90,7 @@ export interface LogRun {
   readonly violations: readonly LogViolation[];
 }
 
-/** The state of the simulated state machine: how many slots and commands it has executed. */
+/** The state of the replicated state machine (not of the host): how many slots and commands it has executed. */
 export interface MachineState {
   readonly slot: number;
   readonly index: number;

@@ -133,8 +133,8 @@ export class PaxosNode extends SimulatedNode {
   /**
    * Crashes the machine. The first `keptBytes` unsynced bytes survive.
    *
-   * @param crashPoint the crash point: after the WAL sync but before tracing (`ledger`), or after tracing but before
-   * sending (`trace`)
+   * @param crashPoint when the crash occurs: after the WAL sync but before tracing (`ledger`), or after tracing but
+   * before sending (`trace`)
    */
   crash(keptBytes: number, crashPoint: 'ledger' | 'trace' | undefined): void {
     if (crashPoint !== undefined) {

@@ -67,7 +67,12 @@ export function mapLog(mapping: Mapping, source: LogSource): MappedLog {
   return { header: mapping.headerLine, batches: batches(), warnings, skippedLines };
 }
 
-/** @param source has the log's current name even for a rotated file, so that the record field `#file` is stable across rotations */
+/**
+ * Converts one file of a log to trace events.
+ *
+ * @param source has the log's current name even for a rotated file, so that the record field `#file` is stable across
+ * rotations
+ */
 async function* mapFile(
   mapping: Mapping,
   source: TraceSource,
