@@ -243,7 +243,7 @@ const evaluations: readonly (readonly [...Row, expected: boolean])[] = [
   ],
 ];
 
-it('Forgotten is true if only the second member of a quorum has compacted the slot', () => {
+it('Forgotten is true even if only the second member of a quorum has compacted the slot', () => {
   const system = instantiate(ReplicatedLog, constantsFor(ReplicatedLog.constantNames));
   const compacted = m1b('a2', 1, [none, none]).replace('base |-> 0', 'base |-> 1');
   const msgs = [m1b('a1', 1, [none, none]), compacted];

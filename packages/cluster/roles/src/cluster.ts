@@ -5,7 +5,7 @@ import type { Quorums } from './quorums.js';
 export type LearningMode =
   /** Every acceptor sends its vote to every learner. This saves a message delay, but costs one message per pair. */
   | { readonly type: 'all' }
-  /** Acceptors send their votes to one learner, which notifies the others. If it is down, they poll instead. */
+  /** Acceptors send their votes to one learner, which notifies the others. If it is down, the other learners poll instead. */
   | { readonly type: 'distinguished'; readonly learner: NodeId }
   /** Acceptors send their votes to a set of learners, each of which notifies the others. */
   | { readonly type: 'set'; readonly learners: readonly NodeId[] };

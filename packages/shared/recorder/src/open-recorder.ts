@@ -34,7 +34,7 @@ const chunkBytes = 1024 * 1024;
 /**
  * Records the trace of a process in a file, and resumes it if the file exists.
  *
- * @throws RecorderError if the file is corrupt before its last line, belongs to another process, has a different header
+ * @throws RecorderError if the file has a corrupt complete line, belongs to another process, has a different header
  * (`meta` may differ), or is not writable. The file is then left unchanged.
  */
 export function openRecorder(path: string, options: OpenRecorderOptions): OpenedRecorder {

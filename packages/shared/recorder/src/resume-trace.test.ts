@@ -65,11 +65,8 @@ describe('resuming a trace', () => {
 
 describe('a trace is rejected', () => {
   it.each([
-    [
-      `${headerLine + event(0)}{"proc\n${event(1)}`,
-      ':3: this line is not JSON, and it is not the last line.',
-    ],
-    [`${headerLine}\n`, ':2: this line is not JSON, and it is not the last line.'],
+    [`${headerLine + event(0)}{"proc\n${event(1)}`, ':3: this line is complete, but is not JSON.'],
+    [`${headerLine}\n`, ':2: this line is complete, but is not JSON.'],
     [`${headerLine}null\n`, ':2: expected an event with process, seq and clock.'],
     [
       `${headerLine}{"process":"a","seq":0,"clock":{"a":-1}}\n`,

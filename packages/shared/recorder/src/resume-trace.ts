@@ -33,8 +33,7 @@ export interface TraceResumer {
 /**
  * Finds the point at which a restarted process resumes its trace.
  *
- * @throws RecorderError with the line number, if the trace is corrupt before its last line or belongs to another
- * process
+ * @throws RecorderError with the line number, if a complete line is corrupt or the trace belongs to another process
  */
 export function resumeTrace(
   bytes: Uint8Array,
@@ -93,7 +92,7 @@ function parse(text: string, location: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw corruptionError(location, 'this line is not JSON, and it is not the last line');
+    throw corruptionError(location, 'this line is complete, but is not JSON');
   }
 }
 

@@ -241,7 +241,7 @@ export function writeRecord(w: CodeWriter, formula: Formula<'record' | 'recordSe
   return w.call('internFunction', shapeCode(w, keys), arrayCode(items));
 }
 
-/** Whether a formula is written as a function over a set that may be infinite, or as a record that contains one. */
+/** Whether a formula is syntactically a function over a set that may be infinite, or a record that contains one. */
 function mayBeInfiniteFunction(w: CodeWriter, formula: Formula): boolean {
   if (formula.op === 'function') return formula.bounds.some(({ set }) => mayBeInfinite(set));
   if (formula.op === 'record') return formula.fields.some(({ value }) => mayBeInfiniteFunction(w, value));

@@ -120,7 +120,7 @@ export function findOversubscribed<Item extends RevisionWindow>(
  * A model state, and for each part of it (such as a key) the number of free revisions up to that part's last access.
  * A revision is free if no operation of known outcome created it.
  */
-export interface StateWithGaps {
+export interface StateWithFreeCounts {
   readonly state: unknown;
   readonly freeCounts: ReadonlyMap<string, number>;
 }
@@ -131,9 +131,12 @@ export interface StateWithGaps {
  *
  * @param usedRevisions the revisions created by operations of known outcome
  */
-export function withFreeRevisions(model: Model, usedRevisions: readonly number[]): Model<StateWithGaps> {
+export function withFreeRevisions(
+  model: Model,
+  usedRevisions: readonly number[],
+): Model<StateWithFreeCounts> {
   const sorted = usedRevisions.toSorted((a, b) => a - b);
-  /** The number of revisions up to this one that no known operation has created. */
+  /** The number of free revisions up to and including this one. */
   const freeUpTo = (revision: number): number => {
     let [low, high] = [0, sorted.length];
     while (low < high) {
@@ -146,20 +149,20 @@ export function withFreeRevisions(model: Model, usedRevisions: readonly number[]
   const keyOf = (state: unknown): string => model.key?.(state) ?? canonical(state);
   const partsOf = (f: string, args: unknown): readonly string[] => model.parts?.(f, args) ?? [''];
   const withFreeCount = (
-    freeCounts: StateWithGaps['freeCounts'],
+    freeCounts: StateWithFreeCounts['freeCounts'],
     parts: readonly string[],
     count: number,
-  ): StateWithGaps['freeCounts'] => {
+  ): StateWithFreeCounts['freeCounts'] => {
     const next = new Map(freeCounts);
     for (const part of parts) next.set(part, count);
     return next;
   };
   const afterUnknownChange = (
-    { state, freeCounts }: StateWithGaps,
+    { state, freeCounts }: StateWithFreeCounts,
     next: unknown,
     f: string,
     args: unknown,
-  ): StateWithGaps => {
+  ): StateWithFreeCounts => {
     if (keyOf(next) === keyOf(state)) return { state, freeCounts };
     const parts = partsOf(f, args);
     const count = Math.max(...parts.map((part) => freeCounts.get(part) ?? 0)) + 1;

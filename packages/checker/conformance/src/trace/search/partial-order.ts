@@ -38,16 +38,16 @@ export function searchPartial(
   const { patience: strategyThreshold = defaultStrategyThreshold, maxFrontier = defaultMaxFrontier } =
     options;
   const pairs = starts.map((state) => Int32Array.from([...from, state]));
-  const moves = new PartialOrderSuccessors(events);
+  const successors = new PartialOrderSuccessors(events);
   const search = (): PartialResult => {
-    const depthFirstResult = searchDepthFirst(moves, pairs, Math.min(strategyThreshold, maxFrontier));
+    const depthFirstResult = searchDepthFirst(successors, pairs, Math.min(strategyThreshold, maxFrontier));
     if (depthFirstResult !== undefined) return depthFirstResult;
     const commute = commutativity(matcher, starts, [...new Set(kinds.flat())]);
     const reduced = new PartialOrderSuccessors(events, commute && stubbornSets(events, commute));
     const beamResult = searchByLevels(reduced, pairs, options, createBeamFilter(order));
     return beamResult.end === undefined ? searchByLevels(reduced, pairs, options) : beamResult;
   };
-  return withLimitLocation(order.logs[0]?.[0]?.place, () => moves.maxCutSize, search);
+  return withLimitLocation(order.logs[0]?.[0]?.place, () => successors.maxCutSize, search);
 }
 
 /**
@@ -72,7 +72,7 @@ export function maximalCuts(
 
 /**
  * Returns the maximal elements of a set of distinct cuts, largest first. Ties go to the cut with fewer events of the
- * first process.
+ * first process for which the two differ.
  *
  * @throws InputError `limit` if time runs out
  */
@@ -107,16 +107,16 @@ interface StackFrame {
  * @returns undefined if more than `maxPairs` pairs are needed
  */
 function searchDepthFirst(
-  moves: PartialOrderSuccessors,
+  successors: PartialOrderSuccessors,
   starts: readonly Int32Array[],
   maxPairs: number,
 ): PartialResult | undefined {
-  const { processCount: width } = moves;
+  const { processCount: width } = successors;
   const pairs = new TupleTable(width + 1);
   const parents = new IntList();
   const deadEnds: number[] = [];
   const stack: StackFrame[] = [];
-  const priorities = prioritiesOf(moves.order);
+  const priorities = prioritiesOf(successors.order);
   let end: number | undefined;
   /** Adds a pair if it is new. A cut that contains every event ends the search. */
   const add = (pair: Int32Array, parent: number): void => {
@@ -124,14 +124,14 @@ function searchDepthFirst(
     const id = pairs.add(pair);
     if (pairs.size === before) return;
     parents.push(parent);
-    if (moves.size(pair) === moves.eventCount) {
+    if (successors.size(pair) === successors.eventCount) {
       end = id;
       return;
     }
     const priority = (process: number): number =>
       (priorities[process] as readonly number[])[pair[process] as number] as number;
     // The last entry is tried first, so it is the event that seems to have happened first.
-    const untried = moves.candidates(pair).toSorted((a, b) => priority(b) - priority(a));
+    const untried = successors.candidates(pair).toSorted((a, b) => priority(b) - priority(a));
     stack.push({ id, untried, hasSuccessor: false });
   };
   const walkTo = (last: number, maxSteps: number = Number.POSITIVE_INFINITY): Walk => {
@@ -166,7 +166,7 @@ function searchDepthFirst(
     }
     for (let i = 0; i < pair.length; i++) pair[i] = pairs.at(id, i);
     const next: Int32Array[] = [];
-    moves.forEachSuccessor(pair, process, (target) => next.push(target.slice()));
+    successors.forEachSuccessor(pair, process, (target) => next.push(target.slice()));
     // Add them in reverse, so that the first successor ends up on top of the stack. This favours stuttering steps.
     for (const target of next.toReversed()) add(target, id);
     if (end !== undefined) break;
@@ -231,34 +231,35 @@ function createBeamFilter(order: EventOrder): (level: TupleTable) => TupleTable 
  * @throws InputError `limit` if a level is too large or time runs out
  */
 function searchByLevels(
-  moves: PartialOrderSuccessors,
+  successors: PartialOrderSuccessors,
   starts: readonly Int32Array[],
   options: SearchOptions,
   filterLevel: (level: TupleTable) => TupleTable = (level) => level,
 ): PartialResult {
   const maxFrontier = options.maxFrontier ?? defaultMaxFrontier;
-  const place = moves.order.logs[0]?.[0]?.place;
-  const pair = new Int32Array(moves.processCount + 1);
+  const place = successors.order.logs[0]?.[0]?.place;
+  const pair = new Int32Array(successors.processCount + 1);
   const deadEnds: SearchNode[] = [];
   let visited = 0;
-  let level = new TupleTable(moves.processCount + 1);
+  let level = new TupleTable(successors.processCount + 1);
   for (const start of starts) level.add(start);
   while (level.size > 0) {
-    const next = new TupleTable(moves.processCount + 1);
+    const next = new TupleTable(successors.processCount + 1);
     for (let row = 0; row < level.size; row++) {
       for (let i = 0; i < pair.length; i++) pair[i] = level.at(row, i);
       if ((++visited & 255) === 0 && options.expired?.() === true)
-        throw timeoutError(moves.size(pair), place);
-      const chosen = moves.selectProcesses(pair);
-      for (const process of chosen) moves.forEachSuccessor(pair, process, (reached) => next.add(reached));
+        throw timeoutError(successors.size(pair), place);
+      const chosen = successors.selectProcesses(pair);
+      for (const process of chosen)
+        successors.forEachSuccessor(pair, process, (reached) => next.add(reached));
       if (chosen.length > 0) continue;
-      const cut = Array.from(pair.subarray(0, moves.processCount));
-      const node = { cut, state: pair[moves.processCount] as number, walk: () => undefined };
-      if (moves.size(pair) === moves.eventCount) return { end: node, deadEnds: [], visited };
+      const cut = Array.from(pair.subarray(0, successors.processCount));
+      const node = { cut, state: pair[successors.processCount] as number, walk: () => undefined };
+      if (successors.size(pair) === successors.eventCount) return { end: node, deadEnds: [], visited };
       deadEnds.push(node);
     }
     if (next.size > maxFrontier) {
-      const message = `the search frontier exceeds ${maxFrontier} (cut, state) pairs after ${moves.size(pair) + 1} of ${moves.eventCount} events. Increase --max-frontier, or log more actions or state.`;
+      const message = `the search frontier exceeds ${maxFrontier} (cut, state) pairs after ${successors.size(pair) + 1} of ${successors.eventCount} events. Increase --max-frontier, or log more actions or state.`;
       throw limitError(message, place);
     }
     level = filterLevel(next);

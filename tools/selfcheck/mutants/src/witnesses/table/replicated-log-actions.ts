@@ -65,7 +65,7 @@ export const replicatedLogActions: readonly StateWitness[] = [
     'In the small models, the first of two promises always reports at least as many compacted slots as the second.',
     [
       {
-        title: 'Forgotten is true if only the second member of a quorum has compacted the slot',
+        title: 'Forgotten is true even if only the second member of a quorum has compacted the slot',
         module: 'ReplicatedLog',
         call: 'Forgotten(1, {a1, a2}, 1)',
         state: {
