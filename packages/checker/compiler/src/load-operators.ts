@@ -27,11 +27,11 @@ function internAll(parameters: readonly TlaValue[]): readonly ConcreteValue[] {
 
 /** Returns a function that looks up an operator by name. */
 export function createOperators(
-  codes: readonly OperatorCode[],
+  generatedOperators: readonly OperatorCode[],
   getMemoizer: () => Memoizer,
   withTable: WithTable,
 ): Engine['operator'] {
-  const byName = new Map(codes.map((code) => [code.name, code]));
+  const byName = new Map(generatedOperators.map((code) => [code.name, code]));
   /** An operator without parameters has one memo table, shared by all conjunctions that contain the operator. */
   const shared = new Map<OperatorCode, BoundOperator['evaluate']>();
   const sharedEvaluator = (code: OperatorCode): BoundOperator['evaluate'] =>

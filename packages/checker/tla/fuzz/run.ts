@@ -37,7 +37,7 @@ function corpus(): ReadonlyMap<Target, readonly Uint8Array[]> {
         target,
         [
           ...samples.filter((bytes) => bytes.length < 5000),
-          ...target.texts.map((text) => encoder.encode(text)),
+          ...target.inlineSeeds.map((text) => encoder.encode(text)),
         ],
       ];
     }),

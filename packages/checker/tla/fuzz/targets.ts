@@ -23,9 +23,9 @@ import { parseJson } from '../src/text/json-scanner.js';
 /** A fuzz target: a parser and its seed corpus. */
 export interface Target {
   readonly name: string;
-  /** Selects the seed files in `fixtures/` by name. `texts` holds additional seeds. */
+  /** Selects the seed files in `fixtures/` by name. */
   readonly fixturePattern: RegExp;
-  readonly texts: readonly string[];
+  readonly inlineSeeds: readonly string[];
   /** Parses an input. Any exception other than an InputError is a failure, including a violated round-trip property. */
   read(chunks: readonly (Uint8Array | string)[], text: string): Promise<void> | void;
 }
@@ -53,13 +53,13 @@ export const targets: readonly Target[] = [
   {
     name: 'value',
     fixturePattern: /^$/u,
-    texts: values,
+    inlineSeeds: values,
     read: (_, text) => checkRoundTrip(parseValue(text, { file: 'x', line: 3 })),
   },
   {
     name: 'state',
     fixturePattern: /^$/u,
-    texts: [
+    inlineSeeds: [
       `/\\ x = ${values[0]}\n/\\ y = ${values[1]}`,
       `x = ${values[2]}`,
       '/\\ m = { 1,\n  2 }\n/\\ s = "\\\\/"',
@@ -80,7 +80,7 @@ export const targets: readonly Target[] = [
   {
     name: 'dot',
     fixturePattern: /\.dot$/u,
-    texts: [],
+    inlineSeeds: [],
     async read(chunks) {
       const read = stateReader();
       await readDot(
@@ -96,7 +96,7 @@ export const targets: readonly Target[] = [
   {
     name: 'dump',
     fixturePattern: /\.dump$/u,
-    texts: [],
+    inlineSeeds: [],
     async read(chunks) {
       const read = stateReader();
       await readDump(chunks, { state: (text, _, place) => void read(text, place) });
@@ -105,7 +105,7 @@ export const targets: readonly Target[] = [
   {
     name: 'printed',
     fixturePattern: /\.out$/u,
-    texts: values.map((value) => `<<${value}, 1>>\n`),
+    inlineSeeds: values.map((value) => `<<${value}, 1>>\n`),
     async read(chunks) {
       const read = tupleReader();
       const lines: [text: string, value: TlaValue][] = [];
@@ -125,7 +125,7 @@ export const targets: readonly Target[] = [
   {
     name: 'transitions',
     fixturePattern: /\.out$/u,
-    texts: [],
+    inlineSeeds: [],
     async read(chunks) {
       await readTransitions(chunks, { state: () => undefined, step: () => undefined });
     },
@@ -133,7 +133,7 @@ export const targets: readonly Target[] = [
   {
     name: 'config',
     fixturePattern: /\.cfg$/u,
-    texts: [
+    inlineSeeds: [
       'CONSTANTS A = {a, "b"} B <- [M] C (* x (* y *) *)\nINVARIANTS I J \\* k\nCHECK_DEADLOCK FALSE SYMMETRY S',
     ],
     read: (_, text) => Object.values(parseConfig(text, 'x.cfg').constants).forEach(checkRoundTrip),
@@ -141,7 +141,7 @@ export const targets: readonly Target[] = [
   {
     name: 'error-trace',
     fixturePattern: /\.json$/u,
-    texts: [],
+    inlineSeeds: [],
     read(_, text) {
       for (const { values: state } of parseErrorTrace(text).states) {
         for (const json of Object.values(state)) resembles([1, 'a', [true]], json);
@@ -151,7 +151,7 @@ export const targets: readonly Target[] = [
   {
     name: 'json',
     fixturePattern: /\.json$/u,
-    texts: values.map((value) => JSON.stringify(toJson(parseValue(value)))),
+    inlineSeeds: values.map((value) => JSON.stringify(toJson(parseValue(value)))),
     read(_, text) {
       const value = fromJson(parseJson(text));
       checkRoundTrip(value);

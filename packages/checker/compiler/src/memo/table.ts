@@ -59,11 +59,11 @@ export class MemoTable {
     const width = this.#keyWidth;
     const slots = this.#slots;
     if (width > maxShortKeyWords || width === 0) return slots[this.#offsetOf(states, at)] as number;
-    const fields = this.#keyLayout;
-    const a = keyWord(fields, 0, states, at);
-    const b = keyWord(fields, 1, states, at);
-    const c = keyWord(fields, 2, states, at);
-    const d = keyWord(fields, 3, states, at);
+    const layout = this.#keyLayout;
+    const a = keyWord(layout, 0, states, at);
+    const b = keyWord(layout, 1, states, at);
+    const c = keyWord(layout, 2, states, at);
+    const d = keyWord(layout, 3, states, at);
     for (
       let slot = finalizeHash(hashTerm(a, 0) + hashTerm(b, 1) + hashTerm(c, 2) + hashTerm(d, 3));
       ;
@@ -93,15 +93,15 @@ export class MemoTable {
   /** The offset of the slot that holds a state's key, or of a free slot if the key is absent. */
   #offsetOf(states: Int32Array, at: number): number {
     const width = this.#keyWidth;
-    const fields = this.#keyLayout;
+    const layout = this.#keyLayout;
     const slots = this.#slots;
     let hash = 0;
-    for (let i = 0; i < width; i++) hash = (hash + hashTerm(keyWord(fields, i, states, at), i)) | 0;
+    for (let i = 0; i < width; i++) hash = (hash + hashTerm(keyWord(layout, i, states, at), i)) | 0;
     for (let slot = finalizeHash(hash); ; slot++) {
       const offset = (slot & this.#slotMask) * (width + 1);
       if (slots[offset] === 0) return offset;
       let i = 0;
-      while (i < width && slots[offset + 1 + i] === keyWord(fields, i, states, at)) i++;
+      while (i < width && slots[offset + 1 + i] === keyWord(layout, i, states, at)) i++;
       if (i === width) return offset;
     }
   }
@@ -125,13 +125,13 @@ export class MemoTable {
   }
 }
 
-function keyWord(fields: Int32Array, index: number, states: Int32Array, at: number): number {
-  return (states[at + (fields[2 * index] as number)] as number) & (fields[2 * index + 1] as number);
+function keyWord(layout: Int32Array, index: number, states: Int32Array, at: number): number {
+  return (states[at + (layout[2 * index] as number)] as number) & (layout[2 * index + 1] as number);
 }
 
 /**
- * The contribution of one key word to the hash, which is 0 for a zero word. A variable's bit field might lie entirely in the high bits of a word, and
- * multiplication alone would not spread those.
+ * The contribution of one key word to the hash. A zero word contributes 0. A variable's bit field might lie entirely in
+ * the high bits of a word, and multiplication alone would not spread those.
  */
 function hashTerm(word: number, index: number): number {
   const product = Math.imul(word ^ (word >>> 16), 0x9e3779b1);

@@ -67,16 +67,16 @@ async function findMissedConfiguration(
 
 async function startInstance(
   state: ReconfigurationState,
-  { number, ...next }: InstanceSetup,
+  { number, ...setup }: InstanceSetup,
 ): Promise<MemberInstance> {
   const nextInstance = createDeferred<MemberInstance | undefined>();
   const running = await runConfiguration({
     ...state,
-    ...next,
+    ...setup,
     configuration: number,
     freeBytes: () => state.disk.freeBytes(),
     fail: (error) => {
-      if (!isRejectedEmptyNode(state, next.store, error)) state.fail(error);
+      if (!isRejectedEmptyNode(state, setup.store, error)) state.fail(error);
     },
     // The stop command may execute during recovery, before `instance` is assigned.
     onStopExecuted: (index, bytes) =>
@@ -112,7 +112,7 @@ function isRejectedEmptyNode(
 /**
  * Starts any configuration other than the first.
  *
- * @param isNew whether this configuration's store is being created, and so cannot be a stale copy
+ * @param isNew whether this configuration's on-disk log is being created, and so cannot be a stale copy
  */
 export async function startLaterConfiguration(
   state: ReconfigurationState,
@@ -126,7 +126,7 @@ export async function startLaterConfiguration(
   const cluster = toCluster(configuration, state.members.cluster.name);
   if (transport.next === undefined)
     throw new RuntimeError('transport', "This log's transport does not support membership changes.");
-  const next = transport.next({
+  const nextTransport = transport.next({
     cluster,
     addresses: addressesOf(members),
     logConfiguration: `${number} ${configuration.identity}`,
@@ -148,7 +148,7 @@ export async function startLaterConfiguration(
     state.replayed = [
       ...(await replaySealedLog(disk, previousNumber, { id: options.id, cluster, applyStream })),
     ];
-  return startInstance(state, { cluster, number, transport: next, store, isNew });
+  return startInstance(state, { cluster, number, transport: nextTransport, store, isNew });
 }
 
 function addressesOf(members: Configuration['members']): Readonly<Record<NodeId, Address>> {

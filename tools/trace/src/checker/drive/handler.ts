@@ -23,7 +23,7 @@ import { driveText } from './text.js';
  *
  * @param command the program and its arguments; empty with --roles
  * @returns the exit code: 1 if the implementation diverges, else 0
- * @throws InputError if there is no state graph, or the program does not follow the adapter protocol
+ * @throws InputError if there is no state graph, or the program does not follow the drive protocol
  */
 export async function driveCommand(
   openProject: () => Promise<Project>,

@@ -165,7 +165,7 @@ async function readCertificate(project: Project, entry: ModelEntry): Promise<Com
   const file = certificateFile(project, entry.name);
   const advice = `run "synod certificate ${entry.name} --tlc --write"`;
   const text = await readFile(file, 'utf8').catch((cause: unknown) => {
-    const message = `${entry.name} has neither an export nor a certificate: ${advice}, or check it with --tlc`;
+    const message = `${entry.name} has no certificate: ${advice}, or use "synod check ${entry.name} --tlc"`;
     throw new InputError('no-certificate', message, { file }, { cause });
   });
   const certificate = parse(text, file);
