@@ -8,8 +8,8 @@ export interface ResolvedTiming {
    */
   readonly electionTimeout: { readonly min: number; readonly max: number };
   /**
-   * The minimum election timeout until the member first hears from a leader or candidate (default:
-   * `electionTimeout`). It lets a cluster with a long timeout start quickly.
+   * The minimum election timeout until the member first hears from a leader or candidate; the maximum is twice
+   * this value. It lets a cluster with a long timeout start quickly. If it is unset, `electionTimeout` applies.
    */
   readonly startup?: number;
   /** The retransmission interval for unacknowledged messages. */

@@ -27,7 +27,7 @@ export function boundariesOf(
 }
 
 /**
- * Checks each transition from one configuration to the next against Members.tla, and returns one report per transition.
+ * Checks each membership change against Members.tla, and returns one report per change.
  *
  * @param configurations configurations whose runs all conform
  */

@@ -13,6 +13,7 @@ import type * as Services from '@synod/services';
 import type * as Trace from '@synod/trace';
 import { packageDir } from '../packages.mjs';
 
+/** The root directory of this repository. */
 export const thisClone: string = resolve(import.meta.dirname, '../../../..');
 
 interface Packages {

@@ -13,7 +13,7 @@ import { analyzeImpact, type Reach } from './reach.js';
 
 /**
  * Lists all mutants of the transcriptions (the TypeScript versions of the TLA+ modules). Applies every mutation operator
- * wherever it fits, and adds the definition-specific mutations. The mutants are ordered by module, file and position.
+ * at every matching site, and adds the definition-specific mutations. The mutants are ordered by module, file and position.
  *
  * @throws InputError if a transcription has not been built
  */

@@ -32,7 +32,7 @@ export interface Planner extends PlannerInput {
 
 /** The planner's state on one path through a plan. */
 export interface PlanPath {
-  /** The variables that are certain to be assigned, in ascending order. */
+  /** The definitely assigned variables, in ascending order. */
   readonly assigned: ReadonlySet<number>;
   /**
    * The variables that only some of the merged paths assign, each with a run-time Boolean that is true if it has a value.

@@ -159,7 +159,7 @@ async function open(
         await snapshots.close();
         await wal.close();
       } finally {
-        await purger.done();
+        await purger.close();
         await release();
       }
     },

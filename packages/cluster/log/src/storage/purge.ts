@@ -69,7 +69,8 @@ async function truncateGradually(disk: LogDisk, path: string, isUrgent: () => bo
  */
 export function createPurger(logDir: LogDirectory): {
   readonly remove: (select: (files: LogFiles) => readonly string[]) => void;
-  readonly done: () => Promise<void>;
+  /** Waits for the pending removals, which from now on unlink files without truncating them. */
+  readonly close: () => Promise<void>;
 } {
   const queue = createSerialQueue();
   let isClosing = false;
@@ -86,7 +87,7 @@ export function createPurger(logDir: LogDirectory): {
       const deadline = performance.now() + maxPurgeMs;
       void queue.run(() => run(select, deadline));
     },
-    done() {
+    close() {
       isClosing = true;
       return queue.run(async () => {});
     },

@@ -230,8 +230,7 @@ class ClusterValidation {
     if (reports.length === 0) return [inconclusive([], 'no member has written a trace.')];
     const all = [...reports, ...reconfigurationReports(coveredBoundaries(retired))];
     if (reports.some(({ covered }) => covered?.slots !== undefined)) return all;
-    const reason =
-      'the traces of all members have no slot in common yet: write to the store, and validate again.';
+    const reason = "no slot is covered by every member's trace yet: write to the store, and validate again.";
     return all.map((report) =>
       report.verdict === 'conforms' ? { ...report, verdict: 'could not tell', reason } : report,
     );

@@ -36,7 +36,7 @@ interface TestRun extends SingleDecreeTestOptions {
   readonly random: Random;
   readonly history: History;
   readonly findings: Findings;
-  /** The Paxos instances that have been decided. */
+  /** The Paxos instances of the completed rounds. */
   readonly instances: string[];
 }
 
@@ -235,7 +235,7 @@ async function request(
       const response = await (value === undefined ? client.query(instance) : client.propose(instance, value));
       return response.type === 'chosen' ? response.val : null;
     } catch (error) {
-      // For example, the node is down.
+      // The request failed, for example because the node is down.
       if (error instanceof RuntimeError) return undefined;
       throw error;
     } finally {

@@ -15,7 +15,8 @@ export interface DetachedLeaseClient {
    */
   grant(ttl: number, options?: { readonly id?: string | undefined }): Promise<string>;
   /**
-   * Restarts the lease's TTL. Like `revoke` and `timeToLive`, it fails with `lease-not-found` if the lease has ended.
+   * Restarts the lease's TTL. Like `revoke` and `timeToLive`, it fails with `lease-not-found` if the lease has expired
+   * or been revoked.
    */
   renew(id: string): Promise<void>;
   revoke(id: string): Promise<void>;
