@@ -73,9 +73,9 @@ export interface SearchResult {
 /** A state in the valence graph. Its valence is the set of values that can still be decided from it. */
 export interface ValenceNode {
   /** The id of the state. */
-  readonly to: number;
+  readonly id: number;
   /** The ids of its predecessors in the previous level of the graph. */
-  readonly from: readonly number[];
+  readonly predecessors: readonly number[];
   /** The step labels on a path from the root of the graph to this state. */
   readonly labels: readonly string[];
   readonly valence: readonly string[];

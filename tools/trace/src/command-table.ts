@@ -41,7 +41,7 @@ export const summaries = {
     kv: 'read and write keys',
     lock: 'run a command while holding a distributed lock',
     locks: 'show lock holders, waiters and leaders, or break a lock',
-    var: 'read and set a shared variable',
+    var: 'read and write a replicated variable',
     backup: 'back up a store to a file',
     restore: 'create a new cluster from a backup',
     'import-etcd': 'create a new cluster from a running etcd',

@@ -23,7 +23,7 @@ export function ValenceGraph({ levels, values, onSelect }: ValenceGraphProps): J
   ];
   const positions = new Map(
     levels.flatMap((level, column) =>
-      level.map((node, index) => [node.to, position(column, index)] as const),
+      level.map((node, index) => [node.id, position(column, index)] as const),
     ),
   );
   return (
@@ -35,7 +35,7 @@ export function ValenceGraph({ levels, values, onSelect }: ValenceGraphProps): J
         role="group"
         aria-label="Reachable states"
       >
-        {levels.flat().flatMap(({ to: stateId, from: predecessors }) =>
+        {levels.flat().flatMap(({ id: stateId, predecessors }) =>
           predecessors.map((predecessor) => {
             const [start, end] = [positions.get(predecessor), positions.get(stateId)];
             return (
@@ -44,14 +44,14 @@ export function ValenceGraph({ levels, values, onSelect }: ValenceGraphProps): J
           }),
         )}
         {levels.flat().map((node) => {
-          const [x, y] = positions.get(node.to) ?? [0, 0];
+          const [x, y] = positions.get(node.id) ?? [0, 0];
           const text =
             node.valence.length === 0
               ? 'no value can be decided'
               : `${node.valence.join(' or ')} can be decided`;
           return (
             <a
-              key={node.to}
+              key={node.id}
               href="#"
               // The graph has one tab stop. The arrow keys reach the other nodes.
               tabindex={node === levels[0]?.[0] ? 0 : -1}

@@ -141,24 +141,24 @@ export class ModelSession {
   valenceLevels(start: number): readonly (readonly ValenceNode[])[] | undefined {
     const valence = (state: number): readonly string[] => this.valences([state])?.[0] ?? [];
     if (this.valences([start]) === undefined) return undefined;
-    const levels: ValenceNode[][] = [[{ to: start, from: [], labels: [], valence: valence(start) }]];
+    const levels: ValenceNode[][] = [[{ id: start, predecessors: [], labels: [], valence: valence(start) }]];
     const seen = new Set([start]);
     for (let depth = 0; depth < 3; depth++) {
-      const level = new Map<number, { from: number[]; labels: readonly string[] }>();
+      const level = new Map<number, { predecessors: number[]; labels: readonly string[] }>();
       for (const node of levels.at(-1) ?? []) {
-        for (const { label, to } of this.#stepsFrom(node.to)) {
+        for (const { label, to } of this.#stepsFrom(node.id)) {
           const existing = level.get(to);
-          if (existing !== undefined) existing.from.push(node.to);
+          if (existing !== undefined) existing.predecessors.push(node.id);
           else if (!seen.has(to) && level.size < maxStatesPerLevel)
             level.set(to, {
-              from: [node.to],
-              labels: [...node.labels, this.#pathSegment(node.to, label, to)],
+              predecessors: [node.id],
+              labels: [...node.labels, this.#pathSegment(node.id, label, to)],
             });
         }
       }
       if (level.size === 0) break;
       for (const to of level.keys()) seen.add(to);
-      levels.push(Array.from(level, ([to, node]) => ({ to, ...node, valence: valence(to) })));
+      levels.push(Array.from(level, ([id, node]) => ({ id, ...node, valence: valence(id) })));
     }
     return levels;
   }

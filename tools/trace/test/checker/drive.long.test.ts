@@ -16,7 +16,7 @@ describe('synod drive', () => {
     expect(stderr).toBe('');
     expect(status).toBe(0);
     expect(stdout).toMatch(/^Paxos \(MCPaxosTiny\): conforms\n/);
-    expect(stdout).toContain('8 at random; reproduce with --random 8 --seed 3 --length 30');
+    expect(stdout).toContain('8 generated at random; reproduce with --random 8 --seed 3 --length 30');
     expect(stdout).toMatch(/ 240 executed, covering \d+ of 22,994 transitions/);
     expect((await drive(randomOptions)).stdout).toBe(stdout);
   });

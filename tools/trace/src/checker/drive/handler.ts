@@ -129,7 +129,7 @@ function chooseBehaviours(model: Model, options: DriveCommandOptions): Behaviour
   }
   const seed = options.seed ?? randomInt(2 ** 31);
   const length = options.length ?? defaultRandomLength;
-  const description = `at random; reproduce with --random ${random} --seed ${seed} --length ${length}`;
+  const description = `generated at random; reproduce with --random ${random} --seed ${seed} --length ${length}`;
   return { behaviours: randomBehaviours(model, random, seed, length), count: random, description, seed };
 }
 

@@ -12,16 +12,16 @@ get <name>  print a variable's value
 synod var get color
 
 set <name> <value>  set a variable's value
---absent  only if the variable is unset
+--absent  set the value only if the variable is unset
 synod var set color blue
 
 compare-and-set <name> <expected> <value>  set the value if it currently equals the expected value
 synod var compare-and-set color blue green
 
-propose <name> <value>  propose a write-once value and print the decided value, which may be an earlier proposal
+propose <name> <value>  propose a write-once value and print the chosen value, which may be an earlier proposal
 synod var propose captain ann
 
-query <name>  print the decided value of a write-once variable
+query <name>  print the chosen value of a write-once variable
 synod var query captain`;
 
 export function addVar(variable: Command, run: CommandRunner): void {

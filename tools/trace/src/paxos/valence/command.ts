@@ -2,7 +2,7 @@ import { type CommandDefinition, defineCommand } from '../../terminal/define-com
 
 export const addValence: CommandDefinition = defineCommand(
   `
-Analyse the valence of a consensus algorithm: find the bivalent states, from which several values can still be decided, and the critical states, in which one process's next step determines the value. If that process crashes, the others wait forever.
+Analyse the valence of a consensus algorithm: find the bivalent states, from which several values can still be decided, and the critical states, in which one process's next step determines the value. It also checks whether the others can decide without that process.
 <model>                a specification (NAME.tla) or a bundled model
 --cfg <file>           the cfg file with the constants (default: NAME.cfg next to NAME.tla)
 --decided <name>       the definition that gives the set of decided values (default: Answers, chosen or V!chosen)
