@@ -9,8 +9,8 @@ import {
   spaceName,
 } from './search/bind.js';
 import { Matcher } from './search/matcher.js';
-import type { PartiallyOrderedEvents } from './search/partial-moves.js';
 import { maximalCuts, searchPartial } from './search/partial-order.js';
+import type { PartiallyOrderedEvents } from './search/partial-order-successors.js';
 import {
   type Cut,
   cutSize,

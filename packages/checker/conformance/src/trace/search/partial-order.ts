@@ -2,7 +2,7 @@ import { IntList, TupleTable } from '@synod/spec';
 import { getOrCreate } from '../../memoize.js';
 import type { EventOrder } from '../order.js';
 import type { TraceEvent } from '../trace.js';
-import { type PartiallyOrderedEvents, PartialOrderSuccessors } from './partial-moves.js';
+import { type PartiallyOrderedEvents, PartialOrderSuccessors } from './partial-order-successors.js';
 import {
   type Cut,
   cutSize,

@@ -1,5 +1,5 @@
 import type { Matcher } from './matcher.js';
-import type { PartiallyOrderedEvents, StubbornSetSelector } from './partial-moves.js';
+import type { PartiallyOrderedEvents, StubbornSetSelector } from './partial-order-successors.js';
 
 /** The budget, in (event kind, state) lookups, for enumerating the states in which commutativity is checked. */
 const maxReachabilityLookups = 5_000_000;
