@@ -41,11 +41,12 @@ export class MultisetTable {
     return next;
   }
 
+  /** Removes all occurrences of a member. */
   without(multiset: number, member: number): number {
     return this.#intern(this.members(multiset).filter((element) => element !== member));
   }
 
-  /** Whether this multiset is a subset of the other, counting multiplicities. */
+  /** Whether `multiset` is a subset of `other`, counting multiplicities. */
   isSubset(multiset: number, other: number): boolean {
     if (multiset === other || multiset === this.empty) return true;
     const larger = this.members(other);

@@ -116,7 +116,7 @@ function createEndedRetention({
       if (first === undefined || (currentTick - first.at) * tickMs <= endedRetentionMs) return [];
       const endedIds = [...ended.keys()];
       const forgettable = endedIds.slice(0, endedIds.indexOf(first.last) + 1);
-      // Sessions beyond the batch limit are returned on the next tick.
+      // Keep the sample until all its sessions are forgotten, so that a later call returns those beyond the batch limit.
       if (forgettable.length === 0) samples = samples.slice(1);
       return forgettable.slice(0, maxForgottenPerEntry);
     },
