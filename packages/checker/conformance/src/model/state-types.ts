@@ -104,7 +104,8 @@ function sequenceTypes(shapes: readonly Shape[], hasFunctions: boolean): readonl
   if (otherLengths.length === 0 && length === 0 && hasFunctions) return ['readonly []'];
   if (otherLengths.length === 0 && length <= maxTupleLength) {
     const columns = Array.from({ length }, (_, i) => sequences.map(([, positions]) => positions[i] as Shape));
-    // Infer a tuple only if the elements differ in kind. Otherwise programs use arrays, which are not assignable to tuples.
+    // Infer a tuple only if the elements differ in kind. For elements of one kind, programs use arrays, which are
+    // not assignable to tuples.
     if (new Set(columns.map(kinds)).size > 1) return [`readonly [${columns.map(shapeType).join(', ')}]`];
   }
   return [`ReadonlyArray<${shapeType(sequences.flatMap(([, positions]) => positions))}>`];

@@ -54,7 +54,7 @@ async function compare(
   const { graph, tlc, except = [], source, onProgress, file, cfg } = options;
   onProgress?.('compiling the specification');
   // The two sides are the TLA+ module and the TypeScript specification. A TLC export has no values for refinement
-  // mappings, so they are exposed only without one.
+  // mappings, so the mappings are exposed only if no export is given.
   const sides = await loadComparisonSides(specification, options, {
     exposesMappings: tlc === undefined,
     source,

@@ -82,7 +82,7 @@ class Http1Exchange extends Exchange {
       const { socket, exchanges, port } = this.connection;
       if (exchanges.size === maxPipelined) socket.resume();
       if (request.complete || socket.destroyed) return;
-      // Node discards the rest of the body for as long as the client keeps sending.
+      // Node would keep discarding the rest of the body for as long as the client sends it, so limit the time.
       const timer = setTimeout(() => socket.destroy(), port.limits.receiveTimeoutMs).unref();
       request.once('end', () => clearTimeout(timer));
     });
