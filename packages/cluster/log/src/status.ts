@@ -22,13 +22,13 @@ export interface MemberStatus {
   /** The member's heartbeat interval and minimum election timeout. Earlier versions do not report them. */
   readonly heartbeatIntervalMs?: number;
   readonly electionTimeoutMs?: number;
-  /** The members with which the identity handshake must complete before this one participates, if any. */
+  /** The members, comma-separated, with which the identity handshake must complete before this one participates, if any. */
   readonly waitsFor?: string;
   /** Set while the member is paused, because the application is too far behind or the disk is nearly full. */
   readonly paused?: true;
   /** Set while the member's disk is nearly full. The member does not participate as long as the others form a quorum without it. */
   readonly full?: true;
-  /** Set while too few members have free disk space. Only writes that free space should be accepted. */
+  /** Set while too few members have free disk space. Only writes that cannot grow the state should be accepted. */
   readonly short?: true;
   /**
    * The highest WAL record version that all members are known to support: 2 enables membership changes, 3 service

@@ -39,7 +39,7 @@ export function invalidConstantsCode(): string {
 
 export function paxos(): string {
   const { graph } = explore(instantiate(Paxos, paxosConstants));
-  return `${graph.size} states, ${graph.targets.length} steps, ${depth(shortestPaths(graph))} deep`;
+  return `${graph.size} states, ${graph.targets.length} transitions, depth ${depth(shortestPaths(graph))}`;
 }
 
 /** The value that is chosen in some state of Voting. */
@@ -65,7 +65,7 @@ export async function compiler(): Promise<string> {
   const { engine } = compileModel({ modules, root: 'Flip', config: parseConfig('INIT Start NEXT Flip') });
   const { distinct, generated } = await exploreEngine(engine);
   const conjuncts = explained.holds ? [] : explained.conjuncts.map((conjunct) => conjunct.text);
-  return `${conjuncts.join(', ')}; ${distinct} states of ${generated} generated`;
+  return `${conjuncts.join(', ')}; ${generated} states generated, ${distinct} distinct`;
 }
 
 /** Checks the TypeScript version of `Flip` against a correct TLC state graph and an incorrect one. */

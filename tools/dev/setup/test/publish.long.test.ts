@@ -108,10 +108,10 @@ describe('in an empty project', () => {
     expect(output.trimEnd().split('\n')).toEqual([
       'tla: [acc |-> {1, 2}, bal |-> 0]; assumption',
       'tla/node: 2 states; error: Invariant Inv is violated.',
-      'paxos: 25 states, 81 steps, 9 deep',
+      'paxos: 25 states, 81 transitions, depth 9',
       'voting: {v1}',
       'liveness: holds, refuted',
-      "compiler: x' = 1 - x; 2 states of 3 generated",
+      "compiler: x' = 1 - x; 3 states generated, 2 distinct",
       'explorer: liveness Passes, 400 states, 2 workers',
       'prover: proved',
       'conformance: true, step step',

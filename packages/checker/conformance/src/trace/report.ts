@@ -16,6 +16,7 @@ export interface TraceReport {
   readonly reason?: string;
   /** The largest ballot number of the model, if `engine` is `model`. */
   readonly ballots?: number;
+  // How the events are ordered: totally, by vector clocks, or by time intervals.
   readonly order: 'total' | 'clock' | 'interval';
   /** The number of events in the trace. */
   readonly events: number;
@@ -77,7 +78,7 @@ export interface InvariantReport {
 export interface DivergenceReport {
   /** The first event that no behaviour matches. */
   readonly first: EventReport;
-  /** The longest matching prefixes, largest first. */
+  /** The longest (maximal) matching prefixes, largest first. With a partial order, there can be several, of different sizes. */
   readonly prefixes: readonly PrefixReport[];
   /** The total number of longest prefixes. If there are very many, not all are explained. */
   readonly prefixCount: number;

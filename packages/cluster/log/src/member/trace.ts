@@ -94,7 +94,7 @@ function checkNoDataLoss(id: string, tracedBallot: number, records: readonly Log
     'lost-data',
     `data loss detected: ${id}'s trace contains ballot ${tracedBallot}, ` +
       `but the highest ballot on its disk is ${storedBallot}, so it could break its promises. ` +
-      'Restore its data directory, or keep it out of the cluster.',
+      'Start it with its original data directory, or keep it out of the cluster.',
   );
 }
 

@@ -1,6 +1,6 @@
 /**
- * Slicing-by-8 tables for the reflected polynomial 1EDC6F41. Table k holds the remainder of each byte followed by k
- * zero bytes.
+ * Slicing-by-8 tables for the polynomial 1EDC6F41 (82F63B78 when reflected). Table k holds the remainder of each byte
+ * followed by k zero bytes.
  */
 const table: Int32Array = new Int32Array(8 * 256);
 for (let byte = 0; byte < 256; byte += 1) {

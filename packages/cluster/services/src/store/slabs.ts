@@ -30,6 +30,7 @@ interface Pin {
 
 /** All cells of a slab have the same size. */
 interface Slab {
+  /** The size of each cell, in bytes. */
   readonly length: number;
   /** A stack of free cells, with `freeCount` entries. */
   readonly free: Uint16Array;
@@ -167,7 +168,7 @@ function unpin(slabs: Slabs, { cells }: Pin): void {
 function addSlab(allocator: Slabs, length: number): number {
   const { buffers, slabs, unusedNumbers, generation } = allocator;
   const number = unusedNumbers.pop() ?? slabs.length;
-  // This message becomes a replicated result, so its wording must not change.
+  // This message becomes a replicated result, so its wording must not change. "Places" means refs.
   if (number >= maxSlabs) throw new RangeError('the store has no room for more than 2 ** 32 places');
   const count = length > maxSharedCellBytes ? 1 : Math.floor(slabBytes / length);
   const free = Uint16Array.from({ length: count }, (_, i) => ((count - 1 - i) * length) / alignment);
