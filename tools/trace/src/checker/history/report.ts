@@ -65,7 +65,7 @@ function inconclusiveReason({ verdict, model }: HistoryResult): string | undefin
   const subject = verdict.key === undefined ? 'the history' : `key ${JSON.stringify(verdict.key)}`;
   return verdict.reason === 'time'
     ? `checking ${subject} timed out; increase --timeout`
-    : `checking ${subject} exceeded the configuration limit; increase --max-configurations`;
+    : `checking ${subject} exceeded the limit on search states; increase --max-configurations`;
 }
 
 /** Formats a result for the terminal. */

@@ -8,11 +8,13 @@ import { type Report, stepLabels } from './report.js';
  * The output of `synod valence --json`. The field names are stable:
  *
  * - `open`: the number of multivalent states; `answered`: how many of those already have a decided value
- * - `settled`: the nearest critical state; `others`: how the other processes decide without the first process in `by`
+ * - `settled`: the nearest critical state; `by`: the processes whose next step determines the decision; `next`: those steps;
+ *   `others`: how the other processes decide without the first process in `by`
  * - `twice`: a path to a state with two decisions
  * - `loop`: a livelock
- * - `withOneMore`: how many critical states remain critical with one more ballot
- * - `repaired`: a variant of the algorithm that does not wait for a slow process, and a run in which it decides two values
+ * - `last`: the model's highest ballot; `withOneMore`: how many critical states remain critical with one more ballot
+ * - `repaired`: a variant of the algorithm that does not wait for a slow process, and a run in which it decides two values;
+ *   `steps`: the path to the first decision; `after`: the path from there to the second
  */
 export function reportJson({
   valenceGraph,

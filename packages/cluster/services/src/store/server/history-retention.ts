@@ -15,7 +15,7 @@ export interface RetentionView {
   readonly status: Pick<ServiceStatus, 'role' | 'ledger' | 'short' | 'space'>;
 }
 
-/** The history that automatic retention keeps however full the store is and, by default, regardless of its age. */
+/** The history that automatic retention keeps even if the store is full. By default, this much history does not expire. */
 const baseHistoryBytes = defaultSettings.historyBytes;
 
 /** Memory and disk space that are not available for data. */
@@ -31,7 +31,7 @@ const samplesPerPeriod = 20;
 export class HistoryRetention {
   /** The store's revision at earlier times, oldest first. After a restart, all history counts as new. */
   readonly #samples: { readonly time: number; readonly revision: number }[] = [];
-  /** The revision that the store had a retention period ago, or earlier. */
+  /** The latest sampled revision that is at least one retention period old. */
   #expiredRevision = 0;
   readonly #memoryBytes: number;
 

@@ -10,7 +10,7 @@ interface LogWitness extends Omit<StateWitness, 'why' | 'test' | 'constants'> {
    * with another mutant (`beneath`).
    */
   readonly title?: string;
-  /** The test file, without `.test.ts` (default: `conjuncts`). */
+  /** The test file, without `.test.ts` (default: `Log/definitions` for Log, otherwise `conjuncts`). */
   readonly file?: string;
   readonly constants?: StateWitness['constants'];
 }
