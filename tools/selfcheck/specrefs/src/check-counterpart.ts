@@ -182,7 +182,9 @@ export interface Problem {
     | 'parameters'
     | 'text'
     | 'nesting'
+    // An invalid `@spec` tag.
     | 'reference'
+    // An invalid or unneeded entry in exceptions.ts.
     | 'exception';
   readonly file: string;
   readonly line: number;

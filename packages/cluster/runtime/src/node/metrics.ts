@@ -55,7 +55,10 @@ export async function prometheus(node: string): Promise<Prometheus> {
     'instances_decided_total',
     'Total number of instances whose chosen value this node has learned.',
   );
-  const messages = counter('messages_total', 'Total number of messages, by type.', ['direction', 'type']);
+  const messages = counter('messages_total', 'Total number of messages, by direction and type.', [
+    'direction',
+    'type',
+  ]);
   const ignored = counter(
     'messages_ignored_total',
     'Total number of messages ignored because of an unknown sender or instance, ' +

@@ -31,7 +31,10 @@ export function isWithin({ from, to }: KeyInterval, key: string): boolean {
   return to === undefined ? key === from : from <= key && key < to;
 }
 
-/** The `rangeEnd` that selects all keys with the prefix `key`. To select all keys, pass a key of one zero byte. */
+/**
+ * The `rangeEnd` that selects all keys with the prefix `key`. To select all keys, do not call this function: use one
+ * zero byte as both the key and the range end.
+ */
 export function prefixEnd(key: Bytes): Bytes {
   const last = key.findLastIndex((byte) => byte < 0xff);
   if (last < 0) return Uint8Array.of(0);
