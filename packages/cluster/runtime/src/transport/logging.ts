@@ -1,7 +1,10 @@
 /** A server log event with its fields. The application decides where it is written. */
 export interface LogLine {
   readonly level: 'info' | 'warn' | 'error';
-  /** `listening`, `connected`, `disconnected`, `refused`, `refused-by-other`, … */
+  /**
+   * The event name, such as `listening`, `connected`, `disconnected`, `refused` (this node rejected a connection) or
+   * `refused-by-other` (a peer rejected this node's connection).
+   */
   readonly event: string;
   readonly fields: Readonly<Record<string, string | number>>;
 }

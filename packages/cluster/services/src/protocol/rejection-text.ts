@@ -81,7 +81,7 @@ export function rejectionText(stored: string): string {
   return stored;
 }
 
-/** A `*` stands for one word, or at the end for the rest of the message. */
+/** A `*` matches one word, optionally after "The" (as in "The command"). A final `*` matches the rest of the message. */
 const patterns = rewordings.map(([stored, shown]) => {
   const source = stored.replaceAll('.', '\\.').replace(/\*$/, '(.+)').replaceAll('*', '((?:The )?\\S+)');
   return [new RegExp(`^${source}$`), shown] as const;

@@ -128,6 +128,7 @@ async function compare(
   const hasLongerTimeout = cached?.timeout !== undefined && cached.timeout < (context.timeout ?? Infinity);
   let tlc = cached === undefined || hasLongerTimeout ? await runTlcOn(model, context) : cached;
   const synod = tlc.verdict === undefined ? undefined : await runSynodOn(model, context);
+  // With several workers, TLC may overestimate the depth, so run it again with one.
   if (tlc.isDepthExact !== true && synod?.distinct === tlc.distinct && synod?.depth !== tlc.depth) {
     const { depth } = await runTlcOn({ ...model, workers: '1' }, context);
     tlc = { ...tlc, depth, isDepthExact: true };
