@@ -35,7 +35,7 @@ interface Goal {
   readonly satisfiableQueries: Set<string>;
 }
 
-/** The solver's resource limit in a round. */
+/** The solver's resource limit in a round, in millions of Z3 `rlimit` units. */
 const resourceLimitOf = (round: number): number => 1.5 * 4 ** round;
 
 /**

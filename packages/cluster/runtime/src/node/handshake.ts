@@ -218,7 +218,7 @@ function createPendingProposals(step: HandshakeOptions['step']): {
     release() {
       for (const [instance, input] of held) {
         held.delete(instance);
-        // If no client is waiting, the node may have replaced the instance by now.
+        // If no client is waiting, the node may have evicted this instance from memory.
         if (instance.clients !== undefined && instance.clients.size > 0) step(instance, input);
       }
     },

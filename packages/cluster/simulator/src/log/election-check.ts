@@ -16,8 +16,8 @@ export type ElectionCheck = (ticks: number) => string | undefined;
 const networkMs = 32;
 
 /**
- * Limits the ballots and the time that an election takes after the leader of a healthy cluster crashes. All members may
- * time out at once and start a ballot, and this can repeat for each doubling of the election timeout.
+ * Checks bounds on the ballots and the time that an election takes after the leader of a healthy cluster crashes. All
+ * members may time out at once and start a ballot, and this can repeat for each doubling of the election timeout.
  */
 export function failoverCheck(world: LogWorld, conditions: ElectionConditions): ElectionCheck {
   const doublings = timeoutDoublings(conditions);
@@ -28,8 +28,8 @@ export function failoverCheck(world: LogWorld, conditions: ElectionConditions): 
 }
 
 /**
- * Limits the ballots that an election takes after arbitrary faults. The limit is higher than in `failoverCheck`,
- * because delayed messages can still preempt ballots.
+ * Checks a bound on the ballots that an election takes after arbitrary faults. The bound is higher than in
+ * `failoverCheck`, because delayed messages can still preempt ballots.
  * Timeouts may have backed off already, so only the deadline of the whole run limits the time.
  */
 export function recoveryCheck(world: LogWorld, conditions: ElectionConditions): ElectionCheck {
