@@ -94,8 +94,8 @@ export function flatMap(encoding: Encoding, set: SetValue, image: (element: Valu
 }
 
 /**
- * Generates the well-definedness conditions of a set's elements now. An undefined element has no shape (inferred type),
- * so it would otherwise be dropped silently wherever only the set's shapes are used.
+ * Eagerly generates the well-definedness conditions of a set's elements. An undefined element has no shape (inferred
+ * type), so it would otherwise be dropped silently wherever only the set's shapes are used.
  */
 export function checkElements(set: SetValue): SetValue {
   set.generators();
@@ -109,7 +109,7 @@ export function unionOfElements(encoding: Encoding, sets: SetValue): SetValue {
   };
 }
 
-/** The only element of a set that is written `{e}`. */
+/** The element of a singleton literal, `{e}`. */
 function onlyElement(set: SetValue): Value | undefined {
   const [first, second] = set.generators();
   return second === undefined && first?.guard === true && first.variables.length === 0
@@ -133,7 +133,7 @@ export function union(encoding: Encoding, a: SetValue, b: SetValue): SetValue {
 
 export function difference(encoding: Encoding, a: SetValue, b: SetValue): SetValue {
   const result = filter(encoding, a, (element) => not(member(encoding, element, b)));
-  // If the difference is finite and `b` has one element, `a` is finite too.
+  // If the difference is finite and `b` has one element, `a` is finite too, so `sizeOf(a)` is defined.
   const size: SetValue['size'] = (sizeOf) => {
     const removed = onlyElement(b);
     return removed === undefined
@@ -195,7 +195,7 @@ function higherOrderSet(
         const { variables, value } = genericValue(encoding, shape);
         return { variables, guard: encoding.withGuard(variables, true, () => has(value)), value };
       }),
-    // An atom is in the set only if it equals one of the elements.
+    // An atom may equal a value of any type, so its membership is uninterpreted.
     has: (value): Term =>
       isAtom(value)
         ? uninterpreted(encoding, `${mixedEquality}.element`, [value, result], 'Bool')

@@ -9,7 +9,7 @@ export interface Conjunct {
   readonly span: Formula['span'];
 }
 
-/** Whether a formula names a definition that has no parameters and can be expanded. */
+/** Whether a formula names a definition that has no parameters and does not call itself. */
 function isExpandable(formula: Formula): formula is Formula<'call'> & { arguments: [] } {
   if (formula.op !== 'call' || formula.arguments.length > 0) return false;
   return !contains(

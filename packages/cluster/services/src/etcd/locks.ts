@@ -220,7 +220,7 @@ async function observe(
 /**
  * Waits for the first change to the keys at or after `revision`.
  *
- * @returns the revision of the change, or 0 if the call has ended or the watch was interrupted
+ * @returns the revision of the change, or 0 if the call has ended, the watch was interrupted or `revision` is compacted
  */
 function nextChange(member: EtcdMember, keys: KeyRange, revision: number, call: Call): Promise<number> {
   return new Promise((resolve) => {

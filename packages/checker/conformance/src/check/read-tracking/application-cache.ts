@@ -4,7 +4,10 @@ import { isTracked } from './tracker.js';
 
 /** A cache keyed by operator application: an operator, its constants and its arguments. */
 export interface ApplicationCache<T> {
-  /** Returns the entry for an application, or undefined if its arguments cannot be used as a key. */
+  /**
+   * Returns the entry for an application, or undefined if its arguments cannot be used as a key, or on a miss when the
+   * cache is full.
+   */
   readonly find: (operator: PurePredicate, constants: unknown, args: readonly unknown[]) => T | undefined;
 }
 
