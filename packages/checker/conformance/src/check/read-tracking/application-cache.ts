@@ -22,16 +22,15 @@ export function createApplicationCache<T>(
   let count = 0;
   return {
     find(operator, constants, args) {
-      let node = childOf(childOf(root, operator), constants);
-      for (const argument of args) {
-        if (!isStateIndependent(argument)) return undefined;
-        node = childOf(node, argument);
-      }
-      if (node.entry === undefined && count < maxEntries) {
+      if (!args.every(isStateIndependent)) return undefined;
+      const isFull = count >= maxEntries;
+      let node = childOf(childOf(root, operator, isFull), constants, isFull);
+      for (const argument of args) node = childOf(node, argument, isFull);
+      if (node !== undefined && node.entry === undefined && !isFull) {
         node.entry = create(operator, constants, args);
         count++;
       }
-      return node.entry;
+      return node?.entry;
     },
   };
 }
@@ -41,9 +40,10 @@ interface TrieNode<T> {
   readonly next: Map<unknown, TrieNode<T>>;
 }
 
-function childOf<T>(node: TrieNode<T>, key: unknown): TrieNode<T> {
-  let child = node.next.get(key);
-  if (child === undefined) node.next.set(key, (child = { next: new Map() }));
+/** Adds a missing child unless the cache is full, because a node keeps its key alive even if it has no entry. */
+function childOf<T>(node: TrieNode<T> | undefined, key: unknown, isFull: boolean): TrieNode<T> | undefined {
+  let child = node?.next.get(key);
+  if (child === undefined && !isFull) node?.next.set(key, (child = { next: new Map() }));
   return child;
 }
 
