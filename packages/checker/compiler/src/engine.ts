@@ -23,7 +23,7 @@ export interface Engine {
   readonly width: number;
   /** The buffer in which `init` and `next` put a state before each call of `emit`. */
   readonly successor: Int32Array;
-  /** During a call of `emit`: how many consecutive times the emitted state is generated. The default is 1. */
+  /** During a call to `emit`: how many consecutive times the emitted state is generated. The default is 1. */
   readonly multiplicity?: number;
   /**
    * The reasons why TLC's count of generated states may differ from the number of states that `init` and `next`

@@ -13,7 +13,7 @@ const graphs = fc.integer({ min: 1, max: 8 }).chain((size) => {
   });
 });
 
-it('two states share a component iff each is reachable from the other, also when the finder is reused', () => {
+it('two states share a component iff each is reachable from the other, even when the finder is reused', () => {
   fc.assert(
     fc.property(graphs, ({ size, steps, first, second }) => {
       const builder = new GraphBuilder('Small', ['x']);

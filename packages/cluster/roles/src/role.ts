@@ -36,7 +36,7 @@ export interface Timer {
 }
 
 /**
- * An effect that the host must carry out. Effects run in order, also across steps, and **each waits until all earlier
+ * An effect that the host must carry out. Effects run in order, even across steps, and **each waits until all earlier
  * `persist` effects are durable**. A node therefore never sends a message that depends on state it could lose in a
  * crash.
  */

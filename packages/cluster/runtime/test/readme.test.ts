@@ -9,7 +9,7 @@ test('the README contains the tested example', () => {
   expect(example).toBe(text('readme-example.ts'));
 });
 
-test('all nodes report the same value, also after a restart', async () => {
+test('all nodes report the same value, even after a restart', async () => {
   const answers = await chosen();
   expect(answers).toHaveLength(3);
   expect(['olives', 'cheese']).toContain(answers[0]);

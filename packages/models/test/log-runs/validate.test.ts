@@ -161,7 +161,7 @@ describe('a run of the replicated log', () => {
     expect(text?.split('\n').slice(0, 3)).toEqual([
       'a2.ndjson:6: ReplicatedLog does not allow Phase2b(a2, 0, 4, 0.3) here (process a2, seq 4; 28 of 98 events match)',
       '  parameter mismatch: Phase2b is not enabled with these parameters',
-      '  false: [type |-> "2a", bal |-> b, slot |-> s, val |-> v] \\in msgs  (ballot 0 has the command 0.4 for slot 4)  at specs/ReplicatedLog.tla:LINE',
+      '  false: [type |-> "2a", bal |-> b, slot |-> s, val |-> v] \\in msgs  (ballot 0 proposed command 0.4 for slot 4)  at specs/ReplicatedLog.tla:LINE',
     ]);
   });
 

@@ -84,7 +84,7 @@ function evaluateGuards(state: WindowState, event: LogEvent, falseGuards: FalseG
       if (s >= state.firstSlot && !isSent(state, event.params, proposal)) {
         fail(
           '[type |-> "2a", bal |-> b, slot |-> s, val |-> v] \\in msgs',
-          `ballot ${b} has ${proposal === undefined || proposal.val === v ? 'no command' : `the command ${proposal.val}`} for slot ${s}`,
+          `ballot ${b} proposed ${proposal === undefined || proposal.val === v ? 'no command' : `command ${proposal.val}`} for slot ${s}`,
         );
       }
       if (!(b >= maxBal)) fail('b >= maxBal[a]', `maxBal[${a}] is ${maxBal}`);

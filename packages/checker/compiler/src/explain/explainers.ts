@@ -19,7 +19,7 @@ export interface Conjunct {
   readonly note?: string;
   /** For a comparison, its two operands. */
   readonly sides?: readonly Side[];
-  /** For a call of a user-defined operator, the conjuncts of its body that determine its value. Otherwise empty. */
+  /** For a call to a user-defined operator, the conjuncts of its body that determine its value. Otherwise empty. */
   readonly because: readonly Conjunct[];
 }
 

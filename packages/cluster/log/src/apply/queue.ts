@@ -134,6 +134,6 @@ function missingCommandsError(lastIndex: number, index: number): RuntimeError {
   return new RuntimeError(
     'damaged-ledger',
     `Membership changed after ${index} commands, but only ${lastIndex} of them are on this disk. ` +
-      "Restore the member's data directory, or replace the member.",
+      'Replace the member. It is not safe to start it from an older copy of its data directory.',
   );
 }

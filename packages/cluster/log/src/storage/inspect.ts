@@ -197,7 +197,7 @@ function checkPredecessors(dataDir: string, logs: readonly StoredLog[]): void {
       'damaged-ledger',
       `${logDirectoryOf(dataDir, configuration)} continues after command ${index} of configuration ${previousNumber}, ` +
         `whose log ${reason}. Executed commands may have been lost. ` +
-        "Restore the member's data directory, or keep the member out of the cluster.",
+        'Replace the member. It is not safe to start it from an older copy of its data directory.',
     );
   }
 }

@@ -250,6 +250,6 @@ function corruptionError(file: string, offset: number, reason: string): RuntimeE
   return new RuntimeError(
     'damaged-ledger',
     `${file} is corrupt at byte ${offset}: ${reason}. Promises and votes may have been lost. ` +
-      "Restore the member's data directory, or keep the member out of the cluster.",
+      'Replace the member. It is not safe to start it from an older copy of its data directory.',
   );
 }

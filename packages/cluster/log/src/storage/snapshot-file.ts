@@ -247,6 +247,6 @@ function corruptionError(path: string, offset: number, reason: string): RuntimeE
   return new RuntimeError(
     'damaged-snapshot',
     `${path} is corrupt at byte ${offset}: ${reason}. Executed commands may have been lost. ` +
-      "Restore the member's data directory, or keep the member out of the cluster.",
+      'Replace the member. It is not safe to start it from an older copy of its data directory.',
   );
 }

@@ -159,7 +159,7 @@ function checkNoDataLoss(
     'lost-data',
     `data loss detected: ${id}'s trace contains ${lost} in instance ${instance}, ` +
       'but its write-ahead log does not, so it could break its promises. ' +
-      'Restore its data directory, or keep it out of the cluster.',
+      'Start it with its original data directory, or keep it out of the cluster.',
   );
 }
 

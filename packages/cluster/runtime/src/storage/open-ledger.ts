@@ -113,7 +113,7 @@ function validateLedger(
     throw new RuntimeError(
       'damaged-ledger',
       `${file} is corrupt at byte ${offset}: ${reason}. Promises and votes may have been lost. ` +
-        "Restore the node's data directory, or keep the node out of the cluster.",
+        'Keep the node out of the cluster. It is not safe to start it from an older copy of its data directory.',
     );
   }
   if (header.cluster !== cluster) {

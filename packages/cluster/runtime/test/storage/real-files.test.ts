@@ -96,7 +96,7 @@ test.runIf(process.platform === 'linux')(
 );
 
 test.runIf(process.platform === 'linux')(
-  'new directories are made durable, also after a failed sync',
+  'new directories are made durable, even after a failed sync',
   async () => {
     const synced: string[] = [];
     let failing = true;

@@ -2,7 +2,7 @@ import type { NodeLogLine } from '@synod/runtime';
 import { expect, it } from 'vitest';
 import { eventually, freeAddress, servedMembers } from './served-members.js';
 
-it('reports alarms in the status, log and metrics of every member, also after a restart', async () => {
+it('reports alarms in the status, log and metrics of every member, even after a restart', async () => {
   const { initialMembers, start } = await servedMembers('a1', 'a2');
   const [a1, a2] = initialMembers;
   await a1.execute({ type: 'quota', bytes: 10_000 });

@@ -32,7 +32,7 @@ interface CorpusOptions {
 export function corpusCommand(root: string): Command {
   return new Command('corpus')
     .description('Run a collection of models through Synod and TLC, and list every disagreement.')
-    .argument('<folder>', 'directory of .tla and .cfg files, or a clone of tlaplus/Examples')
+    .argument('<dir>', 'directory of .tla and .cfg files, or a clone of tlaplus/Examples')
     .option('--only <text...>', 'run only the models whose path contains one of these strings')
     .option('--module <model=file...>', 'module to use for a cfg file with a different name', addModule)
     .option('--timeout <seconds>', 'time limit per checker and model', parseCount, 900)

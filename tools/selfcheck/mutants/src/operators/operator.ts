@@ -30,7 +30,7 @@ export interface MutationOperator {
   readonly mutate: (site: Site) => Iterable<Mutation>;
 }
 
-/** The name of the called function, if the node is a call of an identifier. */
+/** The name of the called function, if the node is a call to an identifier. */
 export function callee(node: AnyNode | undefined): string | undefined {
   return node?.type === 'CallExpression' && node.callee.type === 'Identifier' ? node.callee.name : undefined;
 }

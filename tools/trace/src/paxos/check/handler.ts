@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import type { Side } from '@synod/conformance';
 import type { ModelEntry, Project } from '@synod/models/internal';
-import { InputError } from '@synod/tla';
+import { counted, InputError } from '@synod/tla';
 import { jobPool } from '@synod/tla/node';
 import { chooseModels } from '../../checker/open/specification.js';
 import { raiseOptimisationThreshold } from '../../checker/optimisation-threshold.js';
@@ -163,7 +163,7 @@ function junit(results: readonly Result[]): string {
     ...(verdict === 'diverges'
       ? {
           failure: {
-            message: `${divergences.length} divergences`,
+            message: counted(divergences.length, 'divergence'),
             text: divergences.map(({ text }) => text).join('\n\n'),
           },
         }

@@ -2,11 +2,11 @@ import { type CommandDefinition, defineCommand } from '../../terminal/define-com
 
 export const addValence: CommandDefinition = defineCommand(
   `
-Analyse the valence of a consensus algorithm: find the bivalent states, from which several values can still be decided, and the critical states, in which one process's next step determines the value. It also checks whether the others can decide without that process.
+Analyse the valence of a consensus algorithm: find the bivalent states, from which several values can still be decided, and the critical states, in which one process's next step determines the value. Also check whether the other processes can decide without that one.
 <model>                a specification (NAME.tla) or a bundled model
 --cfg <file>           the cfg file with the constants (default: NAME.cfg next to NAME.tla)
 --decided <name>       the definition that gives the set of decided values (default: Answers, chosen or V!chosen)
---process <constants>  the constants that are sets of processes, or the parameters that identify a process (default: Acceptor, Ballot, Node, Process, Proposer and Server, where defined)
+--process <constants>  the constants that are sets of processes, or the action parameters that identify a process (default: Acceptor, Ballot, Node, Process, Proposer and Server, where defined)
 --crash <actions>      the actions that model crashes (default: Crash)
 --limit <n>            stop after this many states (default: 3000000)
 --json                 print the result as JSON

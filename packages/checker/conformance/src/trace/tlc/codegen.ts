@@ -9,7 +9,7 @@ const standardModules = {
   Sequences: ['Len', 'SubSeq'],
 } as const;
 
-/** Generates a call of a standard operator. */
+/** Generates a call to a standard operator. */
 export type CallGenerator = (
   operator: (typeof standardModules)[keyof typeof standardModules][number],
   ...operands: readonly (string | number)[]

@@ -330,7 +330,7 @@ function violatedTag(tag: string): string {
   return `${tag} violated`;
 }
 
-/** A tuple with each element on a line of its own. */
+/** A tuple with each element on its own line. */
 function multilineTupleText(elements: readonly string[]): string {
   return `<<\n${elements.join(',\n')}\n>>`;
 }

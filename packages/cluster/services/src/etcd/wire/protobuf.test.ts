@@ -203,7 +203,7 @@ describe('transaction limits', () => {
   });
 });
 
-it('encodes a large message in bounded chunks that add up to the whole, also from lazy lists', () => {
+it('encodes a large message in bounded chunks that add up to the whole, even from lazy lists', () => {
   const kvs = Array.from({ length: 3000 }, (_, i) => ({
     key: b(`key ${i}`),
     value: Buffer.alloc(i % 500, i),

@@ -80,7 +80,7 @@ it('removes a fixed history limit when automatic compaction is turned off', () =
   });
 });
 
-it('enforces raised and lowered request limits, also after a snapshot that earlier versions reject', async () => {
+it('enforces raised and lowered request limits, even after a snapshot that earlier versions reject', async () => {
   const onFormatChange = vi.fn<() => void>();
   const { start, apply, store } = createCluster(onFormatChange);
   start('a1', { quotaBytes: 1e9, historyRetentionSeconds: 5 });

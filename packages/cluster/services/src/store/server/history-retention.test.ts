@@ -106,7 +106,7 @@ describe('by default', () => {
 });
 
 it.each([1000, baseHistoryBytes, Number.MAX_SAFE_INTEGER])(
-  'respects a fixed limit of %i bytes, also after a restart, until it is reset',
+  'respects a fixed limit of %i bytes, even after a restart, until it is reset',
   async (history) => {
     const { apply, tick, size, reload, next } = createManagedStore();
     // The leader's command is already in flight when the operator's arrives.
