@@ -36,7 +36,7 @@ const skippedFiles = new Set(['index.js', 'state.js']);
 export async function sourceFiles(transcription: TranscriptionName): Promise<readonly SourceFile[]> {
   const dir = packageDir(transcription);
   const names = await readdir(join(dir, 'dist'), { recursive: true }).catch((cause: unknown) => {
-    throw new InputError('not-built', 'no such directory; run "npm run build"', { file: dir }, { cause });
+    throw new InputError('not-built', 'no "dist" directory; run "npm run build"', { file: dir }, { cause });
   });
   const compiled = names
     .filter((file) => file.endsWith('.js') && !skippedFiles.has(basename(file)))

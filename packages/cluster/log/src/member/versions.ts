@@ -10,7 +10,12 @@ const ownVersions: Versions = { wire: 2, ledger: 4 };
 
 /** Periodically exchanges supported versions and disk status with the peers. */
 export interface VersionTracker {
-  /** Call it at each tick. It announces this member's versions and disk status periodically, because a peer may have restarted. */
+  /**
+   * Call it at each tick. It announces this member's versions and disk status periodically, because a peer may have
+   * restarted.
+   *
+   * @param isFull whether this member's disk is nearly full
+   */
   tick(isFull: boolean): void;
   receive(from: NodeId, message: PeerMessage & { readonly type: 'versions' }): void;
   /** The versions that a member supports, or version 1 if it has not reported them recently. */

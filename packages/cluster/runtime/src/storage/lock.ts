@@ -120,7 +120,7 @@ async function lockedError(dataDir: string, process: RunningProcess, advice: str
 /** A process on this machine. Process IDs are reused, so `startTime` distinguishes processes where it is available. */
 export interface RunningProcess {
   readonly pid: number;
-  /** The process's start time in ticks since boot, followed by the boot ID. `unknown` if there is no `/proc`. */
+  /** The start time in clock ticks since boot, followed by a prefix of the boot ID. `unknown` if there is no `/proc`. */
   readonly startTime: string;
   /** The PID namespace, which differs between containers. Empty if it is unknown. */
   readonly namespace: string;

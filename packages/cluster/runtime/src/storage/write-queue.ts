@@ -43,7 +43,7 @@ export class WriteQueue {
     return this.#closing === undefined;
   }
 
-  /** @throws RuntimeError `closed`, or the error of a failed disk */
+  /** @throws RuntimeError `closed`, or an earlier disk error */
   checkWritable(): void {
     if (!this.isOpen) throw this.closedError();
     if (this.#tasks.failure !== undefined) throw this.#tasks.failure;
@@ -52,7 +52,7 @@ export class WriteQueue {
   /**
    * Queues the bytes of `count` records.
    *
-   * @throws RuntimeError `disk-behind`, `closed`, or the error of a failed disk
+   * @throws RuntimeError `disk-behind`, `closed`, or an earlier disk error
    */
   push(chunks: readonly Uint8Array[], count: number): void {
     this.checkWritable();

@@ -26,7 +26,7 @@ export interface Mapping {
   /** The header of the resulting trace, as raw JSON (`headerLine`) and in parsed form (`header`). */
   readonly headerLine: { readonly [field: string]: Json };
   readonly header: TraceHeader;
-  /** How lines that are not in the log's format are handled. */
+  /** Whether a line that is not in the log's format is skipped with a warning, is an error, or is skipped silently. */
   readonly otherLines: 'count' | 'refuse' | 'ignore';
   /** Whether a JSON array on a line is one record rather than a list of records. True if a rule indexes into it. */
   readonly takesArrays: boolean;
@@ -66,7 +66,10 @@ export function readMapping(text: string, file: string): Mapping {
   const names = new Map<string, Template>();
   for (const [name, value] of Object.entries(values)) {
     if (!/^[A-Za-z_]\w*$/.test(name))
-      fail(`let[${JSON.stringify(name)}]`, 'a name may contain only letters, digits and _.');
+      fail(
+        `let[${JSON.stringify(name)}]`,
+        'a name may contain only letters, digits and _, and must not start with a digit.',
+      );
     names.set(name, compileTemplate(value, `let.${name}`, scope));
     definedNames.add(name);
   }
