@@ -156,7 +156,8 @@ class Shrinker {
 
   /**
    * The other operations that had not completed at `start` and that share a value with the counterexample, directly or
-   * transitively.
+   * transitively. Operations without values always count as related, and so do all operations if the history appends
+   * strings.
    */
   #relatedTo(subset: readonly SpanWithValues[], start: number): readonly SpanWithValues[] {
     const members = new Set(subset);

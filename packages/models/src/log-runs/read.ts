@@ -20,7 +20,7 @@ export interface RecordedEvent {
   readonly process: string;
   readonly seq: number;
   readonly clock: Clock;
-  /** The sum of the clock's entries. It exceeds the sum of every event that happens before this one. */
+  /** The sum of the clock's entries. It exceeds the `clockSum` of every event that happens before this one. */
   readonly clockSum: number;
   readonly file: string;
   readonly line: number;

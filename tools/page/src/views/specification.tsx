@@ -159,7 +159,7 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
           )}
         </Panel>
         {valenceLevels !== undefined && valenceLevels.length > 1 && (
-          <Panel title="Decidable values, up to three steps ahead">
+          <Panel title="Values that can still be decided, up to three steps ahead">
             <ValenceGraph
               levels={valenceLevels}
               values={colours}

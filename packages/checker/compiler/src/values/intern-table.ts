@@ -50,7 +50,7 @@ export class InternTable {
   /** The number of occupied slots. */
   count = 0;
   readonly strings: Map<string, InternedValue> = new Map();
-  readonly models: Map<string, InternedValue> = new Map();
+  readonly modelValues: Map<string, InternedValue> = new Map();
   /** The text of strings and model values, by id. */
   readonly texts: string[] = [];
   readonly rank: ReturnType<typeof stringRanks>;
@@ -114,7 +114,7 @@ export function internString(text: string): InternedValue {
 
 /** Interns the model value with this name. */
 export function internModelValue(text: string): InternedValue {
-  return internTable.models.get(text) ?? newText(MODEL, text, internTable.models);
+  return internTable.modelValues.get(text) ?? newText(MODEL, text, internTable.modelValues);
 }
 
 function newText(kind: number, text: string, byText: Map<string, InternedValue>): InternedValue {

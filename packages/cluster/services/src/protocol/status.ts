@@ -43,7 +43,10 @@ export interface DiskSpace {
   readonly data: number;
 }
 
-/** A health warning. A member logs it once when it starts and once when it ends. */
+/**
+ * A health warning: high disk sync latency (`disk-slow`) or high replication lag (`far-behind`). A member logs a warning
+ * once when it is raised and once when it is cleared.
+ */
 export type HealthWarning = 'disk-slow' | 'far-behind';
 
 /** etcd's alarms: the store has reached its quota, or a member's state may be corrupt. */

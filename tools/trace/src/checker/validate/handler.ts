@@ -51,7 +51,8 @@ export async function validateCommand(
     const { followCommand } = await import('./follow.js');
     return followCommand(openProject, files[0] as string, options);
   }
-  // For large traces, V8's threshold is raised only after parsing, which is a hot loop that benefits from early optimisation.
+  // For large traces, V8's optimisation threshold is raised only after parsing, which is a hot loop that benefits from
+  // early optimisation.
   if (areSmall(files)) raiseOptimisationThreshold();
   const progress = terminalProgress();
   const search = searchOptions(options);

@@ -52,7 +52,7 @@ export interface QueryDiagnostics {
   leftOut: boolean;
   /**
    * The results of membership tests. For each location at which the specification draws from a set: a candidate value that is not
-   * in that set, or undefined if any candidate is in it. A location may be evaluated several times, with different sets.
+   * in that set, or undefined if at least one candidate is in it. A location may be evaluated several times, with different sets.
    */
   readonly taken: Map<
     string,

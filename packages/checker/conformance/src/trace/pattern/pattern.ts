@@ -296,10 +296,10 @@ export function resolveModelValues(
   return Array.from({ length: 2 ** (perOccurrence ? occurrences : names).length }, (_, mask) => {
     let occurrence = 0;
     return mapNames(value, (name) => {
-      const model = modelValue(name);
-      if (model === undefined) return name;
+      const resolved = modelValue(name);
+      if (resolved === undefined) return name;
       const bit = perOccurrence ? occurrence++ : names.indexOf(name);
-      return (mask >> bit) % 2 === 1 ? model : name;
+      return (mask >> bit) % 2 === 1 ? resolved : name;
     });
   });
 }

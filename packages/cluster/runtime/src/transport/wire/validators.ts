@@ -52,7 +52,7 @@ export const name: Validator<string> = (value) => {
 /** A string without control characters, which is safe to print to a terminal. */
 export const printable: Validator<string> = (value) => {
   const read = text(value);
-  if (control.test(read)) throw new MalformedFrameError('a message contains control characters');
+  if (control.test(read)) throw new MalformedFrameError('a string contains control characters');
   return read;
 };
 
