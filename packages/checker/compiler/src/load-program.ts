@@ -21,6 +21,7 @@ import type { ConcreteValue, Value } from './values/types.js';
 
 /** A compiled model as plain data, which can be sent to another thread. */
 export interface ModelPrograms {
+  /** The generated program. */
   readonly values: Program;
   /** @deprecated Always undefined. Use `values`. */
   readonly packed: Program | undefined;

@@ -42,7 +42,7 @@ export type Entity =
 export type Constant = Extract<Entity, { type: 'constant' }>;
 
 export interface DefinitionEntity {
-  /** `substituted` for a WITH substitution that takes no arguments. */
+  /** `substituted` for an explicit or implicit substitution that takes no arguments. */
   readonly type: 'definition' | 'substituted';
   readonly definition: Definition;
   readonly scope: Scope;
@@ -99,6 +99,7 @@ export interface Context {
 }
 
 export interface InstanceContext extends Context {
+  /** The explicit or implicit substitution for each declared constant and variable. */
   readonly given: Map<string, DefinitionEntity>;
   readonly instance: Instance;
   /** The enclosing scope, in which the INSTANCE is written. */

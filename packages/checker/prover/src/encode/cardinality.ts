@@ -85,7 +85,7 @@ export function cardinality(encoding: Encoding, set: SetValue): Term {
   families.set(encoding, allFamilies);
   const axioms = forall(parameters, basicAxioms(family));
   encoding.addAxiom({
-    owners: [name],
+    prefixes: [name],
     term: axioms,
     inFiniteModel: (domains) => exactSizeAxiom(family, domains),
   });
@@ -96,7 +96,7 @@ export function cardinality(encoding: Encoding, set: SetValue): Term {
       [...parameters, ...copy.parameters],
       and(inclusionAxioms(family, copy), inclusionAxioms(copy, family), pigeonholeAxiom(family, copy)),
     );
-    encoding.addAxiom({ owners: [name, other.owner], term, inFiniteModel: () => true });
+    encoding.addAxiom({ prefixes: [name, other.owner], term, inFiniteModel: () => true });
   }
   return size;
 }

@@ -63,9 +63,9 @@ export interface Condition {
   readonly span: Span | undefined;
 }
 
-/** A fact about auxiliary symbols. It is added to every query that mentions all symbol prefixes in `owners`. */
+/** A fact about auxiliary symbols. It is added to every query that mentions all of these symbol `prefixes`. */
 interface Axiom {
-  readonly owners: readonly string[];
+  readonly prefixes: readonly string[];
   readonly term: Term;
   /** Replaces `term` during finite model finding. */
   readonly inFiniteModel?: (domains: Domains) => Term;
@@ -87,7 +87,7 @@ export class Encoding {
   /** Union-find over sorts: atoms that are compared with each other must have one sort. */
   readonly #merged: Map<Sort, Sort>;
   readonly #symbols = new Map<string, SmtSymbol>();
-  readonly #owners = new Map<string, string>();
+  readonly #prefixes = new Map<string, string>();
   readonly #axioms: Axiom[] = [];
   readonly #context: { readonly variables: readonly Variable[]; readonly guard: Term }[] = [];
   #conditions: Condition[] | undefined;
@@ -136,11 +136,11 @@ export class Encoding {
   /** Allocates the prefix (see `symbolPrefixOf`) that names a group of auxiliary SMT symbols. The same key gives the same name. Without a key, the name is fresh. */
   allocateSymbolPrefix(
     prefix: string,
-    key: string = `new ${this.#owners.size}`,
+    key: string = `new ${this.#prefixes.size}`,
   ): { readonly name: string; readonly isNew: boolean } {
-    const known = this.#owners.get(`${prefix} ${key}`);
-    const name = known ?? `${prefix}$${this.#owners.size}`;
-    this.#owners.set(`${prefix} ${key}`, name);
+    const known = this.#prefixes.get(`${prefix} ${key}`);
+    const name = known ?? `${prefix}$${this.#prefixes.size}`;
+    this.#prefixes.set(`${prefix} ${key}`, name);
     return { name, isNew: known === undefined };
   }
 
@@ -150,12 +150,12 @@ export class Encoding {
 
   /** The axioms about the symbols of these terms. @param domains if given, selects the axioms for a finite model */
   axiomsFor(terms: readonly Term[], domains?: Domains): readonly Term[] {
-    const owners = new Set<string>();
+    const mentioned = new Set<string>();
     const included = new Map<Axiom, Term>();
     for (let added = terms; added.length > 0; ) {
-      walk(added, (term) => is('apply', term) && owners.add(symbolPrefixOf(term.symbol)));
+      walk(added, (term) => is('apply', term) && mentioned.add(symbolPrefixOf(term.symbol)));
       added = this.#axioms
-        .filter((axiom) => !included.has(axiom) && axiom.owners.every((owner) => owners.has(owner)))
+        .filter((axiom) => !included.has(axiom) && axiom.prefixes.every((prefix) => mentioned.has(prefix)))
         .map((axiom) => {
           const term = domains && axiom.inFiniteModel ? axiom.inFiniteModel(domains) : axiom.term;
           included.set(axiom, term);

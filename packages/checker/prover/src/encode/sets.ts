@@ -290,7 +290,7 @@ export function choose(encoding: Encoding, set: SetValue, description: string): 
     );
     const axiom = shapes.every(isFlat) ? statement : implies(isDefined, statement);
     encoding.addAxiom({
-      owners: [name],
+      prefixes: [name],
       term: forall(
         args.map(({ term }) => term as Variable),
         axiom,

@@ -147,7 +147,7 @@ export function genericBox(encoding: Encoding, shapes: readonly Shape[], path?: 
   };
   if (symbolPrefix.isNew && shapes.length === 1 && shapes[0]?.kind === 'set') {
     const term = encoding.unchecked(() => comprehension(encoding, sort, unbox));
-    encoding.addAxiom({ owners: [symbolPrefix.name], term: true, inFiniteModel: () => term });
+    encoding.addAxiom({ prefixes: [symbolPrefix.name], term: true, inFiniteModel: () => term });
   }
   const variable = newVariable('box', sort);
   return { variables: [variable], value: unbox(variable) };

@@ -12,7 +12,8 @@ import type { LogLine } from './processes.js';
 /**
  * Runs `synod cluster`, which starts a cluster on this machine.
  *
- * @returns the exit code: 1 if a check fails, for example with `--rounds` or `--propose`
+ * @returns the exit code: 1 if a check fails, for example with `--rounds` or `--propose`; 2 on an error, such as
+ * a node that exits unexpectedly
  */
 export async function clusterCommand(options: ClusterCommandOptions): Promise<0 | 1 | 2> {
   validateOptions(options);

@@ -134,13 +134,13 @@ export function moduleSignature(module: string, formulas: StepFormulas): ModuleS
 
 /** The events of a batch of traces, encoded as TLA+ tuples that the generated module uses as lookup tables. */
 export interface EventTables {
-  /** Each event as `<<kind, needs>>`: indices into the event kinds and into `needs`. */
+  /** Each event as `<<kind, vector>>`: indices into the event kinds and into `dependencies`. */
   readonly events: StringTable;
   /**
    * Dependency vectors: for each process, the number of its events that must precede the event. Index 0 means no
    * dependencies.
    */
-  readonly needs: StringTable;
+  readonly dependencies: StringTable;
   /** The events of each process of each trace. */
   readonly logs: readonly string[];
   /** Each trace's initial condition and hidden steps: `<<init, hidden>>`. */
@@ -154,7 +154,7 @@ export function buildEventTables(
   space: StateSpace,
   formulas: EventFormulas,
 ): EventTables {
-  const [events, needs] = [new StringTable(), new StringTable()];
+  const [events, dependencies] = [new StringTable(), new StringTable()];
   const bound = traces.map(({ trace: { header }, order }) => {
     const binder = new Binder(space, header);
     const init = formulas.init(binder.observation(header.init, header.place, 'init'));
@@ -169,7 +169,9 @@ export function buildEventTables(
           const kind = getOrCreate(kinds, id, () => formulas.kind(binder.kinds[id] as EventKind));
           const predecessors = order.needs(process, index);
           const isIndependent = predecessors.every((count, other) => other === process || count === 0);
-          return events.intern(tupleText([kind, isIndependent ? 0 : needs.intern(tupleText(predecessors))]));
+          return events.intern(
+            tupleText([kind, isIndependent ? 0 : dependencies.intern(tupleText(predecessors))]),
+          );
         }),
       );
     });
@@ -177,7 +179,7 @@ export function buildEventTables(
   });
   return {
     events,
-    needs,
+    dependencies,
     logs: bound.map(({ logs }) => logs),
     headers: bound.map(({ header }) => header),
     warnings: bound.map(({ warnings }) => warnings),

@@ -261,7 +261,7 @@ function searchText(source: SearchSource) {
     `${name.hiddenStep}(${n}) == ${select(events.hidden, 'FALSE')}`,
     `${name.initialCondition}(${n}) == ${select(events.initial, 'TRUE')}`,
     `${name.events} == ${tupleText(tables.events.strings)}`,
-    `${name.needs} == ${tupleText(tables.needs.strings)}`,
+    `${name.needs} == ${tupleText(tables.dependencies.strings)}`,
     `${name.logs} == ${multilineTupleText(tables.logs)}`,
     `${name.headers} == ${multilineTupleText(tables.headers)}`,
     `${name.complete} == \\A ${p} \\in DOMAIN ${cut} : ${cut}[${p}] = ${call('Len', `${name.logs}[${trace}][${p}]`)}`,
