@@ -5,7 +5,7 @@
 export const nodeProcess: NodeJS.Process | undefined =
   typeof process === 'object' && 'getBuiltinModule' in process ? process : undefined;
 
-/** SharedArrayBuffer, or a substitute for web pages that may not share memory and so run a single thread. */
+/** SharedArrayBuffer, or ArrayBuffer on a web page that is not cross-origin isolated and so is single-threaded. */
 export const SharedMemory: SharedArrayBufferConstructor =
   (globalThis as Partial<typeof globalThis>).SharedArrayBuffer ??
   (ArrayBuffer as unknown as SharedArrayBufferConstructor);

@@ -2,7 +2,7 @@ import type { CompiledModel, PathState } from '@synod/compiler/explore';
 import type { TlaValue } from '@synod/tla';
 import type { State } from './trace.js';
 
-/** Names the values of a state, which the engine lists in the order of its variables. */
+/** Converts a state from an array in the engine's variable order to a record keyed by variable name. */
 export function toState({ engine }: CompiledModel, values: PathState): State {
   return Object.fromEntries(engine.variables.map((name, index) => [name, values[index] as TlaValue]));
 }

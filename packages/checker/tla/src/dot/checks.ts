@@ -103,7 +103,7 @@ export class DotChecks {
       throw new InputError('dot-strict', message, { file });
     }
     if (this.#hasAlias && alias !== true) {
-      const message = 'The states were printed with ALIAS (or as differences). Export without that option.';
+      const message = 'The states were printed with ALIAS or -difftrace. Export without these options.';
       throw new InputError('dot-alias', message, { file });
     }
     return summary;

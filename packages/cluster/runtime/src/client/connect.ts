@@ -24,7 +24,7 @@ export interface ConnectOptions {
   /** This client's certificates (default: none, and no encryption). */
   readonly tls?: TlsFiles;
   /**
-   * Marks a short administrative connection, such as a status check. A node at its connection limit still serves it,
+   * Marks a short-lived administrative connection, such as a status check. A node at its connection limit still serves it,
    * but may close it to make room for newer connections.
    */
   readonly admin?: boolean;

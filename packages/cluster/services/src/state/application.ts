@@ -23,7 +23,7 @@ export interface DetachedSessions {
   /** Opens a session whose id is the index of this command. It expires after `ttl` milliseconds without `renew`. */
   open(ttl: number): void;
   renew(session: number): void;
-  /** Closes a session without calling the application's `ended`. */
+  /** Closes a session without calling `StateMachine.ended`. */
   close(session: number): void;
 }
 

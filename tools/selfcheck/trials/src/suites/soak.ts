@@ -37,8 +37,9 @@ const maxRssBytes = (storedBytes: number): number => 2.5 * storedBytes + 200e6;
 const megabytes = (bytes: number): string => `${thousands(Math.round(bytes / 1e6))} MB`;
 
 /**
- * `synod cluster --soak`: fills three members to the quota and overwrites every key twice, first with large values and then with
- * small ones. The leader is killed and restarted during the writes. No member may exit, lose a write, or exceed its memory limit.
+ * `synod cluster --soak`: fills three members to the quota and overwrites every key twice. It runs once with large
+ * values and once with small ones, each time on a new cluster. The leader is killed and restarted during the writes.
+ * No member may exit, lose a write, or exceed its memory limit.
  */
 export async function runSoakTest(options: SoakTestOptions): Promise<FaultTestResult> {
   const { host, folder, quotaBytes, signal } = options;

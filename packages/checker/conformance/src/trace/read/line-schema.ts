@@ -3,7 +3,7 @@ import type { TraceOrder } from '../trace.js';
 
 // The trace format, version 1 (docs/trace-format.md). Both the parser and the published JSON Schema use these schemas.
 
-/** The first line of a trace, as JSON. Values are not typed here. */
+/** The first line of a trace, as JSON. TLA+ values have the type `unknown`. */
 export interface HeaderLine {
   readonly trace: 1;
   readonly spec: string;

@@ -75,6 +75,7 @@ export class BestFirstSearch {
   /**
    * Searches until one more event is matched.
    *
+   * @param kind the index of the event's `EventKind`
    * @returns whether the event can be matched
    * @throws InputError `limit`, without a location, if a limit is reached
    */
