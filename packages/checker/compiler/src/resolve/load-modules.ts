@@ -11,7 +11,7 @@ export type ModuleText =
   | {
       readonly text: string;
       readonly file: string;
-      /** Whether TLC has a Java override for the module. If so, the built-in module of that name is used instead. */
+      /** Whether TLC has a Java override for the module. If so, a built-in module of that name takes precedence. */
       readonly hasJava?: boolean;
     };
 

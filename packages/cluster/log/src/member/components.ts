@@ -26,7 +26,7 @@ export interface Components {
   readonly peers: Peers;
   readonly versions: VersionTracker;
   readonly diskSpace: DiskSpaceMonitor;
-  readonly clients: PendingRequests;
+  readonly requests: PendingRequests;
   readonly source: LogSource;
   readonly snapshots: SnapshotManager;
   readonly filter: InputFilter;
@@ -148,7 +148,7 @@ export function createComponents(
   const { id, snapshot, snapshotEvery = defaults.snapshotEveryBytes } = options;
   const { recorder, replica, start } = recoverReplica(context);
   const peers = createPeers(context, recorder);
-  const clients = createPendingRequests();
+  const requests = createPendingRequests();
   const beforeSync = (): void => {
     // A rotating trace may lag behind the WAL by at most the promises and votes that one fsync writes.
     if (options.rotatingTrace !== undefined) recorder.flush();
@@ -181,7 +181,7 @@ export function createComponents(
     (other, message) => peers.send(other, message),
   );
   const diskSpace = monitorDiskSpace(context, { versions, snapshots });
-  const filter = createInputFilter(context, host, clients, {
+  const filter = createInputFilter(context, host, requests, {
     // A leader that is low on disk space pauses only after it has transferred leadership.
     isPausedForSpace: () => diskSpace.isPausedForSpace && replica.status.role !== 'leading',
     hasState: () => hasState({ replica }),
@@ -193,7 +193,7 @@ export function createComponents(
     peers,
     versions,
     diskSpace,
-    clients,
+    requests,
     source,
     snapshots,
     filter,

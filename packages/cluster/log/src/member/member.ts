@@ -58,7 +58,7 @@ export function startMember(context: MemberOptions): Member {
     runEffect(context, components, effect),
   );
   resume(context, components, start);
-  const { recorder, host, clients, filter, versions } = components;
+  const { recorder, host, requests, filter, versions } = components;
   const { transfers } = components.snapshots;
   const { id } = context.options;
   const { tickMs, reachableTicks } = timingOf(context.options);
@@ -81,7 +81,7 @@ export function startMember(context: MemberOptions): Member {
   }, tickMs);
   return {
     submit(command, settle, isStop) {
-      const request = clients.add(settle);
+      const request = requests.add(settle);
       if (command === undefined) filter.step({ type: 'barrier', id: request });
       else filter.step({ type: 'propose', id: request, command, ...(isStop && { ends: isStop }) });
     },
@@ -94,7 +94,7 @@ export function startMember(context: MemberOptions): Member {
       return components.snapshots.hasSnapshot;
     },
     get isBusy() {
-      return clients.isBusy;
+      return requests.isBusy;
     },
     get replica() {
       return components.replica.status;
@@ -114,7 +114,7 @@ export function startMember(context: MemberOptions): Member {
     async stop(failure) {
       clearInterval(ticker);
       host.stop();
-      clients.abandonAll();
+      requests.abandonAll();
       await components.snapshots.stop();
       if (failure === undefined || context.options.rotatingTrace !== undefined) recorder.close();
     },
@@ -167,7 +167,7 @@ function handlePeerMessage(
 
 function runEffect(
   { options, log, applyStream, onStopExecuted }: MemberOptions,
-  { recorder, peers, clients, source, snapshots }: Components,
+  { recorder, peers, requests, source, snapshots }: Components,
   effect: ExternalEffect,
 ): void {
   switch (effect.type) {
@@ -182,11 +182,12 @@ function runEffect(
       return snapshots.transfers.offer(effect.to);
     case 'answer':
       recorder.flush();
-      clients.complete(effect.id, effect.outcome);
+      requests.complete(effect.id, effect.outcome);
       return;
     case 'end':
       return onStopExecuted(effect.index, effect.next);
     case 'leader': {
+      // The log event's `leader` field is `nobody` if no leader is known. The value is kept for compatibility.
       const { leader = 'nobody', bal: ballot } = effect;
       log({ level: 'info', event: 'leader', fields: { leader, ballot } });
       options.onLeader?.(effect.leader);

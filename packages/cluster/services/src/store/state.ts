@@ -46,7 +46,7 @@ export class State {
   requestedHistory: number | 'auto' | undefined;
   /** The settings in `notes`, parsed. */
   settings: StoreSettings = {};
-  /** The size of all live keys and values. */
+  /** The size of all live keys and values, plus 200 bytes of overhead per key. */
   bytes = 0;
   slabs: Slabs = createSlabs();
   /** The current item (key, value and metadata) of each live key. */

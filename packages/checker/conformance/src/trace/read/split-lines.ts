@@ -4,7 +4,7 @@ import { type Chunks, InputError, type Place } from '@synod/tla';
 export interface Line {
   readonly text: string;
   readonly place: Place;
-  /** Whether it is the last line and has no newline. It may then be truncated by a crash of the writer. */
+  /** Whether it is the last line and has no newline. If so, a crash of the writer may have truncated it. */
   readonly isUnterminated: boolean;
   /** Set on the first line after a log rotation. */
   readonly rotated?: true;

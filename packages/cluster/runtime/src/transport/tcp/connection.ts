@@ -199,7 +199,7 @@ interface FrameListener {
   onBytes(bytes: number): void;
   /** Called with each complete frame. */
   onFrame(bytes: Buffer): void;
-  /** Called with the first received byte if a frame exceeds the limit. Nothing more is read. */
+  /** Called with the first byte of the current chunk if a frame exceeds the limit. Nothing more is read. */
   onTooLarge(first: number | undefined): void;
   /** Called after each chunk, with whether it ended inside a frame. */
   onChunkRead(isPartial: boolean): void;

@@ -10,7 +10,7 @@ const quorums = [
   ['a2', 'a3'],
 ];
 
-/** For slots 11 and up: the acceptors that receive ballot 0's 2a. An unlisted slot reaches none. */
+/** For slots 11 and up: the acceptors that receive ballot 0's 2a. The 2a for an unlisted slot reaches no acceptor. */
 const receivers: Readonly<Record<number, readonly string[]>> = {
   13: ['a1', 'a2'],
   14: ['a3'],
