@@ -21,7 +21,7 @@ export function actionSentence(modules: Modules, { action, parameters }: Label):
     .trim()
     .split(/(?<=\.) /);
   const values = new Map(definition.parameters.map(({ name }, index) => [name, parameters[index]]));
-  // Skip "a" and "I", which are also English words.
+  // "a", "A" and "I" are also English words. The pattern skips every name that starts with one of these letters.
   const substituted = first.replace(/\b[b-zB-HJ-Z]\w*\b/g, (word) => {
     const value = values.get(word);
     return value === undefined ? word : key(value);

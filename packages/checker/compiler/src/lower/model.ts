@@ -44,7 +44,7 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
     const specificationFormula = lowerOptional(config.specification);
     const specification =
       specificationFormula && splitSpecification(specificationFormula, variables, lowering);
-    const behaviour = modelBehaviour(config, specification, (name) => lowerNamed(name).body, linked);
+    const behaviour = behaviourSpecification(config, specification, (name) => lowerNamed(name).body, linked);
     // Like newer versions of TLC, require ALIAS and POSTCONDITION to name definitions without parameters. They do not
     // affect the search.
     for (const name of [config.alias ?? [], config.postconditions ?? []].flat())
@@ -110,8 +110,8 @@ function rejectRecursiveTemporal(formula: Formula, { facts: analysis }: Lowering
   });
 }
 
-/** The behaviour of a model: its SPECIFICATION, or else its INIT and NEXT. */
-function modelBehaviour(
+/** The behaviour specification of a model: its SPECIFICATION, or else its INIT and NEXT. */
+function behaviourSpecification(
   config: Config,
   specification: Specification | undefined,
   formulaOf: (name: string) => Formula,
@@ -129,7 +129,7 @@ function modelBehaviour(
     checked.length === 0 &&
     variables.length === 0
   ) {
-    // A model without a behaviour only checks its assumptions, and has no states.
+    // A model without a behaviour specification only checks its assumptions, and has no states.
     const span = startOf(scope.module.file);
     return { init: constant(false, span), next: undefined, nextName: 'Next', ...defaults };
   }

@@ -1,9 +1,9 @@
 import {
   type CoveragePlan,
   type CoverageProblem,
-  countEvents,
   createNearestTargetSearch,
   type TestPath,
+  totalSteps,
 } from './test-paths.js';
 
 /** Limits for the exact search: the number of actions, and the number of (state, action set) pairs. */
@@ -27,7 +27,7 @@ export function coverActions(
   const count = bits.filter((bit) => bit >= 0).length;
   if (count <= maxExactActions && problem.graph.size * 2 ** count <= maxExactPairs) {
     const testPaths = cheapestPartition(shortestPathsByActionSet(problem, actionOfStep, bits, count), count);
-    return { testPaths, lowerBound: { events: countEvents(testPaths), behaviours: testPaths.length } };
+    return { testPaths, lowerBound: { events: totalSteps(testPaths), behaviours: testPaths.length } };
   }
   const targetSteps = nearest.filter((step) => step >= 0);
   const farthest = Math.max(...targetSteps.map((step) => distanceTo(problem, step)));

@@ -1,6 +1,6 @@
 import { stateNetwork, transitionNetwork } from './flow-network.js';
 import { minCostFlow } from './min-cost-flow.js';
-import { type CoveragePlan, type CoverageProblem, countEvents, type TestPath } from './test-paths.js';
+import { type CoveragePlan, type CoverageProblem, type TestPath, totalSteps } from './test-paths.js';
 
 /** Covers every reachable transition with the fewest events (total steps), breaking ties by the fewest behaviours. */
 export function coverSteps(problem: CoverageProblem): CoveragePlan {
@@ -11,7 +11,7 @@ export function coverSteps(problem: CoverageProblem): CoveragePlan {
     multiplicities[step] = (multiplicities[step] as number) + (amounts[arc] as number);
   });
   const testPaths = decomposeFlow(problem, multiplicities, entryFlow);
-  return { testPaths, lowerBound: { events: countEvents(testPaths), behaviours: testPaths.length } };
+  return { testPaths, lowerBound: { events: totalSteps(testPaths), behaviours: testPaths.length } };
 }
 
 /**

@@ -16,10 +16,10 @@ import {
 import {
   type CoveragePlan,
   type CoverageProblem,
-  countEvents,
   createNearestTargetSearch,
   createProblem,
   type TestPath,
+  totalSteps,
 } from './test-paths.js';
 
 /**
@@ -42,7 +42,7 @@ export function generateBehaviours(graph: StateGraph, options: GenerateOptions):
     maxLength === Infinity ? testPaths : limitLength(testPaths, goals, problem),
     goals,
   );
-  const events = countEvents(pruned);
+  const events = totalSteps(pruned);
   const uncovered = Array.from(timesCovered(goals, pruned), (count, goalId) => ({ count, goalId }))
     .filter(({ count }) => count === 0)
     .map(({ goalId }) => goals.describeUncovered(goalId));

@@ -7,7 +7,7 @@ export interface TestPath {
 }
 
 /** The total number of steps in the paths. */
-export function countEvents(testPaths: readonly TestPath[]): number {
+export function totalSteps(testPaths: readonly TestPath[]): number {
   return testPaths.reduce((sum, { steps }) => sum + steps.length, 0);
 }
 

@@ -96,7 +96,7 @@ async function makeDirectoryDurably(dir: string): Promise<void> {
   const path = resolve(dir);
   const created: string[] = [];
   try {
-    makeFolders(path, created);
+    makeDirectories(path, created);
     await syncAncestors(await realpath(path));
   } catch (error) {
     // Remove the new directories so that the next attempt recreates them: after a failed sync, a second sync would
@@ -197,27 +197,27 @@ async function syncFolder(dir: string): Promise<void> {
  * @throws the system error
  */
 export function makeFolder(dir: string): void {
-  makeFolders(resolve(dir), []);
+  makeDirectories(resolve(dir), []);
 }
 
 /**
  * @param created receives the directories that were missing
  * @param parentExists whether the parent is known to exist, in which case a failure is not retried
  */
-function makeFolders(path: string, created: string[], parentExists = false): void {
+function makeDirectories(path: string, created: string[], parentExists = false): void {
   try {
     mkdirSync(path);
     created.push(path);
   } catch (error) {
-    if (isFolder(path)) return;
+    if (isDirectory(path)) return;
     const parent = dirname(path);
     if (parentExists || (error as NodeJS.ErrnoException).code !== 'ENOENT' || parent === path) throw error;
     // Cluster nodes may start concurrently, so another process may be creating the same directory.
-    if (!isFolder(parent)) makeFolders(parent, created);
-    makeFolders(path, created, true);
+    if (!isDirectory(parent)) makeDirectories(parent, created);
+    makeDirectories(path, created, true);
   }
 }
 
-function isFolder(path: string): boolean {
+function isDirectory(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }

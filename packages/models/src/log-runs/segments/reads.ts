@@ -66,7 +66,7 @@ export class ReadCheck {
     const leader = this.#leaderOf(b) as MemberCursor;
     const list = (this.#confirmations.get(b) ?? this.#addBallot(b))[cursor.index] as Confirmation[];
     list.push({ ownClock: cursor.ownClock + 1, leaderClock: clock[leader.index] as number });
-    // Keep only the latest of the confirmations that the leader has received.
+    // Drop the confirmations that the leader has received, except the latest.
     const received = leader.clock[cursor.index] ?? 0;
     while ((list[1]?.ownClock ?? Infinity) <= received || list.length > maxConfirmations) list.shift();
     return undefined;

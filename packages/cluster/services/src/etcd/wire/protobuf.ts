@@ -55,7 +55,11 @@ function write(type: MessageType, message: object): protobuf.Writer {
   return writer;
 }
 
-/** Encodes a message into one buffer. It must not contain a `LazyList`. @param headroom the number of uninitialized bytes to leave before the message */
+/**
+ * Encodes a message into one buffer. The message must not contain a `LazyList`.
+ *
+ * @param headroom the number of uninitialized bytes to leave before the message
+ */
 export function encodeMessage(name: MessageName, message: object, headroom = 0): Buffer {
   const writer = write(types[name], message);
   return writer.finishInto(Buffer.allocUnsafe(headroom + writer.pos), headroom) as Buffer;
