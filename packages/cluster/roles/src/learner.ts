@@ -162,7 +162,7 @@ function retryQuery(context: LearnerContext, state: LearnerState, random: number
 /**
  * The proposer that a learner asks to run a ballot, if any. The learner asks none:
  * - before it has broadcast its query `timing.tries` times;
- * - while it has seen no vote, because then nothing was chosen, and a query alone starts no ballot;
+ * - while it has seen no vote, because nothing then suggests that a value was chosen, and a query alone starts no ballot;
  * - while its own node is proposing, because the two proposers would keep preempting each other.
  *
  * The second and third conditions do not apply if the ballots are bounded by `lastBallot`, because another proposer may

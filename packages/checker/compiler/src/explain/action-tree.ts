@@ -96,7 +96,7 @@ function variableReads({ analysis }: CodeWriter, formulas: readonly Formula[]): 
 
 class TreeWriter {
   readonly #position: ConstrainedAction['position'];
-  /** The bindings that are in scope where a LET definition or an argument is written. */
+  /** The bindings that are in scope where a LET definition or an argument appears in the source. */
   readonly #bindings = new Map<Definition, readonly Binding[]>();
   #nodes = 0;
 

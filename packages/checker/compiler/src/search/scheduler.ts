@@ -65,7 +65,7 @@ export class Scheduler {
   /**
    * Collects results and assigns tasks. If the backlog of checks grows too large, this thread runs some of them.
    *
-   * @param next the next row that the main thread expands
+   * @param next the next row that the main thread expands, or -1 while it generates the initial states
    * @param levelEnd the first row after the current BFS level
    * @returns the failure of a deferred check
    */

@@ -18,8 +18,8 @@ export interface EntriesOptions {
   readonly after?: number;
   /**
    * Called after a forced recovery, which may have lost commands: `count` indexes are skipped before the next entry. An
-   * application that issues its own numbers, such as revisions, must advance them by `count`, so that no number is
-   * issued twice.
+   * application that issues its own sequence numbers, such as revisions, must advance them by `count`, so that no
+   * number is issued twice.
    */
   readonly skipped?: (count: number) => void;
 }

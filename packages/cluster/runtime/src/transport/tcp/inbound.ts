@@ -207,7 +207,7 @@ async function admitPeer(
   connection.onFrame = (frame) => handlePeerFrame(context, connection, node, frame);
   connection.write({ ...context.hello, version });
   connection.markEstablished();
-  // A peer with this wire version is too old to send an identity handshake message (greeting).
+  // Wire version 1 predates the identity handshake, so such a peer will send no greeting.
   if (version === wireVersion) context.onGreeting(node, undefined);
   context.onAdmitted(node);
 }
