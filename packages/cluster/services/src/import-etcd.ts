@@ -37,9 +37,9 @@ export interface EtcdImport extends CopySummary {
 }
 
 /**
- * Bootstraps a new store from a running etcd, by writing the data directory of its only member. Run that member with
- * `serveStore`, and then add the others. Keys are read at one revision, and keep their revisions, versions and leases.
- * Nothing is written to etcd.
+ * Bootstraps a new store from a running etcd, by writing the data directory of the new store's only member. Run that
+ * member with `serveStore`, and then add the others. Keys are read at one revision, and keep their revisions, versions
+ * and leases. Nothing is written to etcd.
  *
  * @param endpoint a client URL of etcd, such as `http://127.0.0.1:2379`
  * @throws RuntimeError or ServiceError if etcd cannot be read, its data exceeds the quota, or the directory has member data

@@ -126,6 +126,7 @@ export function safetyObligations(background: Background, system: System, goals:
   return { background, obligations, hasInitialState: anyOf(init.paths.map(({ guards }) => allOf(guards))) };
 }
 
+/** For each variable that has no type in the invariant, the fact that it has its inferred type (shape) in `state`. */
 function shapeFacts(
   { evaluator }: Background,
   { next }: System,

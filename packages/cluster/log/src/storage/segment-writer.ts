@@ -32,6 +32,8 @@ export interface SegmentWriter {
    * Drops the oldest segments that a snapshot covers completely, at a cost that does not depend on the rest of the log.
    * The last of them is replaced with a checkpoint that holds only their highest ballot, as a promise record, because
    * the snapshot covers everything else.
+   *
+   * @param snapshot the last slot that the snapshot covers
    */
   dropCovered(snapshot: number): Promise<void>;
   /** The number of bytes that a restart would read now. */

@@ -97,7 +97,7 @@ class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent,
       faults,
       rates,
       permanentlyDown: crashingNode ?? diskLossNode,
-      count,
+      onFault: count,
     });
     this.world = openLogWorld(cluster, {
       timing: rates.timing,

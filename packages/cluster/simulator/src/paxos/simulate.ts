@@ -83,7 +83,7 @@ class PaxosScheduler extends Scheduler<InFlight, Move, PaxosEvent> {
       faults,
       rates,
       permanentlyDown: crashingNode ?? diskLossNode,
-      count,
+      onFault: count,
     });
     this.values = values;
     this.world = openWorldWithHooks(cluster, { observe, protocol }, this);

@@ -53,7 +53,7 @@ export interface SchedulerOptions<R> {
   /** The node, if any, that is not restarted after a crash. Only this node can lose its disk. */
   readonly permanentlyDown: NodeId | undefined;
   /** Called for each injected fault. */
-  readonly count: ((fault: FaultName) => void) | undefined;
+  readonly onFault: ((fault: FaultName) => void) | undefined;
 }
 
 /**
@@ -96,7 +96,7 @@ export abstract class Scheduler<
     faults,
     rates,
     permanentlyDown,
-    count: onFault,
+    onFault,
   }: SchedulerOptions<R>) {
     this.cluster = cluster;
     this.nodes = nodes;

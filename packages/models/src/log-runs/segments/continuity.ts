@@ -93,7 +93,7 @@ export class ContinuityCheck {
 
   /** Called when the events of an absent member resume without a gap. */
   markPresent(cursor: MemberCursor): void {
-    this.#onGap(`${cursor.absenceReason} They arrived too late.`);
+    this.#onGap(`${cursor.absenceReason} The events of ${cursor.member} arrived too late.`);
     cursor.absenceReason = undefined;
     this.#window.setAbsent(cursor.member, false);
   }

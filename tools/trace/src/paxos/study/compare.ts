@@ -50,8 +50,8 @@ export function compareWithExpected(
       const failure = failures[property];
       const actual = failure && (failure.type === 'endless' ? 'endless' : failure.steps.length);
       if (actual !== fails[property]) {
-        const expected = fails[property] ?? 'no violation';
-        return [`${model}: ${property}: expected ${expected} (study.json), got ${actual ?? 'no violation'}`];
+        const expected = verdictText(fails[property]);
+        return [`${model}: ${property}: expected ${expected} (study.json), got ${verdictText(actual)}`];
       }
       const isReproduced = failure === undefined || implementationFails(checked, property, failure);
       return isReproduced
@@ -60,6 +60,11 @@ export function compareWithExpected(
     }),
   ];
   return { checked, differences };
+}
+
+function verdictText(verdict: number | 'endless' | undefined): string {
+  if (verdict === undefined) return 'no violation';
+  return verdict === 'endless' ? 'a livelock' : `a counterexample of length ${verdict}`;
 }
 
 /** How many times to repeat a cycle before concluding that the implementation loops too. */
