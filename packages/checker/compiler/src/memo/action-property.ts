@@ -20,7 +20,7 @@ interface Term {
 
 type TermValues = readonly (ConcreteValue | undefined)[];
 
-/** An action property as a function of its terms. These property names also appear in the code generator. */
+/** An action property as a function of its terms. These field names also appear in the code generator. */
 export interface ActionOverTerms {
   readonly terms: readonly Term[];
   /** Evaluates the action, given the values of the terms that are not variables. Absent if every term is a variable. */

@@ -13,7 +13,7 @@ export interface ProcessAdapterOptions {
 
 /** A client for a child process that responds to each line of JSON with one line of JSON. */
 export interface LineProtocolClient {
-  /** Whether the process has exited or was killed after a timeout. */
+  /** Whether the process has exited, or was stopped by a timeout, a protocol error or `close`. */
   readonly hasEnded: boolean;
   /**
    * Sends a request and waits for its response. Only one request may be in flight.
@@ -37,7 +37,7 @@ interface PendingRequest {
   reject(error: Error): void;
 }
 
-/** Starts a child process that is killed when this process exits for any reason. It inherits standard error. */
+/** Starts a child process that is killed when this process exits or gets one of `signals`. It inherits stderr. */
 export function startLineProtocol(
   command: string,
   args: readonly string[],

@@ -8,7 +8,10 @@ import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 export interface Model<V extends Vocabulary = AnyVocabulary> {
   /** The name of the module. */
   readonly spec: string;
-  /** The model's name in reports: the path of the graph, or the module name followed by `in TypeScript`. */
+  /**
+   * The model's name in reports. By default, the path of the TLA+ module or of the graph, or the module name followed
+   * by `in TypeScript`.
+   */
   readonly name: string;
   readonly space: StateSpace;
   /**

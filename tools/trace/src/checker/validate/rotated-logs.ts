@@ -29,7 +29,7 @@ function asArchive(file: string): Archive | undefined {
  * Groups each file with its archives, such as `app.log.1`, `app.log.2.gz` or `app-2026-03-01.log` for `app.log`. Without
  * the current file, similar names could equally belong to different processes, so they stay separate.
  *
- * @throws InputError if a numbered archive is missing between two others
+ * @throws InputError if the archive numbers have a gap, such as `app.log.2` without `app.log.1`
  */
 export function groupRotatedLogs(files: readonly string[]): readonly RotatedLog[] {
   const names = new Set(files);

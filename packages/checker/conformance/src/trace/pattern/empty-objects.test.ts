@@ -14,7 +14,7 @@ describe.each([
     const trace = traceOfLines({ trace: 1, spec: 'Shelf', ...header }, events);
     const report = reportTrace(trace, target, ['run']);
     expect(report.verdict).toBe(verdict);
-    expect(report.warnings.map((text) => text.split(': {} compares nothing')[0])).toEqual(
+    expect(report.warnings.map((text) => text.split(': {} is a wildcard')[0])).toEqual(
       warning ? [warning] : [],
     );
     expect(reportTrace(trace, target, ['run'], { strict: true }).verdict).toBe(
@@ -57,6 +57,6 @@ describe('{} from an adapter', () => {
 
   it('is reported if it matches a non-empty function', async () => {
     const { warnings } = await drive({ stock: {}, items: {}, queue: {}, last: {} });
-    expect(warnings).toEqual([expect.stringMatching(/^observe\(\)\.stock: \{\} compares nothing/)]);
+    expect(warnings).toEqual([expect.stringMatching(/^observe\(\)\.stock: \{\} is a wildcard/)]);
   });
 });

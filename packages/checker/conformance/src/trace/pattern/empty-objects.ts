@@ -115,7 +115,7 @@ export function wildcardWarning(trace: Trace, unmatched: TraceEvent | undefined)
 
 /** The warning for fields in which `{}` matched a non-empty function. */
 export function emptyObjectWarningText(fields: readonly string[], place: Place = {}): string {
-  const message = `${fields.join(' or ')}: {} compares nothing, because the specification has a non-empty function there. JSON.stringify writes {} for every Map: log its entries as {"#map":[[key,value],…]}, write [] for an empty function, or omit the field.`;
+  const message = `${fields.join(' or ')}: {} is a wildcard, and matched a non-empty function without checking its entries. JSON.stringify writes {} for every Map: log its entries as {"#map":[[key,value],…]}, write [] for an empty function, or omit the field.`;
   return formatError(new InputError('empty-object', message, place));
 }
 
