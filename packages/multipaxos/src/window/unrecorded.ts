@@ -19,7 +19,7 @@ export function mayHaveStarted(state: WindowState, b: number): boolean {
 
 /**
  * A crashed leader may have sent a proposal that it had not persisted, so the bound `unrecorded.slot` applies only to a
- * ballot that the leader was still leading.
+ * ballot that the leader was still leading at its checkpoint.
  */
 export function mayHaveProposed(state: WindowState, b: number, s: number): boolean {
   return leadersOf(state, b).some(

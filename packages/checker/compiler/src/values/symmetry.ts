@@ -76,7 +76,7 @@ interface Subgroup {
 interface OrbitMember {
   readonly orbit: Orbit;
   /** Maps the representative of the orbit to this member. */
-  readonly path: Permutation;
+  readonly transversalElement: Permutation;
 }
 
 interface Orbit {
@@ -87,13 +87,13 @@ interface Orbit {
 
 /**
  * A state is canonicalized one variable at a time. A coset holds the permutations that map the variables processed so far
- * to their orbit representatives. Each is `first` followed by an element of `subgroup`.
+ * to their orbit representatives. Each is the coset's `representative` followed by an element of `subgroup`.
  */
 export interface Coset {
   /** Its index in {@link GroupAction.cosets}. */
   readonly id: number;
-  readonly first: Permutation;
-  /** `first`, extended to values. */
+  readonly representative: Permutation;
+  /** `representative`, extended to values. */
   readonly renaming: ValuePermutation;
   readonly subgroup: Subgroup;
   /** The number of its permutations. */
@@ -131,46 +131,51 @@ export class GroupAction {
     this.wholeGroup = this.#coset(group.identity, this.#internSubgroup(group));
   }
 
-  /** Returns the representative of `value` under `coset`, and the permutations that map the value to it. */
+  /** Returns the orbit representative of `value` under `coset`, and the permutations that map the value to it. */
   narrow(coset: Coset, value: ConcreteValue): readonly [ConcreteValue, Coset] {
-    const { first, renaming, subgroup, size } = coset;
+    const { representative, renaming, subgroup, size } = coset;
     const image = renaming.apply(value);
     if (size === 1) return [image, coset];
     if (!subgroup.orbits.has(image)) this.#addOrbit(subgroup, image);
-    const { orbit, path } = subgroup.orbits.get(image) as OrbitMember;
-    return [orbit.representative, this.#coset(compose(first, invert(path)), orbit.stabilizer())];
+    const { orbit, transversalElement } = subgroup.orbits.get(image) as OrbitMember;
+    return [
+      orbit.representative,
+      this.#coset(compose(representative, invert(transversalElement)), orbit.stabilizer()),
+    ];
   }
 
   #addOrbit(subgroup: Subgroup, start: ConcreteValue): void {
     const { group, orbits } = subgroup;
     const moves = group.generators.map((generator) => [generator, this.#renaming(generator)] as const);
-    const paths = new Map([[start, group.identity]]);
+    const transversal = new Map([[start, group.identity]]);
     let representative = start;
-    for (const [member, path] of paths) {
+    for (const [member, element] of transversal) {
       if (this.#choice === 'least' && totalOrder(member, representative) < 0) representative = member;
       for (const [generator, renaming] of moves) {
         const image = renaming.apply(member);
-        if (!paths.has(image)) paths.set(image, compose(path, generator));
+        if (!transversal.has(image)) transversal.set(image, compose(element, generator));
       }
     }
-    const members = [...paths.keys()];
+    const members = [...transversal.keys()];
     const orbit = { representative, stabilizer: lazily(() => this.#stabilizer(subgroup, members)) };
-    const toStart = invert(paths.get(representative) as Permutation);
-    for (const [member, path] of paths) orbits.set(member, { orbit, path: compose(toStart, path) });
+    const toStart = invert(transversal.get(representative) as Permutation);
+    for (const [member, element] of transversal)
+      orbits.set(member, { orbit, transversalElement: compose(toStart, element) });
   }
 
   /** The stabilizer of an orbit's representative, from Schreier generators. The orbit-stabilizer theorem gives its order. */
   #stabilizer(subgroup: Subgroup, members: readonly ConcreteValue[]): Subgroup {
     if (members.length === 1) return subgroup;
     const { group, orbits } = subgroup;
-    const pathTo = (member: ConcreteValue): Permutation => (orbits.get(member) as OrbitMember).path;
+    const transversalElementOf = (member: ConcreteValue): Permutation =>
+      (orbits.get(member) as OrbitMember).transversalElement;
     const stabilizer = new PermutationGroup(this.#points.length);
     const order = group.order / BigInt(members.length);
     for (const member of members) {
       if (stabilizer.order === order) break;
       for (const generator of group.generators) {
-        const inverse = invert(pathTo(this.#renaming(generator).apply(member)));
-        stabilizer.add(compose(compose(pathTo(member), generator), inverse));
+        const inverse = invert(transversalElementOf(this.#renaming(generator).apply(member)));
+        stabilizer.add(compose(compose(transversalElementOf(member), generator), inverse));
       }
     }
     return this.#internSubgroup(stabilizer);
@@ -195,12 +200,14 @@ export class GroupAction {
     });
   }
 
-  #coset(first: Permutation, subgroup: Subgroup): Coset {
-    return getOrCompute(subgroup.cosets, first.join(), () => {
+  #coset(representative: Permutation, subgroup: Subgroup): Coset {
+    return getOrCompute(subgroup.cosets, representative.join(), () => {
       const { group } = subgroup;
-      const members = lazily(() => group.members().map((member) => this.#renaming(compose(first, member))));
-      const [id, renaming, size] = [this.cosets.length, this.#renaming(first), Number(group.order)];
-      return (this.cosets[id] = { id, first, renaming, subgroup, size, members });
+      const members = lazily(() =>
+        group.members().map((member) => this.#renaming(compose(representative, member))),
+      );
+      const [id, renaming, size] = [this.cosets.length, this.#renaming(representative), Number(group.order)];
+      return (this.cosets[id] = { id, representative, renaming, subgroup, size, members });
     });
   }
 }

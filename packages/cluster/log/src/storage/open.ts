@@ -36,7 +36,7 @@ export interface LogStorageOptions {
   readonly segmentBytes?: number;
   /** The initial records of a new log that continues an earlier configuration. */
   readonly first?: InitialRecords;
-  /** Opens a sealed log (one that a reconfiguration has ended), without checking its members. */
+  /** Opens a sealed log (one that a reconfiguration has ended), without checking its cluster, node or configuration. */
   readonly hasEnded?: boolean;
 }
 

@@ -139,7 +139,10 @@ export class Call<Response extends object = object> {
     this.checkActive();
   }
 
-  /** Like `waitToRespond`, for a write that returns values. Call it before the write is proposed. */
+  /**
+   * Like `waitToRespond`, for a write that returns values. Each connection limits the number of such writes in flight,
+   * and each holds a slot until its call ends. Call it before the write is proposed.
+   */
   async waitForWriteSlot(): Promise<void> {
     await new Promise<void>((resolve) => {
       this.onEnd(resolve);
