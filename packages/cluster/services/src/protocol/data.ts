@@ -34,6 +34,7 @@ export function encodeData(value: unknown): Uint8Array {
     return encoder.encode(value);
   } catch (error) {
     if (error instanceof ServiceError) throw error;
+    // This wording is checksummed. `rejectionText` rewords it for users.
     throw new EncodingError(`this cannot be sent: ${(error as Error).message}.`);
   }
 }

@@ -215,7 +215,7 @@ export interface LagSample {
 }
 
 /**
- * Detects replication lag by the time that a member takes to reach an earlier commit index of the leader. A lag
+ * Measures replication lag as the time that a member takes to reach an earlier commit index of the leader. A lag
  * measured in commands would depend on the load.
  */
 export function createLagDetector(): (sample: LagSample) => WarningChange {

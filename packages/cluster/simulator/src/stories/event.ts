@@ -57,7 +57,10 @@ interface EventFields {
   readonly waits: Ballot & { readonly higher: number | undefined; readonly delay: number };
   /** A proposer times out and retransmits its 1a or 2a. */
   readonly 'asks again': Ballot & { readonly for: 'promises' | 'votes' };
-  /** A learner queries all nodes, and may request a proposal from the proposer `helper`. */
+  /**
+   * A learner queries all nodes, and may request a proposal from the proposer `helper`. `client` is true if a client's
+   * query triggered this, and false if a timeout did.
+   */
   readonly inquires: { readonly client: boolean; readonly helper: NodeId | undefined };
   /** A client queries a learner that has learned the value. */
   readonly knows: { readonly val: string };
@@ -82,7 +85,7 @@ interface EventFields {
     readonly forgotten: readonly LedgerRecord[];
     /** The number of unsynced bytes that reached the disk. */
     readonly kept: number;
-    /** The last write before the crash: to the WAL (`ledger`) or to the trace. */
+    /** For a crash between a sync and its effects, the last write: to the WAL (`ledger`) or to the trace. */
     readonly between: 'ledger' | 'trace' | undefined;
     readonly sync?: 'failed' | undefined;
   };
