@@ -117,7 +117,7 @@ function requireSimulatable({
   const actionProperty = model.engine.properties.find(({ step }) => step !== undefined);
   if (options.simulate?.depth === 1 && actionProperty !== undefined)
     rejectOptions(
-      `${cannotCheck} property ${actionProperty.name} with ${optionName('simulate.depth')} 1, because it takes no step`,
+      `${cannotCheck} property ${actionProperty.name} with ${optionName('simulate.depth')} 1, because a walk of that depth takes no step`,
     );
 }
 

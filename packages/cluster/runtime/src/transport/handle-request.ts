@@ -18,7 +18,7 @@ export async function handleRequest(
   request: ClientRequest,
   signal: AbortSignal,
 ): Promise<ClientResponse> {
-  // A frame between nodes must fit the value and the fields around it.
+  // The value and the other fields of a message must fit in one frame between nodes.
   const maxValueBytes = Math.floor(limits.frame / 2);
   if (request.type === 'propose' && Buffer.byteLength(request.value) > maxValueBytes) {
     return failureResponse('bad-request', `The value exceeds the limit of ${maxValueBytes} bytes.`);

@@ -13,6 +13,7 @@ export interface BenchmarkPlan {
   readonly runs: number;
   /** How long each run is measured, excluding the warm-up. */
   readonly seconds: number;
+  /** The warm-up before each measurement, in seconds. */
   readonly warmUp: number;
   readonly dir: string;
   /** Aborts the benchmark. */

@@ -212,6 +212,7 @@ interface SearchSource {
 const preferredNames = {
   trace: 'trace',
   cut: 'cut',
+  /** True unless the last step was a hidden step. */
   afterEvent: 'ownStep',
   n: 'n',
   p: 'p',
@@ -219,9 +220,11 @@ const preferredNames = {
   event: 'event',
   eventStep: 'TakeEvent',
   hiddenStep: 'TakeHidden',
+  /** A trace's condition on the initial state. */
   initialCondition: 'Begins',
   events: 'Events',
-  needs: 'Needs',
+  /** The table of dependency vectors. */
+  dependencies: 'Needs',
   logs: 'Logs',
   headers: 'Headers',
   complete: 'Complete',
@@ -261,7 +264,7 @@ function searchText(source: SearchSource) {
     `${name.hiddenStep}(${n}) == ${select(events.hidden, 'FALSE')}`,
     `${name.initialCondition}(${n}) == ${select(events.initial, 'TRUE')}`,
     `${name.events} == ${tupleText(tables.events.strings)}`,
-    `${name.needs} == ${tupleText(tables.dependencies.strings)}`,
+    `${name.dependencies} == ${tupleText(tables.dependencies.strings)}`,
     `${name.logs} == ${multilineTupleText(tables.logs)}`,
     `${name.headers} == ${multilineTupleText(tables.headers)}`,
     `${name.complete} == \\A ${p} \\in DOMAIN ${cut} : ${cut}[${p}] = ${call('Len', `${name.logs}[${trace}][${p}]`)}`,
@@ -288,11 +291,11 @@ function initText(
 
 /** The step that takes the next event of a process. */
 function advanceText(name: SearchNames, { call }: SearchSource): string {
-  const { trace, cut, afterEvent, p, q, event, needs } = name;
+  const { trace, cut, afterEvent, p, q, event, dependencies } = name;
   const log = `${name.logs}[${trace}][${p}]`;
-  const needed = call('>=', `${cut}[${q}]`, `${needs}[${event}[2]][${q}]`);
+  const dependencyMet = call('>=', `${cut}[${q}]`, `${dependencies}[${event}[2]][${q}]`);
   const effect = [
-    `(IF ${event}[2] = 0 THEN TRUE ELSE \\A ${q} \\in DOMAIN ${cut} : ${needed})`,
+    `(IF ${event}[2] = 0 THEN TRUE ELSE \\A ${q} \\in DOMAIN ${cut} : ${dependencyMet})`,
     `${name.eventStep}(${event}[1])`,
     `${cut}' = [${cut} EXCEPT ![${p}] = ${call('+', '@', 1)}]`,
     `${afterEvent}' = TRUE`,
