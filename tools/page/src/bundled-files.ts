@@ -89,6 +89,7 @@ export class BundledContent {
     const base = this.source(baseModel);
     if (cfg !== undefined) return { ...base, cfg: cfg.text };
     if (baseModel === model || constants === undefined) return base;
+    // A generated wrapper module that extends the bundled model. Its cfg file has the trace's constants.
     const root = 'Logged';
     const text = `---- MODULE ${root} ----\nEXTENDS ${baseModel}\n====`;
     return {

@@ -43,7 +43,10 @@ export function checkRows(seen: Rows, checks: Checks, { kind, from, end }: Task)
   return undefined;
 }
 
-/** Runs a task ahead of the search order. Its output is deferred, so that it appears in single-threaded order. */
+/**
+ * Runs a task ahead of the search order. If it prints, the output is discarded and the main thread reruns the task, so
+ * that output appears in single-threaded order.
+ */
 export function runSpeculatively(work: () => SearchFailure | undefined): TaskResult {
   const warnings = new Map<string, string>();
   const printed: string[] = [];

@@ -104,7 +104,7 @@ async function readWithConfirmation(
   const pendingConfirmation = follower.request('confirm');
   const response = await pendingRead;
   if (response?.type !== 'ballot-position') return response;
-  // The leader's own ReadIndex round would take about as long as its response did.
+  // Limit the wait to the cost of the fallback: the leader's ReadIndex round would take about as long as its response did.
   const timeoutMs = Math.max(minConfirmTimeoutMs, performance.now() - startedAt);
   const confirmation = await withTimeout(timeoutMs, pendingConfirmation, () => undefined).catch(
     () => undefined,

@@ -42,7 +42,7 @@ export type Entry =
     }
   /** Enters or leaves the low-disk mode, in which commands that could grow the state are rejected. */
   | { readonly type: 'low-disk'; readonly isLowDisk: boolean }
-  /** All members support log format version 3. From here on, commands that earlier versions reject are executed. */
+  /** All members support WAL record version 3. From here on, commands that earlier versions reject are executed. */
   | { readonly type: 'upgrade' };
 
 /** A session, and the log index of its last activity as observed by the leader. */

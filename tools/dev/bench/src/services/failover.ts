@@ -16,7 +16,10 @@ import {
 import { summarize } from '../measure/summary.js';
 import { type Cells, verdict } from '../output/tables.js';
 
-/** The maximum write latency, in milliseconds, during each graceful shutdown and each pause of the leader. */
+/**
+ * The maximum write latency, in milliseconds, during each graceful shutdown of the leader (`stopped`, by SIGTERM) and
+ * each pause (`paused`, by SIGSTOP).
+ */
 export interface FailoverStats {
   readonly stopped: readonly number[];
   readonly paused: readonly number[];

@@ -53,7 +53,7 @@ export async function runLifecycleTest(options: LifecycleTestOptions): Promise<F
           runEvent(event, deadline),
         );
       };
-      await runWorkload({ clients, members, seed: seed + i, folder: dir }, nemesis, findings);
+      await runWorkload({ clients, members, seed: seed + i, historyDir: dir }, nemesis, findings);
       latencies.push([event.name, `${(maxLatencyMs / 1000).toFixed(2)} s`]);
     }
     await clients.close();

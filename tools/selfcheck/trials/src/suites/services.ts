@@ -121,7 +121,7 @@ async function runRound({ folder, members, clients, seed }: Round, findings: Fin
   const scenario = seed % 2 === 0 ? scenarioOrder[(seed / 2) % scenarioOrder.length] : undefined;
   const dir = join(folder, `round-${seed}`);
   await runWorkload(
-    { clients, members, seed, folder: dir },
+    { clients, members, seed, historyDir: dir },
     async (workload) => {
       if (scenario === undefined) return injectRandomFaults(members, randomNumbers(seed), findings);
       countFault(findings, scenario);

@@ -64,12 +64,12 @@ export interface WorkloadOptions {
   readonly members: Pick<TestCluster, 'ask'>;
   readonly seed: number;
   /** Where the histories are saved if a check fails. */
-  readonly folder: string;
+  readonly historyDir: string;
 }
 
 /** Runs all clients and a watcher while `nemesis` injects faults, then checks what they observed. */
 export async function runWorkload(
-  { clients: { serviceClients, writer }, members, seed, folder }: WorkloadOptions,
+  { clients: { serviceClients, writer }, members, seed, historyDir }: WorkloadOptions,
   nemesis: (workload: Workload) => Promise<void>,
   findings: Findings,
 ): Promise<void> {
@@ -134,7 +134,7 @@ export async function runWorkload(
   }
   const earlierChanges = findings.services.get('watches')?.operations ?? 0;
   findings.services.set('watches', { operations: earlierChanges + watcher.changes, unknown: 0 });
-  checkHistories([...histories.values()], folder, findings);
+  checkHistories([...histories.values()], historyDir, findings);
 }
 
 function createWorker(
@@ -150,7 +150,7 @@ function createWorker(
 /** The error for a call that does not succeed although a majority is healthy. */
 function noProgressError(service: string, key: string): Error {
   return new Error(
-    `${service} has not responded for ${key} in ${progressTimeoutMs / 1000} s, although a majority is healthy.`,
+    `${service} made no progress on key ${key} for ${progressTimeoutMs / 1000} s, although a majority is healthy.`,
   );
 }
 

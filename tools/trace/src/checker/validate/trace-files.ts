@@ -30,7 +30,7 @@ const toolDirectories = /^(?:\..+|node_modules)$/;
 const maxFiles = 100_000;
 
 /**
- * Expands arguments to files. A directory is searched recursively for files with a trace extension.
+ * Expands arguments to files. A directory is searched recursively for files with a trace extension or an ambiguous one.
  *
  * @param optionFiles files named by other options, which count neither as traces nor as skipped
  * @throws InputError if a directory cannot be read or contains no trace
@@ -79,8 +79,8 @@ function* walkFiles(root: string, visited: Set<string>): Generator<string> {
       const path = join(directory, entry.name);
       // A dangling symlink has no real path, so it is yielded and reported later.
       if (ignoredFiles.test(entry.name) || visited.has(realPath(path) ?? '')) continue;
-      const isFolder = tryStat(path)?.isDirectory() === true && !toolDirectories.test(entry.name);
-      if (isFolder) (entry.isSymbolicLink() ? queue : dirs).push(path);
+      const shouldTraverse = tryStat(path)?.isDirectory() === true && !toolDirectories.test(entry.name);
+      if (shouldTraverse) (entry.isSymbolicLink() ? queue : dirs).push(path);
       else yield path;
       count += 1;
       if (count <= maxFiles) continue;
