@@ -63,6 +63,6 @@ function clearInflight(core: Core, slot: number, batch: Batch): void {
   if (role.type !== 'leading') return;
   const proposal = role.inflight.get(slot);
   role.inflight.delete(slot);
-  const isOverruled = proposal !== undefined && !isSameBatch(batch, proposal.batch);
-  if (isOverruled || slot >= role.nextSlot) stepDown(core);
+  const isPreempted = proposal !== undefined && !isSameBatch(batch, proposal.batch);
+  if (isPreempted || slot >= role.nextSlot) stepDown(core);
 }

@@ -42,7 +42,7 @@ export interface CheckpointWindow extends Window {
   setAbsent(a: string, isAbsent: boolean): void;
   /** `Leads(b)` and `CaughtUp(b)` of Reads.tla, for a leader that has executed `done` slots. */
   leaderStatus(b: number, done: number): 'not-leading' | 'behind' | 'caught-up' | 'unknown';
-  /** Whether `v` is chosen for a slot even if `votes` are not counted. */
+  /** Whether `v` is chosen for slot `s` even if `votes` are not counted. */
   isChosenWithout(
     s: number,
     v: string,

@@ -9,6 +9,7 @@ export interface WorkerData {
   readonly options: ThreadOptions;
   readonly search: {
     readonly check: CheckOptions | undefined;
+    /** Whether to record the transitions of the state graph. */
     readonly steps: boolean;
     readonly reductions: Reductions;
   };

@@ -29,7 +29,7 @@ import { isAtomSort, type SetValue, type Value } from './value.js';
 /** Sets that differ only in the values of some parameters, with an uninterpreted function for their cardinality. */
 interface SetFamily {
   /** The name of the cardinality function. Its axioms are added only to queries that mention it. */
-  readonly owner: string;
+  readonly sizeFunction: string;
   readonly parameters: readonly Variable[];
   readonly size: Term;
   readonly isFinite: Term;
@@ -80,7 +80,9 @@ export function cardinality(encoding: Encoding, set: SetValue): Term {
   const size = encoding.apply(name, args, 'Int');
   if (!isNew) return size;
   const parameters = args.map(({ term }) => term as Variable);
-  const family = encoding.unchecked(() => describeFamily(encoding, set, { owner: name, parameters, size }));
+  const family = encoding.unchecked(() =>
+    describeFamily(encoding, set, { sizeFunction: name, parameters, size }),
+  );
   const allFamilies = [...(families.get(encoding) ?? []), family];
   families.set(encoding, allFamilies);
   const axioms = forall(parameters, basicAxioms(family));
@@ -96,7 +98,7 @@ export function cardinality(encoding: Encoding, set: SetValue): Term {
       [...parameters, ...copy.parameters],
       and(inclusionAxioms(family, copy), inclusionAxioms(copy, family), pigeonholeAxiom(family, copy)),
     );
-    encoding.addAxiom({ prefixes: [name, other.owner], term, inFiniteModel: () => true });
+    encoding.addAxiom({ prefixes: [name, other.sizeFunction], term, inFiniteModel: () => true });
   }
   return size;
 }
@@ -104,7 +106,7 @@ export function cardinality(encoding: Encoding, set: SetValue): Term {
 function describeFamily(
   encoding: Encoding,
   set: SetValue,
-  signature: Pick<SetFamily, 'owner' | 'parameters' | 'size'>,
+  signature: Pick<SetFamily, 'sizeFunction' | 'parameters' | 'size'>,
 ): SetFamily {
   const shapes = joinShapes(encoding, set.shapes());
   const [only, second] = shapes;

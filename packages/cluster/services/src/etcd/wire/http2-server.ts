@@ -63,7 +63,7 @@ export function http2Server(limits: PortLimits, handle: RequestHandler): HttpSer
         superviseLiveness(state);
         serveStreams(state, handle);
       });
-      // The client has sent the HTTP/2 preface, but Node starts no session on a TLS socket that negotiated anything else.
+      // The client has sent the HTTP/2 preface, but Node starts no session on a TLS socket unless ALPN negotiated h2.
       if (connection.socket instanceof TLSSocket) connection.socket.alpnProtocol = 'h2';
       // Node emits the session synchronously. The listener is removed so that it does not receive the next client's session.
       server.on('session', start);
