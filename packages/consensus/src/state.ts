@@ -17,7 +17,7 @@ export type State = {
   readonly chosen: TlaSet<Value>;
 };
 
-/** The trace signature of Consensus: its actions with their parameters, and its variables. */
+/** The names that a Consensus trace may use: the actions with their parameters, and the variables. */
 export type ConsensusVocabulary = {
   readonly actions: {
     readonly Next: Readonly<Record<string, never>>;

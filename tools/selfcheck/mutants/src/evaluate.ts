@@ -20,7 +20,7 @@ export interface Task {
 export type Verdict =
   /** A model kills the mutant. */
   | { readonly type: 'caught'; readonly by: Kill }
-  /** No model kills the mutant, but its witness distinguishes it from the original. */
+  /** No model kills the mutant, but its witness does. Despite the name, it need not be an equivalent mutant. */
   | ({ readonly type: 'equivalent' } & Difference)
   /** Neither a model nor a witness distinguishes the mutant. */
   | { readonly type: 'survived' }

@@ -12,7 +12,7 @@ export interface CorpusModel {
   readonly cfg: string;
   /** TLC accepts `A \cdot B` only if a system property enables it. */
   readonly composesActions: boolean;
-  /** TLC's `-workers`. With one worker, TLC always reports the same error for a model that has several. */
+  /** TLC's `-workers`. If a model has several errors, a single worker always reports the same one. */
   readonly workers: 'auto' | '1';
 }
 

@@ -71,7 +71,11 @@ function outcomeName({ result: { violation }, search, flags }: Report): string {
   return kind === 'dead-end' ? 'dead end' : kind;
 }
 
-/** The fields that identify the violated check, the state that was found, or the error. */
+/**
+ * The fields that identify the violated check, the state that was found, or the error. `part` is the kind of formula that
+ * was violated: an initial predicate (`initial`), an invariant (`always`), an action (`step`) or a liveness property
+ * (`behaviour`).
+ */
 function causeJson({ result, flags }: Report): object {
   if (result.verdict === 'holds') return { name: flags.until };
   if (result.verdict === 'inconclusive') return { error: result.error && formatError(result.error) };
@@ -111,6 +115,7 @@ function loopJson(loop: Loop | undefined): object | undefined {
   );
 }
 
+/** A lasso that would violate a property. `unfair` lists the fairness conditions that exclude it. */
 function unfairLoopJson({ name, trace, excludedBy, alsoNeeded }: UnfairLoop): object {
   return { name, path: pathJson(trace.steps), ...loopJson(trace.loop), unfair: excludedBy, alsoNeeded };
 }

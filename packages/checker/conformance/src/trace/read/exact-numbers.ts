@@ -9,7 +9,7 @@ const stringsAndNumbers =
 
 /**
  * Like JSON.parse, but without rounding numbers of more than 15 digits. They become `{"#bigint":"…"}`, as in traces, or
- * `{"#decimal":"…"}`, unless a JavaScript number represents them exactly.
+ * `{"#decimal":"…"}`, unless they are safe integers or floats that round-trip.
  *
  * @throws SyntaxError as JSON.parse does
  */
@@ -21,7 +21,7 @@ export function parseExactly(text: string): Json {
 }
 
 function longNumber(text: string): string {
-  // Programs print the shortest decimal that identifies a float, and such a number parses exactly.
+  // Programs print a float as the shortest decimal that round-trips, so parsing it loses nothing.
   if (text.length < 16 || (text.includes('.') && String(Number(text)) === text)) return text;
   const decimal = plainDecimal(text);
   if (decimal === undefined) return text;

@@ -8,7 +8,7 @@ import { rotationMarker } from './split-lines.js';
 
 /** Callbacks of {@link tail}. */
 export interface TailListener {
-  /** Called each time that everything written so far has been read. */
+  /** Called whenever the reader has caught up with the writer. */
   readonly onIdle?: () => void;
   /** Called if lines may have been missed because of a log rotation. */
   readonly onLoss?: (message: string) => void;
