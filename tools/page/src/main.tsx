@@ -89,6 +89,7 @@ function applyRoute(
 }
 
 interface Scenarios {
+  /** The current simulation. */
   readonly cluster: Scenario;
   /** The previous simulation, if any. */
   readonly previous: Scenario | undefined;

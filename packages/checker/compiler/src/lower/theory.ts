@@ -77,7 +77,11 @@ export interface Theory {
   /** The names of the definitions without parameters, in source order. */
   readonly definitions: readonly string[];
   readonly analysis: StaticAnalysis;
-  /** The ASSUMEs of an INSTANCE of this module, after substitution. `instance` is the index of the INSTANCE, as listed in a `call` node's `enters`. */
+  /**
+   * The ASSUMEs of a module that this module instantiates, after substitution.
+   *
+   * @param instance the index of the INSTANCE, as listed in a `call` node's `enters`
+   */
   assumptionsOf(instance: number): readonly Theorem[];
   /** Lowers TLA+ text in the scope of the root module. @throws InputError if it is invalid or not supported */
   parse(text: string): Promise<Formula>;

@@ -62,7 +62,7 @@ function createKeepAliveBatcher(send: Send): KeepAliveBatcher {
     if (sessions.some((session) => hasUsedTtlFraction(session, 3)))
       void renew(sessions.filter((session) => hasUsedTtlFraction(session, 6)));
     const [first] = sessions;
-    // Earlier versions report only whether the first session of a batch has ended, so rotate the order.
+    // Members that run an earlier release report only whether a batch's first session has ended, so rotate the order.
     if (first !== undefined) {
       registered.delete(first);
       registered.add(first);

@@ -115,7 +115,7 @@ function displayLabel(label: string): string {
 
 /** Statistics of the generated behaviours. The field names appear in the JSON output. */
 export interface GenerationStatistics {
-  /** The name of the state graph. */
+  /** The model's name. */
   readonly against: string;
   readonly spec: string;
   readonly cover: CoverageCriterion;

@@ -11,8 +11,9 @@ import { type ExplainGuards, explainMismatch } from './mismatch.js';
 
 /**
  * Finds a shortest subtrace that diverges in the same way: at the same event and for the same reason. (Almost any
- * single event diverges on its own, which would explain nothing.) For a partial order, the result is only minimal: no
- * single event can be removed.
+ * single event diverges on its own, which would explain nothing.) For a partial order, with `repeatable` actions, or if
+ * the exact search gives up, it uses delta debugging. The result is then only minimal (no single event can be removed),
+ * and a timeout may leave it longer.
  *
  * @param validation the validation of a diverging trace
  */

@@ -2,7 +2,8 @@ import { parseBugs, type SeededBug } from '../bug.js';
 
 /**
  * Seeded bugs in `@synod/services`. Each has the form `id (scenario that must detect it): description`, followed by
- * patches to the compiled code. The ids and scenario names are stable identifiers that appear in reports.
+ * patches to the compiled code. The ids and scenario names are stable identifiers that appear in JSON output. Text
+ * reports show a scenario's label instead, if it has one in `../scenario.ts`.
  */
 export const serviceBugs: readonly SeededBug[] = parseBugs(`
 # Client sessions, leases and reads
