@@ -126,6 +126,7 @@ it('suggests other commands if there are too many states', async () => {
     expect(stdout).toContain(part);
   }
   const { stdout: json } = await explore(definitions, cfg, { limit: 4, json: true });
-  expect(JSON.parse(json).instead).toHaveLength(5);
+  const suggestion = { command: expect.any(String), does: expect.any(String) };
+  expect(JSON.parse(json).instead).toEqual(Array.from({ length: 5 }, () => suggestion));
   expect((await explore(definitions, cfg)).stdout).not.toContain('--simulate');
 });

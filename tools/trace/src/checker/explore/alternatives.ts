@@ -6,7 +6,7 @@ import type { Report } from './report.js';
 export interface Alternative {
   readonly command: string;
   /** A description of the command, starting with a verb. */
-  readonly description: string;
+  readonly does: string;
 }
 
 /** Suggests other commands for the same files if the search hit the memory, time or state limit. */
@@ -17,20 +17,19 @@ export function alternatives({ result: { reason }, source, flags }: Report): rea
   const explore = `synod explore ${file}${cfg === file.replace(/\.tla$/, '.cfg') ? '' : ` --cfg ${cfg}`}`;
   const java = 'java -cp tla2tools.jar tlc2.tool.distributed';
   return [
-    { command: `${explore} --simulate`, description: 'searches for violations on random walks' },
+    { command: `${explore} --simulate`, does: 'searches for violations on random walks' },
     {
       command: `${explore} --until NAME`,
-      description: 'stops at the first state in which a definition is TRUE',
+      does: 'stops at the first state in which a definition is TRUE',
     },
     {
       command: `apalache-mc check --config=${cfg} --length=10 ${file}`,
-      description:
-        'checks all behaviours of up to 10 steps symbolically; requires type annotations on variables and constants',
+      does: 'checks all behaviours of up to 10 steps symbolically; requires type annotations on variables and constants',
     },
     {
       command: `${java}.TLCServer -config ${cfg} ${file}`,
-      description: 'starts a distributed TLC run',
+      does: 'starts a distributed TLC run',
     },
-    { command: `${java}.TLCWorker HOST`, description: 'adds a worker machine to the TLC server on HOST' },
+    { command: `${java}.TLCWorker HOST`, does: 'adds a worker machine to the TLC server on HOST' },
   ];
 }

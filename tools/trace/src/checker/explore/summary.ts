@@ -43,7 +43,7 @@ export function summaryText(report: Report): string {
     ...result.ignored.map((text) => ['ignored', text] as const),
     ...result.warnings.map((text) => ['warning', text] as const),
   ];
-  const suggestions = alternatives(report).flatMap(({ command, description }) => [
+  const suggestions = alternatives(report).flatMap(({ command, does: description }) => [
     `  ${command}`,
     `    ${description}`,
   ]);
