@@ -1,3 +1,4 @@
+import { Socket } from 'node:net';
 import type { RunningNode } from '@synod/runtime';
 
 const exit = (): never => process.exit(0);
@@ -6,32 +7,31 @@ const exit = (): never => process.exit(0);
  * Waits for a node to start, which can take a long time if it is waiting to join a cluster. A stop request during
  * that time exits the process immediately, because there is nothing to shut down yet.
  *
- * @param exitWithParent whether to exit when standard input closes, which means that the parent process has exited
+ * @param withParent whether to exit when standard input closes, which means that the parent process has exited
  */
-export async function untilStarted<T>(start: Promise<T>, exitWithParent: boolean): Promise<T> {
+export async function untilStarted<T>(start: Promise<T>, withParent: boolean): Promise<T> {
   process.on('SIGTERM', exit).on('SIGINT', exit);
-  if (exitWithParent) process.stdin.once('end', exit).once('error', exit).resume();
+  if (withParent) process.stdin.once('end', exit).once('error', exit).resume();
   try {
     return await start;
   } catch (error) {
-    // An open pipe would keep the process alive, and the parent would wait for it forever.
-    if (exitWithParent) process.stdin.pause().unref();
+    if (withParent) releaseStdin();
     throw error;
   } finally {
     process.off('SIGTERM', exit).off('SIGINT', exit);
-    if (exitWithParent) process.stdin.off('end', exit).off('error', exit);
+    if (withParent) process.stdin.off('end', exit).off('error', exit);
   }
 }
 
 /**
- * Waits for a node to stop, and stops it on SIGTERM, on SIGINT, or when standard input closes. A SIGINT during the
- * shutdown exits immediately, which is safe because only durable state has been acknowledged.
+ * Waits for a node to stop, and stops it on SIGTERM, on SIGINT or, if `withParent` is set, when standard input closes.
+ * A SIGINT during the shutdown exits immediately, which is safe because only durable state has been acknowledged.
  *
  * @throws the error that made the node fail
  */
 export async function untilStopped(
   node: Pick<RunningNode, 'stop' | 'stopped'>,
-  exitWithParent: boolean,
+  withParent: boolean,
 ): Promise<void> {
   let isStopping = false;
   const stop = (signal: NodeJS.Signals): void => {
@@ -43,11 +43,21 @@ export async function untilStopped(
   };
   process.on('SIGTERM', stop).on('SIGINT', stop);
   const onParentExit = (): void => void node.stop().catch(() => {});
-  if (exitWithParent) process.stdin.once('end', onParentExit).once('error', onParentExit).resume();
+  if (withParent) process.stdin.once('end', onParentExit).once('error', onParentExit).resume();
   try {
     await node.stopped;
   } finally {
     process.off('SIGTERM', stop).off('SIGINT', stop);
-    if (exitWithParent) process.stdin.off('end', onParentExit).pause().unref();
+    if (withParent) {
+      process.stdin.off('end', onParentExit);
+      releaseStdin();
+    }
   }
+}
+
+/** An open pipe would keep the process alive, and the parent would wait for it forever. */
+function releaseStdin(): void {
+  const stdin = process.stdin.pause();
+  // A file, such as /dev/null, has no `unref`.
+  if (stdin instanceof Socket) stdin.unref();
 }

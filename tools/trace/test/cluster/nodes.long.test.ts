@@ -1,7 +1,7 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openLedger } from '@synod/runtime';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../src/cluster/local/ports.js';
 import { type Run, synod } from '../synod.js';
 import { type Nodes, run, type SynodProcess, threeNodes } from './nodes.js';
@@ -185,6 +185,15 @@ describe('invalid setups and requests', () => {
     expect(await query('--instance', 'law')).toMatchObject({ status: 0, stdout: 'law: "A" is chosen\n' });
     expect(await propose('D', '--instance', 'later')).toMatchObject({ status: 0 });
   });
+});
+
+it('stops a node that runs with --with-parent when its standard input closes', async () => {
+  const cluster = await threeNodes();
+  onTestFinished(cluster.stop);
+  // The node's standard input is /dev/null, so it is at its end from the start.
+  const node = await cluster.start('a1', '--with-parent');
+  expect(await node.firstLine).toContain('is ready');
+  expect((await node.exited).status).toBe(0);
 });
 
 /** Creates the data directory of a node that is not running. */

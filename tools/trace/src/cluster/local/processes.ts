@@ -39,7 +39,7 @@ export function startProcess(
   options: { readonly id: string },
   onLine: (line: Readonly<Record<string, unknown>>) => void = () => {},
 ): Child {
-  const argument = JSON.stringify({ ...options, exitWithParent: true });
+  const argument = JSON.stringify({ ...options, withParent: true });
   const child = spawn(process.execPath, [fileURLToPath(entry), argument], {
     stdio: ['pipe', 'pipe', 'pipe'],
   });

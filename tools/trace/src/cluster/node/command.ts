@@ -33,8 +33,8 @@ export interface NodeCommandOptions {
   readonly logLevel?: LogLevel;
   /** For fault injection: the node kills itself the nth time that it reaches a crash point. */
   readonly dieAfter?: DieAfter;
-  /** Stop when standard input closes, so that the node never outlives its parent. */
-  readonly exitWithParent?: boolean;
+  /** Exit with the parent process: stop when standard input closes. Named after `synod node --with-parent`. */
+  readonly withParent?: boolean;
 }
 
 export interface DieAfter {

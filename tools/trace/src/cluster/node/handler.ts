@@ -80,7 +80,7 @@ async function run(options: NodeCommandOptions, defer: (close: () => void) => vo
   const listenNote =
     listenAddress === undefined ? '' : `, listening on ${runtime.formatAddress(transport.address)}`;
   console.log(`${id} of ${cluster.name} is ready at ${runtime.formatAddress(address)}${listenNote}`);
-  await untilStopped(node, options.exitWithParent === true);
+  await untilStopped(node, options.withParent === true);
   return 0;
 }
 

@@ -82,6 +82,6 @@ export interface ServerOptions extends EtcdOptions, TraceOptions, StoreSettings,
   readonly logFormat: LogFormat;
   /** The version of synod, which the member reports in its status. */
   readonly program?: string;
-  /** Stop when standard input closes, so that the member never outlives its parent. */
-  readonly exitWithParent?: boolean;
+  /** Exit with the parent process: stop when standard input closes. Named after `synod node --with-parent`. */
+  readonly withParent?: boolean;
 }

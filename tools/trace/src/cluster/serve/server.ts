@@ -22,7 +22,7 @@ export function runServer({
   logLevel,
   logFormat,
   program,
-  exitWithParent,
+  withParent,
   ...overrides
 }: ServerOptions): Promise<0> {
   setFlagsFromString(heapGrowthFlag);
@@ -42,14 +42,14 @@ export function runServer({
       if (line.event === 'joining') console.log(`${line.message} --config ${config}`);
       log(line);
     });
-    const member = await untilStarted(starting, exitWithParent === true);
+    const member = await untilStarted(starting, withParent === true);
     const address = members[configuration.id];
     const etcdNote = member.etcd === undefined ? '' : `; etcd API at ${member.etcd}`;
     console.log(
       `${configuration.id} of ${cluster} is ready at ${address}${etcdNote}; http://${http} serves /health, /ready and /metrics`,
     );
     try {
-      await untilStopped(member, exitWithParent === true);
+      await untilStopped(member, withParent === true);
     } catch (error) {
       if (!isUserError(error) || error.code !== 'removed') throw error;
       // The removal was deliberate, so exit with 0 to keep a supervisor from restarting the member.
