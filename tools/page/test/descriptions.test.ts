@@ -162,6 +162,15 @@ it('describes a step with the comment above its action, unless that comment is a
   expect(await describe('examples/two-phase-commit', 'TwoPhase', 'AskAll')).toBeUndefined();
 });
 
+it('substitutes a parameter whose name starts with "a", but not the article', async () => {
+  const text =
+    '---- MODULE M ----\n(* Acceptor acc casts a vote in ballot b. *)\nVote(acc, a, b) == TRUE\n====';
+  const modules = await loadModules('M', async () => text);
+  expect(actionSentence(modules, { key: 'Vote', action: 'Vote', parameters: [1, 2, 3] })).toBe(
+    'Acceptor 1 casts a vote in ballot 3',
+  );
+});
+
 it('keeps a fold open when the folds are rebuilt', () => {
   const fold = { first: 2, last: 7 };
   expect(layOutRun(10, [fold], [], 0).items).not.toContain(5);

@@ -21,8 +21,8 @@ export function actionSentence(modules: Modules, { action, parameters }: Label):
     .trim()
     .split(/(?<=\.) /);
   const values = new Map(definition.parameters.map(({ name }, index) => [name, parameters[index]]));
-  // "a", "A" and "I" are also English words. The pattern skips every name that starts with one of these letters.
-  const substituted = first.replace(/\b[b-zB-HJ-Z]\w*\b/g, (word) => {
+  // Skip "a", "A" and "I", which are also English words.
+  const substituted = first.replace(/\b(?![aAI]\b)[a-zA-Z]\w*/g, (word) => {
     const value = values.get(word);
     return value === undefined ? word : key(value);
   });

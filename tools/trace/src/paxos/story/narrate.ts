@@ -216,8 +216,8 @@ export function narrateRun(
 function describeAction(modules: Modules, { action, parameters }: Label): DefinitionInfo {
   const { description, location, formals } = findDefinition(modules, action);
   const values = new Map(formals.map((name, i) => [name, parameters[i]]));
-  // Skip "a" and "I", which are also English words.
-  const substituted = description.replaceAll(/\b[b-zB-HJ-Z]\w*\b/g, (word) => {
+  // Skip "a", "A" and "I", which are also English words.
+  const substituted = description.replaceAll(/\b(?![aAI]\b)[a-zA-Z]\w*/g, (word) => {
     const value = values.get(word);
     return value === undefined ? word : key(value);
   });
