@@ -13,7 +13,7 @@ type Outcome = readonly [f: string, answer: unknown, value?: string];
 async function check(
   name: ServiceName,
   ...responses: readonly Outcome[]
-): Promise<Findings & { readonly folder: string }> {
+): Promise<Findings & { readonly dir: string }> {
   const dir = mkdtempSync(join(tmpdir(), 'synod-test-'));
   onTestFinished(() => rmSync(dir, { recursive: true }));
   const history = createHistory(name, services[name].model);
@@ -27,15 +27,31 @@ async function check(
   }
   const findings = createFindings();
   checkHistories([history], dir, findings);
-  return { ...findings, folder: dir };
+  return { ...findings, dir };
 }
 
 const errorWithCode = (code: string): Error => Object.assign(new Error(code), { code });
 
 it('reports a command that executed twice, and saves its history', async () => {
-  const { failures, folder } = await check('counter', ['add', 1], ['add', 3]);
+  const { failures, dir } = await check('counter', ['add', 1], ['add', 3]);
   expect(failures).toEqual(['counter k: "add" by c.0 returned 3, expected 2']);
-  expect(readHistory(readFileSync(join(folder, 'counter.jsonl'), 'utf8')).events).toHaveLength(4);
+  expect(readHistory(readFileSync(join(dir, 'counter.jsonl'), 'utf8')).events).toHaveLength(4);
+});
+
+it.each([
+  ['store', 'get', null, 0],
+  ['variables', 'read', null, 0],
+  ['counter', 'add', 1, 5],
+] as const)('counts only writes in the maximum write latency: %s, %s', (name, f, value, latencyMs) => {
+  const events = [
+    { process: 0, type: 'invoke', f, key: 'k', time: 0 },
+    { process: 0, type: 'ok', f, key: 'k', value, time: 5e6 },
+  ] as const;
+  const dir = mkdtempSync(join(tmpdir(), 'synod-test-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const findings = createFindings();
+  checkHistories([{ ...createHistory(name, services[name].model), events }], dir, findings);
+  expect(findings.maxWriteLatencyMs).toBe(latencyMs);
 });
 
 it('allows a command with an unknown outcome to take effect, but not a rejected one', async () => {
@@ -44,7 +60,7 @@ it('allows a command with an unknown outcome to take effect, but not a rejected 
   const passed = await check('counter', ['add', 1], unknown, ['add', 3], rejected, ['add', 4]);
   expect(passed.failures).toEqual([]);
   expect(passed.services.get('counter')).toEqual({ operations: 4, unknown: 1 });
-  expect(readdirSync(passed.folder)).toEqual([]);
+  expect(readdirSync(passed.dir)).toEqual([]);
   expect((await check('counter', ['add', 1], rejected, ['add', 3])).failures).toHaveLength(1);
 });
 

@@ -131,7 +131,8 @@ function maxWriteLatencyMs(events: readonly HistoryEvent[]): number {
   let maxNs = 0;
   for (const { process, type, f, time = 0 } of events) {
     if (type === 'invoke') invokedAt.set(process, time);
-    else if (type === 'ok' && f !== 'read') maxNs = Math.max(maxNs, time - (invokedAt.get(process) ?? time));
+    else if (type === 'ok' && f !== 'read' && f !== 'get')
+      maxNs = Math.max(maxNs, time - (invokedAt.get(process) ?? time));
   }
   return maxNs / 1e6;
 }
