@@ -21,7 +21,7 @@ export interface StateGraph {
   /** The target state of each transition. */
   readonly targets: Int32Array;
   /**
-   * The number of generated states: initial states plus transitions, including duplicates. TLC's count is higher, because it also branches
+   * The number of generated states: initial states plus transitions, including duplicates. TLC's count can be higher, because it also branches
    * on `\E` inside guards.
    */
   readonly generated: number;

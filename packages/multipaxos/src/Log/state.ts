@@ -18,7 +18,7 @@ export type State = {
   readonly log: readonly Command[];
 };
 
-/** The trace signature of Log: its actions with their parameters, and its variables. */
+/** The names that a Log trace may use: its actions with their parameters, and its variables. */
 export type LogVocabulary = {
   readonly actions: {
     readonly Next: Readonly<Record<string, never>>;

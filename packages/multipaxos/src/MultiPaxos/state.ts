@@ -84,7 +84,7 @@ export type Predicate<S = State, Formals extends readonly unknown[] = []> = (
   ...formals: Formals
 ) => boolean;
 
-/** The trace signature of MultiPaxos: its actions with their parameters, and its variables. */
+/** The names that a MultiPaxos trace may use: its actions with their parameters, and its variables. */
 export type MultiPaxosVocabulary = {
   readonly actions: {
     readonly Phase1a: { readonly b: number };

@@ -48,7 +48,7 @@ export type Predicate<Formals extends readonly unknown[] = []> = (
   ...formals: Formals
 ) => boolean;
 
-/** The trace signature of ReplicatedLog: its actions with their parameters, and its variables. */
+/** The names that a ReplicatedLog trace may use: its actions with their parameters, and its variables. */
 export type ReplicatedLogVocabulary = {
   readonly actions: MultiPaxosVocabulary['actions'] & {
     readonly Execute: { readonly a: string; readonly s: number; readonly v: string };

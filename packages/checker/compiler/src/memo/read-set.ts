@@ -15,7 +15,7 @@ import { subformulas, subplans } from '../ir/traverse.js';
 import type { Lowering } from '../lower/environment.js';
 import { differsFrom, evaluatesTo, guardOf, type StaticScope } from './element-filter.js';
 
-// The read-set analysis fails safe: it lists the kinds of formulas and plans that it understands, and any other kind reads every variable.
+// The read-set analysis is conservative: it lists the kinds of formulas and plans that it understands, and any other kind reads every variable.
 
 /** The read set of a formula or a plan. In two states that agree on it, evaluation has the same result or the same error. */
 interface SymbolicReadSet {

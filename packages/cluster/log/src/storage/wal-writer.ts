@@ -9,7 +9,7 @@ import { createSegmentWriter, type SegmentWriterOptions } from './segment-writer
 export interface WalWriter {
   /** The WAL's identity and handshake records, which peers use to detect a lost or stale WAL. */
   readonly origin: LedgerOrigin;
-  /** @throws RuntimeError `too-large`, `closed`, or the error of a failed disk */
+  /** @throws RuntimeError `too-large`, `closed`, or an earlier disk error */
   append(records: readonly LogRecord[]): void;
   /**
    * Compacts the log after a snapshot, given records that supersede all earlier ones. If they are small enough, the

@@ -112,7 +112,7 @@ const labels: Readonly<Record<string, string>> = {
   'ended sessions': 'session expiry',
   'waiting reads': 'linearizable reads',
   'lost places in a queue': 'expired lock waiters',
-  'decided names': 'write-once values',
+  'decided names': 'write-once registers',
   'members that are cut off': 'partitioned members',
   'a leader that was replaced': 'deposed leader',
   'leases on all members': 'replicated lease expiry',

@@ -118,7 +118,7 @@ store/snapshot-changes (snapshots): Modifies keys in place while a snapshot of t
 - ...pinBuffers(state.slabs)
 + buffers: state.slabs.buffers, release() {}
 
-# Client recipes: locks and write-once values
+# Client recipes: locks and write-once registers
 
 lock/token-does-not-grow (locks): Gives every holder of a lock the same fencing token.
 @ store/client/held-lock.js createHeldLock
