@@ -14,7 +14,7 @@ export function once<T>(compute: () => T): () => T {
   };
 }
 
-/** Memoizes a function of one argument. */
+/** Memoizes a function of one argument. An `undefined` result is recomputed on every call. */
 export function memoize<Argument, Result>(
   compute: (argument: Argument) => Result,
 ): (argument: Argument) => Result {

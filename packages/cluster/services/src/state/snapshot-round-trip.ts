@@ -10,7 +10,7 @@ const timeoutMs = 1000;
  * Snapshots an application's initial state and restores it into a second instance. A bug in `snapshot` or `restore`
  * would otherwise appear only once the log is long, and would then stop the member.
  *
- * @returns the error message, if the round trip fails
+ * @returns the error message, if the round trip throws a `ServiceError`. A timeout or any other error is ignored.
  */
 export async function checkSnapshotRoundTrip(create: () => StateMachine): Promise<string | undefined> {
   try {

@@ -21,7 +21,10 @@ export interface CopySummary {
   /** The size of the largest key together with its value. */
   readonly maxKeyValueBytes: number;
   readonly leases: number;
-  /** How many of the leases had already expired or been revoked in etcd. They and their keys expire when the new cluster starts. */
+  /**
+   * How many of the leases had already expired or been revoked in etcd. They and their keys expire shortly after the
+   * new cluster starts.
+   */
   readonly endedLeases: number;
 }
 
