@@ -38,6 +38,7 @@ export interface UnrecordedBounds {
   readonly ballot: number;
   /** The acceptor may have proposed or voted in the slots up to this one. Its last vote is known for slots above `done`. */
   readonly slot: number;
+  /** The acceptor may have executed the slots up to this one. Checkpoints omit its votes in those slots. */
   readonly done: number;
   /** The acceptor may have taken snapshots up to this slot. */
   readonly base: number;

@@ -106,7 +106,7 @@ function callsAndObjectLiterals(node: ts.Node, nodes: ts.Node[] = []): readonly 
   return nodes;
 }
 
-/** A `code` property is an error code if the same object has a message or a type. Otherwise it may hold source code. */
+/** A `code` property is an error code if the same object has a `message`, `detail` or `type`. Otherwise it may hold source code. */
 function codeProperty(node: ts.Node): readonly Origin[] {
   if (!ts.isObjectLiteralExpression(node)) return [];
   const code = node.properties.find((member) => nameOf(member) === 'code');

@@ -214,6 +214,7 @@ export class ModelSession {
     return graph;
   }
 
+  /** A shortest path to a state: the id of an initial state, followed by the label of each step. */
   #labelsTo(state: number): readonly string[] {
     const labels: string[] = [];
     for (let current = state; ; ) {

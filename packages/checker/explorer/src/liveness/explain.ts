@@ -44,7 +44,7 @@ export function explainViolation(
         return [
           value
             ? `${text} is satisfied`
-            : `${text} is violated: the action is enabled ${frequency}, but is never taken`,
+            : `${text} is violated: the action is enabled ${frequency}, but is taken only finitely often`,
         ];
       }
       case 'enabled':
@@ -67,7 +67,7 @@ function positionsFrom(position: number, loopStart: number, length: number): rea
 function describeSuffix(formula: Temporal, value: boolean, position: number): string {
   if (formula.type === 'not') return describeSuffix(formula.of, !value, position);
   // `<>[]P` is false: P is false infinitely often.
-  if (formula.type === 'always' && !value) return `${quote(formula.of)} never stays true`;
+  if (formula.type === 'always' && !value) return `${quote(formula.of)} is false infinitely often`;
   if (formula.type === 'eventually' && value) return `${quote(formula.of)} is true infinitely often`;
   const from = position === 0 ? '' : ` from state ${position + 1} on`;
   return value ? `${quote(formula)} is always true${from}` : `${quote(formula)} never becomes true${from}`;

@@ -7,7 +7,7 @@ import { describeValue, firstViolation, formatFieldPath } from '../read/field-er
 import { readHeader } from '../read/parse-line.js';
 import type { TraceHeader } from '../trace.js';
 import { createFail, type Fail } from './errors.js';
-import { type CommonFields, commonFieldNames, type MappingFile, type RuleFile } from './file.js';
+import { type CommonFields, commonFieldNames, type MappingFile, type RuleJson } from './file.js';
 import { type LogLayout, readLayout } from './records.js';
 import type { Rule } from './rule.js';
 import { readCondition } from './rule.js';
@@ -116,7 +116,7 @@ const eventFields = ['action', 'params', ...commonFieldNames] as const;
  * @param number the rule's number, from 1
  * @throws InputError (via `scope.fail`) if the rule is invalid
  */
-function compileRule(rule: RuleFile, defaults: CommonFields, number: number, scope: Scope): Rule {
+function compileRule(rule: RuleJson, defaults: CommonFields, number: number, scope: Scope): Rule {
   const ruleName = `rule ${number}`;
   const conditions = Object.entries(rule.when ?? {}).map(([field, expected]) =>
     readCondition(field, expected, (message) =>
@@ -140,7 +140,7 @@ function compileRule(rule: RuleFile, defaults: CommonFields, number: number, sco
       );
     return { title: `${ruleName} (ignore)`, conditions, ignore: true, fields: new Map(), counted: false };
   }
-  const merged: RuleFile = { ...defaults, ...rule };
+  const merged: RuleJson = { ...defaults, ...rule };
   if (merged.action === undefined && merged.state === undefined && merged.derived === undefined) {
     scope.fail(ruleName, 'needs at least one of "action", "state", "derived" and "ignore".');
   }

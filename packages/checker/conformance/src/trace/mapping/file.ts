@@ -22,12 +22,17 @@ export interface MappingFile {
   readonly tables?: { readonly [name: string]: unknown } | undefined;
   readonly let?: { readonly [name: string]: unknown } | undefined;
   readonly every?: CommonFields | undefined;
-  readonly lines: readonly RuleFile[];
+  /** The rules that map log lines to events, in order of precedence. */
+  readonly lines: readonly RuleJson[];
+  /**
+   * How to handle a line that is not in the log's format: skip it with a warning (`count`, the default), reject it as
+   * an error (`refuse`), or skip it silently (`ignore`).
+   */
   readonly otherLines?: 'count' | 'refuse' | 'ignore' | undefined;
 }
 
 /** A rule in a mapping file. */
-export interface RuleFile extends CommonFields {
+export interface RuleJson extends CommonFields {
   readonly comment?: unknown;
   readonly when?: { readonly [path: string]: unknown } | undefined;
   readonly ignore?: true | undefined;
