@@ -18,7 +18,7 @@ export const ChoosableThm: Predicate = operator((k, s) => {
       () => NoneOtherChoosableAt(k, s, b, v))));                            //       => NoneOtherChoosableAt(b, v)
 });
 
-/** Agreement follows from safe votes. @spec Voting!VotesSafeImpliesConsistency */
+/** Agreement follows if votes are safe and each acceptor votes for at most one value per ballot. @spec Voting!VotesSafeImpliesConsistency */
 export const VotesSafeImpliesConsistency: Predicate = operator((k, s) => {
   return implies(VotesSafe(k, s) && OneVote(k, s), () =>                    // VotesSafe /\ OneVote =>
     chosen(k, s).size === 0                                                 //    \/ chosen = {}

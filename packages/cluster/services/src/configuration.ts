@@ -25,7 +25,7 @@ export interface ServerConfiguration extends StoreSettings, ElectionSettings {
   readonly tls?: TlsFiles | undefined;
   /** The address to listen on, if it differs from the advertised one. */
   readonly listen?: string | undefined;
-  /** The address of the HTTP endpoints for health, readiness and metrics. */
+  /** The address of the HTTP endpoints for health, readiness and metrics (default: 127.0.0.1, member port + 100). */
   readonly http?: string | undefined;
   /** The address at which each member serves the etcd v3 API (default: none). Port 0 picks a free port. */
   readonly etcd?: string | undefined;

@@ -14,8 +14,8 @@ const evaluatedConstants = new WeakMap<InternTable, WeakMap<CodeData, object>>()
 /**
  * Runs generated code.
  *
- * @param functions the runtime library, which the code refers to as `R`. Its source spans are `S`, its constants `K`,
- * and its cache of evaluated constant expressions `C`
+ * @param functions the runtime library, which the code refers to as `R`. The code's source spans are `S`, its
+ * constants `K`, and its cache of evaluated constant expressions `C`
  * @param globals any other names that the code refers to, with their values
  */
 export function runCode(

@@ -13,8 +13,8 @@ const maxExhaustiveLength = 16;
  * Yields distinct, strictly shorter behaviours that resemble the given one, the most aggressive first: its prefixes,
  * then the behaviour with a range of steps removed (from half its length down to one step). A later step whose label
  * is no longer enabled is removed too. If a label leads to several states, the step with the most similar effect is
- * chosen. Only for a short behaviour, it then removes each pair of steps, and finally removes each single step and
- * searches for any path with the remaining labels.
+ * chosen. A short behaviour gets two more passes: the first removes each pair of non-adjacent steps, and the second
+ * removes each single step and searches for any path with the remaining labels.
  *
  * Shrinking greedily until no candidate fails gives a behaviour from which no single step and its dependants can be
  * removed.

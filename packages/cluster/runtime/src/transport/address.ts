@@ -10,7 +10,7 @@ export function formatAddress({ host, port }: Address): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
-/** Validates an address. Returns the problem, or undefined if it can be dialled. */
+/** Validates an address. Returns the problem, or undefined if the address is valid. Port 0 is accepted. */
 export function validateAddress(address: Address | undefined): string | undefined {
   if (address === undefined) return 'the address is missing';
   const { host, port } = address;

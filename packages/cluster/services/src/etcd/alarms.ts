@@ -51,7 +51,8 @@ export function bytesAgainstQuota(member: EtcdMember): number {
 }
 
 /**
- * If a write of this size would exceed the quota, rejects it and raises the NOSPACE alarm.
+ * Rejects a write while any alarm is raised. If a write of this size would exceed the quota, rejects it and raises the
+ * NOSPACE alarm.
  *
  * @throws EtcdError
  */
