@@ -19,6 +19,7 @@ const testCommands = (seed) => {
   const synod = './synod';
   const interop = 'node tools/dev/bench/dist/interop/main.js';
   return [
+    // Checks that the quick tests detect the seeded bugs in faults.json.
     ['faults', 'node tools/dev/setup/faults.mjs'],
     ['properties', `SYNOD_SEED=${seed} SYNOD_RUNS=20 npm run test:all`],
     ['simulate', `${synod} simulate --seeds ${seed}..${seed + 9_999}`],

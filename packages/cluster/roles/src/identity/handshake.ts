@@ -171,7 +171,7 @@ function handleGreeting(
     const record = { type: 'known', node: from, identity: greeting.identity } as const;
     return { state: next, effects: [{ type: 'persist', record }] };
   }
-  // Reply if an earlier greeting was lost, or if the peer rejects this node's identity.
+  // Reply if the peer requests it (an earlier greeting may have been lost) or rejects this node's identity.
   const isReplyRequested = greeting.asks === true && previous.written.has(from);
   return { state: next, effects: isReplyRequested || greeting.refuses !== undefined ? [greet] : [] };
 }

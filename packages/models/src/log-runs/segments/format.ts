@@ -40,6 +40,7 @@ export interface SegmentHeader {
   /** The identity of the member's data directory. */
   readonly disk: string;
   readonly time: string;
+  /** Why the segment was started. `gap` means that earlier events could not be written, and `error` gives the reason. */
   readonly cause: 'start' | 'rotation' | 'gap';
   readonly error?: string;
   /** The last slot that the member replayed from its own disk at startup. */

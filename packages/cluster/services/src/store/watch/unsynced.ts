@@ -21,8 +21,8 @@ import {
 } from './watcher.js';
 
 /**
- * Watchers that are so far behind that catching them up at once would block the member. They catch up incrementally, one
- * after another.
+ * Watchers that are so far behind that catching them up synchronously would block the member. They catch up
+ * incrementally, one after another.
  */
 export interface UnsyncedWatchers {
   /** @param first the changes to deliver first, even if they have been compacted by then */
@@ -201,7 +201,7 @@ const array32Marker = 0xdd;
 const stepBytes = 262_144;
 
 /**
- * Encodes a reply incrementally, because encoding it at once would block the member.
+ * Encodes a reply incrementally, because encoding it in one step would block the member.
  *
  * @returns the reply, which can be sent when all steps are done
  */
