@@ -94,8 +94,8 @@ export interface Assumption {
 }
 
 /**
- * Evaluates the operators of a module with given constants. Its methods throw `EvaluationError` if an expression has no
- * value.
+ * Evaluates the operators of a module with given constants. Its methods throw `EvaluationError` if an expression cannot
+ * be evaluated.
  */
 export interface Evaluator {
   /** The variables, in declaration order. */

@@ -205,7 +205,8 @@ function assertSameVariables({ graph }: ExportedGraph, { root, formulas }: Opene
 }
 
 /**
- * Rejects a trace for a different module, but only warns about other constants, which may differ when no cfg file was passed.
+ * Rejects a trace for a different module, but only warns about mismatched constants, because they may differ if no cfg
+ * file was passed.
  */
 function checkHeaderLeniently(
   trace: Pick<Trace, 'header'>,

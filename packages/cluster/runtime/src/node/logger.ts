@@ -25,7 +25,7 @@ export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'silent';
 
 /**
  * Writes a node's log as JSON lines to standard error, using pino. Lines are written synchronously, so that a crash
- * loses none. They are dropped only while standard error is congested.
+ * loses none, unless standard error is congested. In that case they are buffered up to a limit, and then dropped.
  *
  * @param level the lowest level to write
  */

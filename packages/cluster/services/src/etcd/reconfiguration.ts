@@ -97,7 +97,10 @@ export async function admitMember(
   return true;
 }
 
-/** Publishes this member's client URL. Writing the first note upgrades the cluster, which all members must support. */
+/**
+ * Publishes this member's client URL. Writing the first note upgrades the cluster's command set, so all members must
+ * support the new one.
+ */
 export async function publishUrl(member: EtcdMember): Promise<void> {
   const { url, service } = member.context;
   const { member: localName, ledger: formatVersion = 1 } = member.status;

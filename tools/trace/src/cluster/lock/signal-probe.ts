@@ -21,9 +21,9 @@ const deliveryDelayMs = 50;
 const echoTimeoutMs = 1000;
 
 /**
- * Starts a probe process that any signal kills. The terminal sends Ctrl-C to a whole process group, as do `kill %1` and
- * `timeout`, and systemd signals every process of a service. Such a signal must not be forwarded to the processes that already received
- * it, because a second signal often means "exit immediately".
+ * Starts a probe process that has no signal handlers, so any terminating signal kills it. The terminal sends Ctrl-C to a
+ * whole process group, as do `kill %1` and `timeout`, and systemd signals every process of a service. Such a signal must
+ * not be forwarded to the processes that already received it, because a second signal often means "exit immediately".
  *
  * @param inOtherGroup whether the probe runs in a separate process group
  */

@@ -131,9 +131,10 @@ export class Binder {
   }
 
   /**
-   * Returns a function to call on each event of a log, in order, with the index of the event's kind. If the event
-   * repeats an earlier step of an action that the trace header lists as `repeatable`, the function returns a variant of
-   * the kind that also matches stuttering. The event is passed lazily, because long traces materialize it on demand.
+   * Returns a function to call on each event of one process, or of a totally ordered trace, in order, with the index of
+   * the event's kind. If the event repeats an earlier step of an action that the trace header lists as `repeatable`, the
+   * function returns a variant of the kind that also matches stuttering. The event is passed lazily, because long traces
+   * materialize it on demand.
    */
   markRepeats({ repeatable = [], place }: TraceHeader): (kind: number, event: () => TraceEvent) => number {
     if (repeatable.length === 0) return (kind) => kind;
