@@ -124,15 +124,15 @@ export function writeChecks(w: CodeWriter, formula: Formula, constants: Constant
   writeCheck(w, formula, constants, constants.size === 0 ? perArgumentCode(w, formula) : undefined);
 }
 
-function writeCheck(w: CodeWriter, formula: Formula, constants: Constants, parts?: string): void {
+function writeCheck(w: CodeWriter, formula: Formula, constants: Constants, subChecks?: string): void {
   const test = w.stateFunction((out) => out.boolean(formula));
   w.push(
-    `add(${test}, ${readSetCode(w, formula, constants)}, ${JSON.stringify(w.fresh('test'))}, ${parts});`,
+    `add(${test}, ${readSetCode(w, formula, constants)}, ${JSON.stringify(w.fresh('test'))}, ${subChecks});`,
   );
 }
 
-/** A check is not split into more parts than this. */
-const maxParts = 64;
+/** The maximum size of a set whose elements each get a sub-check. */
+const maxSubChecks = 64;
 
 /** The code that splits `\A p \in S : P(f[p])` or `f \in [S -> T]`, for a constant S, into a check for each element of S. */
 function perArgumentCode(w: CodeWriter, formula: Formula): string | undefined {
@@ -148,9 +148,9 @@ function perArgumentCode(w: CodeWriter, formula: Formula): string | undefined {
     writeLoops(out, [first], () => writeCheck(out, body, constants));
     return undefined;
   });
-  // Do not split if S is empty, because the sets of the other bound variables would never be evaluated.
+  // Split only if S has several elements. If it is empty, the sets of the other bound variables would never be evaluated.
   const size = w.temporary(w.call('sizeOf', w.value(first.set)), 'size');
-  return `${size} > 1 && ${size} <= ${maxParts} ? ${split} : undefined`;
+  return `${size} > 1 && ${size} <= ${maxSubChecks} ? ${split} : undefined`;
 }
 
 /** `f \in [S -> T]` for a variable f, as `DOMAIN f = S` and `\A x \in S : f[x] \in T`. */

@@ -58,8 +58,8 @@ export class SharedValues {
     if (this.#table === undefined) {
       const table = new SharedTable(this.#count);
       this.#table = table;
-      for (let number = firstSharedId; number < this.#count; number++)
-        this.#publish(table, this.valueOf(number << 1), number);
+      for (let sharedId = firstSharedId; sharedId < this.#count; sharedId++)
+        this.#publish(table, this.valueOf(sharedId << 1), sharedId);
       for (const [index, [variable, element]] of this.#elements.entries())
         table.appendElement(index, variable, this.wordOf(element));
     }
@@ -72,9 +72,9 @@ export class SharedValues {
     const sharedIds = this.#sharedIds;
     const cached = local >> 1 < sharedIds.length ? (sharedIds[local >> 1] as number) : 0;
     if (cached !== 0) return cached << 1;
-    const number = this.#table === undefined ? this.#count++ : this.#publish(this.#table, value);
-    this.#register(number, local);
-    return number << 1;
+    const sharedId = this.#table === undefined ? this.#count++ : this.#publish(this.#table, value);
+    this.#register(sharedId, local);
+    return sharedId << 1;
   }
 
   valueOf(word: number): ConcreteValue {
@@ -108,15 +108,15 @@ export class SharedValues {
     this.#elements.push([variable, element]);
   }
 
-  #register(number: number, local: number): void {
+  #register(sharedId: number, local: number): void {
     this.#sharedIds = ensureCapacity(this.#sharedIds, (local >> 1) + 1);
-    this.#localWords = ensureCapacity(this.#localWords, number + 1);
-    this.#sharedIds[local >> 1] = number;
-    this.#localWords[number] = local;
+    this.#localWords = ensureCapacity(this.#localWords, sharedId + 1);
+    this.#sharedIds[local >> 1] = sharedId;
+    this.#localWords[sharedId] = local;
   }
 
   /** Interns a value in the shared table. The key is its contents (for a function, ending with the domain), then its kind. */
-  #publish(table: SharedTable, value: ConcreteValue, reserved?: number): number {
+  #publish(table: SharedTable, value: ConcreteValue, reservedId?: number): number {
     const contents: number[] = [];
     if (!(value instanceof InternedValue)) contents.push(Number(value));
     else if (value.kind === STRING || value.kind === MODEL) {
@@ -129,11 +129,11 @@ export class SharedValues {
     contents.push(value instanceof InternedValue ? value.kind : INTEGER);
     const words = (this.#scratch = ensureCapacity(this.#scratch, contents.length));
     for (let i = 0; i < contents.length; i++) words[i] = contents[i] as number;
-    return table.intern(words, contents.length, reserved);
+    return table.intern(words, contents.length, reservedId);
   }
 
-  #build(number: number): ConcreteValue {
-    const contents = (this.#table as SharedTable).read(number);
+  #build(sharedId: number): ConcreteValue {
+    const contents = (this.#table as SharedTable).read(sharedId);
     const kind = contents.pop();
     let value: ConcreteValue;
     if (kind === INTEGER) value = contents[0] as number;
@@ -147,7 +147,7 @@ export class SharedValues {
       // All threads sort a set in the same order.
       value = domain === undefined ? sortedSet(items) : internFunction(shapeOn(domain), items);
     }
-    this.#register(number, wordOf(value));
+    this.#register(sharedId, wordOf(value));
     return value;
   }
 }

@@ -79,7 +79,7 @@ export const paxosPhrases: Phrases = {
   inquires({ client, helper }) {
     if (client) return 'receives a client query. It has not learned a value, so it queries all nodes.';
     const finish =
-      helper === undefined ? '' : `, and asks ${helper} for a proposal in case no node has learned one`;
+      helper === undefined ? '' : `, and asks ${helper} for a proposal in case no node has learned a value`;
     return `has still not learned a value. It queries all nodes again${finish}.`;
   },
   knows: ({ val }) => `receives a client query and returns the chosen value, ${val}.`,
@@ -108,7 +108,7 @@ export const paxosPhrases: Phrases = {
   },
   doubled: ({ message, from }) => `will receive ${describeMessage(message)} from ${from} twice.`,
   'is emptied': () => 'loses its WAL, and with it all its promises.',
-  'is outcast': () => 'finds out in the handshake that it has lost its previous WAL, and stops.',
+  'is outcast': () => 'detects during the handshake that it has lost its previous WAL, and stops.',
   'stands by': () => 'does not participate, because its peers have not yet acknowledged its new WAL.',
   crashes: (event) => ({ singular: crash(event), plural: crash(event).replace('crashes', 'crash') }),
   restarts: ({ records }) =>

@@ -23,8 +23,8 @@ export interface StoryState {
   /** The serialized state that the story's `remember` step saved under this name. */
   readonly remembered: (name: string) => string | undefined;
   /**
-   * Serializes all node states and in-flight messages for comparison. Subtracts `ballotOffset` from every ballot, and
-   * omits timers and attempt counters.
+   * Serializes, for comparison, the states of the running acceptors and proposers, and the in-flight messages between
+   * running nodes. Subtracts `ballotOffset` from every ballot, and omits timers and attempt counters.
    */
   readonly everything: (ballotOffset?: number) => string;
 }

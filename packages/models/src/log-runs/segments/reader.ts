@@ -102,7 +102,10 @@ export class SegmentReader {
     return { type: 'corrupt', file, line };
   }
 
-  /** Reads a chunk, or moves to the next file. An incomplete last line was truncated by a crash or a full disk. */
+  /**
+   * Reads a chunk, or moves to the next file. Moving discards an incomplete last line, which a crash or a full disk
+   * truncated.
+   */
   #fill(): boolean {
     const length = this.#current === undefined ? 0 : this.#read(this.#current);
     if (length === 0) return this.#openNext();
@@ -112,6 +115,7 @@ export class SegmentReader {
     const lines = text.split('\n');
     lines[0] = this.#partialLine + lines[0];
     this.#partialLine = lines.pop() ?? '';
+    // The placeholder does not parse, so an overlong line is reported as corrupt.
     if (this.#partialLine.length > maxLineLength) lines.push('too long');
     this.#lines = lines;
     this.#lineIndex = 0;

@@ -77,8 +77,8 @@ async function loadCopy(
 /**
  * Applies a patch to the text of a compiled file.
  *
- * @throws InputError unless the text to replace occurs exactly once, which means that the source has changed since the
- * patch was written
+ * @throws InputError if the text to replace is missing or occurs more than once, which means that the source has
+ * changed since the patch was written
  */
 export function applyPatch(
   text: string,

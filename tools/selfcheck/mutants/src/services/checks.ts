@@ -9,7 +9,7 @@ const lockTimeoutMs = 500;
 
 /**
  * Checks of the services from a client's point of view. Each throws `CheckFailure` if it observes a violation.
- * The keys are scenario names, which appear in JSON; `scenario.ts` has their report labels.
+ * The keys are scenario names, which appear in JSON; `../protocol/scenario.ts` has their report labels.
  */
 export const checks: Readonly<Record<string, ServiceCheck>> = {
   /** Each command must execute exactly once and get its response, despite lost responses and duplicate entries. */
@@ -251,7 +251,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     verify(outcome === 'lost', 'a client whose session had expired did not report the lock as lost');
   },
 
-  /** If two clients propose a value for a name, one must win and both must learn the winner. */
+  /** If two clients propose values for the same write-once register, one must win and both must learn the winner. */
   async 'decided names'(internals) {
     const { client } = createMemoryService(internals);
     const [first, second] = await Promise.all(

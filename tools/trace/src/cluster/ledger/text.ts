@@ -118,6 +118,7 @@ function formatLogRecord(record: LogRecord): string {
   }
 }
 
+/** Identifies a batch as `ballot.slot`: the ballot and slot in which it was first proposed. */
 function formatBatch({ bal, slot, commands }: Batch): string {
   if (slot === 0) return 'a no-op';
   const bytes = commands.reduce((sum, { length }) => sum + length, 0);
