@@ -8,8 +8,9 @@ import { type Core, sendDurably } from './state.js';
 export const maxUnexecutedBytes = { leader: 31_457_280, follower: 49_283_072 } as const;
 
 /**
- * Whether the disk has stalled with so large a backlog that the member must not accept more. A disk that is merely slow
- * does not count: it still makes progress, and a change of leader would make it repeat its writes.
+ * Whether the disk has stalled for `requestTimeout` ticks: the host is throttling but has not repeated its `throttle`
+ * input, or a probe is still pending and the backlog exceeds its limit. A disk that is merely slow does not count: it
+ * still makes progress, and a change of leader would make it repeat its writes.
  */
 export function isDiskStalled({ state, limits, timing }: Core): boolean {
   const { writtenBytes, probedBytes, syncedBytes, probedAt, throttledAt, now } = state;

@@ -84,7 +84,7 @@ export class LabelReader implements StateLabels<readonly TlaValue[]> {
     if (cache !== undefined) {
       column.lookups += 1;
       column.hits += 1;
-      // `again` checks for the value that followed the previous one last time, which avoids a scan and a hash lookup.
+      // `again` predicts that values recur in the same order. A hit avoids a scan and a hash lookup.
       const predicted = cache.again(bytes, offset, span);
       if (predicted >= 0 && endsValue(bytes, span.end)) return cache.at(predicted);
     } else {

@@ -11,7 +11,7 @@ export interface MemberOptions extends Pick<Members, 'cluster'> {
   readonly configuration: number;
   readonly store: LogStore;
   readonly applyStream: ApplyStream;
-  /** Returns the free disk space in bytes. */
+  /** Returns the free disk space in bytes, or undefined if it is unknown. */
   readonly freeBytes: () => Promise<number | undefined>;
   readonly channel: ByteChannel;
   readonly handshake: Handshake;

@@ -45,7 +45,7 @@ export class EtcdMember {
    */
   hasCaughtUp = false;
   #header: Outgoing<'Header'> = {};
-  /** Once this is set, the end of a call does not mean that its client has given up. */
+  /** Whether the member is shutting down. If so, the end of a call does not mean that its client has given up. */
   isStopping = false;
   readonly #session: ReopeningSession;
   /**

@@ -16,7 +16,7 @@ export interface ConsistencyCheckOptions {
 
 /**
  * Detects divergence between replicas through the log. A `compare` entry marks a checkpoint, and each member proposes
- * its digests at that index: one of all command results so far and, on request, one of its state. If the result digests
+ * a digest of all command results up to that index and, on request, a digest of its state there. If the result digests
  * differ, each member proposes its digest history (one digest per recent entry), which locates the first entry that
  * diverged.
  */
