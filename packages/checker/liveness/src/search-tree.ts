@@ -56,7 +56,7 @@ export class SearchTree {
 }
 
 /**
- * Finds a shortest non-empty path that starts at `from` and ends with a target step.
+ * Finds a shortest non-empty path that starts at `from` and ends with a target step. Self-loops are ignored.
  *
  * @param tree an empty search tree with one node per state
  * @param isTarget is called for each allowed step, with the states that it connects

@@ -23,8 +23,9 @@ export interface ReplicaLimits {
   readonly kept: number;
   readonly keptBytes: number;
   /**
-   * The size limit, in bytes, of two backlogs: records that are not yet durable, and accepted batches that cannot be
-   * executed yet. Beyond the limit, the member neither proposes nor accepts batches, and steps down if its disk has stalled.
+   * The size limit, in bytes, of two backlogs. If the records that are not yet durable exceed it, the member neither
+   * proposes nor accepts batches, and steps down if its disk has stalled. If the accepted batches that cannot be
+   * executed yet exceed it, the member accepts no new batches beyond the next slot to execute.
    */
   readonly behindBytes: number;
 }

@@ -40,7 +40,8 @@ import {
 /**
  * Plans the generation of the states that satisfy a formula, in the way that TLC evaluates it.
  *
- * @param defaultLabel the label of steps that belong to no named action; undefined for Init
+ * @param defaultLabel the label of steps that belong to no named action; undefined for Init, and `\cdot` for the first
+ * action of a composition
  * @param inEnabled whether the formula is the operand of `ENABLED`
  * @param assignsAll whether it is an error to leave a variable unassigned
  */
@@ -193,7 +194,7 @@ function mayAssign({ effects }: Planner, formula: Formula, { assigned }: PlanPat
 
 /**
  * A conjunct labels the step if the other conjuncts are guards. If several conjuncts contain primed variables, each is
- * only part of the enclosing action.
+ * only part of the enclosing action; outside any named action, the first of them labels the step.
  */
 function planConjunction(
   planner: Planner,

@@ -18,7 +18,7 @@ import { workerStartTimer } from './worker-start.js';
 const firstGraphSize = 100_000;
 const graphSizeGrowth = 8;
 
-/** The number of states from a worker whose hash table slots are prefetched at a time. */
+/** When a worker's result is merged, hash table slots are prefetched for this many states at a time. */
 const mergeChunkStates = 128;
 
 /** A breadth-first search. A row is a state's index in the seen set. The frontier is the rows from `#next` on. */

@@ -18,7 +18,7 @@ export interface SidesComparison {
   readonly divergences: readonly (InitialDivergence | StepDivergence)[];
   /** For each other side, maps the expected graph's state IDs to that side's, or to -1. */
   readonly localIds: readonly Int32Array[];
-  /** Shortest paths in the expected graph, through states that all sides have. */
+  /** Shortest paths in the expected graph. */
   readonly paths: Paths;
 }
 
@@ -227,7 +227,7 @@ function firstSide(bits: number): Side {
   return (bits & 1) !== 0 ? 'expected' : (bits & 2) !== 0 ? 'actual' : 'compiled';
 }
 
-/** Names the sides that have a state or transition. If only two were compared, one name is enough. */
+/** Names the sides that have a state or transition. Unless `compiled` was compared, one name is enough. */
 function attributeToSides(
   presentIn: number,
   compared: number,
@@ -242,7 +242,7 @@ export interface GraphComparison {
   readonly divergences: readonly (InitialDivergence | StepDivergence)[];
   /** Maps the expected graph's state IDs to the actual graph's, or to -1. */
   readonly same: Int32Array;
-  /** Shortest paths in the expected graph, through states that both graphs have. */
+  /** Shortest paths in the expected graph. */
   readonly paths: Paths;
 }
 

@@ -21,8 +21,9 @@ export interface BehaviourConstraints {
 
 /**
  * A fast-check arbitrary for behaviours of a specification. Each behaviour starts in an initial state, and each step
- * picks uniformly among the enabled actions. As usual in fast-check, generation is biased towards short values. A
- * behaviour ends early when no step, or only a stuttering step, is enabled.
+ * picks uniformly among the enabled actions, except that stuttering steps have a separate, low probability. As usual
+ * in fast-check, generation is biased towards short values. A behaviour ends early if no step is enabled, and may end
+ * early if only stuttering steps are.
  *
  * Shrinking removes steps together with the steps that depend on them, until no single step can be removed. Behaviours
  * given as `examples` are shrunk too, as are lists of labels such as `['Phase1a(0)', 'Phase1b(a1)']`.

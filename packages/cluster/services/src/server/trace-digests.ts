@@ -7,7 +7,7 @@ export interface TraceDigests {
   readonly onStateDigest: (index: number, digest: number) => void;
 }
 
-/** Adds the digests that members compare to detect divergence to this member's trace, if tracing is enabled. */
+/** If tracing is enabled, adds digests to this member's trace. Members compare these digests to detect divergence. */
 export function traceDigests(
   { rotatingTrace }: Pick<LogOptions, 'rotatingTrace'>,
   machine: Pick<SessionStateMachine, 'digest'>,
