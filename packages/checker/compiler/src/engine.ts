@@ -6,7 +6,7 @@ import type { Span } from './parse/syntax.js';
  * A compiled transition system. A state is encoded as `width` 32-bit words, which are meaningful only to the engine
  * that produced them. To avoid copying, a state is passed as an array and the index of its first word.
  *
- * Its functions throw `EvaluationError`, with the location and the values involved, if an expression has no value.
+ * Its functions throw `EvaluationError`, with the location and the values involved, if an expression cannot be evaluated.
  */
 export interface Engine {
   /** @deprecated Always absent. Use `decode`. */

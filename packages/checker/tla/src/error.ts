@@ -41,7 +41,7 @@ export function formatError(error: InputError | EvaluationError): string {
   return place.length === 0 ? error.message : `${place.join(':')}: ${error.message}`;
 }
 
-/** A TLA+ expression has no value, such as a function applied outside its domain. As in TLC, this stops evaluation. */
+/** A TLA+ expression cannot be evaluated, such as a function applied outside its domain. As in TLC, this stops evaluation. */
 export class EvaluationError extends SynodError {
   override readonly name = 'EvaluationError';
   /** The location in the module. It is empty if the specification is written in TypeScript. */

@@ -99,6 +99,7 @@ export interface LogOptions {
   readonly tick?: number;
   readonly timing?: TimingOptions;
   readonly limits?: Partial<ReplicaLimits>;
+  /** Receives diagnostic log lines. */
   readonly log?: NodeLog;
   /** Called when the leader changes, with undefined if none is known. */
   readonly onLeader?: (leader: string | undefined) => void;

@@ -48,7 +48,10 @@ export async function startCluster(
     }
     if (Date.now() > deadline || signal.aborted) {
       await stopCluster({ servers });
-      throw new Error(`${target.name}: no leader was elected within 30 s`);
+      const reason = signal.aborted
+        ? 'interrupted while waiting for a leader'
+        : 'no leader was elected within 30 s';
+      throw new Error(`${target.name}: ${reason}`);
     }
     await sleep(50);
   }

@@ -76,7 +76,7 @@ function warningsFor(
       `etcd advanced by ${counted(missedRevisions, 'revision')} during the import, and the new cluster lacks those changes. ` +
         "To include them, stop etcd's clients and import again into an empty directory.",
     endedLeases > 0 &&
-      `${counted(endedLeases, 'lease')} expired or ${endedLeases === 1 ? 'was' : 'were'} revoked during the import. The attached keys expire when the new cluster starts.`,
+      `${counted(endedLeases, 'lease')} expired or ${endedLeases === 1 ? 'was' : 'were'} revoked during the import. The attached keys expire shortly after the new cluster starts.`,
     maxKeyValueBytes > maxRequestBytes &&
       `the largest key and value take ${thousands(maxKeyValueBytes)} bytes. Raise "maxRequestBytes", or clients will be unable to write a value of that size.`,
     user !== undefined &&

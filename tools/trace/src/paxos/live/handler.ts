@@ -49,7 +49,10 @@ async function check(project: Project, model: LivenessModel, tlc: Tlc | undefine
     const seconds = (performance.now() - start) / 1000;
     const rows: LiveRow[] = [];
     for (const row of checked.rows) {
-      report(`running TLC, ${row.dropped === undefined ? 'nothing dropped' : `${row.dropped.name} dropped`}`);
+      if (tlc !== undefined)
+        report(
+          `running TLC, ${row.dropped === undefined ? 'nothing dropped' : `${row.dropped.name} dropped`}`,
+        );
       const verdict =
         tlc === undefined ? undefined : await tlcVerdict(tlc, project, model, row.dropped?.name);
       rows.push({ ...row, tlc: verdict });

@@ -49,7 +49,7 @@ function prefixesText(divergence: DivergenceReport, colours: Colours): readonly 
     ];
   });
   const rest = prefixCount - Math.min(ordered.length, maxFullPrefixes + maxSummaryPrefixes);
-  return rest > 0 ? [...lines, `  and ${rest} more longest prefixes`] : lines;
+  return rest > 0 ? [...lines, `  and ${rest} more longest ${rest === 1 ? 'prefix' : 'prefixes'}`] : lines;
 }
 
 /** Display limits for the suggestions and for the shrunk trace's events. */
