@@ -18,7 +18,8 @@ export async function writeToStandardOutput(chunks: Iterable<string>): Promise<v
 }
 
 /**
- * Writes text to a file atomically, through a temporary file and a rename.
+ * Writes text to a file atomically, through a temporary file and a rename. A special file, such as a device, is written
+ * directly.
  *
  * @throws InputError if the file cannot be written
  */

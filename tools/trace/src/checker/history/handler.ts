@@ -15,7 +15,7 @@ import { exitCodeOf, findOutOfOrder, formatResult, resultToJson, verdictName } f
 /**
  * `synod history FILE...`: checks histories for linearizability.
  *
- * @returns the exit code: 1 if a history is not linearizable, else 2 if one is inconclusive, else 0
+ * @returns the exit code: 1 if a history is not linearizable, else 2 if one is inconclusive or unreadable, else 0
  */
 export async function historyCommand(files: readonly string[], options: HistoryOptions): Promise<number> {
   const { json = false, picture, color } = options;

@@ -105,7 +105,7 @@ function etcdAddresses(
   if (address === undefined || address.port + ids.length > 65_536)
     throw new InputError(
       'options',
-      `invalid --etcd ${first}: expected HOST:PORT with room for the next two ports, such as 127.0.0.1:2379.`,
+      `invalid --etcd ${first}: expected HOST:PORT, such as 127.0.0.1:2379. The port must be at most 65533, because the other members use the next two.`,
     );
   return ids.map((_, index) => formatAddress({ ...address, port: address.port + index }));
 }
