@@ -28,7 +28,8 @@ if (![runs, seed].every((number) => Number.isSafeInteger(number) && number >= 0)
   process.exitCode = 2;
 } else {
   try {
-    // A graph file is read, written and read again, so it takes ten times as long as other inputs.
+    // Each fuzzer does only a fraction of `--runs`. A graph file, for example, is read, written and read again, so it
+    // takes ten times as long as other inputs.
     report('graph files', await fuzzFiles(Math.ceil(runs / 10), seed));
     report('TLC error traces', fuzzTraces(Math.ceil(runs / 10), seed));
     report('execution traces', await fuzzExecutions(Math.ceil(runs / 5), seed));

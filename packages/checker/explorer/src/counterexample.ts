@@ -183,7 +183,7 @@ function findFalseConditions(
   }
 }
 
-/** Empty if the definition is TRUE, because `explainValue` then returns the true conjuncts. */
+/** Empty if the definition is TRUE. In that case `explainValue` returns the true conjuncts, which are discarded. */
 function falseConjuncts(spec: Evaluator, name: string, state: State): readonly Conjunct[] {
   const { holds, conjuncts } = spec.explainValue(name, state);
   return holds ? [] : conjuncts;

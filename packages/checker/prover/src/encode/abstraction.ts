@@ -61,11 +61,11 @@ export function abstractionOf(
 ): { readonly name: string; readonly isNew: boolean; readonly args: readonly Scalar[] } {
   const description = structuralTerm(encoding, value);
   const variables = freeIn(description);
-  const owner = encoding.allocateSymbolPrefix(
+  const symbolPrefix = encoding.allocateSymbolPrefix(
     prefix,
     variant + keyOf(quantifier('forall', variables, description)),
   );
-  return { ...owner, args: variables.map((variable) => scalar(variable.sort, variable)) };
+  return { ...symbolPrefix, args: variables.map((variable) => scalar(variable.sort, variable)) };
 }
 
 /**

@@ -83,7 +83,8 @@ export function createTargetChooser(
       const model = await bundledTlcModel(project, entry, trace);
       return { engine, model, target: hasExportedGraph ? await openGraph() : undefined };
     }
-    // A model without an exported state graph is too large to check exhaustively. It only supplies default constants.
+    // A transcribed model without an exported state graph is too large to check exhaustively. It only supplies default
+    // constants.
     const isBounded =
       options.ballots === undefined &&
       (hasExportedGraph || !(await importTranscriptions()).isTranscribed(entry));
