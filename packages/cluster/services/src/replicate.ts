@@ -214,12 +214,7 @@ async function prepareApplication(
       onDivergence({ in: afterRestore ? 'snapshot' : 'repetition', index, members: [id] }),
     onSnapshotError: (error) =>
       report('error', 'no-snapshot', error instanceof Error ? error.message : String(error)),
-    onTooLarge: () =>
-      report(
-        'info',
-        'check-ended',
-        'the determinism check has stopped: the state is too large to keep a second copy',
-      ),
+    onTooLarge: () => report('info', 'check-ended', 'the state is too large to keep a second copy'),
   });
 }
 

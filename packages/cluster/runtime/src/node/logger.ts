@@ -30,7 +30,7 @@ export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'silent';
  * @param level the lowest level to write
  */
 export async function pinoLog(node: string, level: LogLevel): Promise<NodeLog> {
-  // Pino is slow to load.
+  // Pino is slow to load, so it is imported only when needed.
   if (level === 'silent') return () => {};
   const { default: pino } = await import('pino');
   const options = { level, base: { node }, timestamp: pino.stdTimeFunctions.isoTime };

@@ -232,7 +232,7 @@ async function remove(file: string): Promise<void> {
   try {
     await unlink(file);
   } catch (error) {
-    // Another process has removed the file.
+    // ENOENT means that another process has already removed the file.
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
   }
 }

@@ -130,7 +130,7 @@ export async function waitUntilJoined(
     if (performance.now() - lastProgressAt > timeoutMs)
       throw new InputError(
         'no-progress',
-        `${id} is now a member, but is not receiving the state. Check its log output, then run "synod member list".`,
+        `${id} is now a member, but its state transfer is making no progress. Check its log output, then run "synod member list".`,
       );
     await sleep(retryDelayMs);
   }

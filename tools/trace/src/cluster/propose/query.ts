@@ -9,7 +9,7 @@ import { type RequestResult, sendToAnyNode } from './request.js';
  * Runs `synod query`, which prints the chosen value.
  *
  * @returns the exit code: 0 if a value was chosen, 1 if none is known yet
- * @throws InputError if no node is reachable
+ * @throws InputError if no node is reachable, the request is rejected, or the Paxos instance has failed
  */
 export function queryCommand(options: ClientCommandOptions): Promise<0 | 1> {
   return withUserErrors(async () => {
