@@ -158,7 +158,7 @@ export function applyLazy({ cache, compute }: LazyFunction, argument: ConcreteVa
 }
 
 /**
- * The elements of a set, sorted and without duplicates.
+ * The elements of a set, without duplicates. They are sorted, except for a lazy union with incomparable elements.
  *
  * @throws InputError `unsupported` for a set that TLC iterates over, but that is too large to materialize here
  * @throws EvaluationError if the value is infinite or is not a set

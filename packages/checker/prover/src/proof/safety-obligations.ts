@@ -192,7 +192,7 @@ function initialObligations(context: Context, path: Path): readonly Obligation[]
 
 /**
  * Each conjunct of the invariant must be well defined in every state that satisfies the preceding conjuncts.
- * Checking only the next state is not enough, because there every operation on an untyped value counts as defined.
+ * Checking only the next state is not enough, because every operation on an untyped value counts as defined in it.
  */
 function hypothesisObligations({
   background,

@@ -68,7 +68,7 @@ export function kvHandlers(
     async Compact({ revision }, call) {
       checkAlarms(member);
       if (revision < 0) throw etcdError('compacted');
-      // There is nothing before the first revision.
+      // If nothing has been compacted yet, compacting to revision 0 is a no-op: there is no earlier history.
       if (revision === 0 && member.size().compacted === 0) return { header: member.header() };
       return { header: member.header((await member.execute({ type: 'compact', revision }, call)).revision) };
     },

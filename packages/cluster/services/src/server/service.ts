@@ -18,8 +18,8 @@ export interface Service {
   /** This member's configuration number and highest ballot; undefined if it is not participating in consensus. */
   readonly ballotPosition: () => BallotPosition | undefined;
   /**
-   * Like `ballotPosition`, but undefined unless the local state is up to date for that ballot. The client must still
-   * confirm that no other member has become leader.
+   * Like `ballotPosition`, but undefined unless this member is the leader of at most three members and its state is up
+   * to date for that ballot. The client must still confirm that no other member has become leader.
    */
   readonly unconfirmedReadPosition: () => BallotPosition | undefined;
   readonly status: () => ServiceStatus;

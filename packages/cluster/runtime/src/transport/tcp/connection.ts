@@ -53,7 +53,7 @@ export interface Connection {
   readonly isOpen: boolean;
 }
 
-/** The first byte of a TLS handshake. No valid frame starts with it, because its length would exceed any limit. */
+/** The first byte of a TLS handshake. No valid frame starts with it, because the frame's length would exceed any limit. */
 export const tlsHandshakeByte = 0x16;
 
 const noTlsDetail = 'the peer uses TLS, but this node has no certificates';
