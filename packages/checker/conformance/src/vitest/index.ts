@@ -31,8 +31,8 @@ export interface ConformanceMatchers {
    */
   toCover(model: Model<Vocabulary>, thresholds: Thresholds): void;
   /**
-   * Asserts that a TypeScript specification is equivalent to a TLA+ module, using the cfg file in the module's
-   * directory. The path is relative to the working directory or to the test file. Must be awaited.
+   * Asserts that a TypeScript specification is equivalent to a TLA+ module. The cfg file defaults to NAME.cfg next to
+   * NAME.tla. The module's path is relative to the working directory or to the test file. Must be awaited.
    */
   toTranscribe(module: FileReference, options?: TranscriptionOptions): Promise<void>;
 }

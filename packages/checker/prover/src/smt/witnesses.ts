@@ -113,7 +113,10 @@ function skolemize(term: Term): Term {
   return skolemize(substitute(term.body, bindings(term.variables, constants)));
 }
 
-/** For `\A m \in msgs : …`, the arguments of the ground atoms that match the guard `m \in msgs`. Undefined if none match. */
+/**
+ * For `\A m \in msgs : …`, the arguments of the ground atoms that match the guard `m \in msgs`. Undefined if none match,
+ * or if `m` is encoded as a single variable.
+ */
 function matchingAtoms(
   { variables, body }: Quantifier,
   atoms: readonly Application[],

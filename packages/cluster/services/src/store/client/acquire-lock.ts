@@ -19,7 +19,10 @@ export interface LockOptions {
    * (default 10000).
    */
   readonly ttl?: number | undefined;
-  /** How long to wait for other holders, in milliseconds, before failing with `lock-held`. 0 does not wait. */
+  /**
+   * How long to wait for other holders, in milliseconds, before failing with `lock-held`. 0 does not wait (default: no
+   * limit, or 0 for `tryLock`).
+   */
   readonly wait?: number | undefined;
   /** Cancels the wait. */
   readonly signal?: AbortSignal | undefined;
