@@ -15,7 +15,7 @@ export interface CheckOptions {
 export interface CheckViolation {
   readonly type: 'invariant' | 'property';
   readonly name: string;
-  /** For a property: whether it is violated in an initial state, in a later state, or by the last step. */
+  /** For a property, the violated part: its initial predicate, its `[]P` or its `[][A]_v`. */
   readonly part: 'initial' | 'always' | 'step';
 }
 

@@ -112,7 +112,7 @@ async function withoutDigest(reader: DiskReader | undefined): Promise<DiskReader
   };
 }
 
-/** A temporary file that has not been written for this long was abandoned by its process. */
+/** A temporary file that has not been modified for this long was abandoned by its process. */
 const abandonedAfterMs = 86_400_000;
 
 /** Removes the temporary files left by interrupted backups to `file`, because each may be as large as a full backup. */

@@ -13,7 +13,7 @@ import { encodeAll, totalLength, WriteQueue } from './write-queue.js';
 
 /** A node's write-ahead log (WAL), stored in a file. */
 export interface DiskLedger extends Ledger {
-  /** The WAL's identity, and the handshake records about its peers. */
+  /** The WAL's identity, and the handshake records about the node's peers. */
   readonly origin: LedgerOrigin;
   /** The file size in bytes. All of it is durable. */
   readonly size: number;
@@ -30,6 +30,7 @@ export interface DiskLedgerOptions {
   readonly entries: readonly LedgerEntry[];
   readonly origin: Omit<LedgerOrigin, 'remember'>;
   readonly paths: AtomicFilePaths;
+  /** Releases the lock on the data directory. */
   readonly release: () => Promise<void>;
   readonly compactAt: number | undefined;
 }
