@@ -38,6 +38,7 @@ export function recordLeaderBallot(state: WindowState, b: number): void {
     leader.unrecorded = { ...leader.unrecorded, recordedLeaderBallot: b };
 }
 
+/** Whether an acceptor other than `a` may have taken an unrecorded snapshot of `s` slots. */
 export function mayHaveSnapshot({ acceptors }: WindowState, a: string, s: number): boolean {
   return [...acceptors.values()].some(({ name, unrecorded }) => name !== a && s <= unrecorded.base);
 }

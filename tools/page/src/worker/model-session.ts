@@ -36,7 +36,7 @@ const maxStatesPerLevel = 30;
 
 /** The states that a breadth-first search has found, in discovery order. */
 interface StateGraph {
-  /** The incoming transitions of each state. The first transition lies on a shortest path to the state. */
+  /** The incoming transitions of each state. Unless the state is initial, the first lies on a shortest path to it. */
   readonly incoming: ReadonlyMap<number, readonly { readonly from: number; readonly label: Label }[]>;
   readonly isComplete: boolean;
 }
@@ -104,7 +104,10 @@ export class ModelSession {
     };
   }
 
-  /** For each step that is enabled in some other state but not in this one, returns its false guards. */
+  /**
+   * Returns up to `maxDisabledSteps` steps that are disabled in this state, each with its false guards. The candidates
+   * are the steps found by a search of up to `maxLabelSearchStates` states.
+   */
   disabledSteps(from: number): readonly FalseFormula[] {
     const enabled = new Set(this.#stepsFrom(from).map(({ label }) => label.key));
     const labels = new Map<string, Label>();

@@ -2,7 +2,10 @@ import { type Checks, type CheckViolation, firstViolation, type GoalReached } fr
 import { failureFromError, type SearchFailure } from './failure.js';
 import type { Rows } from './seen-set.js';
 
-/** The layout of a generated state in a batch: three header words, followed by its record (row) in the seen set's format. */
+/**
+ * The layout of a generated state in a batch: its hash, its parent's index in the seen set (negative for an initial
+ * state), the count of generated states up to this one, and its record (row) in the seen set's format.
+ */
 export const batchEntry = { hash: 0, parent: 1, generated: 2, row: 3 } as const;
 
 /**

@@ -116,7 +116,10 @@ function outcomeOf(
   return equivalenceCheck?.difference === undefined ? 'hidden' : 'refuted';
 }
 
-/** Runs the unmodified code in each scenario, with as many seeds as were needed to kill that scenario's bugs. */
+/**
+ * Runs the unmodified code in each scenario, with as many seeds as trace validation needed to kill that scenario's bugs.
+ * For a bug that it did not kill, the bug's number of runs is used, up to `undetectableRuns`.
+ */
 async function runControls(
   pool: Pool,
   results: readonly ProtocolResult[],

@@ -14,8 +14,8 @@ export type DialResult =
   /** The node rejected the connection. */
   | { readonly type: 'refused'; readonly reason: string; readonly message: string }
   /**
-   * No node responded. `code` is the system's error code, `time-out`, `not-a-node`, `tls`, `certificate` or
-   * `other-version`.
+   * The connection or the handshake failed. `code` is the system's error code, `time-out`, `not-a-node`, `tls`,
+   * `certificate` or `other-version`.
    */
   | { readonly type: 'failed'; readonly code: string; readonly detail: string };
 
