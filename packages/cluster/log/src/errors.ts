@@ -47,6 +47,6 @@ export function outcomeError(member: string, type: 'not-executed' | 'unknown'): 
     : new LogError(
         'outcome-unknown',
         `${member} could not determine whether the command was or will be executed. ` +
-          'Check the log before retrying.',
+          'Check the replicated log before retrying.',
       );
 }

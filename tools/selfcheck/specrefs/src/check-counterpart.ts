@@ -93,7 +93,7 @@ export function checkDeclaration(
   const isConstantOrVariable = definition.kind === 'constant' || definition.kind === 'variable';
   if (isConstantOrVariable !== (kind === 'field')) {
     const expected = isConstantOrVariable ? 'a field of a type' : 'a function';
-    const message = `${definition.module}!${definition.name} is a ${definition.kind} at ${definition.file}:${definition.line}, so its counterpart must be ${expected}`;
+    const message = `${definition.module}!${definition.name} is the ${definition.kind} at ${definition.file}:${definition.line}, so its counterpart must be ${expected}`;
     problems.push({ type: 'kind', message, ...location });
   }
   if (kind !== 'field' && !transcription.exported.has(name)) {

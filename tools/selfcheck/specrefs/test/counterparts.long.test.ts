@@ -60,7 +60,7 @@ describe('a TLA+ definition without a valid TypeScript counterpart', () => {
         },
       ],
       [
-        'packages/consensus/src/index.ts:2: Consensus!chosen is a variable at specs/Consensus.tla:19, so its counterpart must be a field of a type',
+        'packages/consensus/src/index.ts:2: Consensus!chosen is the variable at specs/Consensus.tla:19, so its counterpart must be a field of a type',
       ],
     ],
   ])('%s', async (_, edits, expected) => {

@@ -113,7 +113,7 @@ instance "a \\"bill\\""
   });
 
   test.each([
-    [['ledger'], /either a data directory or --crash-test/],
+    [['ledger'], /either a path or --crash-test/],
     [['ledger', 'somewhere', '--crash-test'], /or --crash-test, but not both/],
     [['ledger', 'somewhere'], /somewhere does not contain a write-ahead log/],
     [['ledger', 'somewhere', '--every-value'], /requires --crash-test/],

@@ -74,7 +74,7 @@ export function createApplyQueue(maxBytes: number): ApplyQueue {
   const isSuperseded = (source: LogSource): boolean => {
     if (superseded.has(source)) return true;
     if (current !== undefined && current !== source) superseded.add(current);
-    current = source;
+    current = source; // side effect: a new source supersedes the previous one
     return false;
   };
   return {

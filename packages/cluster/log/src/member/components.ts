@@ -119,7 +119,7 @@ function monitorDiskSpace(
     freeBytes: freeBytes,
     // The next snapshot is written while the previous one still exists.
     reserveBytes: () => (options.reserve ?? defaults.reserveBytes) + snapshots.nextSize,
-    peerDisks: () => versions.disks,
+    peerDisks: () => versions.diskFullByPeer,
     isQuorum: (members) => quorumSystem(cluster.quorums, cluster.acceptors).isQuorum(members),
     log,
   });

@@ -126,11 +126,13 @@ function transferLeadership(
   reachableTicks: number,
   to?: NodeId,
 ): boolean {
-  const { disks: isDiskFull } = versions;
+  const { diskFullByPeer } = versions;
   // A candidate must be reachable, have free disk space, and support leadership transfer (wire version 2 or later).
   const candidates = replica.status.members.filter(
     ({ id, silence: ticksSinceContact }) =>
-      ticksSinceContact < reachableTicks && versions.versionsOf(id).wire > 1 && isDiskFull.get(id) !== true,
+      ticksSinceContact < reachableTicks &&
+      versions.versionsOf(id).wire > 1 &&
+      diskFullByPeer.get(id) !== true,
   );
   const next = candidates
     .toSorted((a, b) => a.silence - b.silence || b.executed - a.executed)

@@ -31,7 +31,7 @@ export interface VersionTracker {
     configuration: number,
   ): number;
   /** The recently active peers, and whether each one's disk is nearly full. */
-  readonly disks: ReadonlyMap<NodeId, boolean>;
+  readonly diskFullByPeer: ReadonlyMap<NodeId, boolean>;
 }
 
 /** The interval between announcements. */
@@ -77,7 +77,7 @@ export function createVersionTracker(
       });
       return Math.min(ownVersions.ledger, ...peerVersions);
     },
-    get disks() {
+    get diskFullByPeer() {
       return new Map(recent().map(([id, { isFull }]) => [id, isFull]));
     },
   };

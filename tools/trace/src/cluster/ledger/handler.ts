@@ -18,7 +18,7 @@ import { isFile, verify } from './verify.js';
 export async function ledgerCommand(dir: string | undefined, options: LedgerOptions): Promise<number> {
   const { crashTest = false, everyValue = false, verify: shouldVerify = false, json = false } = options;
   if ((dir === undefined) !== crashTest) {
-    throw new InputError('options', 'specify either a data directory or --crash-test, but not both');
+    throw new InputError('options', 'specify either a path or --crash-test, but not both');
   }
   if (everyValue && !crashTest) throw new InputError('options', '--every-value requires --crash-test');
   if (dir === undefined) {

@@ -72,7 +72,7 @@ it('when partial frames exceed the budget, the connection that stalled first is 
   for (const client of clients) await client.send(frame.subarray(0, -1));
   expect(clients.map(({ connection }) => connection.isOpen)).toEqual([false, true, true]);
   expect(String(await once(clients[0].socket, 'data'))).toContain(
-    'unfinished requests of all clients exceed',
+    'partially received requests of all clients exceed',
   );
   // Complete frames no longer count against the budget.
   for (let n = 0; n < 3; n += 1)

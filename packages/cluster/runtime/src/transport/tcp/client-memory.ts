@@ -105,7 +105,7 @@ function countUnfinished({ budget, total, receiving }: Pool, account: Account, b
   receiving.add(account);
   for (const { connection, unreadBytes } of receiving) {
     if (total.unfinishedBytes <= 2 * budget) return;
-    const message = `unfinished requests of all clients exceed ${2 * budget} bytes`;
+    const message = `partially received requests of all clients exceed ${2 * budget} bytes`;
     // A `refused` frame would queue behind unread responses, and keep them in memory.
     connection.close(
       'too-large',
