@@ -124,6 +124,25 @@ it('finds a shortest counterexample, and lists enabled and disabled steps', asyn
   expect(explainDisabledStep(disabled?.label ?? '', start?.state ?? {})).toBe('a1 has no ballot to promise');
 });
 
+it('finds a counterexample in a model that can return to its initial state', async () => {
+  const module = [
+    '---- MODULE M ----',
+    'EXTENDS Naturals',
+    'VARIABLE x',
+    'Init == x = 0',
+    "Next == x' = (x + 1) % 3",
+    'Inv == x < 2',
+    '====',
+  ];
+  const cfg = 'INIT Init NEXT Next INVARIANT Inv';
+  const session = await ModelSession.open({ root: 'M', files: { 'M.tla': module.join('\n') }, cfg });
+  const start = String(session.info.initial[0]?.to);
+  expect(session.findCounterexample()).toMatchObject({
+    outcome: 'Inv is violated',
+    labels: [start, 'Next', 'Next'],
+  });
+});
+
 it('replays a schedule in a simulated cluster', () => {
   const cluster = clusterOf(['a1', 'a2', 'a3'], { proposers: ['p0'], learners: ['p0'] });
   const proposed = appendMove({ cluster }, [], { move: 'propose', node: 'p0', value: 'A' });

@@ -219,10 +219,11 @@ export class ModelSession {
 
   /** A shortest path to a state: the id of an initial state, followed by the label of each step. */
   #labelsTo(state: number): readonly string[] {
+    const initial = new Set(this.info.initial.map(({ to }) => to));
     const labels: string[] = [];
     for (let current = state; ; ) {
       const [first] = this.#explore().incoming.get(current) ?? [];
-      if (first === undefined || first.from === current) return [String(current), ...labels];
+      if (first === undefined || initial.has(current)) return [String(current), ...labels];
       labels.unshift(this.#pathSegment(first.from, first.label, current));
       current = first.from;
     }
