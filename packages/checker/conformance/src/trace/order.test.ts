@@ -107,6 +107,21 @@ describe('the order of events', () => {
     expect(() => orderEvents(trace)).toThrow('event 0 of q each precede the other');
   });
 
+  it('names two events of the cycle, not an event that only depends on it', async () => {
+    const events = [
+      clocked('a', 0, { a: 1, p: 1 }),
+      clocked('p', 0, { p: 1, q: 1 }),
+      clocked('q', 0, { q: 1, p: 1 }),
+    ];
+    const trace = await ticksTrace(events, { order: 'clock' });
+    expect(() => orderEvents(trace)).toThrow(
+      expect.objectContaining({
+        message: expect.stringContaining('this event and event 0 of q'),
+        place: trace.events[1]?.place,
+      }),
+    );
+  });
+
   it('is rejected if timestamps contradict seq', async () => {
     const trace = await ticksTrace([timed('p', 0, 5, 6), timed('p', 1, 1, 2)], { order: 'interval' });
     expect(() => orderEvents(trace)).toThrow('started after a later event of the same process had ended');

@@ -169,24 +169,30 @@ export function partitionPoint(
 /** Detects cycles with a topological sort: if any events cannot be sorted, the order has a cycle. */
 function assertAcyclic({ logs, needs: predecessorsOf }: Pick<EventOrder, 'logs' | 'needs'>): void {
   const cut = logs.map(() => 0);
-  const isBlocked = (process: number): boolean =>
-    predecessorsOf(process, cut[process] as number).some((count, other) => count > (cut[other] as number));
+  /** A process with an unsorted event that must precede the next event of `process`, or -1. */
+  const blockerOf = (process: number): number =>
+    predecessorsOf(process, cut[process] as number).findIndex(
+      (count, other) => count > (cut[other] as number),
+    );
   for (let moved = true; moved; ) {
     moved = false;
     for (let process = 0; process < logs.length; process++) {
       while (
         (cut[process] as number) < (logs[process] as readonly TraceEvent[]).length &&
-        !isBlocked(process)
+        blockerOf(process) === -1
       ) {
         cut[process] = (cut[process] as number) + 1;
         moved = true;
       }
     }
   }
-  const blocked = logs.flatMap((log, process) => log.slice(cut[process], (cut[process] as number) + 1));
-  const [first, second] = blocked;
-  if (first === undefined) return;
-  const other = second === undefined ? 'a later event of the same process' : describeEvent(second);
+  const nextEventOf = (process: number): TraceEvent | undefined => logs[process]?.[cut[process] as number];
+  let process = logs.findIndex((_, index) => nextEventOf(index) !== undefined);
+  if (process === -1) return;
+  // A blocked process may only be waiting for the cycle. Following the blockers leads onto it.
+  for (const seen = new Set<number>(); !seen.has(process); process = blockerOf(process)) seen.add(process);
+  const first = nextEventOf(process) as TraceEvent;
+  const other = describeEvent(nextEventOf(blockerOf(process)) as TraceEvent);
   const message = `this event and ${other} each precede the other according to ${first.clock === undefined ? 'start, end and seq' : 'clock and seq'}. Correct these fields.`;
   throw new InputError('trace-order', message, first.place);
 }
