@@ -57,6 +57,16 @@ test.each<[string, () => Script, string]>([
   });
 });
 
+test('counts all gaps, including those that are not listed', async () => {
+  const script = fromStart();
+  for (let i = 0; i < 25; i++) {
+    script.header('a3', 'start').event('a3', 'Ask', {});
+    rmSync(script.fileOf('a3'));
+    script.header('a3', 'start');
+  }
+  expect((await script.validate()).reason).toContain('There are 24 more problems');
+});
+
 test('no slot is covered in a configuration in which a member has no file', async () => {
   const script = fromStart().stop('a1');
   rmSync(script.fileOf('a3'));

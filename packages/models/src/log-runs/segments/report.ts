@@ -51,7 +51,8 @@ export function configurationReport(
     };
   const covered = coveredRange(validator, gaps);
   if (gaps.length === 0) return { ...report, covered, verdict: 'conforms' };
-  const more = gaps.length === 1 ? '' : ` ${moreText(gaps.length - 1, 'problem')} of this kind.`;
+  const problemCount = validator.gapCount + incompleteReasons.length;
+  const more = problemCount === 1 ? '' : ` ${moreText(problemCount - 1, 'problem')} of this kind.`;
   return { ...report, covered, verdict: 'could not tell', reason: `${gaps[0]}${more}` };
 }
 
