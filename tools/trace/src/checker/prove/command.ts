@@ -13,7 +13,7 @@ Prove the safety theorems of a TLA+ specification for all values of its constant
 --spec <name>        with --invariant: the definition of the specification (default: Spec)
 --theorem <name>     prove only this theorem; can be repeated
 --infer              search for conjuncts that make an invariant inductive, and print them
---cfg <file>         with --infer: cfg file with a small instance (default: NAME.cfg next to NAME.tla)
+--cfg <file>         with --infer: cfg file of a small model (default: NAME.cfg next to NAME.tla)
 --library <path>     additional directory or jar to search for modules; can be repeated
 --rounds <n>         rounds of solver strategies, from 1 to 5; each has four times the resource limit of the previous one (default: 2)
 --record             write the successful strategies to NAME.proof.json, so that later runs try them first

@@ -49,7 +49,7 @@ Validate recorded traces against a specification: every event must be a step tha
 <trace...>           trace files (one JSON event per line, or an ITF or TLC JSON error trace), directories of them, or - for standard input
 --engine <engine>    validate with a TLC export (graph), the TypeScript transcription (model), the compiled specification (spec), TLC (tlc), or the enabling conditions of ReplicatedLog.tla over a sliding window of slots (window); chosen automatically by default
 --map <file>         mapping file that converts log lines in another format to events
---together           treat the files as the traces of a single run, such as one per process, or the trace directory of a store
+--together           treat the inputs as one run: one trace per process, or a store's trace directory
 --follow             keep reading as the trace grows, until it diverges or you press Ctrl-C
 --strict             exit with 2 if part of a trace was skipped or could not be compared with the specification
 --invariants         exit with 1 if a trace violates an invariant of the cfg file, and with 2 if that is inconclusive (default: warn)

@@ -12,7 +12,7 @@ Run one node of a single-decree Paxos cluster until it is stopped. The exit code
 --listen <host:port>  listen address, if different from the address in the configuration
 --trace <dir>         write a trace to this directory, for "synod validate"
 --metrics <port>      serve Prometheus metrics at http://127.0.0.1:PORT/metrics
---log-level <level>   log level; debug logs every step
+--log-level <level>   log level; at debug, every step is logged
 --die-after <point:n>  for fault injection: crash the nth time that this point is reached (hidden)
 --with-parent  exit when standard input closes (hidden)
 synod node --config cluster.json --id n1 --data n1`,
