@@ -25,6 +25,12 @@ it('the text that each fault replaces occurs exactly once in its file', () => {
   expect(faults.filter(({ test }) => !existsSync(join(root, test)))).toEqual([]);
 });
 
+// A test in another package would load the built code, which faults.mjs does not rebuild for it.
+it('the test of each fault is in the same package as the fault', () => {
+  const packageOf = (path: string) => packageDirs(root).find((dir) => path.startsWith(`${dir}/`));
+  expect(faults.filter(({ file, test }) => packageOf(file) !== packageOf(test))).toEqual([]);
+});
+
 it('there are at least 20 faults, and one in every shipped package', () => {
   expect(faults.length).toBeGreaterThanOrEqual(20);
   const packagesWithoutFault = packageDirs(root).filter(
