@@ -7,31 +7,31 @@ const exit = (): never => process.exit(0);
  * Waits for a node to start, which can take a long time if it is waiting to join a cluster. A stop request during
  * that time exits the process immediately, because there is nothing to shut down yet.
  *
- * @param withParent whether to exit when standard input closes, which means that the parent process has exited
+ * @param exitWithParent whether to exit when standard input closes, which means that the parent process has exited
  */
-export async function untilStarted<T>(start: Promise<T>, withParent: boolean): Promise<T> {
+export async function untilStarted<T>(start: Promise<T>, exitWithParent: boolean): Promise<T> {
   process.on('SIGTERM', exit).on('SIGINT', exit);
-  if (withParent) process.stdin.once('end', exit).once('error', exit).resume();
+  if (exitWithParent) process.stdin.once('end', exit).once('error', exit).resume();
   try {
     return await start;
   } catch (error) {
-    if (withParent) releaseStdin();
+    if (exitWithParent) releaseStdin();
     throw error;
   } finally {
     process.off('SIGTERM', exit).off('SIGINT', exit);
-    if (withParent) process.stdin.off('end', exit).off('error', exit);
+    if (exitWithParent) process.stdin.off('end', exit).off('error', exit);
   }
 }
 
 /**
- * Waits for a node to stop, and stops it on SIGTERM, on SIGINT or, if `withParent` is set, when standard input closes.
+ * Waits for a node to stop, and stops it on SIGTERM, on SIGINT or, if `exitWithParent` is set, when standard input closes.
  * A SIGINT during the shutdown exits immediately, which is safe because only durable state has been acknowledged.
  *
  * @throws the error that made the node fail
  */
 export async function untilStopped(
   node: Pick<RunningNode, 'stop' | 'stopped'>,
-  withParent: boolean,
+  exitWithParent: boolean,
 ): Promise<void> {
   let isStopping = false;
   const stop = (signal: NodeJS.Signals): void => {
@@ -43,12 +43,12 @@ export async function untilStopped(
   };
   process.on('SIGTERM', stop).on('SIGINT', stop);
   const onParentExit = (): void => void node.stop().catch(() => {});
-  if (withParent) process.stdin.once('end', onParentExit).once('error', onParentExit).resume();
+  if (exitWithParent) process.stdin.once('end', onParentExit).once('error', onParentExit).resume();
   try {
     await node.stopped;
   } finally {
     process.off('SIGTERM', stop).off('SIGINT', stop);
-    if (withParent) {
+    if (exitWithParent) {
       process.stdin.off('end', onParentExit);
       releaseStdin();
     }
