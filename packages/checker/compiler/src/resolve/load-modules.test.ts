@@ -99,6 +99,15 @@ describe('loadModules', () => {
     for (const _ of [1, 2]) await expect(load(wrong)).rejects.toMatchObject({ code: 'tla-syntax' });
   });
 
+  it('keeps a recently used module cached while the cache overflows', async () => {
+    const texts = { A: '---- MODULE A ----\nrecent == 1\n====' };
+    const first = (await load(texts)).get('A');
+    for (let i = 0; i < 150; i++) {
+      await load({ A: `---- MODULE A ----\nfiller == ${i}\n====` });
+      expect((await load(texts)).get('A')).toBe(first);
+    }
+  });
+
   it('rejects a mismatched module name, and cyclic dependencies', async () => {
     await expect(load({ A: '---- MODULE B ----\n====' })).rejects.toMatchObject({ code: 'tla-module-name' });
     await expect(

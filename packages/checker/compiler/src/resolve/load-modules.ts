@@ -93,6 +93,7 @@ function findInFile({ text, file }: SourceFile, name: string): SourceFile | unde
   return { text: text.slice(0, start).replace(/[^\r\n]/g, ' ') + text.slice(start), file };
 }
 
+const maxCachedModules = 100;
 const parseCache = new Map<string, Promise<Module>>();
 
 /** Parses a module, cached by file and text so that the models of one specification share their modules. */
@@ -101,9 +102,13 @@ async function parseCached(
   name: string,
   parse: typeof parseModule,
 ): Promise<Module> {
-  // Bound the size of the cache.
-  if (parseCache.size === 100) parseCache.clear();
-  const module = await getOrCompute(parseCache, `${file}\n${text}`, () => parse(text, file));
+  const key = `${file}\n${text}`;
+  const parsed = parseCache.get(key) ?? parse(text, file);
+  // A Map iterates in insertion order, so reinserting keeps the least recently used key first.
+  parseCache.delete(key);
+  parseCache.set(key, parsed);
+  if (parseCache.size > maxCachedModules) parseCache.delete(parseCache.keys().next().value as string);
+  const module = await parsed;
   if (module.name === name) return module;
   const message = `expected module ${name}, but the file contains module ${module.name}`;
   throw new InputError('tla-module-name', message, { file, line: 1 });
