@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { connectToCluster } from '../src/client/cluster-connection.js';
 import { encodeServiceResponse } from '../src/protocol/messages.js';
@@ -32,10 +33,27 @@ describe("a client's cluster connection", () => {
   });
 
   it('leaves no timer that would keep the process alive', async () => {
-    const client = connectToCluster(['h1'], fakeCluster('a1').dial);
-    await runTimers(Promise.resolve(client.connection()));
-    await client.close();
-    expect(vi.getTimerCount()).toBe(0);
+    // Tests share a process, so leftovers of other tests may start timers too. Cancel those, and count only the client's.
+    const scope = new AsyncLocalStorage<true>();
+    const fakeSetTimeout = setTimeout;
+    globalThis.setTimeout = ((...args: Parameters<typeof setTimeout>) => {
+      const timer = fakeSetTimeout(...args);
+      if (scope.getStore() === undefined) clearTimeout(timer);
+      return timer;
+    }) as typeof setTimeout;
+    try {
+      vi.clearAllTimers();
+      await scope.run(true, async () => {
+        const client = connectToCluster(['h1'], fakeCluster('a1').dial);
+        await runTimers(Promise.resolve(client.connection()));
+        expect(vi.getTimerCount()).toBeGreaterThan(0);
+        await client.close();
+      });
+      expect(vi.getTimerCount()).toBe(0);
+    } finally {
+      globalThis.setTimeout = fakeSetTimeout;
+      scope.disable();
+    }
   });
 
   it('moves to a new leader, and lets requests on the old connection finish', async () => {
