@@ -124,7 +124,8 @@ function features(api: Api, shape: Shape, depth: number): ReadonlySet<string> {
     if (typeof type === 'string') return [`:${type}`];
     if (depth === 0) return [];
     const parts = [
-      ...Object.entries({ ...type.members, ...(type.calls && { '()': [] }) }),
+      ...Object.entries(type.members ?? {}),
+      ...(type.calls ?? []).map((_, overload): [string, Shape] => [`(${overload})`, []]),
       ...Object.entries(type.of ?? []),
     ];
     return parts.flatMap(([key, part]) =>

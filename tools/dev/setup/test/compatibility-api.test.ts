@@ -50,6 +50,12 @@ describe('breakingChanges', () => {
     expect(breakingChanges(before, api(options, output))).toEqual([`lib: run${problem}`]);
   });
 
+  it('tells apart the functions of a union by their number of overloads', () => {
+    const call = { parameters: [], required: 0, returns: 'number' };
+    const overloaded = api(options, [{ calls: [call] }, { calls: [call, call] }]);
+    expect(breakingChanges(overloaded, overloaded)).toEqual([]);
+  });
+
   it('reports a removed export, and rejects an empty baseline', () => {
     const empty: Api = { exports: {}, types: {} };
     expect(breakingChanges(before, empty)).toEqual(['lib: run is no longer exported']);
