@@ -5,6 +5,7 @@
  */
 
 export { namesOf } from '@synod/options';
+export { type OptionKinds, optionProblem } from '@synod/options/internal';
 export * from './config/check-options.js';
 export { tlsSchema } from './config/configuration.js';
 export { parseJson, readJsonText, rejectConfiguration } from './config/json-file.js';

@@ -50,7 +50,8 @@ export function assertExactExport({ symmetry, view, places }: Config): void {
 
 type ListField = 'invariants' | 'properties' | 'constraints' | 'actionConstraints' | 'postconditions';
 type NameField = 'specification' | 'init' | 'next' | 'symmetry' | 'view' | 'alias' | 'periodic';
-type Section = 'constants' | 'checkDeadlock' | ListField | NameField;
+/** A section of a cfg file. */
+export type Section = 'constants' | 'checkDeadlock' | ListField | NameField;
 
 const keywords: Readonly<Record<Section, string>> = {
   constants: 'CONSTANT CONSTANTS',
@@ -68,6 +69,19 @@ const keywords: Readonly<Record<Section, string>> = {
   periodic: '_PERIODIC',
   checkDeadlock: 'CHECK_DEADLOCK',
 };
+
+/** The keyword that starts a section, in the singular. */
+export function sectionKeyword(section: Section): string {
+  return keywords[section].replace(/ .*/, '');
+}
+
+/** The names that a section lists. The deadlock check is on by default, and its name is `deadlock`. */
+export function sectionEntries(config: Config, section: Section): readonly string[] {
+  if (section === 'constants')
+    return [...Object.keys(config.constants), ...config.substitutions.map(({ constant }) => constant)];
+  if (section === 'checkDeadlock') return config.checkDeadlock ? ['deadlock'] : [];
+  return [config[section] ?? []].flat();
+}
 
 const sections: ReadonlyMap<string, Section> = new Map(
   Object.entries(keywords).flatMap(([section, words]) =>

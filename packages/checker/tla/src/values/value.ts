@@ -9,7 +9,7 @@ export type ModelValue = symbol;
 export type TlaRecord = { readonly [field: string]: TlaValue };
 
 /**
- * A TLA+ value. Two values are equal if their {@link key}s are, regardless of representation: `<<1, 2>>` equals the
+ * A TLA+ value. Two values are equal if their `key`s are, regardless of representation: `<<1, 2>>` equals the
  * function that maps 1 to 1 and 2 to 2, and a record equals the function on its field names. Integers beyond 2^53 are
  * bigints.
  */
@@ -157,7 +157,7 @@ export class TlaSet<T extends TlaValue = TlaValue> extends Keyed implements Iter
   #key: string | undefined;
   #hash: number | undefined;
 
-  /** Low-level: the elements must already be sorted and distinct. Use {@link set} instead. */
+  /** Low-level: the elements must already be sorted and distinct. Use `set` instead. */
   constructor(elements: readonly T[], keys: readonly string[], hash?: number) {
     super();
     this.elements = elements;
@@ -282,7 +282,7 @@ export class TlaFunction<K extends TlaValue = TlaValue, V extends TlaValue = Tla
   readonly values: readonly V[];
   #key: string | undefined;
 
-  /** Low-level: the arguments must already be sorted and distinct. Use {@link mapping} instead. */
+  /** Low-level: the arguments must already be sorted and distinct. Use `mapping` instead. */
   constructor(domain: readonly K[], values: readonly V[]) {
     super();
     this.domain = domain;

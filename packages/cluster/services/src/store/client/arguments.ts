@@ -67,7 +67,7 @@ export function checkFields<Fields extends object>(
   kinds: OptionKinds<Fields>,
   owner: string,
 ): void {
-  const problem = optionProblem(fields, kinds, owner);
+  const problem = optionProblem(fields, kinds, owner)?.message;
   if (problem !== undefined) throw new ServiceError('bad-request', problem);
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type OptionKinds, optionProblem } from './check-options.js';
+import { type OptionKinds, optionProblem } from './check.js';
 
 interface Options {
   readonly timeout?: number | undefined;
@@ -9,7 +9,7 @@ interface Options {
 
 const optionKinds: OptionKinds<Options> = { timeout: 'durationMs', stale: 'boolean', signal: 'signal' };
 const problem = (options: unknown): string | undefined =>
-  optionProblem(options as Options, optionKinds, 'read');
+  optionProblem(options as Options, optionKinds, 'read')?.message;
 
 it.each([
   [{ timeuot: 5 }, 'read has no option "timeuot"; valid options: timeout, stale, signal.'],

@@ -1,0 +1,9 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ *
+ * @packageDocumentation
+ */
+
+export type { OptionKinds, OptionRule } from '@synod/options/internal';
+export { type Section as ConfigSection, sectionEntries, sectionKeyword } from './config/parser.js';
+export { checkOptions } from './options.js';
