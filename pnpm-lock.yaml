@@ -52,6 +52,9 @@ importers:
 
   packages/checker/compiler:
     dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../../shared/checklist
       '@synod/spec':
         specifier: workspace:*
         version: link:../spec
@@ -61,6 +64,9 @@ importers:
 
   packages/checker/conformance:
     dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../../shared/checklist
       '@synod/compiler':
         specifier: workspace:*
         version: link:../compiler
@@ -86,6 +92,9 @@ importers:
 
   packages/checker/explorer:
     dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../../shared/checklist
       '@synod/compiler':
         specifier: workspace:*
         version: link:../compiler
@@ -129,6 +138,9 @@ importers:
 
   packages/checker/prover:
     dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../../shared/checklist
       '@synod/compiler':
         specifier: workspace:*
         version: link:../compiler
@@ -145,7 +157,11 @@ importers:
         specifier: workspace:*
         version: link:../tla
 
-  packages/checker/tla: {}
+  packages/checker/tla:
+    dependencies:
+      '@synod/options':
+        specifier: workspace:*
+        version: link:../../shared/options
 
   packages/checker/tlc:
     dependencies:
@@ -281,6 +297,9 @@ importers:
 
   packages/models:
     dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../shared/checklist
       '@synod/conformance':
         specifier: workspace:*
         version: link:../checker/conformance
@@ -329,6 +348,8 @@ importers:
       '@synod/voting':
         specifier: workspace:*
         version: link:../voting
+
+  packages/shared/checklist: {}
 
   packages/shared/options: {}
 
@@ -533,6 +554,9 @@ importers:
 
   tools/page:
     dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../../packages/shared/checklist
       '@synod/compiler':
         specifier: workspace:*
         version: link:../../packages/checker/compiler
@@ -682,6 +706,9 @@ importers:
       '@sveltejs/acorn-typescript':
         specifier: 1.0.13
         version: 1.0.13(acorn@8.19.0)
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../../packages/shared/checklist
       '@synod/compiler':
         specifier: workspace:*
         version: link:../../packages/checker/compiler

@@ -94,7 +94,7 @@ export interface OperatorRequest {
 }
 
 /**
- * Called for each generated state, which is in {@link Engine.successor}. `label` is the number of the step's label, or
+ * Called for each generated state, which is in `Engine.successor`. `label` is the number of the step's label, or
  * -1 if labels are disabled.
  */
 export type Emit = (label: number) => void;

@@ -1,9 +1,12 @@
 /**
- * Internal API, without compatibility guarantees. `synod/prover` uses it as its front end.
+ * Internal API: for Synod's own packages. It can change in any release.
  *
  * @packageDocumentation
  */
 
+export { checklistFor, type ModelChecks, type Policy } from './checklist/model.js';
 export { contains } from './ir/analysis.js';
 export { builtin, type FormulaBound, splitBounds } from './ir/formula.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';
+export { type Exclusion, exclusionOf, forEachSuccessor } from './search/successors.js';
+export { type EngineStates, engineStates, traverseStateSpace } from './search/traverse.js';

@@ -1,5 +1,7 @@
+import type { Conclusion } from '@synod/checklist/internal';
 import type { Project } from '@synod/models/internal';
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { exitCodeOf } from './conclusion.js';
 
 /** Options that apply to every command. */
 export interface GlobalOptions {
@@ -64,6 +66,16 @@ export function defineCommand(
       run((global) => handler(global, ...(args.slice(0, -1) as never[]))),
     );
   };
+}
+
+/** Defines a command that gives a verdict. Its handler cannot choose an exit code: that follows from the conclusion. */
+export function defineCheckingCommand(
+  help: string,
+  handler: (global: GlobalOptions, ...args: never[]) => Promise<Conclusion>,
+  overrides?: Parameters<typeof applyHelpText>[2],
+  prepare?: (command: Command) => Command,
+): CommandDefinition {
+  return defineCommand(help, async (...args) => exitCodeOf(await handler(...args)), overrides, prepare);
 }
 
 /** Value parsers, keyed by the placeholder in the help text. */

@@ -1,7 +1,8 @@
 import type { Engine } from '@synod/compiler';
+import { traverseStateSpace } from '@synod/compiler/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import { key } from '@synod/tla';
-import { traverseStateSpace } from '../../engine/state-graph.js';
+import { assertNoViewOrSymmetry } from '../../engine/state-graph.js';
 import { memoize } from '../../memoize.js';
 import { Certifier, type GraphCertificate } from './certificate.js';
 
@@ -22,6 +23,7 @@ export function certifyEngine(
   engine: Engine,
   { limit = Number.POSITIVE_INFINITY, onProgress }: CertifyEngineOptions = {},
 ): GraphCertificate {
+  assertNoViewOrSymmetry(engine);
   const certifier = new Certifier(engine.variables);
   const labelOf = memoize((labelId: number) => engine.label(labelId).key);
   // A transition that is generated twice counts once.

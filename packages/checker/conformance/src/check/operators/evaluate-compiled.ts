@@ -1,7 +1,7 @@
 import type { BoundOperator, Engine, EngineOperator } from '@synod/compiler';
+import type { EngineStates } from '@synod/compiler/internal';
 import { TupleTable } from '@synod/spec';
 import { InputError, key, type TlaValue } from '@synod/tla';
-import { type EngineStates } from '../../engine/state-graph.js';
 import { memoize } from '../../memoize.js';
 import { type OpenedEngine } from '../../model/module.js';
 import { resolveAppliedOperator } from './applied-name.js';

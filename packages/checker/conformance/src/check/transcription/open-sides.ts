@@ -8,6 +8,7 @@ import {
   type Modules,
   type Unit,
 } from '@synod/compiler';
+import { exclusionOf } from '@synod/compiler/internal';
 import {
   type Constants,
   instantiate,
@@ -22,7 +23,6 @@ import {
 import { type Config, InputError, type TlaValue } from '@synod/tla';
 import { didYouMean } from '../../did-you-mean.js';
 import { openModule } from '../../engine/open.js';
-import { satisfiesConstraints } from '../../engine/state-graph.js';
 import { once } from '../../memoize.js';
 import { extendedModules, type OpenedModule } from '../../model/module.js';
 import { type ExplainContext, explainContext } from '../explain/failing-conjuncts.js';
@@ -148,23 +148,18 @@ export function applyConstraints<S>(
   const { config } = sides.parsed;
   if (config.constraints.length + config.actionConstraints.length === 0) return system;
   const { engine } = sides;
-  const { actionConstraints, width, successor } = engine;
+  const { width, successor } = engine;
   // Keep a state that the compiled module cannot represent, so that it is reported as a difference.
-  const isWithinConstraints = (state: S): boolean =>
-    !engine.encode(system.decode(state)) || satisfiesConstraints(engine, successor.subarray(0, width));
-  const isAllowed = (from: Int32Array, state: S): boolean =>
-    !engine.encode(system.decode(state)) ||
-    actionConstraints.every(({ holds }) => holds(from, 0, successor, 0));
+  const isAllowed = (from: Int32Array | undefined, state: S): boolean =>
+    !engine.encode(system.decode(state)) || exclusionOf(engine, from) === undefined;
   return {
     ...system,
     *init() {
-      for (const state of system.init()) if (isWithinConstraints(state)) yield state;
+      for (const state of system.init()) if (isAllowed(undefined, state)) yield state;
     },
     *next(state): Iterable<Step<S>> {
       const from = engine.encode(system.decode(state)) ? successor.slice(0, width) : undefined;
-      for (const step of system.next(state))
-        if (isWithinConstraints(step.state) && (from === undefined || isAllowed(from, step.state)))
-          yield step;
+      for (const step of system.next(state)) if (isAllowed(from, step.state)) yield step;
     },
   };
 }

@@ -5,10 +5,10 @@ import {
   type SuccessorQuery,
   withSuccessorQuery,
 } from '@synod/compiler';
+import { type EngineStates, engineStates, forEachSuccessor } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, mapping, product, type TlaValue } from '@synod/tla';
 import type { Conjunct } from '../../conjunct.js';
-import { type EngineStates, engineStates, satisfiesConstraints } from '../../engine/state-graph.js';
 import { getOrCreate } from '../../memoize.js';
 import { interpretations } from '../pattern/empty-objects.js';
 import { integerKey, matches, type Pattern, resolveModelValues, traceKey } from '../pattern/pattern.js';
@@ -107,8 +107,8 @@ export function engineInvariants(engine: Engine, states: EngineStates): readonly
 function initialStates(engine: Engine, states: EngineStates): readonly number[] {
   const initial = new Set<number>();
   withEvaluationContext('the initial states', () =>
-    engine.init(() => {
-      if (satisfiesConstraints(engine, engine.successor)) initial.add(states.add());
+    forEachSuccessor(engine, undefined, (_, excludedBy) => {
+      if (excludedBy === undefined) initial.add(states.add());
     }),
   );
   return [...initial];
@@ -129,7 +129,6 @@ function createStepFinder(
   states: EngineStates,
   toEngineQuery: (query: StepQuery) => SuccessorQuery,
 ): StepFinder {
-  const { successor, actionConstraints } = engine;
   const allStepsByState: (readonly SpaceStep[] | undefined)[] = [];
   const labels = new Map<number, Label>();
   const from = new Int32Array(engine.width);
@@ -140,9 +139,8 @@ function createStepFinder(
     const seen = new Set<string>();
     from.set(states.words(state));
     withEvaluationContext(`the steps of ${engine.name}`, () =>
-      engine.next(from, 0, (labelId) => {
-        const isAllowed = actionConstraints.every(({ holds }) => holds(from, 0, successor, 0));
-        if (!isAllowed || !satisfiesConstraints(engine, successor)) return;
+      forEachSuccessor(engine, from, (labelId, excludedBy) => {
+        if (excludedBy !== undefined) return;
         const to = states.add();
         const id = `${labelId} ${to}`;
         if (seen.has(id)) return;

@@ -1,0 +1,71 @@
+import { type Check, Checklist, type Waiver } from '@synod/checklist/internal';
+import { type Config, InputError } from '@synod/tla';
+import { type ConfigSection, sectionEntries, sectionKeyword } from '@synod/tla/internal';
+import type { Modules } from '../resolve/load-modules.js';
+import { listTranslations } from './translation.js';
+
+/** The sections whose entries are checks. */
+const checkKinds = {
+  invariants: 'invariant',
+  properties: 'property',
+  postconditions: 'postcondition',
+  checkDeadlock: 'deadlock',
+} as const;
+
+/** Lists the section's entries as not checked. `reason` replaces the waiver's default explanation. */
+interface Waive {
+  readonly waive: Waiver;
+  readonly reason?: string;
+}
+
+/**
+ * What a front end does with each section of a cfg file. The type is total, so a new section does not compile until
+ * every front end has decided.
+ *
+ * - `check`: each entry is listed as undecided, and the front end must decide it.
+ * - `apply`: the section defines the model or shapes the search, and the front end honours it.
+ * - `reject`: the front end cannot honour it, so it is an error.
+ */
+export type Policy = {
+  readonly [Section in ConfigSection]:
+    | (Section extends keyof typeof checkKinds ? 'check' : 'apply')
+    | 'reject'
+    | Waive;
+};
+
+/** The parts of a model that determine its checks. */
+export interface ModelChecks {
+  readonly modules: Modules;
+  /** The cfg file as the user wrote it, including the checks that options disable. */
+  readonly config: Config | undefined;
+  /** Every ASSUME. No policy can waive one. */
+  readonly assumptions: readonly { readonly name: string }[];
+}
+
+/**
+ * Lists the checks of a model: its ASSUMEs, its PlusCal translations and the entries of its cfg file. The caller adds
+ * those of its own job.
+ *
+ * @throws InputError if the cfg file has a section that the policy rejects. The code is its keyword in lower case.
+ */
+export function checklistFor({ modules, config, assumptions }: ModelChecks, policy: Policy): Checklist {
+  const checklist = new Checklist(assumptions.map(({ name }) => ({ kind: 'assumption', name })));
+  listTranslations(checklist, modules);
+  if (config === undefined) return checklist;
+  for (const section of Object.keys(policy) as ConfigSection[]) {
+    const treatment = policy[section];
+    if (treatment === 'apply') continue;
+    for (const name of sectionEntries(config, section)) {
+      const keyword = sectionKeyword(section);
+      if (treatment === 'reject') {
+        const message = `${keyword} ${name} is not supported here. Use a cfg file without it.`;
+        throw new InputError(keyword.toLowerCase(), message, config.places.get(name));
+      }
+      const kind = (checkKinds as Partial<Record<ConfigSection, Check['kind']>>)[section];
+      const check: Check = kind === undefined ? { kind: 'cfg', name: `${keyword} ${name}` } : { kind, name };
+      checklist.add(check);
+      if (treatment !== 'check') checklist.waive(check, treatment.waive, treatment.reason);
+    }
+  }
+  return checklist;
+}

@@ -1,0 +1,37 @@
+import type { Waiver } from './waivers.js';
+
+/** What a check is about. */
+export type CheckKind =
+  // Listed by a model: its ASSUMEs, its PlusCal translations and the entries of its cfg file.
+  | 'assumption'
+  | 'translation'
+  | 'invariant'
+  | 'property'
+  | 'deadlock'
+  | 'postcondition'
+  | 'cfg'
+  // Added by a front end for its own job.
+  | 'search'
+  | 'always-possible'
+  | 'trace'
+  | 'transitions'
+  | 'threshold'
+  | 'comparison'
+  | 'theorem'
+  | 'replay';
+
+/** One thing that a run was asked to check. Kind and name together identify it. */
+export interface Check {
+  readonly kind: CheckKind;
+  readonly name: string;
+}
+
+/** A check that neither passed nor failed. */
+export interface Unchecked extends Check {
+  /** An `undecided` check makes the run inconclusive. A `waived` one does not. */
+  readonly status: 'undecided' | 'waived';
+  /** Present if the check was waived. */
+  readonly waiver?: Waiver;
+  /** A human-readable explanation. Its wording may change. */
+  readonly reason: string;
+}

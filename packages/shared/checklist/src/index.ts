@@ -1,0 +1,10 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ *
+ * @packageDocumentation
+ */
+
+export * from './check.js';
+export * from './checklist.js';
+export * from './text.js';
+export * from './waivers.js';

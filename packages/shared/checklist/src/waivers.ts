@@ -1,0 +1,11 @@
+/** Every reason for which a run may pass without a check, with its default explanation. */
+export const waivers = {
+  option: 'disabled by an option',
+  'not-enforced': 'not enforced without --invariants',
+  'finite-trace': 'a finite trace cannot violate liveness',
+  'needs-search': 'requires a search of all states ("synod explore")',
+  'not-applied': 'has no effect here',
+  'no-translator': 'the PlusCal algorithm was not compared with its translation',
+} as const;
+
+export type Waiver = keyof typeof waivers;
