@@ -86,13 +86,20 @@ export function nextStateRelation({ name, span, steps }: Property): Property['st
 
 /**
  * Splits a temporal formula into its initial, invariant, action and liveness parts, expanding definitions and
- * instances.
+ * instances. The conjunction of the parts is equivalent to the formula. Whatever cannot be rewritten to an initial
+ * predicate, `[]P` or `[][A]_v` stays in `temporal`, which may therefore contain safety properties: see `isPureLiveness`.
+ *
+ * @param variableCount see {@link isRigid}
  */
 export function splitProperty(
   { name, body: root }: Pick<Named, 'name' | 'body'>,
   lowering: Lowering,
+  variableCount?: number,
 ): Property {
   const { facts: analysis } = lowering;
+  // `\A x \in S : []P` evaluates S in the first state, and `[](\A x \in S : P)` evaluates it in every state.
+  const commutesWithAlways = ({ bounds }: Formula<'forall' | 'exists'>): boolean =>
+    bounds.every(({ set }) => isRigid(set, lowering, variableCount));
   const [initial, always, temporal]: [Formula[], Formula[], Formula[]] = [[], [], []];
   const steps: Property['steps'][number][] = [];
   const visit = (
@@ -107,7 +114,7 @@ export function splitProperty(
       for (const item of formula.items) visit(item, wrap, within, isQuantified);
     } else if (formula.op === 'let') {
       visit(formula.body, (body) => wrap(withUsedDefinitions(formula, body)), within, isQuantified);
-    } else if (formula.op === 'forall') {
+    } else if (formula.op === 'forall' && commutesWithAlways(formula)) {
       visit(formula.body, (body) => wrap({ ...formula, body }), within, true);
     } else if (formula.op === 'call' && !analysis.isRecursive(formula.definition)) {
       const { definition, arguments: operands } = formula;
@@ -117,8 +124,9 @@ export function splitProperty(
     } else {
       const wrapped = wrap(formula.of);
       const { span } = wrapped;
-      const [action, unchanged] = formula.of.op === 'or' ? formula.of.items : [];
-      if (action === undefined || unchanged?.op !== 'unchanged') always.push(wrapped);
+      const [action, unchanged, third] = formula.of.op === 'or' ? formula.of.items : [];
+      if (action === undefined || unchanged?.op !== 'unchanged' || third !== undefined)
+        always.push(stateFormula(name, wrapped, lowering));
       // Under `\A`, the subscript may depend on the bound variable, so `[A]_v` is not split.
       else if (isQuantified) steps.push({ action: wrapped, unchanged: constant(false, span), span, within });
       else steps.push({ action: wrap(action), unchanged: wrap(unchanged), span, within });
@@ -126,6 +134,28 @@ export function splitProperty(
   };
   visit(root, (formula) => formula, undefined, false);
   return { name, span: root.span, initial, always, steps, temporal };
+}
+
+/**
+ * Whether an expression has the same value in every state of a behaviour, given the values of its bound variables.
+ *
+ * @param variableCount the index from which a `variable` node is a constant, as it is in a `Theory`
+ */
+export function isRigid(
+  formula: Formula,
+  { facts: analysis }: Lowering,
+  variableCount: number = Number.POSITIVE_INFINITY,
+): boolean {
+  const { now, next } = analysis.reads(formula);
+  return [...now, ...next].every((index) => index >= variableCount) && !analysis.hasEffects(formula);
+}
+
+/** The two sides of `A => B`, each within the LETs that enclose the implication. Undefined for another formula. */
+export function splitImplication(formula: Formula): readonly [Formula, Formula] | undefined {
+  if (formula.op === 'builtin' && formula.name === '=>') return formula.arguments as [Formula, Formula];
+  if (formula.op !== 'let') return undefined;
+  const sides = splitImplication(formula.body);
+  return sides && [withUsedDefinitions(formula, sides[0]), withUsedDefinitions(formula, sides[1])];
 }
 
 /** Wraps one conjunct of a LET's body in the definitions that it uses. Unused ones are dropped, because they may have a higher TLA+ level than the conjunct. */

@@ -41,6 +41,7 @@ import {
   withLocals,
 } from './environment.js';
 import { lowerDefinition, lowerExpression } from './expression.js';
+import { isPureLiveness } from './liveness.js';
 import { splitProperty } from './specification.js';
 import { stringsInTlcOrder } from './string-order.js';
 
@@ -87,6 +88,8 @@ export interface Theory {
   parse(text: string): Promise<Formula>;
   /** Splits a property into its initial predicates, invariants, action properties and other temporal conjuncts. */
   split(formula: Formula): Property;
+  /** Whether a formula has a known pure liveness form. */
+  isPureLiveness(formula: Formula): boolean;
   /** The components of a tuple of variables, such as the subscript of `[Next]_vars`. */
   components(formula: Formula): readonly Formula[];
   /**
@@ -162,7 +165,8 @@ export function lowerTheory(modules: Modules, root: string): Theory {
       const { units } = await parseModule(`---- MODULE Formula ----\nFormula ==\n${text}\n====`, 'formula');
       return lower((units[0] as Statement).body, scope);
     },
-    split: (body) => splitProperty({ name: 'the theorem', body }, lowering),
+    split: (body) => splitProperty({ name: 'the theorem', body }, lowering, variables.length),
+    isPureLiveness: (formula) => isPureLiveness(formula, lowering, variables.length),
     components: (formula) => componentsOf(formula, lowering),
     evaluate: createEvaluator(variables, table, lowering, stringsInTlcOrder(modules, root, [])),
   };
