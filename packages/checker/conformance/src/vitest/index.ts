@@ -11,8 +11,9 @@ import type { Thresholds } from '../coverage/thresholds.js';
 import type { FileReference } from '../model/files.js';
 import type { Model } from '../model/model.js';
 import type { Vocabulary } from '../model/vocabulary.js';
+import { toCover } from './to-cover.js';
 import { toTranscribe } from './to-transcribe.js';
-import { type ConformOptions, toConformTo, toCover } from './trace-matchers.js';
+import { type ConformOptions, toConformTo } from './trace-matchers.js';
 
 export type { Json } from '@synod/tla';
 export type { TranscriptionOptions } from '../check/transcription/report.js';

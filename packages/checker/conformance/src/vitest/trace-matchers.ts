@@ -1,8 +1,5 @@
 import { formatError, InputError, thousands } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';
-import type { CoverageCount, CoverageReport, MissingStep } from '../coverage/report.js';
-import { coverageSuite } from '../coverage/suite.js';
-import { missedThresholds, rateText, type Thresholds } from '../coverage/thresholds.js';
 import { type CheckedTrace, checkTrace } from '../model/check-trace.js';
 import type { FileReference } from '../model/files.js';
 import { pathOf } from '../model/files.js';
@@ -17,7 +14,6 @@ import {
 import { readExecutionSync } from '../trace/read/any-format-sync.js';
 import type { TraceReport } from '../trace/report.js';
 import { divergenceText } from '../trace/text/divergence.js';
-import { shorten } from '../trace/text/layout.js';
 import type { Trace } from '../trace/trace.js';
 
 /** The options of `toConformTo`. */
@@ -55,89 +51,11 @@ export function toConformTo(
   };
 }
 
-/**
- * Asserts that conforming traces meet the coverage thresholds. A step counts as covered only if a trace definitely
- * took it.
- *
- * @param thresholds the minimum coverage, in percent
- * @throws InputError if there are no traces or no thresholds, or a trace is unreadable or diverges
- */
-export function toCover(
-  received: readonly TraceInput[],
-  model: Model<Vocabulary>,
-  thresholds: Thresholds,
-): MatcherResult {
-  assertModel(model, 'toCover');
-  assertCoverArguments(received, thresholds);
-  const report = withLocation(() => measureCoverage(received, model));
-  const missed = withLocation(() => missedThresholds(report, thresholds));
-  return { pass: missed.length === 0, message: () => coverageMessage(report, missed) };
-}
-
-function measureCoverage(traces: readonly TraceInput[], model: Model<Vocabulary>): CoverageReport {
-  const suite = coverageSuite({ graph: model.graph(), spec: model.spec, against: model.name });
-  for (const [index, input] of traces.entries()) {
-    const { report, validation } = validateInput(input, model, `traces[${index}]`);
-    const divergence = divergenceText(report);
-    // A diverging trace is an error even with `.not`, which asserts only that coverage is below the thresholds.
-    if (divergence !== undefined) throw new InputError('diverges', divergence);
-    suite.add(report.files, { type: 'judged', validation });
-  }
-  return suite.report();
-}
-
-function assertCoverArguments(traces: readonly TraceInput[], thresholds: Thresholds | undefined): void {
-  if (!Array.isArray(traces) || traces.length === 0) {
-    const actual = Array.isArray(traces) ? 'an empty array' : typeof traces;
-    throw new InputError('no-traces', `toCover expects a non-empty array of traces, got ${actual}.`);
-  }
-  if (Object.values(thresholds ?? {}).some((threshold) => threshold !== undefined)) return;
-  const message = 'toCover needs at least one threshold, in percent, such as { steps: 95 }.';
-  throw new InputError('threshold', message);
-}
-
 /** Rejects an argument that is not a model. A common cause is a missing `await`. */
-function assertModel(model: Model<Vocabulary>, matcher: string): void {
+export function assertModel(model: Model<Vocabulary>, matcher: string): void {
   if (typeof (model as Partial<Model> | undefined)?.graph === 'function') return;
   const message = `${matcher} expects a model from openSpecification. Did you forget to await it?`;
   throw new InputError('no-model', message);
-}
-
-/** The maximum number of behaviours in a message, and the maximum length of each in characters. */
-const [maxBehaviours, maxBehaviourLength] = [5, 400];
-
-/** Formats a coverage report as an assertion message. */
-function coverageMessage(report: CoverageReport, missed: readonly string[]): string {
-  const { actions, steps, states, against, byAction, missing, traces } = report;
-  const isSingle = traces.length === 1;
-  const suite = isSingle ? 'the trace' : `the ${thousands(traces.length)} traces`;
-  const passVerb = isSingle ? 'covers' : 'cover';
-  const failVerb = isSingle ? 'does not cover enough of' : 'do not cover enough of';
-  const title = `${suite} ${missed.length === 0 ? passVerb : failVerb}`;
-  const uncovered = byAction.filter(({ taken }) => !taken).map(({ action }) => action);
-  const lines = missing.slice(0, maxBehaviours).map((step) => `  ${behaviourText(step)}`);
-  const rest = missing.length - lines.length;
-  return [
-    `${title} ${against}`,
-    ...missed.map((message) => `  ${message}`),
-    '',
-    rateLine('actions', actions),
-    rateLine('transitions', steps),
-    rateLine('states', states),
-    ...(uncovered.length === 0 ? [] : [`actions not definitely covered: ${uncovered.join(', ')}`]),
-    ...(lines.length === 0 ? [] : ['', 'shortest behaviour to an uncovered transition of each action:']),
-    ...lines,
-    ...(rest > 0 ? [`  and ${thousands(rest)} more`] : []),
-  ].join('\n');
-}
-
-function rateLine(noun: string, count: CoverageCount): string {
-  const possiblyText = count.perhaps > 0 ? `, possibly ${thousands(count.perhaps)} more` : '';
-  return `${noun}: ${thousands(count.taken)} of ${thousands(count.total)} (${rateText(count)})${possiblyText}`;
-}
-
-function behaviourText({ behaviour, perhaps: isPossiblyCovered }: MissingStep): string {
-  return `${shorten(behaviour.join(' → '), maxBehaviourLength)}${isPossiblyCovered ? ' (possibly covered)' : ''}`;
 }
 
 /**
@@ -146,7 +64,7 @@ function behaviourText({ behaviour, perhaps: isPossiblyCovered }: MissingStep): 
  * @param fallbackName the trace's name if it has no file
  * @throws InputError with the location in its message if the result is inconclusive, even with `.not`
  */
-function validateInput(
+export function validateInput(
   input: TraceInput,
   model: Model<Vocabulary>,
   fallbackName: string,
@@ -161,7 +79,7 @@ function validateInput(
 }
 
 /** Adds the location to the message of an InputError, because a test runner shows only the message. */
-function withLocation<T>(work: () => T): T {
+export function withLocation<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {
