@@ -8,7 +8,7 @@ import { handleRequest, notReady, type RequestContext } from './handle-request.j
 import { defaultLimits, type Limits } from './limits.js';
 import type { Log } from './logging.js';
 import { createByteSender, createSender, type PeerChannel } from './sender.js';
-import { newCounters } from './statistics.js';
+import { type FullStatistics, newCounters } from './statistics.js';
 import {
   type ByteChannel,
   type Envelope,
@@ -18,10 +18,16 @@ import {
 } from './transport.js';
 import { decodeFrame, encodeFrame, headerLength } from './wire/codec.js';
 
+interface MemoryTransport extends Transport {
+  readonly channel: ByteChannel;
+  readonly statistics: FullStatistics;
+  next?(members: NextMembers): MemoryTransport;
+}
+
 /** An in-process network of nodes. */
 export interface MemoryNetwork {
   /** Creates a node's transport. A second one with the same ID replaces the first, as after a restart. */
-  transport(id: NodeId): Transport & { readonly channel: ByteChannel };
+  transport(id: NodeId): MemoryTransport;
   /** Creates a client connected to a node. Its requests have no timeout. */
   client(id: NodeId): Client;
 }
@@ -110,7 +116,7 @@ function connectionLostError(node: NodeId): RuntimeError {
 }
 
 interface MemoryNode {
-  readonly transport: Transport & { readonly channel: ByteChannel };
+  readonly transport: MemoryTransport;
   /** True between `start` and `stop`. */
   readonly isRunning: boolean;
   /** Aborted at `stop`. */

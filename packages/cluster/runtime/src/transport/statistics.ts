@@ -62,6 +62,11 @@ export interface Statistics {
   readonly requests: number;
 }
 
+/** The counters of Synod's own transports, which count every refusal reason. */
+export interface FullStatistics extends Statistics {
+  readonly refused: Readonly<Record<RefusalReason, number>>;
+}
+
 /** The same counters, mutable. */
 export type Counters = {
   -readonly [name in keyof Statistics]: Statistics[name] extends number

@@ -7,6 +7,11 @@ import { createInbox, numberedMessage } from './nodes.js';
 const nodes = ['n1', 'n2', 'n3'];
 
 describe('nodes in one process', () => {
+  it('have counts for every refusal reason, which are optional only for custom transports', () => {
+    const { refused } = memoryNetwork(nodes).transport('n1').statistics;
+    expect(refused.tls + refused.certificate).toBe(0);
+  });
+
   it('deliver copies asynchronously to each other and to themselves', async () => {
     const network = memoryNetwork(nodes);
     const receipts = createInbox<{
