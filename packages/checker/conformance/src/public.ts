@@ -57,6 +57,7 @@ export {
 export type {
   ActionName,
   AnyVocabulary,
+  EncodedState,
   Observed,
   ObservedState,
   Vocabulary,

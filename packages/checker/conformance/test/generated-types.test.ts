@@ -45,13 +45,13 @@ it('infers the type of each variable from the states', () => {
 const states = Array.from({ length: model.graph().size }, (_, state) => stateJson(model.space, state));
 
 const program = `
-import type { Adapter, Model, NativeAdapter, Observed, ObservedState, StepCall, Vocabulary } from 'synod/conformance';
+import type { Adapter, EncodedState, Model, NativeAdapter, Observed, ObservedState, StepCall, Vocabulary } from 'synod/conformance';
 import { assertConforms, driveBehaviours } from 'synod/conformance';
 import { assertDriven, driven } from 'synod/conformance/fast-check';
 import type { Json } from 'synod/tla';
 import type { Desk } from './desk.js';
 
-const encoded: Required<Observed<Desk>>[] = ${JSON.stringify(states)};
+const encoded: EncodedState<Desk>[] = ${JSON.stringify(states)};
 const observed: ObservedState<Desk>[] = encoded;
 
 const adapter: NativeAdapter<Desk> = {
@@ -111,6 +111,32 @@ ${[
   .map((field) => `  // @ts-expect-error\n  { ${field} },`)
   .join('\n')}
 ];
+
+// An adapter that was written for types without a state still compiles when they are regenerated.
+declare const stored: Json;
+const asJson = (): Observed<Desk> => ({
+  seated: { '#set': [] as string[] },
+  visits: Object.fromEntries([['ann', 7]]),
+  mail: stored,
+});
+const regenerated: Adapter<Desk>[] = [
+  { reset() {}, step() {}, observe: asJson },
+  { reset() {}, step() {}, observe: async () => ({ seated: stored, queue: [] as string[] }) },
+  { reset: (initial) => void (initial.seated as { '#set': string[] }), step() {}, observe: () => ({}) },
+];
+// @ts-expect-error there is no such variable
+const misspelt: Observed<Desk> = { sated: stored };
+const users = (state: Required<Observed<Desk>>): readonly ('ann' | 'ben')[] => state.seated['#set'];
+const typed: Adapter<Desk> = {
+  reset: (initial) => void [users(initial), initial.queue.map((user) => user.length)],
+  step() {},
+  observe: asJson,
+};
+const forward = <V extends Vocabulary>(model: Model<V>, inner: Adapter<V>, state: Required<Observed<V>>) => {
+  inner.reset(state);
+  driveBehaviours(model, { ...inner, reset: (initial) => void (state = initial) }, []);
+  return driveBehaviours(model, inner, []);
+};
 
 // Types that an earlier version generated have no state.
 type Earlier = Omit<Desk, 'state'>;

@@ -1,4 +1,11 @@
-import type { ActionName, AnyVocabulary, Observed, ObservedState, Vocabulary } from '../model/vocabulary.js';
+import type {
+  ActionName,
+  AnyVocabulary,
+  EncodedState,
+  Observed,
+  ObservedState,
+  Vocabulary,
+} from '../model/vocabulary.js';
 
 /** A value, or a promise of one. */
 export type Awaitable<T> = T | Promise<T>;
@@ -10,7 +17,7 @@ export type StepCall<V extends Vocabulary> = {
     /** The parameters by name, or as an array if their names are unknown. */
     params: V['actions'][A],
     /** All variables after the step. If the action may lead to several states, this identifies the intended one. */
-    expected: Required<Observed<V>> | undefined,
+    expected: EncodedState<V> | undefined,
   ];
 }[ActionName<V>];
 
@@ -34,7 +41,7 @@ interface ShorterStep<V extends Vocabulary> {
   step<_>(
     action: ActionName<V>,
     params: V['actions'][ActionName<V>],
-    expected: Required<Observed<V>> | undefined,
+    expected: EncodedState<V> | undefined,
   ): Awaitable<boolean | void>;
   /** `Parameters` and `bind` use the last overload. */
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- see ShorterStep
@@ -49,7 +56,7 @@ interface ShorterStep<V extends Vocabulary> {
  */
 export interface NativeAdapter<V extends Vocabulary = AnyVocabulary> {
   /** Resets the implementation to an initial state, given all of its variables. */
-  reset(initial: Required<Observed<V>>): Awaitable<void>;
+  reset(initial: EncodedState<V>): Awaitable<void>;
   /**
    * Performs one step of an action. Returns `false` if the implementation rejects the step and leaves its state
    * unchanged. It is also called for steps that the specification disables, with `expected` undefined, and must reject

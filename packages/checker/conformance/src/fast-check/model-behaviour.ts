@@ -3,14 +3,14 @@ import * as fc from 'fast-check';
 import { endOf, type SpaceBehaviour } from '../behaviour/behaviour.js';
 import { behaviourOf } from '../behaviour/by-labels.js';
 import { paramsJson, stateJson } from '../behaviour/to-trace.js';
-import type { ActionName, AnyVocabulary, Observed, Vocabulary } from '../model/vocabulary.js';
+import type { ActionName, AnyVocabulary, EncodedState, Vocabulary } from '../model/vocabulary.js';
 import { anyStep } from '../trace/search/matcher.js';
 import type { SpaceStep, StateSpace } from '../trace/space/state-space.js';
 
 /** A behaviour of a specification as plain values, encoded as in traces (docs/trace-format.md). */
 export interface ModelBehaviour<V extends Vocabulary = AnyVocabulary> {
   /** The values of all variables in the initial state. */
-  readonly initial: Required<Observed<V>>;
+  readonly initial: EncodedState<V>;
   readonly steps: readonly ModelStep<V>[];
   /** The same behaviour as state IDs. It is not enumerable, so it is neither compared nor printed. */
   readonly behaviour: SpaceBehaviour;
@@ -21,7 +21,7 @@ export type ModelStep<V extends Vocabulary = AnyVocabulary> = {
   [A in ActionName<V>]: {
     readonly action: A;
     readonly params: V['actions'][A];
-    readonly state: Required<Observed<V>>;
+    readonly state: EncodedState<V>;
   };
 }[ActionName<V>];
 

@@ -23,6 +23,7 @@ export {
 export type {
   ActionName,
   AnyVocabulary,
+  EncodedState,
   Observed,
   ObservedState,
   Vocabulary,

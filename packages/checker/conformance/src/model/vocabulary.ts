@@ -19,15 +19,29 @@ type VariableType<V, Name> = V extends { readonly state: infer State }
  * (docs/trace-format.md).
  */
 export type Observed<V extends Vocabulary> = {
+  readonly [Name in V['variables']]?: Unchecked<VariableType<V, Name>>;
+};
+
+/** The values of all variables in a state of the specification, in the trace format and with their generated types. */
+export type EncodedState<V extends Vocabulary> = Required<EncodedValues<V>>;
+
+type EncodedValues<V extends Vocabulary> = {
   readonly [Name in V['variables']]?: Encoded<VariableType<V, Name>>;
 };
+
+/**
+ * Json for a variable without a generated type, and otherwise `any`. Programs both assign any Json to such a value and
+ * read it as its generated type, and only `any` allows both. The intersection keeps it assignable for a generic `T`.
+ */
+// biome-ignore lint/suspicious/noExplicitAny: see above
+type Unchecked<T> = Encoded<T> & (unknown extends T ? Encoded<T> : any);
 
 /**
  * The values of all or some variables, as a program stores them: with Sets, Maps and bigints, or in the trace format.
  */
 export type ObservedState<V extends Vocabulary> =
   | { readonly [Name in V['variables']]?: Observable<VariableType<V, Name>> }
-  | Observed<V>;
+  | EncodedValues<V>;
 
 /** The trace-format (JSON) encoding of a type that `synod types` generated. */
 type Encoded<T> = unknown extends T
