@@ -8,7 +8,7 @@ export { checklistFor, type ModelChecks, type Policy } from './checklist/model.j
 export { contains } from './ir/analysis.js';
 export { builtin, type FormulaBound, splitBounds } from './ir/formula.js';
 export { isPureLiveness } from './lower/liveness.js';
-export { splitImplication } from './lower/specification.js';
+export { describeFormula, splitImplication } from './lower/specification.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';
 export { type Exclusion, exclusionOf, forEachSuccessor } from './search/successors.js';
 export { type EngineStates, engineStates, traverseStateSpace } from './search/traverse.js';

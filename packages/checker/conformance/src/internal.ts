@@ -110,6 +110,7 @@ export {
   validateAgainstModel,
   validateAgainstSpace,
 } from './model/check-trace.js';
+export { modelChecklist } from './model/checklist.js';
 export { assertConstantsMatch, headerConstants } from './model/config.js';
 export { graphBytes, readConfig, standardInput } from './model/files.js';
 export { openModel } from './model/from-graph.js';

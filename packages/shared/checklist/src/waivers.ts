@@ -4,6 +4,9 @@ export const waivers = {
   'not-enforced': 'not enforced without --invariants',
   'finite-trace': 'a finite trace cannot violate liveness',
   'needs-search': 'requires a search of all states ("synod explore")',
+  'not-strict': 'allowed without --strict',
+  'no-module': 'requires the TLA+ module and its cfg file (--spec, --cfg)',
+  'left-to-tlc': 'only TLC can evaluate this, and it did when it exported the graph',
   'not-applied': 'has no effect here',
   'no-translator': 'the PlusCal algorithm was not compared with its translation',
 } as const;

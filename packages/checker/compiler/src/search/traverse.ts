@@ -72,7 +72,7 @@ export interface EngineStates {
   /** Returns the ID of the state in `engine.successor`, or -1 if it is new. */
   find(): number;
   /** Returns a state in the engine's packed form, at offset 0 of a buffer that the next call overwrites. */
-  words(state: number): Int32Array;
+  readonly words: (state: number) => Int32Array;
   /** The values of the variables. */
   values(state: number): readonly TlaValue[];
 }

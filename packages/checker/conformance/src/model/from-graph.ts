@@ -5,15 +5,18 @@ import { EvaluationError, InputError, key, type TlaValue } from '@synod/tla';
 import { readManifest, verifySources } from '@synod/tla/node';
 import { openModule } from '../engine/open.js';
 import type { ExportedGraph } from '../graph/exported-graph.js';
-import { memoize } from '../memoize.js';
+import { memoize, once } from '../memoize.js';
 import { namedValues } from '../state-values.js';
 import { graphSpace } from '../trace/space/graph.js';
+import { engineProperties } from '../trace/space/properties.js';
 import type { StateSpace } from '../trace/space/state-space.js';
 import type { Trace } from '../trace/trace.js';
+import { exportAssumptions } from './assumptions.js';
 import type { FileReference } from './files.js';
 import { pathOf } from './files.js';
+import { specSpace } from './from-spec.js';
 import type { Model, ResultCache } from './model.js';
-import { checkHeader, moduleGuards, type OpenedModule } from './module.js';
+import { checkHeader, compiledEngine, moduleGuards, type OpenedModule } from './module.js';
 import { exportDirectory, openGraph } from './open-graph.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
@@ -70,7 +73,7 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
     // `synod export` labels every transition with its action.
     ...(exportDirectory(file) === undefined ? { coarse: unidentifiedActionLabels(graph, spec) } : {}),
     ...(operators === undefined ? {} : { operators }),
-    invariants: spec?.constants && invariantsOf(spec, graph),
+    ...(spec?.constants === undefined ? {} : moduleChecks(spec, specFile as string, graph)),
   });
   const isCfgUnused = spec !== undefined && cfg !== undefined && spec.constants === undefined;
   return {
@@ -219,6 +222,32 @@ function checkHeaderLeniently(
     if (!(error instanceof InputError) || error.code === 'other-spec') throw error;
     return [error.message];
   }
+}
+
+/**
+ * The checks that the module and its cfg file add to a graph. The module is compiled only on demand, because it may use
+ * constructs that only TLC supports.
+ */
+function moduleChecks(
+  spec: OpenedModule,
+  file: string,
+  graph: StateGraph,
+): Pick<StateSpace, 'checks' | 'invariants' | 'properties' | 'unconstrained'> {
+  const compiled = once(() => compiledEngine(spec, file, true));
+  return {
+    checks: { modules: spec.modules, config: spec.config, assumptions: exportAssumptions(spec) },
+    invariants: invariantsOf(spec, graph),
+    properties() {
+      const { engine, lowered } = compiled();
+      const positions = engine.variables.map((variable) => graph.variables.indexOf(variable));
+      return engineProperties(engine, lowered, (state) => {
+        const values = graph.values(state);
+        if (engine.encode(positions.map((position) => values[position] as TlaValue))) return engine.successor;
+        throw new InputError('evaluation', 'the graph has a state that the compiled module cannot represent');
+      });
+    },
+    unconstrained: (onExcluded) => specSpace(compiled(), onExcluded),
+  };
 }
 
 /** The invariants of the cfg file, each evaluated once per state. */

@@ -1,4 +1,5 @@
-import type { Modules } from '@synod/compiler';
+import type { Engine, Modules } from '@synod/compiler';
+import { type EngineStates, forEachSuccessor } from '@synod/compiler/internal';
 import { type Constants, explore, instantiate, type Specification, type StateGraph } from '@synod/spec';
 import { type Config, EvaluationError, InputError, modelValue, type TlaValue } from '@synod/tla';
 import { withRelativePath } from '../conjunct.js';
@@ -6,8 +7,10 @@ import { type StepGraph, stepGraphOf } from '../engine/state-graph.js';
 import { once } from '../memoize.js';
 import { engineInvariants, engineSpace } from '../trace/space/compiled.js';
 import { graphSpace } from '../trace/space/graph.js';
-import type { StateSpace } from '../trace/space/state-space.js';
-import { operatorNames, operatorOf, systemInvariants } from '../trace/space/typescript.js';
+import { engineProperties } from '../trace/space/properties.js';
+import type { ExcludedStep, StateSpace } from '../trace/space/state-space.js';
+import { operatorNames, operatorOf, systemChecks, systemInvariants } from '../trace/space/typescript.js';
+import { engineAssumptions } from './assumptions.js';
 import { assertConstantsMatch, modelValuesOf } from './config.js';
 import type { Model } from './model.js';
 import { checkHeader, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './module.js';
@@ -27,12 +30,17 @@ export function modulesModel<V extends Vocabulary = AnyVocabulary>(
   return engineModel(compiledEngine(openedModule(root, modules, config), `${root}.tla`, true), options);
 }
 
-/** Creates a model from a specification that was compiled with goal-directed successor functions. */
+/**
+ * Creates a model from a specification that was compiled with goal-directed successor functions.
+ *
+ * @throws InputError `assumption` if an ASSUME is false
+ */
 export function engineModel<V extends Vocabulary = AnyVocabulary>(
   opened: OpenedEngine,
   { limit = 1_000_000, name }: ModelOfOptions & { readonly name?: string | undefined } = {},
 ): Model<V> {
-  const { engine, spec, file } = opened;
+  const { engine, spec, config, file } = opened;
+  const checks = { modules: spec.modules, config, assumptions: engineAssumptions(engine, spec) };
   const displayName = name ?? file;
   const explored = once(() => {
     const { graph, states, expanded } = exploreGraph(opened, limit);
@@ -51,14 +59,17 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
         formals: new Map(engine.actions.map((action) => [action.name, action.formals])),
         operators: new Map(operators),
         invariants: engineInvariants(engine, states),
+        properties: () => engineProperties(engine, opened.lowered, states.words),
+        excluded: (state) => excludedSteps(engine, states, state),
+        unconstrained: (onExcluded) => specSpace(opened, onExcluded),
       },
     );
     return { graph, space };
   });
   // The name is empty to skip the generic check of the trace's module name: `Model.admit` has a more precise one.
-  const space = lazySpace({ name: '', variables: engine.variables }, () => explored().space);
+  const space = lazySpace({ name: '', variables: engine.variables, checks }, () => explored().space);
   const onDemandModel = once(() => {
-    const onDemand = specSpace(opened);
+    const onDemand = { ...specSpace(opened), checks };
     return { space: onDemand, guards: moduleGuards(spec, onDemand) };
   });
   return {
@@ -67,8 +78,13 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     space,
     graph: () => explored().graph,
     guards: moduleGuards(spec, space),
-    get searched() {
-      return onDemandModel();
+    searched: {
+      get space() {
+        return onDemandModel().space;
+      },
+      get guards() {
+        return onDemandModel().guards;
+      },
     },
     constants: spec.constants,
     warnings: [],
@@ -86,12 +102,28 @@ function exploreGraph({ engine, file }: OpenedEngine, limit: number): StepGraph 
   }
 }
 
-/** The state space of a compiled specification, explored on demand. */
-export function specSpace({ engine, spec, config, asked: isGoalDirected }: OpenedEngine): StateSpace {
+function excludedSteps(engine: Engine, states: EngineStates, state: number): readonly ExcludedStep[] {
+  const steps: ExcludedStep[] = [];
+  forEachSuccessor(engine, states.words(state).slice(), (label, by) => {
+    if (by !== undefined)
+      steps.push({ label: engine.label(label), by, values: engine.decode(engine.successor, 0) });
+  });
+  return steps;
+}
+
+/**
+ * The state space of a compiled specification, explored on demand.
+ *
+ * @param onExcluded if given, the constraints exclude nothing, and it is called with each one that would
+ */
+export function specSpace(opened: OpenedEngine, onExcluded?: (by: string) => void): StateSpace {
+  const { engine, spec, config, asked: isGoalDirected } = opened;
   const modelValues = modelValuesOf(config);
   const space = engineSpace(engine, {
     operators: spec.formulas.operators,
     asked: isGoalDirected,
+    lowered: () => opened.lowered,
+    onExcluded,
     modelValue: (name) => (modelValues.has(name) ? modelValue(name) : undefined),
   });
   const { unfound: explainNoStep } = space;
@@ -100,6 +132,7 @@ export function specSpace({ engine, spec, config, asked: isGoalDirected }: Opene
     // The name is empty to skip the generic check of the trace's module name: `Model.admit` has a more precise one.
     name: '',
     called: spec.root,
+    unconstrained: (listener) => specSpace(opened, listener),
     unfound:
       explainNoStep &&
       ((state, query) => {
@@ -149,7 +182,10 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
   return {
     spec: system.name,
     name,
-    space: lazySpace(system, () => explored().space),
+    space: lazySpace(
+      { name: system.name, variables: system.variables, checks: systemChecks(system) },
+      () => explored().space,
+    ),
     graph: (): StateGraph => explored().graph,
     guards: undefined,
     warnings: [],
@@ -166,10 +202,12 @@ export function stateLimitError(name: string, limit: number): InputError {
 }
 
 /** A state space that is created on first use. */
-function lazySpace(metadata: Pick<StateSpace, 'name' | 'variables'>, space: () => StateSpace): StateSpace {
+function lazySpace(
+  metadata: Pick<StateSpace, 'name' | 'variables' | 'checks'>,
+  space: () => StateSpace,
+): StateSpace {
   return {
-    name: metadata.name,
-    variables: metadata.variables,
+    ...metadata,
     get actions() {
       return space().actions;
     },
@@ -181,6 +219,15 @@ function lazySpace(metadata: Pick<StateSpace, 'name' | 'variables'>, space: () =
     },
     get invariants() {
       return space().invariants;
+    },
+    get properties() {
+      return space().properties;
+    },
+    get excluded() {
+      return space().excluded;
+    },
+    get unconstrained() {
+      return space().unconstrained;
     },
     values: (state) => space().values(state),
     steps: (state, query) => space().steps(state, query),

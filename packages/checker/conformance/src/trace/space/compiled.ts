@@ -1,6 +1,7 @@
 import {
   type Engine,
   type KnownValue,
+  type Lowered,
   type QueryDiagnostics,
   type SuccessorQuery,
   withSuccessorQuery,
@@ -13,6 +14,7 @@ import { getOrCreate } from '../../memoize.js';
 import { interpretations } from '../pattern/empty-objects.js';
 import { integerKey, matches, type Pattern, resolveModelValues, traceKey } from '../pattern/pattern.js';
 import { matchesQuery } from '../search/bind.js';
+import { engineProperties } from './properties.js';
 import type { NoStepReason, SpaceStep, StateInvariant, StateSpace, StepQuery } from './state-space.js';
 
 /** The memory limit: this many transitions take about a gigabyte. */
@@ -26,6 +28,10 @@ export interface EngineSpaceOptions {
   readonly modelValue: ModelValueLookup;
   /** Whether the engine has goal-directed successor functions, which generate only the steps that match a query. */
   readonly asked?: boolean | undefined;
+  /** Returns the engine's source, which tells the liveness parts of a property from its other temporal parts. */
+  readonly lowered?: (() => Lowered) | undefined;
+  /** If given, the constraints exclude nothing, and this is called with each one that would. */
+  readonly onExcluded?: ((by: string) => void) | undefined;
 }
 
 /**
@@ -34,12 +40,12 @@ export interface EngineSpaceOptions {
  */
 export function engineSpace(
   engine: Engine,
-  { operators, modelValue, asked: isGoalDirected = false }: EngineSpaceOptions,
+  { operators, modelValue, asked: isGoalDirected = false, lowered, onExcluded }: EngineSpaceOptions,
 ): StateSpace {
   const states = engineStates(engine);
-  const initial = initialStates(engine, states);
+  const initial = initialStates(engine, states, onExcluded);
   const actionIndices = new Map(engine.actions.map(({ name }, index) => [name, index]));
-  const stepsOf = createStepFinder(engine, states, (query) => {
+  const stepsOf = createStepFinder(engine, states, onExcluded !== undefined, (query) => {
     const action = query.action === undefined ? undefined : actionIndices.get(query.action);
     return translateQuery(query, action, modelValue);
   });
@@ -66,9 +72,12 @@ export function engineSpace(
     values: (state) => states.values(state),
     steps(state, query) {
       const byState = getOrCreate(results, query, () => new Map<number, readonly SpaceStep[]>());
-      return getOrCreate(byState, state, () =>
-        stepsOf(state, isGoalDirected ? query : undefined).filter(({ label }) => matchesQuery(label, query)),
-      );
+      return getOrCreate(byState, state, () => {
+        const all = stepsOf(state, isGoalDirected ? query : undefined);
+        const steps = all.filter(({ label }) => matchesQuery(label, query));
+        for (const { excludedBy } of steps) if (excludedBy !== undefined) onExcluded?.(excludedBy);
+        return steps;
+      });
     },
     range: isGoalDirected ? createRangeFinder(stepsOf, states) : undefined,
     unfound: isGoalDirected ? (state, query) => explainNoStep(stepsOf, state, query) : undefined,
@@ -93,6 +102,7 @@ export function engineSpace(
     },
     operators,
     invariants: engineInvariants(engine, states),
+    properties: lowered && (() => engineProperties(engine, lowered(), states.words)),
   };
 }
 
@@ -104,11 +114,16 @@ export function engineInvariants(engine: Engine, states: EngineStates): readonly
   }));
 }
 
-function initialStates(engine: Engine, states: EngineStates): readonly number[] {
+function initialStates(
+  engine: Engine,
+  states: EngineStates,
+  onExcluded: EngineSpaceOptions['onExcluded'],
+): readonly number[] {
   const initial = new Set<number>();
   withEvaluationContext('the initial states', () =>
     forEachSuccessor(engine, undefined, (_, excludedBy) => {
-      if (excludedBy === undefined) initial.add(states.add());
+      if (excludedBy !== undefined) onExcluded?.(excludedBy);
+      if (excludedBy === undefined || onExcluded !== undefined) initial.add(states.add());
     }),
   );
   return [...initial];
@@ -117,9 +132,13 @@ function initialStates(engine: Engine, states: EngineStates): readonly number[] 
 /** The maximum number of set elements enumerated to cache all transitions of an action. */
 const maxCachedElements = 1000;
 
+interface FoundStep extends SpaceStep {
+  readonly excludedBy?: string;
+}
+
 interface StepFinder {
   /** Returns the distinct transitions from a state: all of them (cached), or those that a query selects. */
-  (state: number, query: StepQuery | undefined, overrides?: Partial<SuccessorQuery>): readonly SpaceStep[];
+  (state: number, query: StepQuery | undefined, overrides?: Partial<SuccessorQuery>): readonly FoundStep[];
   /** The labels seen so far. */
   labels(): readonly Label[];
 }
@@ -127,6 +146,7 @@ interface StepFinder {
 function createStepFinder(
   engine: Engine,
   states: EngineStates,
+  keepsExcluded: boolean,
   toEngineQuery: (query: StepQuery) => SuccessorQuery,
 ): StepFinder {
   const allStepsByState: (readonly SpaceStep[] | undefined)[] = [];
@@ -135,17 +155,18 @@ function createStepFinder(
   let count = 0;
   const labelOf = (labelId: number): Label => getOrCreate(labels, labelId, () => engine.label(labelId));
   const find = (state: number): readonly SpaceStep[] => {
-    const steps: SpaceStep[] = [];
+    const steps: FoundStep[] = [];
     const seen = new Set<string>();
     from.set(states.words(state));
     withEvaluationContext(`the steps of ${engine.name}`, () =>
       forEachSuccessor(engine, from, (labelId, excludedBy) => {
-        if (excludedBy !== undefined) return;
+        if (excludedBy !== undefined && !keepsExcluded) return;
         const to = states.add();
         const id = `${labelId} ${to}`;
         if (seen.has(id)) return;
         seen.add(id);
-        steps.push({ label: labelOf(labelId), to });
+        const label = labelOf(labelId);
+        steps.push(excludedBy === undefined ? { label, to } : { label, to, excludedBy });
       }),
     );
     count += steps.length;

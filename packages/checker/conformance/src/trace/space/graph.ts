@@ -5,7 +5,8 @@ import { matchesQuery } from '../search/bind.js';
 import type { ActionSignature, CoarseLabels, SpaceStep, StateSpace, StepQuery } from './state-space.js';
 
 /** Information about a graph in addition to its states and transitions. */
-export interface GraphSpaceOptions {
+export interface GraphSpaceOptions
+  extends Pick<StateSpace, 'invariants' | 'checks' | 'properties' | 'excluded' | 'unconstrained'> {
   /** Whether its labels include the actions' arguments. */
   readonly parameters: boolean;
   /** The parameter names of each action, where known. */
@@ -14,7 +15,6 @@ export interface GraphSpaceOptions {
   readonly coarse?: ReadonlySet<string>;
   /** The parameterless operators, as functions of a state. */
   readonly operators?: ReadonlyMap<string, (state: number) => TlaValue>;
-  readonly invariants?: StateSpace['invariants'];
 }
 
 /** The state space of an explicit graph, whether exported by TLC or found by exploration. */
@@ -45,6 +45,10 @@ export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): State
     operator: (name) => options.operators?.get(name),
     operators: options.operators && [...options.operators.keys()],
     invariants: options.invariants,
+    checks: options.checks,
+    properties: options.properties,
+    excluded: options.excluded,
+    unconstrained: options.unconstrained,
   };
 }
 

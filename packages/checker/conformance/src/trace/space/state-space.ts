@@ -1,3 +1,4 @@
+import type { ModelChecks } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 import type { Conjunct } from '../../conjunct.js';
@@ -83,6 +84,55 @@ export interface StateSpace {
   readonly operators: readonly string[] | undefined;
   /** The invariants of the model; undefined if they are not known. */
   readonly invariants?: readonly StateInvariant[] | undefined;
+  /** What the model asks to have checked; undefined if its module and cfg file are not known. */
+  readonly checks?: SpaceChecks | undefined;
+  /**
+   * Returns the properties of the cfg file; undefined if the space cannot evaluate them.
+   *
+   * @throws InputError if they cannot be compiled
+   */
+  readonly properties?: (() => readonly SpaceProperty[]) | undefined;
+  /** Returns the transitions from a state that the specification allows and a constraint excludes, if they are known. */
+  readonly excluded?: ((state: number) => readonly ExcludedStep[]) | undefined;
+  /**
+   * Returns a new state space of the same model without its constraints, with its own state IDs. `onExcluded` receives
+   * the constraint whenever that space returns a state or a transition that this one excludes.
+   *
+   * @throws InputError if the module cannot be compiled
+   */
+  readonly unconstrained?: ((onExcluded: (by: string) => void) => StateSpace) | undefined;
+}
+
+/** The checks of a model. Its ASSUMEs were evaluated when it was opened, and none is false. */
+export interface SpaceChecks extends ModelChecks {
+  readonly assumptions: readonly {
+    readonly name: string;
+    /** Why it could not be evaluated. */
+    readonly error?: string;
+    /** Whether TLC evaluated it, when it exported the state graph. */
+    readonly isExported?: boolean;
+  }[];
+}
+
+/** A PROPERTY, split into the parts that a finite behaviour can violate. Each throws if it cannot be evaluated. */
+export interface SpaceProperty {
+  readonly name: string;
+  readonly initial?: ((state: number) => boolean) | undefined;
+  readonly always?: ((state: number) => boolean) | undefined;
+  readonly step?: ((from: number, to: number) => boolean) | undefined;
+  /** Whether it also has a liveness part. */
+  readonly hasLiveness: boolean;
+  /** A part that is neither of these, with its location. */
+  readonly unsupported?: string | undefined;
+}
+
+/** A transition that only a CONSTRAINT or an ACTION_CONSTRAINT excludes. */
+export interface ExcludedStep {
+  readonly label: Label;
+  /** The cfg entry, such as `CONSTRAINT Bound`. */
+  readonly by: string;
+  /** The values of the variables after the step. */
+  readonly values: readonly TlaValue[];
 }
 
 /** An invariant, evaluated in the states of a space. */

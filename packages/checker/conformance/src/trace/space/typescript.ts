@@ -1,8 +1,8 @@
 import { type Action, type Label, labelKey, type TransitionSystem } from '@synod/spec';
-import { InputError, key, product, type TlaValue } from '@synod/tla';
+import { InputError, key, parseConfig, product, type TlaValue } from '@synod/tla';
 import { getOrCreate } from '../../memoize.js';
 import { matches } from '../pattern/pattern.js';
-import type { SpaceStep, StateInvariant, StateSpace, StepQuery } from './state-space.js';
+import type { SpaceChecks, SpaceStep, StateInvariant, StateSpace, StepQuery } from './state-space.js';
 
 /** The memory limit, in characters of state text. At this limit, the states take more than 1 GB in total. */
 const maxStateChars = 200_000_000;
@@ -72,7 +72,15 @@ export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
     operator: (name) => operatorOf(system, name, (state) => states.at(state)),
     operators: operatorNames(system),
     invariants: systemInvariants(system, (state) => states.at(state)),
+    checks: systemChecks(system),
   };
+}
+
+/** The checks of a TypeScript specification, as a cfg file would list them. `instantiate` has checked its assumptions. */
+export function systemChecks({ invariants, refinements }: TransitionSystem): SpaceChecks {
+  const properties = [...new Set(refinements.map(({ name }) => `${name.replace(/\(.*/, '')}!Spec`))];
+  const config = { ...parseConfig(''), invariants, properties, checkDeadlock: false };
+  return { modules: new Map(), config, assumptions: [] };
 }
 
 /** The invariants of a TypeScript specification, evaluated by state ID. */
