@@ -1,5 +1,6 @@
 import { depth, type StateGraph, type TransitionSystem } from '@synod/spec';
 import { InputError, type TlaValue } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import { compareGraphs, compareSides } from './compare-graphs.js';
 import { compareValues } from './compare-operators.js';
 import type { Divergence, Side } from './divergence.js';
@@ -46,8 +47,10 @@ export interface CheckOptions {
 export function check<S>(
   system: TransitionSystem<S>,
   expected: TlcExport,
-  { onProgress, startsAnywhere = false, text: compiled }: CheckOptions = {},
+  options: CheckOptions = {},
 ): Verdict {
+  checkOptions(options, { onProgress: 'function', startsAnywhere: 'boolean', text: 'object' }, 'check');
+  const { onProgress, startsAnywhere = false, text: compiled } = options;
   const typescript = exploreTypeScript(system, { expected: expected.graph.size, startsAnywhere, onProgress });
   onProgress?.('comparing');
   return compareResults(system, expected, typescript, compiled);

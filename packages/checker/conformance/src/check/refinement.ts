@@ -6,6 +6,7 @@ import {
   type StateGraph,
   type TransitionSystem,
 } from '@synod/spec';
+import { checkOptions } from '@synod/tla/internal';
 import { namedValues, stateValues } from '../state-values.js';
 import type { RefinementDivergence } from './divergence.js';
 import { pathTo } from './divergence.js';
@@ -48,8 +49,10 @@ export function checkRefinement(
   graph: StateGraph,
   paths: Paths,
   view: RefinementView,
-  { prefix = '', startsAnywhere = false }: RefinementOptions = {},
+  options: RefinementOptions = {},
 ): readonly RefinementCheck[] {
+  checkOptions(options, { prefix: 'string', startsAnywhere: 'boolean' }, 'checkRefinement');
+  const { prefix = '', startsAnywhere = false } = options;
   const direct = checkSteps(graph, paths, prefix, view, startsAnywhere);
   const nestedChecks = view.further.flatMap((nested) =>
     checkRefinement(

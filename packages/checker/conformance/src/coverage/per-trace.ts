@@ -1,4 +1,5 @@
 import type { StateGraph } from '@synod/spec';
+import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import type { TraceEvent } from '../trace/trace.js';
 import type { Validation } from '../trace/validate.js';
 import { buildLattice, type EventSteps, eventSteps } from './build-lattice.js';
@@ -15,6 +16,8 @@ export interface CoverageLimits {
   /** Polled frequently. Once it returns true, no more behaviours are examined. */
   readonly expired?: () => boolean;
 }
+
+export const coverageLimitKinds: OptionKinds<CoverageLimits> = { pairs: 'number', expired: 'function' };
 
 /** The parts of a graph that one trace covers. A diverging trace covers nothing. */
 export interface TraceCoverage {
@@ -54,6 +57,7 @@ export function traceCoverage(
   graph: StateGraph,
   limits: CoverageLimits = {},
 ): TraceCoverage {
+  checkOptions(limits, coverageLimitKinds, 'traceCoverage');
   const { trace, outcome, order, search } = validation;
   const events = trace.events.length;
   if (!outcome.conforms) return toCoverage({ conforms: false, events, exact: true }, noCoverage, noCoverage);

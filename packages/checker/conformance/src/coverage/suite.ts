@@ -1,10 +1,11 @@
 import { type Label, type Paths, type StateGraph, shortestPaths } from '@synod/spec';
 import type { Place } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import type { Validation } from '../trace/validate.js';
 import { encodeBits, hasBit } from './bit-set.js';
 import { graphDigest } from './graph-digest.js';
 import { actionOf } from './lattice.js';
-import { type CoverageLimits, traceCoverage } from './per-trace.js';
+import { type CoverageLimits, coverageLimitKinds, traceCoverage } from './per-trace.js';
 import { readReport } from './read-report.js';
 import type {
   ActionCoverage,
@@ -53,12 +54,14 @@ export interface CoverageSuite {
 }
 
 /** Creates a suite that measures how much of a state graph a set of traces covers. */
-export function coverageSuite({
-  graph,
-  spec,
-  against: graphName,
-  limits,
-}: CoverageSuiteOptions): CoverageSuite {
+export function coverageSuite(options: CoverageSuiteOptions): CoverageSuite {
+  checkOptions(
+    options,
+    { graph: 'object', spec: 'string', against: 'string', limits: 'object' },
+    'coverageSuite',
+  );
+  const { graph, spec, against: graphName, limits } = options;
+  checkOptions(limits, coverageLimitKinds, 'coverageSuite (limits)');
   const tally = emptyTally(graph);
   const traces: CoveredTrace[] = [];
   const warnings = new Set<string>();

@@ -1,4 +1,5 @@
 import { InputError, thousands } from '@synod/tla';
+import { checkOptions, type OptionKinds, type OptionRule } from '@synod/tla/internal';
 import type { CoverageCount, CoverageReport } from './report.js';
 
 /**
@@ -11,6 +12,15 @@ export interface Thresholds {
   readonly states?: number | undefined;
 }
 
+/** The range has its own error code. */
+const percentage: OptionRule = ['a percentage from 0 to 100', (value) => typeof value === 'number'];
+
+export const thresholdKinds: OptionKinds<Thresholds> = {
+  actions: percentage,
+  steps: percentage,
+  states: percentage,
+};
+
 /**
  * Returns a message for each threshold that a report misses. Rates are compared exactly, before rounding.
  *
@@ -20,6 +30,7 @@ export function missedThresholds(
   report: Pick<CoverageReport, 'actions' | 'steps' | 'states'>,
   thresholds: Thresholds,
 ): readonly string[] {
+  checkOptions(thresholds, thresholdKinds, 'missedThresholds');
   return (['actions', 'steps', 'states'] as const).flatMap((kind) => {
     const threshold = thresholds[kind];
     if (threshold === undefined) return [];

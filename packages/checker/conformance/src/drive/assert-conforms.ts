@@ -1,3 +1,4 @@
+import { checkOptions } from '@synod/tla/internal';
 import { generateBehaviours } from '../generate/generate.js';
 import type { FileReference } from '../model/files.js';
 import type { Model } from '../model/model.js';
@@ -5,7 +6,7 @@ import { specModel } from '../model/open-specification.js';
 import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
 import { divergenceText } from '../trace/text/divergence.js';
 import type { Adapter, NativeAdapter } from './adapter.js';
-import { type DriveOptions, driveBehaviours } from './drive.js';
+import { type DriveOptions, driveBehaviours, driveOptionKinds } from './drive.js';
 import type { DriveFailure } from './report.js';
 
 /**
@@ -21,6 +22,7 @@ export async function assertConforms<V extends Vocabulary = AnyVocabulary>(
   adapter: Adapter<V> | NativeAdapter<V>,
   options: DriveOptions = {},
 ): Promise<void> {
+  checkOptions(options, driveOptionKinds, 'assertConforms');
   const opened = typeof model === 'object' && 'space' in model ? model : await specModel<V>(model);
   const { behaviours } = generateBehaviours(opened.graph(), { cover: 'steps' });
   const report = await driveBehaviours(opened, adapter, behaviours, options);

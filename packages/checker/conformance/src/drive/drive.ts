@@ -1,5 +1,6 @@
 import { type Label, labelKey } from '@synod/spec';
 import { InputError } from '@synod/tla';
+import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import type { SpaceBehaviour } from '../behaviour/behaviour.js';
 import { stepLookup } from '../behaviour/by-labels.js';
 import { checkTrace } from '../model/check-trace.js';
@@ -32,6 +33,14 @@ export interface DriveOptions {
   readonly onStep?: (from: number, step: SpaceStep) => void;
 }
 
+export const driveOptionKinds: OptionKinds<DriveOptions> = {
+  refusals: 'boolean',
+  shrink: 'boolean',
+  onProgress: 'function',
+  onFailure: 'function',
+  onStep: 'function',
+};
+
 /**
  * Drives an implementation through behaviours of a specification (model-based testing). After each step, the observed
  * values are compared with the set of possible states, so the implementation need not expose every variable and may
@@ -46,6 +55,7 @@ export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
   behaviours: Iterable<SpaceBehaviour>,
   options: DriveOptions = {},
 ): Promise<DriveReport> {
+  checkOptions(options, driveOptionKinds, 'driveBehaviours');
   const { refusals: probesDisabledSteps = true, shrink = true, onProgress, onFailure, onStep } = options;
   const { space } = model;
   const context: DriveContext = {

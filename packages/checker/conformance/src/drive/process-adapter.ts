@@ -1,4 +1,5 @@
 import { InputError, type Json } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import type { Adapter } from './adapter.js';
 import {
   type LineProtocolClient,
@@ -32,6 +33,7 @@ export function processAdapter(
   args: readonly string[] = [],
   options: ProcessAdapterOptions = {},
 ): ProcessAdapter {
+  checkOptions(options, { timeout: 'number', cwd: 'path' }, 'processAdapter');
   let client: LineProtocolClient | undefined;
   let hasResponded = false;
   const send = async (request: Json): Promise<{ readonly [field: string]: Json }> => {

@@ -7,6 +7,7 @@ import type { FileReference } from '../model/files.js';
 import { pathOf, readConfig } from '../model/files.js';
 import type { ResultCache } from '../model/model.js';
 import { compiledEngine, type OpenedEngine, type OpenedModule, openedModule } from '../model/module.js';
+import { checkFileOptions } from '../model/source-options.js';
 
 /** The files of a specification to compile, as paths or file URLs. */
 export interface EngineFiles {
@@ -45,6 +46,7 @@ function missingCfgError(file: string, error: InputError): InputError {
  * @throws InputError if a file cannot be read or uses a construct that the compiler does not support
  */
 export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
+  checkFileOptions(files, 'openEngine');
   const { spec, cfg: alias, config = alias, asked: isGoalDirected = false, library, keep: cache } = files;
   const file = pathOf(spec);
   const cfg = config === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(config);

@@ -9,6 +9,7 @@ import { specModel } from '../model/open-specification.js';
 import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
 import { type BehaviourConstraints, behaviours } from './behaviours.js';
 import { type ModelBehaviour, resolveBehaviour } from './model-behaviour.js';
+import { checkPropertyOptions } from './options.js';
 import { defaultReport, runProperty } from './versions.js';
 
 /** The options of `fc.assert`, plus those for generating and driving behaviours. */
@@ -32,8 +33,9 @@ export async function assertDriven<V extends Vocabulary = AnyVocabulary>(
   adapter: Adapter<V> | NativeAdapter<V>,
   options: AssertDrivenOptions<V> = {},
 ): Promise<void> {
+  checkPropertyOptions(options, 'assertDriven');
   const opened = typeof model === 'object' && 'space' in model ? model : await specModel<V>(model);
-  const property = driven(opened, adapter, drivenOptions(options));
+  const property = driven(opened, adapter, options);
   const parameters = options as fc.Parameters<[ModelBehaviour<V>]>;
   // oxlint-disable-next-line typescript/no-deprecated -- needed for versions of fast-check without plugins
   const { reporter, asyncReporter } = { ...fc.readConfigureGlobal(), ...parameters };
@@ -51,16 +53,6 @@ export async function assertDriven<V extends Vocabulary = AnyVocabulary>(
 
 /** The implementation diverged from the specification. */
 class DivergenceError extends Error {}
-
-/** Omits fast-check's own options. */
-function drivenOptions({ minLength, maxLength, size, refusals }: DrivenOptions): DrivenOptions {
-  return {
-    ...(minLength === undefined ? {} : { minLength }),
-    ...(maxLength === undefined ? {} : { maxLength }),
-    ...(size === undefined ? {} : { size }),
-    ...(refusals === undefined ? {} : { refusals }),
-  };
-}
 
 async function formatRunFailure<V extends Vocabulary>(
   details: fc.RunDetails<[ModelBehaviour<V>]>,
@@ -98,6 +90,7 @@ export function driven<V extends Vocabulary = AnyVocabulary>(
   adapter: Adapter<V> | NativeAdapter<V>,
   options: DrivenOptions = {},
 ): ReturnType<typeof fc.asyncProperty<[ModelBehaviour<V>]>> {
+  checkPropertyOptions(options, 'driven');
   const { refusals = true, ...constraints } = options;
   return fc.asyncProperty(behaviours(model, constraints), async (input) => {
     const behaviour = resolveBehaviour(model.space, input);

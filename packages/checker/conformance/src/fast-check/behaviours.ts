@@ -7,6 +7,7 @@ import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
 import { anyStep } from '../trace/search/matcher.js';
 import type { SpaceStep, StateSpace } from '../trace/space/state-space.js';
 import { type ModelBehaviour, modelBehaviour, resolveBehaviour } from './model-behaviour.js';
+import { checkPropertyOptions } from './options.js';
 import { toShrinkStream } from './versions.js';
 
 /** Bounds on the length of generated behaviours, in steps. */
@@ -34,6 +35,7 @@ export function behaviours<V extends Vocabulary = AnyVocabulary>(
   model: Model<V>,
   constraints: BehaviourConstraints = {},
 ): fc.Arbitrary<ModelBehaviour<V>> {
+  checkPropertyOptions(constraints, 'behaviours');
   const { minLength = 0, maxLength = Math.max(40, minLength), size = 'max' } = constraints;
   if (!isLength(minLength) || !isLength(maxLength) || minLength > maxLength) {
     const message = `invalid minLength ${minLength} and maxLength ${maxLength}: expected integers with 0 <= minLength <= maxLength`;

@@ -1,6 +1,8 @@
 import { type Label, type StateGraph, shortestPaths } from '@synod/spec';
 import { InputError } from '@synod/tla';
+import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import type { SpaceBehaviour } from '../behaviour/behaviour.js';
+import { oneOf } from '../one-of.js';
 import type { SpaceStep } from '../trace/space/state-space.js';
 import { coverActions } from './cover-actions.js';
 import { coverStates, coverSteps } from './cover-by-flow.js';
@@ -8,6 +10,7 @@ import {
   type CoverageCriterion,
   countPath,
   countSteps,
+  coverageCriteria,
   createGoals,
   type Goals,
   timesCovered,
@@ -30,6 +33,7 @@ import {
  * @throws InputError if no step can be taken, or `maxLength` is not a positive integer
  */
 export function generateBehaviours(graph: StateGraph, options: GenerateOptions): GeneratedSuite {
+  checkOptions(options, optionKinds, 'generateBehaviours');
   const { cover, maxLength = Infinity } = options;
   if (!(maxLength >= 1) || (maxLength !== Infinity && !Number.isSafeInteger(maxLength))) {
     throw new InputError('max-length', `the maximum length must be a positive integer, got ${maxLength}`);
@@ -55,6 +59,12 @@ export function generateBehaviours(graph: StateGraph, options: GenerateOptions):
     uncovered,
   };
 }
+
+const optionKinds: OptionKinds<GenerateOptions> = {
+  cover: oneOf(coverageCriteria),
+  // The range has its own error code.
+  maxLength: ['a positive integer', (value) => typeof value === 'number'],
+};
 
 function assertHasSteps({ initial, offsets, targets }: StateGraph): void {
   if (targets.length === 0) fail('the graph has no transitions');

@@ -1,8 +1,10 @@
 import type { Label } from '@synod/spec';
 import type { Json } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import type { SpaceBehaviour } from '../behaviour/behaviour.js';
 import { paramsJson, stateJson } from '../behaviour/to-trace.js';
 import { memoize } from '../memoize.js';
+import { oneOf } from '../one-of.js';
 import type { StateSpace } from '../trace/space/state-space.js';
 
 /** Which variables each event records: all, those that its step changed, or none. */
@@ -29,8 +31,10 @@ export interface TraceTextOptions {
  */
 export function traceTexts(
   space: StateSpace,
-  { spec, model, observe = 'all' }: TraceTextOptions,
+  options: TraceTextOptions,
 ): (behaviour: SpaceBehaviour, meta?: Json) => string {
+  checkOptions(options, { spec: 'string', model: 'string', observe: oneOf(observationModes) }, 'traceTexts');
+  const { spec, model, observe = 'all' } = options;
   const fieldsOf = memoize((state: number) =>
     Object.entries(stateJson(space, state)).map(
       ([name, value]) => `${JSON.stringify(name)}:${JSON.stringify(value)}`,

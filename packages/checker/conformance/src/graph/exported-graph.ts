@@ -1,5 +1,6 @@
 import type { StateGraph } from '@synod/spec';
 import type { Chunks, TlaValue } from '@synod/tla';
+import type { OptionKinds } from '@synod/tla/internal';
 
 /** The file formats that hold a graph. They are detected from the start of the file. */
 export type GraphKind =
@@ -87,3 +88,13 @@ export interface Behaviour {
   /** For a lasso, the index in `states` at which the cycle starts; the last index if it ends in stuttering. */
   readonly loop: number | undefined;
 }
+
+export const graphSourceKinds: OptionKinds<GraphSource> = {
+  chunks: 'any',
+  file: 'string',
+  module: 'string',
+  variables: 'strings',
+  labels: 'object',
+  counts: 'object',
+  modelValues: 'object',
+};

@@ -14,6 +14,7 @@ import { shrinkTrace } from '../trace/explain/shrink.js';
 import { suggestHidden } from '../trace/explain/suggest.js';
 import { checkInvariants, type InvariantOptions, withInvariants } from '../trace/invariants.js';
 import type { TraceReport } from '../trace/report.js';
+import { searchOptionsOf } from '../trace/search/options.js';
 import type { SearchOptions } from '../trace/search/search.js';
 import type { Trace } from '../trace/trace.js';
 import { type Validation, validateTrace } from '../trace/validate.js';
@@ -60,7 +61,7 @@ export function validateAgainstSpace(
   advice?: (constant: string, value: TlaValue) => string,
 ): ModelValidation {
   const warnings = checkHeader?.(trace) ?? [];
-  const result = validateTrace(trace, space, options);
+  const result = validateTrace(trace, space, searchOptionsOf(options));
   const reason =
     outOfBoundsReason(result, constants, advice) ??
     stringKeysReason(result) ??
@@ -91,7 +92,7 @@ export function checkTrace(
     const code = stringKeysReason(validation) === undefined ? 'left-out' : 'trace-value';
     throw new InputError(isOutOfBounds ? 'beyond-model' : code, reason, first?.place);
   }
-  const divergence = conforms ? undefined : explainTrace(validation, guards, options);
+  const divergence = conforms ? undefined : explainTrace(validation, guards, searchOptionsOf(options));
   const stepReport: TraceReport = {
     files,
     spec: trace.header.spec ?? '',
@@ -226,9 +227,10 @@ export function strictReasons({ leftOut: skippedLines = [] }: Pick<Trace, 'leftO
  */
 export function divergenceOf(
   { validation, guards, constants }: ModelValidation,
-  { suggestHidden: suggest, shrink, ...search }: ReportOptions,
+  { suggestHidden: suggest, shrink, ...options }: ReportOptions,
   warn: (warning: string) => void,
 ): NonNullable<TraceReport['divergence']> {
+  const search = searchOptionsOf(options);
   // The divergence is already established, so if a search reaches its limit, its result is just left out.
   const unlessLimitReached = <T>(option: string, find: () => T): T | undefined => {
     try {

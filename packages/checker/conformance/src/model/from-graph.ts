@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { StateGraph } from '@synod/spec';
 import { EvaluationError, InputError, key, type TlaValue } from '@synod/tla';
 import { readManifest, verifySources } from '@synod/tla/node';
-import { openModule } from '../engine/open.js';
+import { type EngineFiles, openModule } from '../engine/open.js';
 import type { ExportedGraph } from '../graph/exported-graph.js';
 import { memoize, once } from '../memoize.js';
 import { namedValues } from '../state-values.js';
@@ -18,6 +18,7 @@ import { specSpace } from './from-spec.js';
 import type { Model, ResultCache } from './model.js';
 import { checkHeader, compiledEngine, moduleGuards, type OpenedModule } from './module.js';
 import { exportDirectory, openGraph } from './open-graph.js';
+import { checkFileOptions } from './source-options.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
 /** The inputs of {@link openModel}, as paths or file URLs. */
@@ -53,9 +54,12 @@ export interface OpenModelOptions {
 export async function openModel<V extends Vocabulary = AnyVocabulary>(
   options: OpenModelOptions,
 ): Promise<Model<V>> {
+  checkFileOptions(options, 'openModel');
   const file = pathOf(options.graph);
   const { name = file, keep: cache, variables } = options;
-  const [specFile, cfg, log] = [options.spec, options.cfg, options.log].map((path) => path && pathOf(path));
+  // `config` is the alias that a module without a graph accepts.
+  const { cfg: cfgFile = (options as Pick<EngineFiles, 'config'>).config } = options;
+  const [specFile, cfg, log] = [options.spec, cfgFile, options.log].map((path) => path && pathOf(path));
   const exportCfg = specFile === undefined ? undefined : await assertUpToDate(file, specFile);
   const sharedCfg = specFile !== undefined;
   const exported = await openGraph(file, { cfg, sharedCfg, log, variables, keep: cache });

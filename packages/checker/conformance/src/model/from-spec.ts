@@ -2,6 +2,7 @@ import type { Engine, Modules } from '@synod/compiler';
 import { type EngineStates, forEachSuccessor } from '@synod/compiler/internal';
 import { type Constants, explore, instantiate, type Specification, type StateGraph } from '@synod/spec';
 import { type Config, EvaluationError, InputError, modelValue, type TlaValue } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import { withRelativePath } from '../conjunct.js';
 import { type StepGraph, stepGraphOf } from '../engine/state-graph.js';
 import { once } from '../memoize.js';
@@ -27,6 +28,7 @@ export function modulesModel<V extends Vocabulary = AnyVocabulary>(
   config: Config,
   options: ModelOfOptions = {},
 ): Model<V> {
+  checkOptions(options, { limit: 'number' }, 'modulesModel');
   return engineModel(compiledEngine(openedModule(root, modules, config), `${root}.tla`, true), options);
 }
 
@@ -158,8 +160,10 @@ export interface ModelOfOptions {
 export function modelOf<V extends Vocabulary = AnyVocabulary>(
   specification: Specification<unknown, unknown, V>,
   constants: Constants,
-  { limit = 1_000_000 }: ModelOfOptions = {},
+  options: ModelOfOptions = {},
 ): Model<V> {
+  checkOptions(options, { limit: 'number' }, 'modelOf');
+  const { limit = 1_000_000 } = options;
   const system = instantiate(specification, constants);
   const name = `${system.name} in TypeScript`;
   const explored = once(() => {

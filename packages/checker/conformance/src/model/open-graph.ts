@@ -9,6 +9,7 @@ import {
   outcomeReader,
   type TlcOutcome,
 } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import { readBytes } from '@synod/tla/node';
 import type { ExportedGraph, GraphKind, GraphSource, RunCounts } from '../graph/exported-graph.js';
 import { packGraph, unpackGraph } from '../graph/pack.js';
@@ -41,6 +42,11 @@ export interface OpenGraphOptions {
  * @throws InputError if it cannot be read, or is known not to represent the specification exactly
  */
 export async function openGraph(path: string, options: OpenGraphOptions = {}): Promise<ExportedGraph> {
+  checkOptions(
+    options,
+    { cfg: 'path', log: 'path', variables: 'strings', sharedCfg: 'boolean', keep: 'function' },
+    'openGraph',
+  );
   const config = options.cfg === undefined ? undefined : await readConfig(options.cfg);
   const dir = exportDirectory(path);
   if (dir !== undefined) return openExport(dir, path, options, config);
@@ -90,7 +96,9 @@ async function openExport(
   if (config !== undefined) assertExactExport(config);
   rejectOption('--tlc-output', options.log, "the export's manifest already has TLC's counts", path);
   const variables = options.variables ?? source.variables;
-  const read = (): Promise<ExportedGraph> => readGraphAs('dot', { ...source, ...source.steps, variables });
+  const { steps, module, labels, counts } = source;
+  const read = (): Promise<ExportedGraph> =>
+    readGraphAs('dot', { ...steps, module, labels, counts, variables });
   const inputs = options.keep && exportBytes(dir);
   if (options.keep === undefined || inputs === undefined) return read();
   const cached = await options.keep(['graph', variables.join(), ...inputs], async () => {

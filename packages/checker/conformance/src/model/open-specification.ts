@@ -1,9 +1,12 @@
 import type { Constants, Specification } from '@synod/spec';
+import { InputError } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import { type EngineFiles, openEngine } from '../engine/open.js';
 import type { FileReference } from './files.js';
 import type { OpenModelOptions } from './from-graph.js';
 import { engineModel, type ModelOfOptions, modelOf } from './from-spec.js';
 import type { Model } from './model.js';
+import { checkFileOptions } from './source-options.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
 /** A TypeScript specification with the values of its constants. */
@@ -27,7 +30,14 @@ export type SpecificationSource<V extends Vocabulary = AnyVocabulary> =
 export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
   source: SpecificationSource<V>,
 ): Promise<Model<V>> {
-  if (source.model !== undefined) return modelOf(source.model, source.constants, source);
+  if (source.model !== undefined) {
+    const kinds = { model: 'object', constants: 'object', limit: 'number', name: 'string' } as const;
+    checkOptions<TypeScriptModel<V>>(source, kinds, 'openSpecification with "model"');
+    return modelOf(source.model, source.constants, { limit: source.limit });
+  }
+  checkFileOptions(source, 'openSpecification');
+  if (source.graph === undefined && source.spec === undefined)
+    throw new InputError('options', 'openSpecification needs "spec", "graph" or "model".');
   if (source.graph !== undefined) return (await import('./from-graph.js')).openModel<V>(source);
   return specModel<V>(source);
 }
@@ -49,7 +59,8 @@ export interface SpecModelOptions extends EngineFiles, ModelOfOptions {
 export async function specModel<V extends Vocabulary = AnyVocabulary>(
   model: FileReference | SpecModelOptions,
 ): Promise<Model<V>> {
-  const options = typeof model === 'object' && 'spec' in model ? model : { spec: model };
+  const options = typeof model === 'object' && !('href' in model) ? model : { spec: model };
+  checkFileOptions(options, 'specModel');
   const { limit, name, ...files }: SpecModelOptions = options;
   // `asked` compiles goal-directed successor functions, which trace validation uses to find single steps.
   return engineModel(await openEngine({ ...files, asked: true }), { limit, name });

@@ -9,6 +9,7 @@ import {
   spaceName,
 } from './search/bind.js';
 import { Matcher } from './search/matcher.js';
+import { checkSearchOptions } from './search/options.js';
 import { maximalCuts, searchPartial } from './search/partial-order.js';
 import type { PartiallyOrderedEvents } from './search/partial-order-successors.js';
 import {
@@ -59,6 +60,7 @@ export interface SearchContext {
  * transition labels that do not identify an action; `limit` if a limit is reached
  */
 export function validateTrace(trace: Trace, space: StateSpace, options: SearchOptions = {}): Validation {
+  const ignored = checkSearchOptions(options, 'validateTrace');
   assertSameSpec(trace, space);
   const order = orderEvents(trace);
   const exact = runValidation(trace, order, space, options);
@@ -67,7 +69,7 @@ export function validateTrace(trace: Trace, space: StateSpace, options: SearchOp
     ({ question: eventQuery }) => eventQuery?.action !== undefined,
   );
   if (exact.outcome.conforms)
-    return { ...exact, warnings: [...exact.warnings, ...wildcardWarnings(exact, options)] };
+    return { ...exact, warnings: [...exact.warnings, ...ignored, ...wildcardWarnings(exact, options)] };
   if (ambiguous === undefined || !namesActions) return exact;
   // A transition whose label does not identify its action may match the rejected event, so retry with such labels
   // as wildcards.
@@ -315,6 +317,7 @@ export function followTrace(
   space: StateSpace,
   options: SearchOptions = {},
 ): IncrementalValidator {
+  const ignored = checkSearchOptions(options, 'followTrace');
   assertSameSpec({ header }, space);
   const { binder, matcher, starts } = bindHeader(header, space, options);
   const search = new TotalOrderSearch(matcher, starts, options);
@@ -329,7 +332,7 @@ export function followTrace(
       return isMatching;
     },
     get warnings() {
-      return binder.warnings;
+      return [...ignored, ...binder.warnings];
     },
   };
 }

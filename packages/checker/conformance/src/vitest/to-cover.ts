@@ -1,7 +1,8 @@
 import { InputError, thousands } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import type { CoverageCount, CoverageReport, MissingStep } from '../coverage/report.js';
 import { coverageSuite } from '../coverage/suite.js';
-import { missedThresholds, rateText, type Thresholds } from '../coverage/thresholds.js';
+import { missedThresholds, rateText, type Thresholds, thresholdKinds } from '../coverage/thresholds.js';
 import type { Model } from '../model/model.js';
 import type { Vocabulary } from '../model/vocabulary.js';
 import { divergenceText } from '../trace/text/divergence.js';
@@ -27,6 +28,7 @@ export function toCover(
   thresholds: Thresholds,
 ): MatcherResult {
   assertModel(model, 'toCover');
+  checkOptions(thresholds, thresholdKinds, 'toCover');
   assertCoverArguments(received, thresholds);
   const report = withLocation(() => measureCoverage(received, model));
   const missed = withLocation(() => missedThresholds(report, thresholds));

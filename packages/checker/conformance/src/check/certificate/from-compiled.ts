@@ -2,6 +2,7 @@ import type { Engine } from '@synod/compiler';
 import { traverseStateSpace } from '@synod/compiler/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import { key } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import { assertNoViewOrSymmetry } from '../../engine/state-graph.js';
 import { memoize } from '../../memoize.js';
 import { Certifier, type GraphCertificate } from './certificate.js';
@@ -19,10 +20,9 @@ export interface CertifyEngineOptions {
  *
  * @throws InputError `view` or `symmetry` if the model has a VIEW or SYMMETRY, because the reduced graph is not exact
  */
-export function certifyEngine(
-  engine: Engine,
-  { limit = Number.POSITIVE_INFINITY, onProgress }: CertifyEngineOptions = {},
-): GraphCertificate {
+export function certifyEngine(engine: Engine, options: CertifyEngineOptions = {}): GraphCertificate {
+  checkOptions(options, { limit: 'number', onProgress: 'function' }, 'certifyEngine');
+  const { limit = Number.POSITIVE_INFINITY, onProgress } = options;
   assertNoViewOrSymmetry(engine);
   const certifier = new Certifier(engine.variables);
   const labelOf = memoize((labelId: number) => engine.label(labelId).key);

@@ -1,5 +1,6 @@
 import { IntList, labelKey } from '@synod/spec';
 import { type Chunks, key, readDotValues } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import type { TlcExportSource } from '../../graph/read/export-directory.js';
 import { createLabelReader } from '../../graph/read/labels.js';
 import { Certifier, type GraphCertificate } from './certificate.js';
@@ -29,8 +30,10 @@ export interface CertifyExportOptions {
  */
 export async function certifyExport(
   source: CertifiedSource,
-  { window = 1 << 16 }: CertifyExportOptions = {},
+  options: CertifyExportOptions = {},
 ): Promise<GraphCertificate> {
+  checkOptions(options, { window: 'number' }, 'certifyExport');
+  const { window = 1 << 16 } = options;
   // The states whose transitions are more than `window` lines apart. Each pass returns the new ones as `reopened`.
   const scattered = new Set<number>();
   for (;;) {

@@ -7,6 +7,7 @@ import {
 } from '@synod/compiler';
 import { type Label, shortestPaths } from '@synod/spec';
 import { InputError, product, type TlaValue } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import { type StepGraph, stepGraphOf } from '../../engine/state-graph.js';
 import { stateValues } from '../../state-values.js';
 import { type PropertyDivergence, pathTo } from '../divergence.js';
@@ -36,6 +37,20 @@ export interface ExploreCompiledOptions {
 
 /** Explores a compiled specification, evaluates operators, and checks the invariants and properties in its cfg file. */
 export function exploreCompiled(engine: Engine, options: ExploreCompiledOptions): CompiledResult {
+  checkOptions(
+    options,
+    {
+      expected: 'number',
+      operators: 'array',
+      asked: 'array',
+      domain: 'function',
+      find: 'function',
+      mentions: 'function',
+      limit: 'number',
+      onProgress: 'function',
+    },
+    'lookAtText',
+  );
   // Operators from a custom lookup are bound to this engine's state layout, so the engine cannot be replaced.
   return options.find
     ? exploreWith(engine, options)

@@ -1,4 +1,5 @@
 import { explore, shortestPaths, type TransitionSystem } from '@synod/spec';
+import { checkOptions } from '@synod/tla/internal';
 import { evaluateOperators } from '../operators/evaluate-typescript.js';
 import { memoizeByReads } from '../read-tracking/memoize-by-reads.js';
 import { checkRefinement, type RefinementView, refinementViews } from '../refinement.js';
@@ -16,8 +17,14 @@ export interface ExploreTypeScriptOptions {
 /** Explores a TypeScript specification, evaluates its operators, and checks its invariants and refinements. */
 export function exploreTypeScript<S>(
   system: TransitionSystem<S>,
-  { expected, startsAnywhere, onProgress }: ExploreTypeScriptOptions,
+  options: ExploreTypeScriptOptions,
 ): TypeScriptResult {
+  checkOptions(
+    options,
+    { expected: 'number', startsAnywhere: 'boolean', onProgress: 'function' },
+    'lookAtCode',
+  );
+  const { expected, startsAnywhere, onProgress } = options;
   const { graph, states, expanded } = explore(system, {
     onProgress: (count) => onProgress?.(`exploring: ${count} states`),
     limit: maxStates(expected),

@@ -1,6 +1,7 @@
 import { type Chunks, InputError, type Place } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import { lookAhead } from '../../trace/read/any-format.js';
-import type { ExportedGraph, GraphKind, GraphSource } from '../exported-graph.js';
+import { type ExportedGraph, type GraphKind, type GraphSource, graphSourceKinds } from '../exported-graph.js';
 import { readDotGraph } from './dot.js';
 
 /**
@@ -11,12 +12,14 @@ import { readDotGraph } from './dot.js';
  * throws for TLC's console output: use `readPrintedTraces` for that
  */
 export async function readGraph(source: GraphSource): Promise<ExportedGraph> {
+  checkOptions(source, graphSourceKinds, 'readGraph');
   const { kind, chunks } = await recogniseGraph(source.chunks, source.file);
   return readGraphAs(kind, { ...source, chunks });
 }
 
 /** Reads a file whose format is known. Readers for formats other than DOT are loaded on demand. */
 export async function readGraphAs(kind: GraphKind, source: GraphSource): Promise<ExportedGraph> {
+  checkOptions(source, graphSourceKinds, 'readGraphAs');
   switch (kind) {
     case 'dot': {
       const { builder: _, ...exported } = await readDotGraph(source);

@@ -14,6 +14,7 @@ import type {
 } from '../report.js';
 import { type EventKind, mayStutter, satisfiesChecks } from '../search/bind.js';
 import { sampledStepsQuery } from '../search/matcher.js';
+import { checkSearchOptions } from '../search/options.js';
 import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
 import type { StateSpace, StepQuery } from '../space/state-space.js';
 import { type TraceEvent } from '../trace.js';
@@ -38,8 +39,10 @@ const maxBehaviours = 10;
 export function explainTrace(
   validation: Validation,
   guards?: ExplainGuards,
-  { expired = () => false }: Pick<SearchOptions, 'expired'> = {},
+  options: Pick<SearchOptions, 'expired'> = {},
 ): DivergenceReport {
+  checkSearchOptions(options, 'explainTrace');
+  const { expired = () => false } = options;
   const { outcome, space } = validation;
   const report = createEventReporter(validation);
   const guardsUntilDeadline: ExplainGuards | undefined =

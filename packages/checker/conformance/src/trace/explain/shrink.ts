@@ -3,6 +3,7 @@ import { getOrCreate } from '../../memoize.js';
 import { traceLines } from '../events.js';
 import { partitionPoint } from '../order.js';
 import type { MismatchReport, ShrunkReport } from '../report.js';
+import { checkSearchOptions } from '../search/options.js';
 import { type SearchOptions, timeoutError, withLimitLocation } from '../search/search.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import { nextEvents, type Validation, validateTrace } from '../validate.js';
@@ -22,6 +23,7 @@ export function shrinkTrace(
   guards: ExplainGuards | undefined,
   options: SearchOptions = {},
 ): ShrunkReport {
+  checkSearchOptions(options, 'shrinkTrace');
   const { trace, order, outcome, space } = validation;
   const first = outcome.first as TraceEvent;
   const exact =

@@ -2,6 +2,7 @@ import { getOrCreate } from '../../memoize.js';
 import { eventCount } from '../events.js';
 import type { SuggestionReport } from '../report.js';
 import { Matcher, sampledStepsQuery } from '../search/matcher.js';
+import { checkSearchOptions } from '../search/options.js';
 import { searchPartial } from '../search/partial-order.js';
 import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
 import type { StateSpace } from '../space/state-space.js';
@@ -30,6 +31,7 @@ export function suggestHidden(
   options: SearchOptions = {},
   onGiveUp?: (attempt: string) => void,
 ): readonly SuggestionReport[] {
+  checkSearchOptions(options, 'suggestHidden');
   const { outcome, space, trace } = validation;
   const attempt = (name: string, find: (limited: Validation) => readonly SuggestionReport[]) => {
     try {

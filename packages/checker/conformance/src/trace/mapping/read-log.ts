@@ -3,6 +3,7 @@ import { checkOrder } from '../order.js';
 import { createPatternReader } from '../pattern/read.js';
 import { readEvent } from '../read/parse-line.js';
 import { createSequenceChecker } from '../read/sequence-numbers.js';
+import { checkTraceSource } from '../read/source-options.js';
 import type { TraceStream } from '../read/stream.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import type { Mapping } from './compile.js';
@@ -15,6 +16,7 @@ import { type LogSource, type MappedLine, mapLog } from './map-log.js';
  * valid trace
  */
 export async function readMappedLog(mapping: Mapping, source: LogSource): Promise<Trace> {
+  checkTraceSource(source, 'readMappedLog');
   const { batches, warnings, skippedLines } = mapLog(mapping, source);
   const reader = createEventReader(mapping, source);
   const events: TraceEvent[] = [];
@@ -28,6 +30,7 @@ export async function readMappedLog(mapping: Mapping, source: LogSource): Promis
  * after the last event.
  */
 export function streamMappedLog(mapping: Mapping, source: LogSource): TraceStream {
+  checkTraceSource(source, 'streamMappedLog');
   const { batches, warnings, skippedLines } = mapLog(mapping, source);
   const reader = createEventReader(mapping, source);
   async function* events(): AsyncGenerator<TraceEvent> {

@@ -2,6 +2,7 @@ import { type Chunks, InputError, type Place } from '@synod/tla';
 import type { Trace } from '../trace.js';
 import { readTrace } from './parser.js';
 import { members } from './scan-json.js';
+import { checkTraceSource } from './source-options.js';
 import type { TraceSource } from './stream.js';
 
 /**
@@ -12,6 +13,7 @@ import type { TraceSource } from './stream.js';
  * available, the line number
  */
 export async function readExecution(source: TraceSource): Promise<Trace> {
+  checkTraceSource(source, 'readExecution');
   const { file } = source;
   const { kind, chunks } = await detectTraceFormat(source.chunks, file);
   if (kind === 'trace') return readTrace({ ...source, chunks });

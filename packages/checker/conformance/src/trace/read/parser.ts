@@ -3,6 +3,7 @@ import type { Place } from '@synod/tla';
 import { getOrCreate } from '../../memoize.js';
 import type { EventLog, EventPayload, Trace, TraceEvent, TraceHeader } from '../trace.js';
 import { FastEventParser } from './fast-path/events.js';
+import { checkTraceSource } from './source-options.js';
 import { type Line, LineSplitter } from './split-lines.js';
 import { TraceLineReader, type TraceSource } from './stream.js';
 
@@ -184,6 +185,7 @@ class EventColumns implements EventLog {
  * @throws InputError with file, line and field for invalid input, and for a trace without events
  */
 export async function readTrace(source: TraceSource): Promise<Trace> {
+  checkTraceSource(source, 'readTrace');
   const reader = new TraceParser(source);
   for await (const chunk of source.chunks) reader.push(chunk);
   return reader.finish();

@@ -5,6 +5,7 @@ import type { SkippedLines, TraceEvent, TraceHeader } from '../trace.js';
 import { JsonValueScanner, type LogItem, type NonJsonLine } from './json-values.js';
 import { readEvent, readHeader } from './parse-line.js';
 import { createSequenceChecker, type SequenceChecker } from './sequence-numbers.js';
+import { checkTraceSource } from './source-options.js';
 import { type Line, readLines } from './split-lines.js';
 
 /** The content of a trace file, and its name in messages. */
@@ -36,6 +37,7 @@ export interface TraceStream {
  * missing sequence numbers or a trace without events
  */
 export async function streamTrace(source: TraceSource): Promise<TraceStream> {
+  checkTraceSource(source, 'streamTrace');
   const lines = readLines(source.chunks, source.file);
   const reader = new TraceLineReader(source);
   let first: readonly TraceEvent[] = [];

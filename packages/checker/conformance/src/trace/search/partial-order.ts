@@ -2,6 +2,7 @@ import { IntList, TupleTable } from '@synod/spec';
 import { getOrCreate } from '../../memoize.js';
 import type { EventOrder } from '../order.js';
 import type { TraceEvent } from '../trace.js';
+import { checkSearchOptions } from './options.js';
 import { type PartiallyOrderedEvents, PartialOrderSuccessors } from './partial-order-successors.js';
 import {
   type Cut,
@@ -78,8 +79,10 @@ export function maximalCuts(
  */
 export function maximalAmong(
   reached: Iterable<Cut>,
-  { expired }: Pick<SearchOptions, 'expired'> = {},
+  options: Pick<SearchOptions, 'expired'> = {},
 ): readonly Cut[] {
+  checkSearchOptions(options, 'maximalAmong');
+  const { expired } = options;
   const sorted = [...reached].toSorted((a, b) => {
     const index = a.findIndex((count, process) => count !== b[process]);
     return cutSize(b) - cutSize(a) || (a[index] ?? 0) - (b[index] ?? 0);

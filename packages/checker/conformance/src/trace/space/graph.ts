@@ -1,5 +1,6 @@
 import type { StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import { getOrCreate } from '../../memoize.js';
 import { matchesQuery } from '../search/bind.js';
 import type { ActionSignature, CoarseLabels, SpaceStep, StateSpace, StepQuery } from './state-space.js';
@@ -19,6 +20,21 @@ export interface GraphSpaceOptions
 
 /** The state space of an explicit graph, whether exported by TLC or found by exploration. */
 export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): StateSpace {
+  checkOptions(
+    options,
+    {
+      parameters: 'boolean',
+      formals: 'object',
+      coarse: 'object',
+      operators: 'object',
+      invariants: 'array',
+      checks: 'object',
+      properties: 'function',
+      excluded: 'function',
+      unconstrained: 'function',
+    },
+    'graphSpace',
+  );
   const cache = new WeakMap<StepQuery, Uint8Array>();
   const selectLabels = (query: StepQuery): Uint8Array =>
     getOrCreate(cache, query, () => matchingLabelMask(graph, query));

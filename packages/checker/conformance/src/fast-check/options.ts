@@ -1,0 +1,49 @@
+import { checkOptions, type OptionKinds } from '@synod/tla/internal';
+import type * as fc from 'fast-check';
+import { oneOf } from '../one-of.js';
+
+const sizes = 'xsmall small medium large xlarge max -4 -3 -2 -1 = +1 +2 +3 +4'.split(' ');
+
+/** The range has its own error code. */
+const length = ['a number of steps', (value: unknown) => typeof value === 'number'] as const;
+
+const runnerKinds: OptionKinds<fc.Parameters> = {
+  seed: ['a number', (value) => typeof value === 'number'],
+  path: 'string',
+  numRuns: 'number',
+  examples: 'array',
+  endOnFailure: 'boolean',
+  verbose: ['a boolean or a VerbosityLevel', (value) => ['boolean', 'number'].includes(typeof value)],
+  randomType: 'any',
+  maxSkipsPerRun: 'number',
+  timeout: 'number',
+  skipAllAfterTimeLimit: 'number',
+  interruptAfterTimeLimit: 'number',
+  markInterruptAsFailure: 'boolean',
+  skipEqualValues: 'boolean',
+  ignoreEqualValues: 'boolean',
+  unbiased: 'boolean',
+  logger: 'function',
+  reporter: 'function',
+  asyncReporter: 'function',
+  includeErrorInReport: 'boolean',
+  plugins: 'array',
+};
+
+const kinds = {
+  minLength: length,
+  maxLength: length,
+  size: oneOf(sizes),
+  refusals: 'boolean',
+  ...runnerKinds,
+};
+
+/**
+ * Validates the options of `behaviours`, `driven` or `assertDriven`. Each accepts those of the others, because the types
+ * allow `fc.assert(driven(model, adapter, options), options)`.
+ *
+ * @throws InputError `unknown-option`, `options`
+ */
+export function checkPropertyOptions(options: object, owner: string): void {
+  checkOptions<object>(options, kinds, owner);
+}

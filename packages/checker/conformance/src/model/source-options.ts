@@ -1,0 +1,27 @@
+import { checkOptions, type OptionKinds } from '@synod/tla/internal';
+import { oneOf } from '../one-of.js';
+
+/**
+ * The options of every function that opens a specification from files. They share one table, because the types let a
+ * program pass the same object to all of them.
+ */
+const fileOptionKinds: OptionKinds<Record<string, unknown>> = {
+  spec: 'path',
+  cfg: 'path',
+  config: 'path',
+  library: 'strings',
+  graph: 'path',
+  log: 'path',
+  variables: 'strings',
+  name: 'string',
+  limit: 'number',
+  keep: 'function',
+  asked: 'boolean',
+  tier: oneOf(['best', 'packed', 'values']),
+  operators: 'array',
+};
+
+/** @throws InputError `unknown-option`, `options` */
+export function checkFileOptions(options: object, owner: string): void {
+  checkOptions<object>(options, fileOptionKinds, owner);
+}

@@ -1,0 +1,41 @@
+import { checkOptions, type OptionKinds } from '@synod/tla/internal';
+import type { SearchOptions } from './search.js';
+
+export const searchOptionKinds: OptionKinds<SearchOptions> = {
+  maxFrontier: 'number',
+  patience: 'number',
+  expired: 'function',
+};
+
+/** `ReportOptions` extends `SearchOptions`, so a program may pass one object to `reportTrace` and to a search. */
+const reportOptionKinds = {
+  ...searchOptionKinds,
+  invariants: 'boolean',
+  strict: 'boolean',
+  suggestHidden: 'boolean',
+  shrink: 'boolean',
+  engine: 'string',
+  onJudged: 'function',
+} as const;
+
+/**
+ * Validates the options of a search.
+ *
+ * @returns a warning for each option that asks for a check that only `reportTrace` makes
+ * @throws InputError `unknown-option`, `options`
+ */
+export function checkSearchOptions(options: SearchOptions, owner: string): readonly string[] {
+  checkOptions<SearchOptions>(options, reportOptionKinds, owner);
+  return Object.entries(options)
+    .filter(([name, value]) => value === true && (name === 'invariants' || name === 'strict'))
+    .map(([name]) => `${owner} checks only the steps of a trace, and ignores "${name}"; use reportTrace.`);
+}
+
+/** Picks the options of a search from a wider object. */
+export function searchOptionsOf({ maxFrontier, patience, expired }: SearchOptions): SearchOptions {
+  return {
+    ...(maxFrontier === undefined ? {} : { maxFrontier }),
+    ...(patience === undefined ? {} : { patience }),
+    ...(expired === undefined ? {} : { expired }),
+  };
+}
