@@ -2,7 +2,7 @@ import { type CompiledModel, compileModel, type Ending, withTimeLimit } from '@s
 import { namedValues, operatorColumn, stepGraphOf } from '@synod/conformance/internal';
 import { findDeadEnd } from '@synod/liveness';
 import type { Label } from '@synod/spec';
-import { InputError } from '@synod/tla';
+import { EvaluationError, formatError, InputError } from '@synod/tla';
 import type { Job } from './job.js';
 import type { CheckModelOptions } from './options.js';
 import type { AlwaysPossibleResult } from './result.js';
@@ -23,8 +23,27 @@ export function prepareAlwaysPossible(
   job: Job,
   { name, without = [] }: NonNullable<CheckModelOptions['alwaysPossible']>,
 ): (outcome: Ending) => AlwaysPossibleResult {
-  const { modules, root, config } = job.source;
   const goal = { name, without };
+  const inTime = withTimeLimit({ deadline: job.deadline });
+  const model = inTime(() => compileForGoal(job, goal))?.value;
+  return ({ type }) => {
+    if (['limit', 'memory', 'cancelled', 'error'].includes(type)) return inconclusive(goal, incompleteReason);
+    try {
+      return (
+        (model && inTime(() => searchDeadEnds(job, model, goal))?.value) ?? inconclusive(goal, 'timed out')
+      );
+    } catch (error) {
+      // This search visits states beyond a violation, and an error there must not hide that violation.
+      if (error instanceof EvaluationError || (error instanceof InputError && type !== 'complete'))
+        return inconclusive(goal, formatError(error));
+      if (error instanceof RangeError) return inconclusive(goal, error.message);
+      throw error;
+    }
+  };
+}
+
+function compileForGoal(job: Job, { name, without }: Goal): CompiledModel {
+  const { modules, root, config } = job.source;
   const withoutChecks = { ...config, invariants: [], properties: [] };
   const model = compileModel({
     modules,
@@ -37,11 +56,7 @@ export function prepareAlwaysPossible(
   // Evaluating the goal on a minimal graph raises the same input errors as the full graph would.
   const sample = operatorColumn(model, stepGraphOf(model.engine, { limit: 0 }).states, name);
   for (const value of sample.texts) isSatisfied(job, name, value);
-  return ({ type }) => {
-    if (['limit', 'memory', 'cancelled', 'error'].includes(type)) return inconclusive(goal, incompleteReason);
-    const completed = withTimeLimit({ deadline: job.deadline })(() => searchDeadEnds(job, model, goal));
-    return completed?.value ?? inconclusive(goal, 'timed out');
-  };
+  return model;
 }
 
 function searchDeadEnds(job: Job, model: CompiledModel, goal: Goal): AlwaysPossibleResult {

@@ -1,10 +1,9 @@
-import { listChecks } from './checks.js';
-import { compile, type Request } from './job.js';
+import { availableParallelism } from 'node:os';
 import { loadModel, type ModelSource } from './load.js';
 import { type CheckModelOptions, type Host, validateOptions } from './options.js';
-import { type PhaseResults, runPhases } from './phases.js';
-import type { Check, CheckResult } from './result.js';
-import { compileTimeoutResult, toResult } from './verdict.js';
+import type { CheckResult } from './result.js';
+import { checkLoadedModel, type LoadedRun } from './run.js';
+import { withUnlistedChecks } from './verdict.js';
 
 /**
  * Model-checks a TLA+ specification against its cfg file, as `synod explore` does. It explores all reachable states, and checks
@@ -33,22 +32,14 @@ import { compileTimeoutResult, toResult } from './verdict.js';
  * `code`, and a `place` with the file, line and column where they are known.
  */
 export async function checkModel(spec: string | URL, options: CheckModelOptions = {}): Promise<CheckResult> {
-  return (await runCheck(spec, options, libraryHost)).result;
+  return withUnlistedChecks(await runCheck(spec, options, libraryHost));
 }
 
 const libraryHost: Host = { optionName: (option) => option, aroundSearch: (search) => search() };
 
-/** The result of a check, with the additional details that the command line prints. */
-export interface CheckRun {
-  readonly result: CheckResult;
+/** The result of a check, with the model that it loaded. */
+export interface CheckRun extends LoadedRun {
   readonly source: ModelSource;
-  /** The cfg file's checks that the options left enabled. */
-  readonly enabled: readonly Check[];
-  /** Undefined if the deadline passed during compilation. */
-  readonly search:
-    | (Pick<PhaseResults['search'], 'generated' | 'left' | 'uncounted'> &
-        Pick<PhaseResults, 'outcome'> & { readonly hasVariables: boolean })
-    | undefined;
 }
 
 /** The implementation of both `checkModel` and `synod explore`. */
@@ -61,15 +52,6 @@ export async function runCheck(
   validateOptions(options, host);
   const deadline = options.timeoutMs === undefined ? undefined : startTime + options.timeoutMs;
   const source = await loadModel(spec, options);
-  const request: Request = { source, options, host, startTime, deadline };
-  const job = compile(request);
-  if (job === undefined)
-    return { result: compileTimeoutResult(request), source, enabled: [], search: undefined };
-  const results = await runPhases(job);
-  const search = {
-    ...results.search,
-    outcome: results.outcome,
-    hasVariables: job.model.lowered.variables.length > 0,
-  };
-  return { result: await toResult(job, results), source, enabled: listChecks(job.config), search };
+  const processors = availableParallelism();
+  return { ...(await checkLoadedModel({ source, options, host, processors, startTime, deadline })), source };
 }

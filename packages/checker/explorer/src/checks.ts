@@ -1,113 +1,209 @@
-// Classifies every requested check as passed, violated or unchecked.
-import type { Config } from '@synod/tla';
+// Decides each check on the checklist from the evidence that the phases left.
+import {
+  type Checklist,
+  type Conclusion,
+  type Check as ListedCheck,
+  type Waiver,
+  waivers,
+} from '@synod/checklist/internal';
+import { checklistFor } from '@synod/compiler/internal';
 import { enabledConfig, type Job, type Request } from './job.js';
 import { noStatesReason, type PhaseResults } from './phases.js';
+import { explorePolicy } from './policy.js';
 import type { Check, IncompleteCheck, ResultDetails, Violation } from './result.js';
 
-type CheckStatuses = Pick<ResultDetails, 'passed' | 'unchecked'>;
-
-/** The checks that a cfg file requests, grouped by kind and in file order within each kind. */
-export function listChecks({
-  invariants,
-  properties,
-  postconditions = [],
-  checkDeadlock,
-}: Config): readonly Check[] {
-  return [
-    ...toChecks('invariant', invariants),
-    ...toChecks('property', properties),
-    ...toChecks('postcondition', postconditions),
-    ...toChecks('deadlock', checkDeadlock ? ['deadlock'] : []),
-  ];
+/** The conclusion of a run, and its checks in the form that `checkModel` returns. */
+export interface Decision extends Pick<ResultDetails, 'passed' | 'unchecked'> {
+  readonly conclusion: Conclusion;
 }
 
-function toChecks(kind: Check['kind'], names: readonly string[]): readonly Check[] {
-  return names.map((name) => ({ kind, name }));
+/** Without a waiver, an incomplete check makes the run inconclusive. */
+type Incomplete = Pick<IncompleteCheck, 'status' | 'reason'> & { readonly waiver?: Waiver };
+
+type Outcome =
+  | { readonly status: 'passed'; readonly examined: number }
+  | { readonly status: 'violated' }
+  | Incomplete;
+
+/** Every state can be expanded without an evaluation error or a failed `Assert`, whatever the cfg file lists. */
+const stateSpace: ListedCheck = { kind: 'search', name: 'the state space' };
+
+const violated: Outcome = { status: 'violated' };
+const undecided = (reason: string): Incomplete => ({ status: 'undecided', reason });
+const partial = (reason: string): Incomplete => ({ status: 'partial', reason });
+const notRun = undecided('the checker did not run it');
+
+/** Lists the checks of the model and those that the options add. */
+export function listChecks(
+  { source: { modules, config }, options: { until, alwaysPossible } }: Request,
+  assumptions: readonly { readonly name: string }[],
+): Checklist {
+  const checklist = checklistFor({ modules, config, assumptions }, explorePolicy);
+  if (alwaysPossible !== undefined) checklist.add({ kind: 'always-possible', name: alwaysPossible.name });
+  checklist.add(until === undefined ? stateSpace : { kind: 'reachability', name: until });
+  return checklist;
 }
 
-/** Classifies the checks after all phases have run. */
-export function classifyChecks(
+/** Decides the checks after all phases have run. */
+export function decideChecks(
+  checklist: Checklist,
   job: Job,
   results: PhaseResults,
   violation: Violation | undefined,
-): CheckStatuses {
-  const undecided = undecidedChecks(results);
-  const passed: Check[] = [];
-  const partial: IncompleteCheck[] = [];
-  for (const check of requestedChecks(job)) {
-    if (includes(undecided, check) || isViolated(check, violation, results)) continue;
-    const reason = partialReason(check, job, results);
-    if (reason === undefined) passed.push(check);
-    else partial.push({ ...check, status: 'partial', reason });
+): Decision {
+  // An assertion is not a check of its own, and `until` does not list the state space.
+  if (violation?.kind === 'assertion') {
+    checklist.add(stateSpace);
+    checklist.fail(stateSpace);
   }
-  return { passed, unchecked: [...partial, ...undecided, ...skippedChecks(job)] };
+  const isInterrupted = results.outcome.type === 'cancelled' && job.options.signal?.aborted === true;
+  return record(checklist, job, (check) => outcomeOf(check, job, results), isInterrupted);
 }
 
-/** Classifies the checks when the search never started. */
-export function classifyWithoutSearch(request: Request, reason: string): CheckStatuses {
-  const undecided = requestedChecks(request).map(
-    (check): IncompleteCheck => ({ ...check, status: 'undecided', reason }),
+/** Decides the checks when the search never started. */
+export function decideWithoutSearch(request: Request, reason: string): Decision {
+  return record(listChecks(request, []), request, () => undecided(reason), false);
+}
+
+const publicKinds: Readonly<Record<Check['kind'], true>> = {
+  invariant: true,
+  property: true,
+  postcondition: true,
+  deadlock: true,
+  'always-possible': true,
+};
+
+/** Whether `checkModel` lists this kind of check. Its callers may switch over the kinds, so there can be no new ones. */
+function isPublic(check: ListedCheck): check is Check {
+  return Object.hasOwn(publicKinds, check.kind);
+}
+
+function record(
+  checklist: Checklist,
+  request: Request,
+  decide: (check: ListedCheck) => Outcome,
+  isInterrupted: boolean,
+): Decision {
+  const incomplete: IncompleteCheck[] = [];
+  for (const check of checklist.pending()) {
+    const outcome = skipped(check, request) ?? decide(check);
+    if (outcome.status === 'passed') checklist.pass(check, outcome.examined);
+    else if (outcome.status === 'violated') checklist.fail(check);
+    else {
+      const { status, reason, waiver } = outcome;
+      if (waiver === undefined) checklist.leaveUndecided(check, reason);
+      else checklist.waive(check, waiver, reason);
+      if (isPublic(check)) incomplete.push({ ...check, status, reason });
+    }
+  }
+  const conclusion = checklist.conclude({ isInterrupted });
+  const unchecked = ['partial', 'undecided', 'skipped'].flatMap((status) =>
+    incomplete.filter((check) => check.status === status),
   );
-  return { passed: [], unchecked: [...undecided, ...skippedChecks(request)] };
+  return { conclusion, passed: conclusion.passed.filter(isPublic), unchecked };
 }
 
-function requestedChecks(request: Request): readonly Check[] {
-  const goal = request.options.alwaysPossible;
-  const checks = listChecks(enabledConfig(request));
-  return goal === undefined ? checks : [...checks, { kind: 'always-possible', name: goal.name }];
+/** The waiver of a check that an option disables. */
+function skipped({ kind }: ListedCheck, request: Request): Incomplete | undefined {
+  const { invariants, properties, postconditions = [], checkDeadlock } = enabledConfig(request);
+  const isEnabled: Partial<Record<ListedCheck['kind'], boolean>> = {
+    invariant: invariants.length > 0,
+    property: properties.length > 0,
+    postcondition: postconditions.length > 0,
+    deadlock: checkDeadlock,
+  };
+  if (isEnabled[kind] !== false) return undefined;
+  const option = request.host.optionName(request.options.until === undefined ? 'check' : 'until');
+  return { status: 'skipped', waiver: 'option', reason: `disabled by the ${option} option` };
 }
 
-function skippedChecks(request: Request): readonly IncompleteCheck[] {
-  const enabled = listChecks(enabledConfig(request));
-  const reason = `disabled by the ${request.options.until === undefined ? 'check' : 'until'} option`;
-  return listChecks(request.source.config)
-    .filter((check) => !includes(enabled, check))
-    .map((check) => ({ ...check, status: 'skipped', reason }));
+function outcomeOf({ kind, name }: ListedCheck, job: Job, results: PhaseResults): Outcome {
+  const { ending } = results.search;
+  const isNamed = (item: { readonly name: string }): boolean => item.name === name;
+  switch (kind) {
+    case 'assumption':
+      return assumptionOutcome(name, job, results);
+    case 'search':
+      return ['assumption', 'invariant', 'property', 'deadlock'].includes(ending.type)
+        ? violated
+        : inAllStates(job, results);
+    case 'invariant':
+      if (ending.type === 'invariant' && isNamed(ending)) return violated;
+      return job.model.engine.invariants.some(isNamed) ? inAllStates(job, results) : notRun;
+    case 'deadlock':
+      return ending.type === 'deadlock' ? violated : inAllStates(job, results);
+    case 'property':
+      return propertyOutcome(name, job, results);
+    case 'postcondition':
+      return phaseOutcome(results.postconditions.find(isNamed), inAllStates(job, results));
+    case 'always-possible':
+      // This check builds its own state graph, so it does not depend on how far the main search got.
+      return phaseOutcome(
+        results.alwaysPossible,
+        ending.type === 'assumption' ? inAllStates(job, results) : { status: 'passed', examined: 1 },
+      );
+    case 'reachability':
+      return goalOutcome(job, results);
+    default:
+      return notRun;
+  }
 }
 
-function undecidedChecks({
-  liveness,
-  postconditions,
-  alwaysPossible,
-}: PhaseResults): readonly IncompleteCheck[] {
-  return [
-    ...toUndecided('property', liveness?.undecided ?? []),
-    ...toUndecided('postcondition', postconditions),
-    ...toUndecided('always-possible', alwaysPossible === undefined ? [] : [alwaysPossible]),
-  ];
-}
-
-/** A result has a `reason` only if it is undecided. */
-function toUndecided(
-  kind: Check['kind'],
-  results: readonly { readonly name: string; readonly reason?: string }[],
-): readonly IncompleteCheck[] {
-  return results.flatMap(({ name, reason }) =>
-    reason === undefined ? [] : [{ kind, name, status: 'undecided', reason }],
-  );
-}
-
-function isViolated({ kind, name }: Check, violation: Violation | undefined, results: PhaseResults): boolean {
-  if (kind === 'always-possible') return results.alwaysPossible?.verdict === 'violated';
-  if (kind === 'deadlock') return violation?.kind === 'deadlock';
-  return violation?.name === name && kind === (violation.kind === 'liveness' ? 'property' : violation.kind);
-}
-
-/** The reason why a check that found no violation is nevertheless incomplete. Undefined if the check passed. */
-function partialReason({ kind, name }: Check, job: Job, results: PhaseResults): string | undefined {
-  const { search, liveness } = results;
-  if (search.ending.type === 'assumption') return 'an assumption is false';
-  // This check builds its own state graph, so it does not depend on how far the main search got.
-  if (kind === 'always-possible') return undefined;
+/** The outcome of a check that the search evaluated in each of its states, and that did not fail. */
+function inAllStates(job: Job, results: PhaseResults): Outcome {
+  const { ending, distinct, left = 0 } = results.search;
+  if (ending.type === 'assumption') return partial('an assumption is false');
   const noStates = noStatesReason(job, results);
-  if (noStates !== undefined) return noStates;
-  if (search.ending.type !== 'complete' || (search.left ?? 0) > 0) return 'not all states were explored';
-  const isTemporal = kind === 'property' && job.model.unchecked.some((property) => property.name === name);
-  return isTemporal && liveness?.violation !== undefined
-    ? 'the liveness check stopped at another violation'
-    : undefined;
+  if (noStates !== undefined)
+    return ending.type === 'walked' ? partial(noStates) : { ...partial(noStates), waiver: 'no-states' };
+  if (ending.type === 'walked') return { ...partial(waivers.simulation), waiver: 'simulation' };
+  if (ending.type !== 'complete') return partial('not all states were explored');
+  if (left > 0) return { ...partial(waivers.exit), waiver: 'exit' };
+  // A module without variables is evaluated once, without a state.
+  return { status: 'passed', examined: job.model.engine.variables.length === 0 ? 1 : distinct };
 }
 
-function includes(checks: readonly Check[], { kind, name }: Check): boolean {
-  return checks.some((check) => check.kind === kind && check.name === name);
+/** The search evaluates the assumptions in order, before it generates a state. */
+function assumptionOutcome(name: string, job: Job, { search: { ending, generated } }: PhaseResults): Outcome {
+  if (ending.type === 'cancelled' && generated === 0) return partial('not all states were explored');
+  const last =
+    ending.type === 'assumption' ? ending.name : ending.type === 'error' ? ending.assumption : undefined;
+  if (name === last) return ending.type === 'assumption' ? violated : undecided('it cannot be evaluated');
+  const names = (job.model.engine.assumptions ?? []).map((assumption) => assumption.name);
+  return last === undefined || names.lastIndexOf(name) < names.indexOf(last)
+    ? { status: 'passed', examined: 1 }
+    : undecided('an earlier assumption stopped the run');
+}
+
+/** The search checks the safety part of a property, and the liveness phase the rest. */
+function propertyOutcome(name: string, job: Job, results: PhaseResults): Outcome {
+  const { outcome, search, liveness } = results;
+  const isNamed = (item: { readonly name: string }): boolean => item.name === name;
+  if ((outcome.type === 'property' || outcome.type === 'liveness') && isNamed(outcome)) return violated;
+  if (!job.model.engine.properties.some(isNamed)) return notRun;
+  const open = liveness?.undecided.find(isNamed);
+  if (open !== undefined) return undecided(open.reason);
+  const safety = inAllStates(job, results);
+  if (safety.status !== 'passed' || !job.model.unchecked.some(isNamed)) return safety;
+  if ([...(search.judged ?? []), ...(liveness?.held ?? [])].includes(name)) return safety;
+  return outcome.type === 'liveness' ? partial('the liveness check stopped at another violation') : notRun;
+}
+
+/** The outcome of a check that has a phase of its own. */
+function phaseOutcome(
+  result: { readonly verdict: 'holds' | 'violated' | 'inconclusive'; readonly reason?: string } | undefined,
+  ifHolds: Outcome,
+): Outcome {
+  if (result?.verdict === 'holds') return ifHolds;
+  if (result?.verdict === 'violated') return violated;
+  return result?.reason === undefined ? notRun : undecided(result.reason);
+}
+
+/** No waiver applies to the goal of `until`: a search that misses it has refuted it, or has not decided it. */
+function goalOutcome(job: Job, results: PhaseResults): Outcome {
+  const { ending, left = 0 } = results.search;
+  if (ending.type === 'reached') return { status: 'passed', examined: ending.path.length };
+  if (ending.type === 'complete' && left === 0) return violated;
+  const outcome = inAllStates(job, results);
+  return 'reason' in outcome ? partial(outcome.reason) : notRun;
 }

@@ -7,18 +7,10 @@ import {
   evaluator,
   type PathState,
   type Property,
-  withTimeLimit,
 } from '@synod/compiler';
 import type { Label } from '@synod/spec';
-import {
-  EvaluationError,
-  formatError,
-  InputError,
-  key,
-  SynodError,
-  TlaFunction,
-  type TlaValue,
-} from '@synod/tla';
+import { EvaluationError, formatError, InputError, key, TlaFunction, type TlaValue } from '@synod/tla';
+import { type BestEffort, bestEffort } from './best-effort.js';
 import type { Job } from './job.js';
 import type { LivenessViolation } from './liveness/check.js';
 import { type PhaseResults, violatedPostcondition } from './phases.js';
@@ -26,35 +18,23 @@ import { toState } from './state.js';
 import type { Alias, FalseCondition, Loop, State, Trace, TraceStep } from './trace.js';
 import { findUnmatchedLine } from './unmatched-line.js';
 
-/** The minimum time allowed for explaining a trace, even if the deadline has passed. */
-const graceMs = 1000;
-
 /** A longer list of false conditions would obscure the relevant one. */
 const maxFalseConditions = 4;
 
 /**
- * The trace for a violation, a witness or an evaluation error. On a timeout, the trace has states but no action names or false conditions.
+ * The trace for a violation, a witness or an evaluation error. It always has its states. Action names, false conditions and
+ * aliases are left out if computing them fails or times out.
  */
 export function explainOutcome(job: Job, results: PhaseResults): Trace {
   const { outcome } = results;
-  const path = 'path' in outcome ? outcome.path : [];
-  const deadline =
-    job.deadline === undefined ? undefined : Math.max(job.deadline, performance.now() + graceMs);
-  return (
-    withTimeLimit({ deadline })(() => explain(job, results, path))?.value ?? {
-      steps: path.map((values) => ({ action: undefined, state: toState(job.model, values) })),
-      ...(outcome.type === 'liveness' ? { loop: loopOf(outcome, undefined) } : {}),
-      falseConditions: [],
-    }
-  );
+  const attempt = bestEffort(job.deadline);
+  const trace =
+    outcome.type === 'liveness' ? lassoTrace(job, outcome, attempt) : finiteTrace(job, results, attempt);
+  return { ...trace, steps: attempt(() => withAliases(job, trace.steps)) ?? trace.steps };
 }
 
-function explain(job: Job, results: PhaseResults, path: readonly PathState[]): Trace {
+function finiteTrace(job: Job, results: PhaseResults, attempt: BestEffort): Trace {
   const { outcome, search } = results;
-  if (outcome.type === 'liveness') {
-    const trace = lassoTrace(job, outcome);
-    return { ...trace, steps: withAliases(job, trace.steps) };
-  }
   const postcondition = violatedPostcondition(results);
   const { judged: queueProperties, left: unexpandedStates = 0 } = search;
   // A specification that reads a log reports an unmatched line by violating its postcondition, or a property that reads
@@ -64,23 +44,24 @@ function explain(job: Job, results: PhaseResults, path: readonly PathState[]): T
     postcondition === undefined
       ? 'name' in outcome && queueProperties?.includes(outcome.name) === true
       : unexpandedStates === 0;
-  const mismatch = mayHaveUnmatchedLine ? findUnmatchedLine(job, search) : undefined;
-  const steps = labelSteps(job, mismatch?.path ?? path);
-  const cause = mismatch ?? postcondition;
-  const falseConditions =
-    cause === undefined ? findFalseConditions(job, outcome, steps) : toFalseConditions(cause.conjuncts);
+  const mismatch = mayHaveUnmatchedLine ? attempt(() => findUnmatchedLine(job, search)) : undefined;
+  const steps = labelSteps(job, mismatch?.path ?? ('path' in outcome ? outcome.path : []), attempt);
+  const falseConditions = attempt(() => {
+    const conjuncts = mismatch?.conjuncts ?? postcondition?.explain?.();
+    return conjuncts === undefined ? findFalseConditions(job, outcome, steps) : toFalseConditions(conjuncts);
+  });
   return {
-    steps: withAliases(job, steps),
-    falseConditions,
+    steps,
+    falseConditions: falseConditions ?? [],
     ...(mismatch && { unmatched: mismatch.unmatched }),
   };
 }
 
 /** The trace of an infinite behaviour, including the action that closes its loop. */
-export function lassoTrace(job: Job, lasso: LivenessViolation): Trace {
+export function lassoTrace(job: Job, lasso: LivenessViolation, attempt: BestEffort): Trace {
   const { path, loopStart } = lasso;
   const closingState = loopStart === undefined ? [] : path.slice(loopStart, loopStart + 1);
-  const steps = labelSteps(job, [...path, ...closingState]);
+  const steps = labelSteps(job, [...path, ...closingState], attempt);
   return {
     steps: steps.slice(0, path.length),
     loop: loopOf(lasso, steps[path.length]?.action),
@@ -93,15 +74,19 @@ function loopOf({ path, loopStart, reasons }: LivenessViolation, action: string 
 }
 
 function labelSteps(
-  { source: { modules, root, config }, model }: Job,
+  { source: { modules, root }, config, model }: Job,
   path: readonly PathState[],
+  attempt: BestEffort,
 ): readonly TraceStep[] {
-  // The search runs without action labels because that is faster, so compile the model again with them.
-  const { engine } = compileModel({ modules, root, config, labels: true });
-  return path.map((values, index) => {
-    const previous = path[index - 1];
-    return { action: previous && findAction(engine, previous, values)?.key, state: toState(model, values) };
-  });
+  const actions: (string | undefined)[] = [undefined];
+  if (path.length > 1)
+    attempt(() => {
+      // The search runs without action labels because that is faster, so compile the model again with them.
+      const { engine } = compileModel({ modules, root, config, labels: true });
+      for (const [index, values] of path.slice(1).entries())
+        actions.push(findAction(engine, path[index] as PathState, values)?.key);
+    });
+  return path.map((values, index) => ({ action: actions[index], state: toState(model, values) }));
 }
 
 /** The first action that leads from one state to another. Evaluation errors in later actions are ignored. */
@@ -158,7 +143,7 @@ function recordFields(value: TlaValue): State | undefined {
   return isRecord ? (value as State) : undefined;
 }
 
-/** The conditions that are false at the end of a path. Empty if the interpreter cannot evaluate them. */
+/** The conditions that are false at the end of a path. */
 function findFalseConditions(
   { source: { modules, root, config }, model }: Job,
   outcome: PhaseResults['outcome'],
@@ -170,17 +155,12 @@ function findFalseConditions(
   }
   const [previous, last] = [steps.at(-2)?.state, steps.at(-1)?.state];
   if (last === undefined) return [];
-  try {
-    const spec = evaluator(modules, root, config.constants, config);
-    if (outcome.type === 'invariant') return toFalseConditions(falseConjuncts(spec, outcome.name, last));
-    if (outcome.type !== 'property') return [];
-    const property = model.lowered.properties.find(({ name }) => name === outcome.name);
-    if (property === undefined) return [];
-    return toFalseConditions(falsePropertyConjuncts(spec, property, outcome.part, previous, last));
-  } catch (error) {
-    if (error instanceof SynodError) return [];
-    throw error;
-  }
+  if (outcome.type !== 'invariant' && outcome.type !== 'property') return [];
+  const spec = evaluator(modules, root, config.constants, config);
+  if (outcome.type === 'invariant') return toFalseConditions(falseConjuncts(spec, outcome.name, last));
+  const property = model.lowered.properties.find(({ name }) => name === outcome.name);
+  if (property === undefined) return [];
+  return toFalseConditions(falsePropertyConjuncts(spec, property, outcome.part, previous, last));
 }
 
 /** Empty if the definition is TRUE. In that case `explainValue` returns the true conjuncts, which are discarded. */

@@ -1,18 +1,20 @@
 import {
   type CompiledModel,
   compileModel,
+  type Modules,
   rejectUnavailableStatistics,
   withTimeLimit,
 } from '@synod/compiler/explore';
 import { type Config, InputError } from '@synod/tla';
-import type { ModelSource } from './load.js';
 import type { CheckModelOptions, Host } from './options.js';
 
 /** A loaded model and the settings for checking it. */
 export interface Request {
-  readonly source: ModelSource;
+  readonly source: { readonly root: string; readonly modules: Modules; readonly config: Config };
   readonly options: CheckModelOptions;
   readonly host: Host;
+  /** The most threads to use, unless the `workers` option is set. */
+  readonly processors: number;
   /** `startTime` and `deadline` are `performance.now()` timestamps. */
   readonly startTime: number;
   readonly deadline: number | undefined;
@@ -48,15 +50,16 @@ export function symmetryName({ source, options }: Request): string | undefined {
  * @throws InputError if the model is invalid or unsupported, or `until` does not name a definition without parameters
  */
 export function compile(request: Request): Job | undefined {
-  const { source, options, host, deadline } = request;
+  return withTimeLimit({ deadline: request.deadline })(() => compileJob(request))?.value;
+}
+
+function compileJob(request: Request): Job {
+  const { source, options, host } = request;
   const { modules, root } = source;
   // `TLCGet("config")` reports the cfg file's own deadlock setting.
   const config = { ...enabledConfig(request), checkDeadlock: source.config.checkDeadlock };
   const constantsSymmetry = options.symmetry === true && config.symmetry === undefined;
-  const model = withTimeLimit({ deadline })(() =>
-    compileModel({ modules, root, config, constantsSymmetry, memo: options.memoize }),
-  )?.value;
-  if (model === undefined) return undefined;
+  const model = compileModel({ modules, root, config, constantsSymmetry, memo: options.memoize });
   rejectUnavailableStatistics(model.lowered, config);
   const { until } = options;
   if (until !== undefined && model.engine.operator(until)?.formals.length !== 0) {

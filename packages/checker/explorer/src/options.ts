@@ -1,6 +1,6 @@
-import { inspect } from 'node:util';
-import { unknownName } from '@synod/options';
+import type { OptionKinds, OptionRule } from '@synod/options/internal';
 import { InputError } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 
 /** The options of `checkModel`. Unknown options are rejected. */
 export interface CheckModelOptions {
@@ -94,6 +94,7 @@ export interface Progress {
 /** The options that error messages refer to. */
 export type OptionName =
   | 'alwaysPossible'
+  | 'check'
   | 'depthFirst'
   | 'maxStates'
   | 'simulate'
@@ -110,50 +111,37 @@ export interface Host {
   readonly aroundSearch: <T>(search: (onSigint?: () => void) => Promise<T>) => Promise<T>;
 }
 
-type Rule = readonly [expected: string, accepts: (value: unknown) => boolean];
+/** The shared kind `boolean` accepts null, which would silently select the default here. */
+const boolean: OptionRule = ['true or false', (value) => typeof value === 'boolean'];
 
-const isObject = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-const isPath = (value: unknown): boolean => typeof value === 'string' || value instanceof URL;
-
-const boolean: Rule = ['true or false', (value) => typeof value === 'boolean'];
-const count: Rule = ['a non-negative integer', (value) => Number.isSafeInteger(value) && Number(value) >= 0];
-const callback: Rule = ['a function', (value) => typeof value === 'function'];
-const object: Rule = ['an object', isObject];
-const definition: Rule = ['a string that names a definition', (value) => typeof value === 'string'];
-
-const rules: Readonly<Record<keyof CheckModelOptions, Rule>> = {
-  cfg: ['a path or a file URL', isPath],
-  libraries: ['an array of paths or file URLs', (value) => Array.isArray(value) && value.every(isPath)],
-  check: object,
-  maxStates: count,
+const kinds: OptionKinds<CheckModelOptions> = {
+  cfg: 'path',
+  libraries: 'paths',
+  check: 'object',
+  maxStates: 'count',
   timeoutMs: ['a positive number', (value) => typeof value === 'number' && value > 0],
-  signal: ['an AbortSignal', (value) => isObject(value) && 'aborted' in value],
-  workers: count,
+  signal: 'signal',
+  workers: 'count',
   depthFirst: boolean,
   memoize: boolean,
   symmetry: boolean,
   explainFairness: boolean,
-  alwaysPossible: object,
-  until: definition,
-  simulate: object,
-  onProgress: callback,
-  onPrint: callback,
+  alwaysPossible: 'object',
+  until: 'string',
+  simulate: 'object',
+  onProgress: 'function',
+  onPrint: 'function',
 };
 
 /** @throws InputError `unknown-option` for an unknown option, `options` for an invalid value or combination */
 export function validateOptions(options: CheckModelOptions, { optionName }: Host): void {
-  if (!isObject(options)) rejectOptions(`the options must be an object, got ${inspect(options)}`);
-  validateFields(options, rules);
+  // JavaScript callers may pass null, which the shared validator accepts.
+  if ((options as unknown) === null) rejectOptions('the options must be an object, got null');
+  checkOptions(options, kinds, 'checkModel');
   const { check, alwaysPossible, simulate, until, maxStates, workers } = options;
-  validateFields(check, { invariants: boolean, properties: boolean }, 'check');
-  validateFields(simulate, { walks: count, depth: count, seed: count }, 'simulate');
-  const without: Rule = [
-    'an array of action names',
-    (value) => Array.isArray(value) && value.every((name) => typeof name === 'string'),
-  ];
-  validateFields(alwaysPossible, { name: definition, without }, 'alwaysPossible');
+  checkOptions(check, { invariants: boolean, properties: boolean }, 'the option check');
+  checkOptions(simulate, { walks: 'count', depth: 'count', seed: 'count' }, 'the option simulate');
+  checkOptions(alwaysPossible, { name: 'string', without: 'strings' }, 'the option alwaysPossible');
   const [simulation, walks, depth] = [
     optionName('simulate'),
     optionName('simulate.walks'),
@@ -161,7 +149,7 @@ export function validateOptions(options: CheckModelOptions, { optionName }: Host
   ];
   if (alwaysPossible !== undefined) {
     const option = optionName('alwaysPossible');
-    if (!definition[1](alwaysPossible.name)) rejectOptions('alwaysPossible.name is required');
+    if (typeof alwaysPossible.name !== 'string') rejectOptions('alwaysPossible.name is required');
     if (simulate !== undefined)
       rejectOptions(`${option} requires an exhaustive search and cannot be combined with ${simulation}`);
     if (until !== undefined)
@@ -183,21 +171,6 @@ export function validateOptions(options: CheckModelOptions, { optionName }: Host
     if ((workers ?? 1) > 1) rejectOptions(`${option} is single-threaded: remove ${optionName('workers')}`);
   }
   if (workers === 0) rejectOptions(`${optionName('workers')} must be at least 1.`);
-}
-
-function validateFields<Fields extends object>(
-  fields: Fields | undefined,
-  known: Readonly<Record<keyof Fields, Rule>>,
-  parent?: string,
-): void {
-  const unknown = unknownName(fields, known, parent === undefined ? 'checkModel' : `the option ${parent}`);
-  if (unknown !== undefined) throw new InputError('unknown-option', unknown);
-  for (const [name, value] of Object.entries(fields ?? {})) {
-    if (value === undefined) continue;
-    const [expected, accepts] = known[name as keyof Fields];
-    const path = parent === undefined ? name : `${parent}.${name}`;
-    if (!accepts(value)) rejectOptions(`${path} must be ${expected}, got ${inspect(value, { depth: 0 })}`);
-  }
 }
 
 /** @throws InputError `options` */

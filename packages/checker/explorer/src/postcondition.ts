@@ -9,8 +9,8 @@ export interface PostconditionResult {
   readonly verdict: 'holds' | 'violated' | 'inconclusive';
   /** Why the verdict is inconclusive. */
   readonly reason?: string;
-  /** The false conjuncts, if it is violated. */
-  readonly conjuncts: readonly Conjunct[];
+  /** If it is violated, finds the false conjuncts. */
+  readonly explain?: () => readonly Conjunct[];
 }
 
 /**
@@ -35,30 +35,34 @@ export function checkPostconditions(
     registers,
     seconds: durationMs / 1000,
   };
-  const completed = withTimeLimit({ deadline: job.deadline })(() => evaluateAll(job, names, run));
-  return completed?.value ?? names.map((name) => inconclusive(name, 'timed out'));
+  const results: PostconditionResult[] = [];
+  withTimeLimit({ deadline: job.deadline })(() => evaluateAll(job, names, run, results));
+  return names.map((name, index) => results[index] ?? inconclusive(name, 'timed out'));
 }
 
+/** Appends to `results`, so that a timeout keeps those that are already decided. */
 function evaluateAll(
   { source: { modules, root, config }, options }: Job,
   names: readonly string[],
   run: Omit<FinishedRun, 'print'>,
-): readonly PostconditionResult[] {
+  results: PostconditionResult[],
+): void {
   let violatedName: string | undefined;
   // Explaining a false postcondition evaluates it again, which must not repeat its output.
   const print = (line: string): void => {
     if (violatedName === undefined) options.onPrint?.(line);
   };
   const spec = evaluator(modules, root, config.constants, config, { ...run, print });
-  return names.map((name) => {
+  const check = (name: string): PostconditionResult => {
     if (violatedName !== undefined)
       return inconclusive(name, `the earlier postcondition ${violatedName} is violated`);
     const value = evaluate(spec, name);
     if (typeof value !== 'boolean') return inconclusive(name, value);
-    if (value) return { name, verdict: 'holds', conjuncts: [] };
+    if (value) return { name, verdict: 'holds' };
     violatedName = name;
-    return { name, verdict: 'violated', conjuncts: spec.explainValue(name, undefined).conjuncts };
-  });
+    return { name, verdict: 'violated', explain: () => spec.explainValue(name, undefined).conjuncts };
+  };
+  for (const name of names) results.push(check(name));
 }
 
 /** Returns the truth value, or the reason why there is none. */
@@ -73,5 +77,5 @@ function evaluate(spec: Evaluator, name: string): boolean | string {
 }
 
 function inconclusive(name: string, reason: string): PostconditionResult {
-  return { name, verdict: 'inconclusive', reason, conjuncts: [] };
+  return { name, verdict: 'inconclusive', reason };
 }

@@ -43,7 +43,7 @@ export interface InconclusiveResult extends ResultDetails {
  * - `error`: an expression could not be evaluated, such as a function applied outside its domain.
  * - `aborted`, `timeout`, `max-states`, `memory`: the signal, `timeoutMs`, `maxStates` or a lack of memory stopped the search.
  * - `undecided`: the search ended, but a temporal property, a postcondition or `alwaysPossible` could not be decided, for example
- *   because a limit or the signal stopped that later phase.
+ *   because a limit or the signal stopped that later phase. It is also the reason if a PlusCal translation is out of date.
  * - `no-initial-state`: the model has no states, so nothing was checked. The initial predicate is unsatisfiable, `CONSTRAINT` excludes
  *   every initial state, or a check that needs states was requested for a module without variables.
  * - `simulated`: random walks found no violation.
@@ -102,7 +102,7 @@ export interface ResultDetails {
   readonly passed: readonly Check[];
   /** The checks that were not run, or not completed. */
   readonly unchecked: readonly IncompleteCheck[];
-  /** Likely mistakes in the specification or the cfg file, and caveats about the result. They do not affect the verdict. */
+  /** Likely mistakes in the specification or the cfg file, and caveats about the result, such as a PlusCal translation that was not checked. */
   readonly warnings: readonly string[];
   /** The cfg sections that have no effect here, such as `_PERIODIC`. */
   readonly ignored: readonly string[];

@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import {
   type CheckOptions,
   type CompiledModel,
@@ -6,7 +5,6 @@ import {
   type EngineExploreOptions,
   exploreEngine,
   simulateEngine,
-  type ThreadOptions,
 } from '@synod/compiler/explore';
 import type { Job } from './job.js';
 import type { AtomCache } from './liveness/atoms.js';
@@ -53,7 +51,7 @@ async function explore(job: Job, stop: StopConditions): Promise<Search> {
     depthFirst,
     steps: recordsGraph,
     onPartialGraph: partialChecker?.onPartialGraph,
-    threads: threadOptions(job),
+    ...threadOptions(job),
     onProgress: ({ distinct, depth, queue }) => onProgress?.({ states: distinct, depth, queued: queue }),
   });
   // `judged` lists the temporal properties that the search has already decided.
@@ -130,10 +128,16 @@ function engineChecks({ config, options }: Job): CheckOptions {
  * Explicitly requested workers are spawned immediately, without blocking the search. By default, workers are spawned only if the search
  * turns out to be long.
  */
-function threadOptions({ model, options: { workers } }: Job): ThreadOptions {
-  const threads = model.threads(Math.min(workers ?? availableParallelism(), maxWorkers));
+function threadOptions({
+  model,
+  processors,
+  options: { workers },
+}: Job): Pick<EngineExploreOptions, 'threads'> {
+  const count = Math.min(workers ?? processors, maxWorkers);
+  if (count === 1) return {};
+  const threads = model.threads(count);
   // `worth` is the number of states at which the workers start.
-  return workers === undefined ? threads : { ...threads, worth: 1 };
+  return { threads: workers === undefined ? threads : { ...threads, worth: 1 } };
 }
 
 /** Whether some property cannot be decided from single states and steps. */

@@ -1,23 +1,40 @@
 // Derives the verdict and the result of a check from the results of its phases.
+import {
+  type Checklist,
+  type Conclusion,
+  describeCheck,
+  type Unchecked,
+  uncheckedLines,
+} from '@synod/checklist/internal';
 import { formatError, thousands } from '@synod/tla';
-import { classifyChecks, classifyWithoutSearch } from './checks.js';
+import { bestEffort } from './best-effort.js';
+import { type Decision, decideChecks, decideWithoutSearch } from './checks.js';
 import { type Job, type Request, symmetryName } from './job.js';
 import { noStatesReason, type PhaseResults, violatedPostcondition } from './phases.js';
-import type {
-  CheckResult,
-  IncompleteCheck,
-  InconclusiveReason,
-  ResultDetails,
-  UnfairLoop,
-  Violation,
-} from './result.js';
+import type { CheckResult, InconclusiveReason, ResultDetails, UnfairLoop, Violation } from './result.js';
 import type { Trace } from './trace.js';
 
-/** Builds the result, including its traces. */
-export async function toResult(job: Job, results: PhaseResults): Promise<CheckResult> {
-  const { outcome, search } = results;
+/** The conclusion of a check, and the result that presents it. */
+interface Concluded {
+  readonly conclusion: Conclusion;
+  readonly result: CheckResult;
+}
+
+/** Concludes the checklist and builds the result, including its traces. */
+export async function toResult(checklist: Checklist, job: Job, results: PhaseResults): Promise<Concluded> {
   const violation = violationOf(job, results);
-  const details = await detailsOf(job, results, violation);
+  const decision = decideChecks(checklist, job, results, violation);
+  return { conclusion: decision.conclusion, result: await resultOf(job, results, decision, violation) };
+}
+
+async function resultOf(
+  job: Job,
+  results: PhaseResults,
+  decision: Decision,
+  violation: Violation | undefined,
+): Promise<CheckResult> {
+  const { outcome, search } = results;
+  const details = await detailsOf(job, results, decision, violation);
   const withModelName = (text: string): string => `${details.model}: ${text}`;
   if (violation !== undefined) {
     const counterexample = await counterexampleOf(job, results, violation);
@@ -29,7 +46,11 @@ export async function toResult(job: Job, results: PhaseResults): Promise<CheckRe
       ...details,
     };
   }
-  if (outcome.type === 'reached') {
+  if (holds(job, decision.conclusion)) {
+    if (outcome.type !== 'reached') {
+      const message = withModelName(`no violation in ${thousands(search.distinct)} states`);
+      return { verdict: 'holds', message, ...details };
+    }
     const witness = await traceOf(job, results);
     return { verdict: 'holds', message: withModelName(`${outcome.name} is reachable`), witness, ...details };
   }
@@ -45,39 +66,49 @@ export async function toResult(job: Job, results: PhaseResults): Promise<CheckRe
       ...details,
     };
   }
-  const reason = inconclusiveReason(job, results, details.unchecked);
-  if (reason !== undefined)
-    return {
-      verdict: 'inconclusive',
-      reason,
-      message: withModelName(inconclusiveMessage(reason, details.unchecked, noStatesReason(job, results))),
-      ...details,
-    };
-  return {
-    verdict: 'holds',
-    message: withModelName(`no violation in ${thousands(search.distinct)} states`),
-    ...details,
-  };
+  const reason = inconclusiveReason(job, results, decision);
+  const message = withModelName(
+    inconclusiveMessage(reason, decision.conclusion, noStatesReason(job, results)),
+  );
+  return { verdict: 'inconclusive', reason, message, ...details };
+}
+
+/** The library is stricter than the command: it accepts only the waivers that leave every state checked as requested. */
+function holds({ options }: Job, { verdict, unchecked }: Conclusion): boolean {
+  const isAccepted = ({ waiver }: Unchecked): boolean =>
+    waiver === 'no-translator' ||
+    waiver === 'not-applied' ||
+    (waiver === 'option' && options.until !== undefined);
+  return verdict === 'passed' && unchecked.every(isAccepted);
+}
+
+/** Reports a PlusCal translation that was not checked, for which `unchecked` has no kind, in `warnings` and `message`. */
+export function withUnlistedChecks({ result, conclusion }: Concluded): CheckResult {
+  const lines = uncheckedLines(conclusion.unchecked.filter(({ kind }) => kind === 'translation'));
+  const message = [result.message, ...(result.verdict === 'holds' ? lines : [])].join('; ');
+  return { ...result, message, warnings: [...result.warnings, ...lines] };
 }
 
 /** The result when the deadline passed before the search could start. */
-export function compileTimeoutResult(request: Request): CheckResult {
+export function compileTimeoutResult(request: Request): Concluded {
   const { root } = request.source;
   const cause = 'timed out while compiling the model';
   const durationMs = performance.now() - request.startTime;
-  return {
+  const { conclusion, ...checks } = decideWithoutSearch(request, cause);
+  const result: CheckResult = {
     verdict: 'inconclusive',
     reason: 'timeout',
     message: `${root}: ${cause}`,
     model: root,
     stats: { states: 0, generated: 0, depth: 0, walks: undefined, workers: 1, stateBytes: 0, durationMs },
-    ...classifyWithoutSearch(request, cause),
+    ...checks,
     warnings: [],
     ignored: [],
     symmetry: symmetryName(request),
     alwaysPossible: undefined,
     unfairLoops: [],
   };
+  return { conclusion, result };
 }
 
 function violationOf(job: Job, results: PhaseResults): Violation | undefined {
@@ -118,26 +149,29 @@ function violationOf(job: Job, results: PhaseResults): Violation | undefined {
 
 type StopReason = Exclude<InconclusiveReason, 'error'>;
 
-/** Why a check that found no violation or error is inconclusive. Undefined only if the check was complete. */
+/** Names the reason why a check that found no violation or error does not hold. */
 function inconclusiveReason(
   job: Job,
   results: PhaseResults,
-  unchecked: readonly IncompleteCheck[],
-): StopReason | undefined {
+  { conclusion, unchecked }: Decision,
+): StopReason {
   const { outcome, search } = results;
   if (outcome.type === 'cancelled') return job.options.signal?.aborted === true ? 'aborted' : 'timeout';
   if (outcome.type === 'limit') return 'max-states';
   if (outcome.type === 'memory') return 'memory';
-  if (unchecked.some(({ status }) => status === 'undecided')) return 'undecided';
+  // These checks are open for a reason of their own, and not merely because the search was incomplete.
+  const translations = conclusion.unchecked.filter(({ kind }) => kind === 'translation');
+  if ([...translations, ...unchecked].some(({ status }) => status === 'undecided')) return 'undecided';
   if (noStatesReason(job, results) !== undefined) return 'no-initial-state';
   if (outcome.type === 'walked') return 'simulated';
   if ((search.left ?? 0) > 0) return 'exit';
-  return unchecked.length > 0 ? 'skipped' : undefined;
+  return conclusion.verdict === 'passed' ? 'skipped' : 'undecided';
 }
 
 async function detailsOf(
   job: Job,
   results: PhaseResults,
+  { passed, unchecked }: Decision,
   violation: Violation | undefined,
 ): Promise<Omit<ResultDetails, 'message'>> {
   const { search, alwaysPossible, durationMs } = results;
@@ -153,7 +187,8 @@ async function detailsOf(
       stateBytes: search.bytes,
       durationMs,
     },
-    ...classifyChecks(job, results, violation),
+    passed,
+    unchecked,
     warnings: warningsOf(job, results, violation),
     ignored: model.ignored,
     symmetry: symmetryName(job),
@@ -207,9 +242,10 @@ async function traceOf(job: Job, results: PhaseResults): Promise<Trace> {
 async function unfairLoopsOf(job: Job, { liveness }: PhaseResults): Promise<readonly UnfairLoop[]> {
   if (liveness === undefined || liveness.unfairLassos.length === 0) return [];
   const { lassoTrace } = await import('./counterexample.js');
+  const attempt = bestEffort(job.deadline);
   return liveness.unfairLassos.map(({ lasso, excludedBy, alsoNeeded }) => ({
     name: lasso.name,
-    trace: lassoTrace(job, lasso),
+    trace: lassoTrace(job, lasso, attempt),
     excludedBy,
     alsoNeeded,
   }));
@@ -241,13 +277,13 @@ function violationMessage(job: Job, violation: Violation): string {
 
 function inconclusiveMessage(
   reason: StopReason,
-  unchecked: readonly IncompleteCheck[],
+  { unchecked }: Conclusion,
   noStates: string | undefined,
 ): string {
-  const list = (status: IncompleteCheck['status']): string =>
+  const list = (status: Unchecked['status']): string =>
     unchecked
       .filter((check) => check.status === status)
-      .map((check) => `${check.name} (${check.reason})`)
+      .map((check) => `${describeCheck(check)} (${check.reason})`)
       .join(', ');
   return {
     aborted: 'the search was aborted',
@@ -258,6 +294,6 @@ function inconclusiveMessage(
     'no-initial-state': `${noStates}, so nothing was checked`,
     simulated: 'random simulation found no violation, but it is not exhaustive',
     exit: 'TLCSet("exit", TRUE) stopped the search before all states were explored',
-    skipped: `did not check ${list('skipped')}`,
+    skipped: `did not check ${list('waived')}`,
   }[reason];
 }

@@ -13,6 +13,7 @@ export type CheckKind =
   // Added by a front end for its own job.
   | 'search'
   | 'always-possible'
+  | 'reachability'
   | 'trace'
   | 'transitions'
   | 'threshold'

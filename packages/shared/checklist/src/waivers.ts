@@ -8,6 +8,9 @@ export const waivers = {
   'no-module': 'requires the TLA+ module and its cfg file (--spec, --cfg)',
   'left-to-tlc': 'only TLC can evaluate this, and it did when it exported the graph',
   'not-applied': 'has no effect here',
+  simulation: 'random walks are not exhaustive',
+  exit: 'TLCSet("exit", TRUE) left states unexplored',
+  'no-states': 'the model has no states',
   'no-translator': 'the PlusCal algorithm was not compared with its translation',
 } as const;
 

@@ -68,10 +68,11 @@ describe('synod explore', () => {
 
 Lift: violation found
   states   7 distinct, 10 generated, depth 4
-  checked  invariants NotHigh; deadlock
+  checked  invariants NotHigh
   time …
   engine …
   memory …
+not checked: deadlock: not all states were explored
 `);
   });
 
@@ -198,8 +199,9 @@ Lift: violation found
     });
     while (process.listenerCount('SIGINT') === before) await setImmediate();
     process.emit('SIGINT');
-    expect(await ended).toBe(130);
+    expect(await ended).toMatchObject({ verdict: 'inconclusive', isInterrupted: true });
     expect(JSON.parse(print.mock.lastCall?.[0] as string)).toMatchObject({
+      exitCode: 130,
       outcome: 'cancelled',
       says: 'MCPaxosLarge: inconclusive: interrupted',
     });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { vi } from 'vitest';
 import type { ExploreFlags } from '../../src/checker/explore/flags.js';
 import { exploreCommand } from '../../src/checker/explore/handler.js';
+import { exitCodeOf } from '../../src/terminal/conclusion.js';
 import type { Run } from '../synod.js';
 
 /** Runs `synod explore` in this process on a module with the variable x and the given definitions. */
@@ -23,12 +24,12 @@ export async function explore(
   const error = vi.spyOn(console, 'error').mockImplementation((line: string) => void errors.push(line));
   try {
     const check = { invariants: true, refinement: true };
-    const status = await exploreCommand(() => Promise.reject(new Error('no project')), file, {
+    const conclusion = await exploreCommand(() => Promise.reject(new Error('no project')), file, {
       check,
       color: false,
       ...options,
     });
-    return { status, stdout: out.join('\n'), stderr: errors.join('\n') };
+    return { status: exitCodeOf(conclusion), stdout: out.join('\n'), stderr: errors.join('\n') };
   } finally {
     log.mockRestore();
     error.mockRestore();

@@ -86,7 +86,7 @@ describe('synod explore --simulate', () => {
       outcome: 'walked',
       says: 'M: no violation found on random walks; the search was not exhaustive',
       checked: { invariants: [], properties: [] },
-      unchecked: [],
+      unchecked: ['Low', 'Live', 'the state space'].map((name) => ({ name, waiver: 'simulation' })),
       walks: { walks: 1000, states: 4000, seed: 0 },
     });
   });

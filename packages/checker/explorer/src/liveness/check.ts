@@ -9,6 +9,7 @@ import {
 } from '@synod/compiler/explore';
 import { evaluateOnLasso, type GraphAtoms, type Lasso, temporalChecker } from '@synod/liveness';
 import { EvaluationError, formatError, InputError } from '@synod/tla';
+import { bestEffort } from '../best-effort.js';
 import type { Job } from '../job.js';
 import { AtomCache, bindAtoms } from './atoms.js';
 import { explainViolation } from './explain.js';
@@ -35,6 +36,8 @@ interface UnfairLasso {
 /** The result of checking all temporal properties. */
 export interface LivenessResult {
   readonly violation: LivenessViolation | undefined;
+  /** The properties that hold on the graph that was checked. That is evidence only if the graph is complete. */
+  readonly held: readonly string[];
   readonly undecided: readonly { readonly name: string; readonly reason: string }[];
   /** With `explainFairness`: one for each property that holds only because of fairness. */
   readonly unfairLassos: readonly UnfairLasso[];
@@ -56,6 +59,7 @@ export function checkTemporalProperties(
   const properties = unchecked.filter(({ name }) => !alreadyDecided.includes(name));
   const undecided = (reason: string): LivenessResult => ({
     violation: undefined,
+    held: [],
     undecided: properties.map(({ name }) => ({ name, reason })),
     unfairLassos: [],
     isConstrained: false,
@@ -63,16 +67,27 @@ export function checkTemporalProperties(
   if (properties.length === 0 || outcome.type !== 'complete' || unexplored !== undefined)
     return undecided('not all states were explored');
   const reduction = engine.view !== undefined ? 'VIEW' : engine.representative ? 'SYMMETRY' : undefined;
+  if (graph === undefined && performance.now() >= (deadline ?? Number.POSITIVE_INFINITY))
+    return undecided('timed out');
   if (graph === undefined && reduction !== undefined)
     return undecided(
       `${reduction} merges states, so a cycle in the reduced graph may not be a behaviour, and the unreduced state space is too large`,
     );
   if (graph === undefined) return undecided('the transitions were not stored');
+  let known: LivenessResult | undefined;
+  const onResult = (result: LivenessResult): void => {
+    known = result;
+  };
   try {
-    const completed = withTimeLimit({ deadline })(() =>
-      checkGraph(graph, { skip: alreadyDecided, explainFairness: options.explainFairness, atomCache }),
+    withTimeLimit({ deadline })(() =>
+      checkGraph(graph, {
+        skip: alreadyDecided,
+        explainFairness: options.explainFairness,
+        atomCache,
+        onResult,
+      }),
     );
-    return completed?.value ?? undecided('timed out');
+    return known ?? undecided('timed out');
   } catch (error) {
     if (isModelError(error)) return undecided(formatError(error));
     throw error;
@@ -96,11 +111,15 @@ export function walkChecker({ unchecked }: CompiledModel, depthOption: string): 
   let violation: LivenessViolation | undefined;
   let reason: string | undefined =
     `no walk contains a fair loop or a state in which stuttering forever is fair; try a larger ${depthOption}`;
+  const onResult = (result: LivenessResult): void => {
+    ({ violation } = result);
+    if (violation !== undefined) reason = undefined;
+  };
   return {
     onWalks(graph) {
       try {
-        ({ violation } = checkGraph(graph));
-        if (reason !== undefined && (violation !== undefined || hasFairLasso(graph))) reason = undefined;
+        checkGraph(graph, { onResult });
+        if (reason !== undefined && hasFairLasso(graph)) reason = undefined;
         return violation === undefined;
       } catch (error) {
         if (!isModelError(error)) throw error;
@@ -110,6 +129,7 @@ export function walkChecker({ unchecked }: CompiledModel, depthOption: string): 
     },
     result: () => ({
       violation,
+      held: [],
       undecided: unchecked.flatMap(({ name }) => (reason === undefined ? [] : [{ name, reason }])),
       unfairLassos: [],
       isConstrained: false,
@@ -130,6 +150,9 @@ export interface PartialGraphChecker {
 export function partialGraphChecker(): PartialGraphChecker {
   let violatedResult: LivenessResult | undefined;
   let atomCache: AtomCache | undefined;
+  const onResult = (result: LivenessResult): void => {
+    if (result.violation !== undefined) violatedResult = result;
+  };
   return {
     get atomCache() {
       return atomCache;
@@ -137,8 +160,7 @@ export function partialGraphChecker(): PartialGraphChecker {
     onPartialGraph(graph) {
       atomCache ??= new AtomCache();
       try {
-        const result = checkGraph(graph, { atomCache });
-        if (result.violation !== undefined) violatedResult = result;
+        checkGraph(graph, { atomCache, onResult });
       } catch (error) {
         // The check of the complete graph reports the error.
         if (!isModelError(error)) throw error;
@@ -176,12 +198,14 @@ interface GraphCheckOptions {
   readonly skip?: readonly string[];
   readonly explainFairness?: boolean | undefined;
   readonly atomCache?: AtomCache | undefined;
+  /** Receives the verdict as soon as it is known, and again with each explanation, so that a timeout loses only those. */
+  readonly onResult: (result: LivenessResult) => void;
 }
 
 function checkGraph(
   graph: ExploredGraph,
-  { skip = [], explainFairness = false, atomCache }: GraphCheckOptions = {},
-): LivenessResult {
+  { skip = [], explainFairness = false, atomCache, onResult }: GraphCheckOptions,
+): void {
   const formulas = graph.engine.behaviour?.();
   if (formulas === undefined)
     throw new InputError('liveness', 'this engine does not support temporal formulas');
@@ -189,37 +213,52 @@ function checkGraph(
   const atoms = atomCache?.bind(formulas.atoms, graph) ?? bindAtoms(formulas.atoms, graph);
   const temporal: TemporalGraph = { graph, atoms, fairness, check: temporalChecker(graph, atoms) };
   const isConstrained = graph.offsets.subarray(1).some((_, state) => graph.isCut(state));
-  const unfairLassos: UnfairLasso[] = [];
-  for (const property of properties) {
-    if (skip.includes(property.name)) continue;
+  const [held, unfairLassos]: [string[], UnfairLasso[]] = [[], []];
+  const result = { violation: undefined, held, undecided: [], unfairLassos, isConstrained };
+  const attempt = bestEffort(undefined);
+  const open = properties.filter(({ name }) => !skip.includes(name));
+  const explainHeld = (): void => {
+    if (!explainFairness) return;
+    for (const property of open.slice(0, held.length)) {
+      const lasso = attempt(() => findUnfairLasso(temporal, property));
+      if (lasso !== undefined) unfairLassos.push(lasso);
+    }
+  };
+  for (const property of open) {
     const verdict = temporal.check({ given: fairness, property: property.formula });
-    if (!verdict.holds)
-      return {
-        violation: toViolation(temporal, property, verdict.lasso),
-        undecided: [],
-        unfairLassos,
-        isConstrained,
-      };
-    const unfairLasso = explainFairness ? findUnfairLasso(temporal, property) : undefined;
-    if (unfairLasso !== undefined) unfairLassos.push(unfairLasso);
+    if (verdict.holds) {
+      held.push(property.name);
+      continue;
+    }
+    const violation = toViolation(temporal, property, verdict.lasso);
+    onResult({ ...result, violation });
+    attempt(() =>
+      onResult({
+        ...result,
+        violation: { ...violation, reasons: reasonsFor(temporal, property, verdict.lasso) },
+      }),
+    );
+    explainHeld();
+    return;
   }
   for (const condition of fairness) probeFairness(temporal, condition);
-  return { violation: undefined, undecided: [], unfairLassos, isConstrained };
+  onResult(result);
+  explainHeld();
 }
 
-function toViolation(
-  { graph, atoms }: TemporalGraph,
-  { name, formula }: Property,
-  lasso: Lasso,
-): LivenessViolation {
+function reasonsFor({ graph, atoms }: TemporalGraph, { formula }: Property, lasso: Lasso): readonly string[] {
+  return explainViolation(formula, evaluateOnLasso(graph, atoms, lasso), lasso.prefix.length);
+}
+
+/** The behaviour of a lasso, without its `reasons`. */
+function toViolation({ graph }: TemporalGraph, { name }: Property, lasso: Lasso): LivenessViolation {
   const { start, prefix, cycle } = lasso;
   const states = [start, ...[...prefix, ...cycle].map((step) => graph.targets[step] as number)];
   const stutters = cycle.length === 0;
   // The last step of a cycle returns to a state that is already on the path.
   if (!stutters) states.pop();
-  const reasons = explainViolation(formula, evaluateOnLasso(graph, atoms, lasso), prefix.length);
   const path = states.map((state) => graph.engine.decode(graph.words(state), graph.at(state)));
-  return { type: 'liveness', name, path, loopStart: stutters ? undefined : prefix.length, reasons };
+  return { type: 'liveness', name, path, loopStart: stutters ? undefined : prefix.length, reasons: [] };
 }
 
 const maxProbedStates = 1000;
@@ -261,7 +300,7 @@ function findUnfairLasso(temporal: TemporalGraph, property: Property): UnfairLas
   if (lasso === undefined) return undefined;
   const valuesOnLasso = evaluateOnLasso(graph, atoms, lasso);
   return {
-    lasso: toViolation(temporal, property, lasso),
+    lasso: { ...toViolation(temporal, property, lasso), reasons: reasonsFor(temporal, property, lasso) },
     excludedBy: sourceTexts(fairness.filter((condition) => valuesOnLasso(condition)[0] === false)),
     alsoNeeded: sourceTexts(necessary.slice(1).map(({ dropped }) => dropped)),
   };

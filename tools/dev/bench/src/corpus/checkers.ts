@@ -123,6 +123,6 @@ export function parseSynodResult({ code, seconds, stdout, stderr }: Run, { timeo
   const { distinct, generated, depth } = json;
   const counts = outcome === 'complete' ? { distinct, generated, depth } : {};
   if (code === 0) return { seconds, verdict: 'holds', ...counts };
-  const [first] = unchecked ?? [];
+  const [first] = outcome === 'complete' ? (unchecked ?? []) : [];
   return { seconds, reason: first ? `${first.name} was not checked: ${first.why}` : `${says}`, ...counts };
 }

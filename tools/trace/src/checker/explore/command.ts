@@ -1,8 +1,8 @@
 import { InvalidArgumentError } from 'commander';
-import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCheckingCommand } from '../../terminal/define-command.js';
 import type { ExploreFlags } from './flags.js';
 
-export const addExplore: CommandDefinition = defineCommand(
+export const addExplore: CommandDefinition = defineCheckingCommand(
   `
 Model-check a TLA+ specification: explore all reachable states, and check the invariants and properties listed in its cfg file. Exit codes: 0 no violation, 1 violation found (a counterexample is printed, by default the shortest), 2 inconclusive or error.
 <model>                   a TLA+ module (NAME.tla), or the name of a bundled model

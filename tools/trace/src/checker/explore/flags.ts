@@ -35,6 +35,7 @@ export interface ExploreFlags {
 /** Maps the option names in the model checker's messages to CLI flags. */
 export const flagNames: Readonly<Record<OptionName, string>> = {
   alwaysPossible: '--always-possible',
+  check: '--check',
   depthFirst: '--depth-first',
   maxStates: '--limit',
   simulate: '--simulate',

@@ -1,20 +1,22 @@
+import type { Conclusion } from '@synod/checklist/internal';
 import type { CheckModelOptions } from '@synod/explorer';
 import { type CheckRun, runCheck } from '@synod/explorer/internal';
 import type { Project } from '@synod/models/internal';
 import { formatError, thousands } from '@synod/tla';
+import { exitCodeOf } from '../../terminal/conclusion.js';
 import { terminalProgress, wrapToTerminal } from '../../terminal/display.js';
 import { type ExploreFlags, flagNames, toOptions } from './flags.js';
-import { countMismatch, exitCodeOf, mainTrace, type Report, toReport } from './report.js';
+import { countMismatch, mainTrace, type Report, toReport } from './report.js';
 import { resolveModel } from './resolve-model.js';
 import { onceSigint, prestartSigintWatcher } from './sigint.js';
 import { outcomeLine, summaryText } from './summary.js';
 
-/** Runs `synod explore MODEL|FILE.tla` and returns its exit code. */
+/** Runs `synod explore MODEL|FILE.tla`. */
 export async function exploreCommand(
   openProject: () => Promise<Project>,
   model: string,
   flags: ExploreFlags,
-): Promise<number> {
+): Promise<Conclusion> {
   prestartSigintWatcher();
   const options = toOptions(flags);
   const { file, bundled } = await resolveModel(openProject, model);
@@ -23,7 +25,7 @@ export async function exploreCommand(
   const run = await checkInTerminal(file, { ...options, onPrint });
   const report = toReport(run, flags, flags.config === undefined ? bundled?.entry : undefined);
   await print(report);
-  return exitCodeOf(report);
+  return report.conclusion;
 }
 
 /** Runs the check with a progress line. The first Ctrl-C aborts the search, and a second Ctrl-C terminates the process. */
@@ -70,5 +72,6 @@ async function print(report: Report): Promise<void> {
   }
   if (result.verdict === 'inconclusive' && result.error !== undefined)
     console.error(`synod: ${formatError(result.error)}`);
-  else if (exitCodeOf(report) === 2) console.error(`synod: ${countMismatch(report) ?? outcomeLine(report)}`);
+  else if (exitCodeOf(report.conclusion) === 2)
+    console.error(`synod: ${countMismatch(report) ?? outcomeLine(report)}`);
 }

@@ -1,16 +1,9 @@
 import type { AlwaysPossibleResult, Loop, TraceStep, UnfairLoop } from '@synod/explorer';
 import { formatError } from '@synod/tla';
+import { conclusionJson } from '../../terminal/conclusion.js';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { resultJson } from '../../terminal/json-result.js';
 import { alternatives } from './alternatives.js';
-import {
-  evaluatedChecks,
-  exitCodeOf,
-  mainTrace,
-  namesBySection,
-  type Report,
-  undecidedChecks,
-} from './report.js';
+import { decidedChecks, mainTrace, namesBySection, type Report } from './report.js';
 import { outcomeLine } from './summary.js';
 
 /**
@@ -20,16 +13,15 @@ import { outcomeLine } from './summary.js';
  * lists the false subformulas, and `uncounted` gives the reasons why the number of generated states is unknown.
  */
 export function reportJson(report: Report): string {
-  const { result, search, flags, peakBytes } = report;
+  const { conclusion, result, search, flags, peakBytes } = report;
   const { stats, unfairLoops, alwaysPossible } = result;
   const { until, seed = 0 } = flags;
   const { walks } = stats;
-  const exitCode = exitCodeOf(report);
   const trace = mainTrace(result);
-  const checked = walks === undefined ? evaluatedChecks(report) : [];
+  const checked = walks === undefined ? decidedChecks(conclusion) : [];
   const isQuery = until !== undefined || search.outcome.type === 'walked';
-  return resultJson(exitCode, {
-    ...(isQuery ? { verdict: exitCode === 2 ? 'could not tell' : 'done' } : {}),
+  return conclusionJson(conclusion, {
+    ...(isQuery && conclusion.verdict !== 'inconclusive' ? { verdict: 'done' } : {}),
     model: result.model,
     outcome: outcomeName(report),
     says: outcomeLine(report),
@@ -41,7 +33,7 @@ export function reportJson(report: Report): string {
     uncounted: search.uncounted ?? [],
     ...(flags.depthFirst === true ? { depth: null, longestPath: stats.depth } : { depth: stats.depth }),
     checked: { ...namesBySection(checked), deadlock: checked.some(({ kind }) => kind === 'deadlock') },
-    unchecked: undecidedChecks(result).map(({ kind, name, reason }) => ({ type: kind, name, why: reason })),
+    unchecked: conclusion.unchecked.map((check) => ({ ...check, type: check.kind, why: check.reason })),
     ignored: result.ignored,
     warnings: result.warnings,
     symmetry: result.symmetry ?? null,

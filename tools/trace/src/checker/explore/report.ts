@@ -1,4 +1,5 @@
-import type { Check, CheckResult, IncompleteCheck, InconclusiveReason, Trace } from '@synod/explorer';
+import { type Check, Checklist, type Conclusion } from '@synod/checklist/internal';
+import type { CheckResult, Trace } from '@synod/explorer';
 import type { CheckRun } from '@synod/explorer/internal';
 import type { ModelEntry } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
@@ -26,39 +27,23 @@ export function toReport(run: CheckRun, flags: ExploreFlags, expected: ModelEntr
   if (search.outcome.type === 'walked' && flags.until === undefined) {
     if (result.stats.states === 0)
       throw new InputError('options', '--simulate checked nothing: the model has no initial state');
-    const [first] = undecidedChecks(result);
+    const first = result.unchecked.find(({ status }) => status === 'undecided');
     if (first !== undefined)
       throw new InputError('options', `--simulate could not check property ${first.name}: ${first.reason}`);
   }
-  return { ...run, search, flags, expected, peakBytes: process.resourceUsage().maxRSS * 1024 };
+  const report = { ...run, search, flags, expected, peakBytes: process.resourceUsage().maxRSS * 1024 };
+  return { ...report, conclusion: withCountCheck(report) };
 }
 
-/** If a result is inconclusive for one of these reasons, the command exits with 0 and lists what was not checked. */
-const acceptedReasons: ReadonlySet<InconclusiveReason> = new Set([
-  'skipped',
-  'simulated',
-  'exit',
-  'no-initial-state',
-]);
-
-/**
- * Whether an exhaustive search found no state that satisfies `--until`. This includes a model with no states:
- * @synod/explorer does not report that case as unreachable, and the command adds a warning for it.
- */
-export function isUnreachable({ search, flags }: Report): boolean {
-  const unexpandedStates = search.left ?? 0;
-  return flags.until !== undefined && search.outcome.type === 'complete' && unexpandedStates === 0;
-}
-
-/** 0: no violation, or the `--until` state was found. 1: violation. 2: inconclusive. 130: interrupted. */
-export function exitCodeOf(report: Report): 0 | 1 | 2 | 130 {
-  const { result, flags } = report;
-  if (result.verdict === 'violated' || isUnreachable(report)) return 1;
-  if (result.verdict === 'inconclusive') {
-    if (result.reason === 'aborted') return 130;
-    if (flags.until !== undefined || !acceptedReasons.has(result.reason)) return 2;
-  }
-  return countMismatch(report) === undefined ? 0 : 2;
+/** Counts that differ from TLC's mean that the wrong states were checked. */
+function withCountCheck(report: Report): Conclusion {
+  const mismatch = countMismatch(report);
+  if (mismatch === undefined) return report.conclusion;
+  const check = { kind: 'comparison', name: 'the state counts' } as const;
+  const checklist = new Checklist([check]);
+  checklist.include(report.conclusion, report.result.model);
+  checklist.leaveUndecided(check, mismatch);
+  return checklist.conclude();
 }
 
 /** Describes how the counts of a complete search differ from those in models.json. Undefined if they match or none are recorded. */
@@ -87,17 +72,9 @@ export function mainTrace(result: CheckResult): Trace | undefined {
   return kind === 'dead-end' || kind === 'unreachable' ? undefined : result.counterexample;
 }
 
-/** The properties and postconditions that could not be decided. */
-export function undecidedChecks({ unchecked }: CheckResult): readonly IncompleteCheck[] {
-  return unchecked.filter(({ kind, status }) => status === 'undecided' && kind !== 'always-possible');
-}
-
-/** The checks that were evaluated, even if only on some of the states. */
-export function evaluatedChecks({ enabled, result }: Report): readonly Check[] {
-  const undecided = undecidedChecks(result);
-  return enabled.filter(
-    ({ kind, name }) => !undecided.some((check) => check.kind === kind && check.name === name),
-  );
+/** The checks that passed or failed. */
+export function decidedChecks({ passed, violated }: Conclusion): readonly Check[] {
+  return [...passed, ...violated];
 }
 
 /** The names of the checks, grouped by cfg section. */

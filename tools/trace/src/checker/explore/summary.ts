@@ -1,22 +1,14 @@
-import type { Check } from '@synod/explorer';
+import { type Check, describeCheck, uncheckedLines } from '@synod/checklist/internal';
 import { thousands } from '@synod/tla';
 import { alternatives } from './alternatives.js';
-import {
-  countMismatch,
-  evaluatedChecks,
-  isUnreachable,
-  mainTrace,
-  namesBySection,
-  type Report,
-  undecidedChecks,
-} from './report.js';
+import { countMismatch, decidedChecks, mainTrace, namesBySection, type Report } from './report.js';
 
 /** Below this many states, fixed overhead dominates the memory per state. */
 const minStatesForBytesPerState = 10_000;
 
 /** The outcome and the statistics of a check, one per line. */
 export function summaryText(report: Report): string {
-  const { result, search, flags, peakBytes } = report;
+  const { conclusion, result, search, flags, peakBytes } = report;
   const { states, generated, depth, walks, workers, stateBytes, durationMs } = result.stats;
   const seconds = durationMs / 1000;
   const generatedText =
@@ -35,7 +27,15 @@ export function summaryText(report: Report): string {
       : ['walks', `${thousands(walks)}, longest ${depth} states; reproduce with --seed ${flags.seed ?? 0}`],
     ...(flags.depthFirst === true ? [['order', orderText(report)] as const] : []),
     ...(search.uncounted ?? []).map((reason) => ['unknown', `generated states: ${reason}`] as const),
-    [walks === undefined ? 'checked' : 'sampled', checkedText(evaluatedChecks(report))],
+    walks === undefined
+      ? ['checked', checkedText(decidedChecks(conclusion))]
+      : [
+          'sampled',
+          checkedText([
+            ...conclusion.violated,
+            ...result.unchecked.filter(({ status }) => status === 'partial'),
+          ]),
+        ],
     ...sectionTexts(skipped).map((text) => ['skipped', `${text} (--check)`] as const),
     ['time', `${seconds.toFixed(seconds < 10 ? 2 : 1)} s, ${thousands(rate)} states/s`],
     ['engine', workers === 1 ? '1 thread' : `${workers} threads`],
@@ -50,7 +50,7 @@ export function summaryText(report: Report): string {
   return [
     outcomeLine(report),
     ...rows.map(([label, text]) => `  ${label.padEnd(9)}${text}`),
-    ...undecidedChecks(result).map(({ kind, name, reason }) => `not checked: ${kind} ${name}: ${reason}`),
+    ...uncheckedLines(conclusion.unchecked),
     ...(suggestions.length === 0 ? [] : ['alternatives:', ...suggestions]),
   ].join('\n');
 }
@@ -68,9 +68,10 @@ export function outcomeLine(report: Report): string {
 }
 
 function outcomeText(report: Report): string {
-  const { result, flags } = report;
+  const { conclusion, result, search, flags } = report;
   const { until } = flags;
-  if (isUnreachable(report)) return `${until} is FALSE in every reachable state`;
+  if (conclusion.violated.some(({ kind }) => kind === 'reachability'))
+    return `${until} is FALSE in every reachable state`;
   if (result.verdict === 'violated') {
     const { kind, name } = result.violation;
     return kind === 'dead-end' ? `${name} can become unreachable` : 'violation found';
@@ -81,9 +82,11 @@ function outcomeText(report: Report): string {
   if (result.reason === 'aborted') return 'inconclusive: interrupted';
   if (result.reason === 'timeout') return `inconclusive: timed out after ${flags.timeout} seconds`;
   if (result.reason === 'error') return 'inconclusive: evaluation error';
+  if (search.outcome.type === 'reached')
+    return `inconclusive: found a state where ${until} is TRUE${undecidedText(report)}`;
   if (flags.simulate === true)
     return until === undefined
-      ? 'no violation found on random walks; the search was not exhaustive'
+      ? `no violation found on random walks; the search was not exhaustive${undecidedText(report)}`
       : `inconclusive: no random walk reached a state where ${until} is TRUE`;
   if (until !== undefined)
     return `inconclusive: TLCSet("exit", TRUE) stopped the search before ${until} was TRUE`;
@@ -96,15 +99,19 @@ function noViolationText(report: Report): string {
   const { alwaysPossible } = result;
   if (alwaysPossible?.verdict === 'inconclusive')
     return `inconclusive: cannot determine whether ${alwaysPossible.name} is always possible: ${alwaysPossible.reason}`;
-  if (!search.hasVariables) return 'all assumptions hold; the specification has no variables';
-  const undecided = undecidedChecks(result).map(({ kind, name }) => `${kind} ${name}`);
-  const text =
-    undecided.length === 0
-      ? 'no violation found'
-      : `no violation found; not checked: ${undecided.join(', ')}`;
+  if (!search.hasVariables)
+    return `all assumptions hold; the specification has no variables${undecidedText(report)}`;
+  if (result.reason === 'no-initial-state') return 'the model has no states, so nothing was checked';
+  const text = `no violation found${undecidedText(report)}`;
   const wasStoppedEarly = search.left !== undefined;
   if (wasStoppedEarly) return `stopped by TLCSet("exit", TRUE), ${text}`;
   return countMismatch(report) ?? `all states explored, ${text}`;
+}
+
+/** Names the checks that keep the run from passing. */
+function undecidedText({ conclusion }: Report): string {
+  const undecided = conclusion.unchecked.filter(({ status }) => status === 'undecided');
+  return undecided.length === 0 ? '' : `; not checked: ${undecided.map(describeCheck).join(', ')}`;
 }
 
 function checkedText(checks: readonly Check[]): string {
