@@ -61,6 +61,9 @@ importers:
       '@synod/tla':
         specifier: workspace:*
         version: link:../tla
+      '@synod/tlc':
+        specifier: workspace:*
+        version: link:../tlc
 
   packages/checker/conformance:
     dependencies:

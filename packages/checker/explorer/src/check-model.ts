@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { loadModel, type ModelSource } from './load.js';
+import { type LoadedModel, loadModel } from '@synod/compiler/node/internal';
 import { type CheckModelOptions, type Host, validateOptions } from './options.js';
 import type { CheckResult } from './result.js';
 import { checkLoadedModel, type LoadedRun } from './run.js';
@@ -39,7 +39,7 @@ const libraryHost: Host = { optionName: (option) => option, aroundSearch: (searc
 
 /** The result of a check, with the model that it loaded. */
 export interface CheckRun extends LoadedRun {
-  readonly source: ModelSource;
+  readonly source: LoadedModel;
 }
 
 /** The implementation of both `checkModel` and `synod explore`. */
@@ -51,7 +51,8 @@ export async function runCheck(
   const startTime = performance.now();
   validateOptions(options, host);
   const deadline = options.timeoutMs === undefined ? undefined : startTime + options.timeoutMs;
-  const source = await loadModel(spec, options);
+  const { cfg, libraries, signal } = options;
+  const source = await loadModel(spec, { cfg, libraries, signal, deadline });
   const processors = availableParallelism();
   return { ...(await checkLoadedModel({ source, options, host, processors, startTime, deadline })), source };
 }

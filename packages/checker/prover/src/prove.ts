@@ -1,7 +1,9 @@
 import type { Formula } from '@synod/compiler';
+import { lowerTheory } from '@synod/compiler/internal';
+import { loadConfig, loadSpecification } from '@synod/compiler/node/internal';
 import { type Config, counted } from '@synod/tla';
 import { type Diagnosis, placeOf, unprovedReasonPrefix } from './diagnose.js';
-import { loadConfig, loadHints, loadSource, saveHints, toPath } from './files.js';
+import { loadHints, saveHints } from './files.js';
 import { proveByInference } from './infer/infer.js';
 import { type ProveOptions, validateOptions } from './options.js';
 import { type Claim, classify } from './proof/claim.js';
@@ -32,10 +34,16 @@ import { proveFormula, proveSafety } from './tactics.js';
  */
 export async function prove(spec: string | URL, options: ProveOptions = {}): Promise<ProofResult> {
   validateOptions(options);
-  const file = toPath(spec);
-  const source = await loadSource(file, options);
+  const deadline = options.timeoutMs === undefined ? undefined : performance.now() + options.timeoutMs;
+  const { file, root, modules } = await loadSpecification(spec, {
+    libraries: options.libraries,
+    signal: options.signal,
+    deadline,
+  });
+  const source = { modules, root, theory: lowerTheory(modules, root) };
   const tasks = await selectTasks(source, options);
-  const config = options.infer === true ? await loadConfig(file, options) : undefined;
+  const cfgRole = 'the cfg file, which invariant inference needs to build a small model';
+  const config = options.infer === true ? (await loadConfig(file, options.cfg, cfgRole)).config : undefined;
   const hints = await loadHints(file);
   const timeoutSignals =
     options.timeoutMs === undefined ? [] : [AbortSignal.timeout(Math.ceil(options.timeoutMs))];

@@ -7,3 +7,4 @@
 export { checkWithTlc } from './check-model.js';
 export { tlcRunner } from './runner.js';
 export { withScratch } from './scratch.js';
+export { type TranslatorOutput, translatePlusCal } from './translate.js';

@@ -18,7 +18,7 @@ const allowedDependencies: Record<string, string> = {
   'packages/shared/recorder': 'options',
   'packages/checker/tla': 'options',
   'packages/checker/spec': 'tla',
-  'packages/checker/compiler': 'checklist tla spec',
+  'packages/checker/compiler': 'checklist tla spec tlc',
   'packages/checker/liveness': 'tla spec',
   'packages/checker/explorer': 'checklist options tla spec compiler liveness conformance',
   'packages/checker/prover': 'checklist options tla compiler',

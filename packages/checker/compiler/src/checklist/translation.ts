@@ -1,12 +1,17 @@
 import type { Checklist } from '@synod/checklist/internal';
+import { translationStatus } from '../parse/pluscal.js';
 import type { Modules } from '../resolve/load-modules.js';
 
-/** Lists the check that each PlusCal algorithm matches its translation. */
+/** Lists and decides the check that each PlusCal algorithm matches its translation. */
 export function listTranslations(checklist: Checklist, modules: Modules): void {
-  for (const { name, lines } of modules.values()) {
-    if (!lines.some((line) => /--(?:fair\s+)?algorithm\b/.test(line))) continue;
-    const check = { kind: 'translation', name } as const;
+  for (const module of modules.values()) {
+    const status = translationStatus(module);
+    if (status === undefined) continue;
+    const check = { kind: 'translation', name: module.name } as const;
     checklist.add(check);
-    checklist.waive(check, 'no-translator');
+    if (status.type === 'current') checklist.pass(check, 1);
+    else if (status.type === 'not-compared') checklist.waive(check, 'no-translator', status.reason);
+    else if (status.type === 'differs') checklist.waive(check, 'translation-differs', status.reason);
+    else checklist.leaveUndecided(check, status.reason);
   }
 }

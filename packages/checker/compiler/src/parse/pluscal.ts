@@ -1,4 +1,4 @@
-import type { Module } from './syntax.js';
+import type { Module, TranslationStatus } from './syntax.js';
 
 /** Matches a block in braces, nested up to 30 deep. */
 const blockPattern = Array.from({ length: 30 }).reduce<string>(
@@ -11,35 +11,149 @@ const algorithmPattern = new RegExp(
   String.raw`--(?:fair\s+)?algorithm\s+\w+\s*(${blockPattern}|[^]*?(?=\bend\s+algorithm\b|$))`,
 );
 
-/** Matches a translation, and captures its checksum and its text. */
-const translationPattern =
-  /BEGIN TRANSLATION(?: \(chksum\(pcal\) = "[\da-f]+" \/\\ chksum\(tla\) = "([\da-f]+)")?.*([^]*?)\n.*END TRANSLATION/;
+/** The part of a module between the lines `BEGIN TRANSLATION` and `END TRANSLATION`. */
+export interface Translation {
+  readonly beginLine: number;
+  readonly endLine: number;
+  /** Its lines, joined by newlines. */
+  readonly text: string;
+  readonly pcalChecksum?: string | undefined;
+  readonly tlaChecksum?: string | undefined;
+}
+
+/** A module's PlusCal algorithm. */
+interface Algorithm {
+  /** Its text, without comments. */
+  readonly code: string;
+  /** The module's text, without the earlier mentions of `--algorithm` and `BEGIN TRANSLATION`, which would mislead the translator. */
+  readonly translatorInput: string;
+  readonly translation: Translation | undefined;
+}
+
+const mentionPattern = /--(?:fair\s+)?algorithm\b/g;
+
+/** Matches the start of an algorithm, but not prose that mentions `--algorithm`. */
+const headerPattern =
+  /^--(?:fair\s+)?algorithm\s+\w+\s*(?:\{|(?:variables?|define|macro|procedure|fair|process|begin)\b[^]*\bend\s+algorithm\b)/;
+
+/** Finds a module's algorithm and its translation. */
+export function findAlgorithm({
+  lines,
+  code: codeLines,
+}: Pick<Module, 'lines' | 'code'>): Algorithm | undefined {
+  if (!lines.some((line) => line.includes('algorithm'))) return undefined;
+  const text = lines.join('\n');
+  const translation = findTranslation(lines);
+  // A translation after the module's last line belongs to another module in the same file.
+  if (translation !== undefined && !isInModule(codeLines, translation.beginLine)) return undefined;
+  const mentions = Array.from(text.matchAll(mentionPattern), ({ index }) => index);
+  // A translation shows that there is an algorithm, even if an edit has broken its syntax.
+  const start =
+    mentions.find((index) => headerPattern.test(stripComments(text.slice(index)))) ??
+    (translation === undefined ? undefined : mentions[0]);
+  if (start === undefined) return undefined;
+  const [, code = ''] = algorithmPattern.exec(stripComments(text.slice(start))) ?? [];
+  const translatorInput =
+    `${text.slice(0, start).replaceAll(/--(?=fair|algorithm)/g, '  ')}${text.slice(start)}`
+      .split('\n')
+      .map((line, index) =>
+        index + 1 < (translation?.beginLine ?? 0)
+          ? line.replaceAll(/BEGIN(?= +TRANSLATION)/g, 'Begin')
+          : line,
+      )
+      .join('\n');
+  return { code, translatorInput, translation };
+}
+
+function isInModule(code: readonly string[], line: number): boolean {
+  let depth = 0;
+  for (const text of code.slice(0, line)) {
+    if (/-{4,}\s*MODULE\b/.test(text)) depth += 1;
+    else if (depth > 0 && /^\s*={4,}/.test(text) && --depth === 0) return false;
+  }
+  return depth > 0;
+}
+
+function findTranslation(lines: readonly string[]): Translation | undefined {
+  // Prefer a marker that starts its line to one in the middle of a sentence.
+  const [end = -1] = [/^\W*END\s+TRANSLATION/, /END\s+TRANSLATION/]
+    .map((marker) => lines.findIndex((line) => marker.test(line)))
+    .filter((index) => index >= 0);
+  // The last such line, because an earlier comment may mention the marker.
+  const begin = lines.findLastIndex((line, index) => index < end && /BEGIN\s+TRANSLATION/.test(line));
+  if (begin < 0) return undefined;
+  const checksum = (name: string): string | undefined =>
+    new RegExp(String.raw`ch(?:ec)?ksum\(${name}\)\s*=\s*"([\da-f]+)"`, 'i').exec(
+      lines[begin] as string,
+    )?.[1];
+  return {
+    beginLine: begin + 1,
+    endLine: end + 1,
+    text: lines.slice(begin + 1, end).join('\n'),
+    pcalChecksum: checksum('p(?:lus)?cal'),
+    tlaChecksum: checksum(String.raw`tla\+?`),
+  };
+}
 
 /** Whether a module has a PlusCal algorithm but no translation. */
-export function isUntranslated({ lines }: Pick<Module, 'lines'>): boolean {
-  const text = lines.join('\n');
-  return /--(?:fair\s+)?algorithm\b/.test(text) && !translationPattern.test(text);
+export function isUntranslated(module: Pick<Module, 'lines' | 'code'>): boolean {
+  const algorithm = findAlgorithm(module);
+  return algorithm !== undefined && algorithm.translation === undefined;
+}
+
+/** Whether a translation no longer has its checksum. As in TLC, one without a checksum may be edited freely. */
+export function isEdited({ text, tlaChecksum }: Translation): boolean {
+  return tlaChecksum !== undefined && crc32(text.replaceAll('\n', '')).toString(16) !== tlaChecksum;
+}
+
+/** The loader's finding or, for a module that was not read from a file, what its text shows. Undefined without PlusCal. */
+export function translationStatus(module: Module): TranslationStatus | undefined {
+  return module.translation ?? statusWithoutTranslator(module);
 }
 
 /**
- * Returns a warning if the algorithm or its translation was edited after translating, because then the checked
- * algorithm is not the one that the user reads. As in TLC, a translation without checksums may be edited freely.
+ * Looks for edits without the translator. An edited translation is detected by its checksum. The algorithm's checksum
+ * covers the translator's internal syntax tree, so an edited algorithm is detected by counting the tokens that the
+ * translator copies verbatim. That misses some edits, so finding none proves nothing.
  *
- * An edited translation is detected by its checksum. The algorithm's checksum covers the translator's internal syntax
- * tree, which is not available here. So an edited algorithm is detected by counting the tokens that the translator
- * copies verbatim.
+ * @param why why the translator was not used
  */
-export function staleTranslationWarning({ name, lines }: Pick<Module, 'name' | 'lines'>): string | undefined {
-  const text = lines.join('\n');
-  const start = text.search(/--(?:fair\s+)?algorithm\b/);
-  const [, checksum, translated = ''] = translationPattern.exec(text) ?? [];
-  if (start < 0 || checksum === undefined) return undefined;
-  if (crc32(translated.replaceAll('\n', '')).toString(16) !== checksum) {
-    return `the TLA+ translation of the PlusCal algorithm in ${name} was edited after it was generated`;
-  }
-  const [, algorithm = ''] = algorithmPattern.exec(stripComments(text.slice(start))) ?? [];
-  if (!isInconsistent(algorithm, stripComments(translated))) return undefined;
-  return `the PlusCal algorithm in ${name} has changed since it was last translated, so the old version was checked: translate it again`;
+export function statusWithoutTranslator(
+  module: Pick<Module, 'name' | 'lines' | 'code'>,
+  why: string = 'the translator is not available here',
+): TranslationStatus | undefined {
+  const algorithm = findAlgorithm(module);
+  if (algorithm === undefined) return undefined;
+  const { code, translation } = algorithm;
+  if (translation === undefined)
+    return { type: 'not-compared', reason: 'the PlusCal algorithm has no translation, so it was ignored' };
+  if (isEdited(translation)) return staleStatus(module, 'translation');
+  if (translation.tlaChecksum !== undefined && isInconsistent(code, stripComments(translation.text)))
+    return staleStatus(module, 'algorithm');
+  return {
+    type: 'not-compared',
+    reason: `the PlusCal algorithm was not compared with its translation: ${why}`,
+  };
+}
+
+/** The status of a module whose algorithm or translation was edited after translating. */
+export function staleStatus(
+  { name }: Pick<Module, 'name'>,
+  edited: 'algorithm' | 'translation',
+  evidence?: string,
+): TranslationStatus {
+  const detail = evidence === undefined ? '' : `, and ${evidence}`;
+  const reason =
+    edited === 'algorithm'
+      ? `the PlusCal algorithm in ${name} has changed since it was last translated${detail}. The translation is stale: translate it again`
+      : `the TLA+ translation of the PlusCal algorithm in ${name} was edited after it was generated${detail}. Translate it again or, to keep the edit, delete the checksums after BEGIN TRANSLATION`;
+  return { type: 'stale', reason };
+}
+
+/** A warning for the callers of `compileModel`, which have no checklist. */
+export function staleTranslationWarning(module: Module): string | undefined {
+  const status = translationStatus(module);
+  return status?.type === 'stale' ? status.reason : undefined;
 }
 
 /** Strips comments from a text that starts inside a comment, and stops where that comment ends. */

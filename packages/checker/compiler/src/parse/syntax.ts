@@ -228,7 +228,17 @@ export interface Module {
   readonly lines: readonly string[];
   /** The same lines, with comments replaced by spaces. */
   readonly code: readonly string[];
+  /** How its PlusCal algorithm compares with its translation. Set only if the module was loaded from a file. */
+  readonly translation?: TranslationStatus;
 }
+
+/**
+ * Whether a PlusCal translation is that of the module's algorithm. It `differs` if the translator's output is different,
+ * but that need not be a mistake.
+ */
+export type TranslationStatus =
+  | { readonly type: 'current' }
+  | { readonly type: 'stale' | 'differs' | 'not-compared' | 'undecided'; readonly reason: string };
 
 /** The names that an expression binds in its body. */
 export function boundBy(expression: Expression): readonly string[] {

@@ -124,6 +124,12 @@ function libraryModule(name: string): Promise<Module | undefined> {
   return getOrCompute(library, name, () => loadLibraryModule(`${name}.tla`));
 }
 
+/** Whether Synod has its own version of a module that TLC or the community modules override in Java. */
+export async function isImplementedModule(name: string): Promise<boolean> {
+  // GraphViz has no built-in text: its one overridden operator is rejected where it is used.
+  return standardModules.has(name) || name === 'GraphViz' || (await libraryText(`${name}.tla`)) !== undefined;
+}
+
 async function loadLibraryModule(file: string): Promise<Module | undefined> {
   const text = await libraryText(file);
   return text === undefined ? undefined : isolate(await parseModule(text, file));

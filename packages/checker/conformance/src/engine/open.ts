@@ -1,7 +1,7 @@
-import { basename, dirname } from 'node:path';
-import { type AskedOperator, loadEngine, loadModules, type Modules, parseModule } from '@synod/compiler';
+import { basename } from 'node:path';
+import { type AskedOperator, loadEngine, type Modules, parseModule } from '@synod/compiler';
+import { loadSpecification } from '@synod/compiler/node/internal';
 import { type Config, InputError, key, parseValue } from '@synod/tla';
-import { findModules } from '@synod/tla/node';
 import { once } from '../memoize.js';
 import type { FileReference } from '../model/files.js';
 import { pathOf, readConfig } from '../model/files.js';
@@ -87,14 +87,11 @@ export async function openModule(
 ): Promise<OpenedModule> {
   if (!file.endsWith('.tla'))
     throw new InputError('spec', '--spec must be a TLA+ module, a file ending in .tla', { file });
-  const root = basename(file, '.tla');
-  const find = findModules(dirname(file), library);
-  const modules = await loadModules(
-    root,
-    async (name) => (await find(name)) ?? onMissingModule(file, name === root),
-    find,
-    cache && ((text, path) => cache(['module', path, text], () => parseModule(text, path))),
-  );
+  const { root, modules } = await loadSpecification(file, {
+    libraries: library,
+    searchForRoot: true,
+    parse: cache && ((text, path) => cache(['module', path, text], () => parseModule(text, path))),
+  });
   const config = cfg === undefined ? undefined : await readConfig(cfg);
   return cache === undefined || readsEnvironment(modules)
     ? openedModule(root, modules, config)
@@ -156,9 +153,4 @@ function cacheKey({ root, modules, config }: Pick<OpenedModule, 'root' | 'module
   const cfg = config && { ...config, constants: constantTexts(config), places: [...config.places] };
   const texts = [...modules].map(([name, { file, isBuiltIn, text }]) => [name, file, isBuiltIn, text]);
   return JSON.stringify([root, texts, cfg]);
-}
-
-function onMissingModule(file: string, isRoot: boolean): undefined {
-  if (!isRoot) return undefined;
-  throw new InputError('no-module', 'cannot read the module: no such file', { file });
 }

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { type Evaluator, evaluator, loadModules, type Modules } from '@synod/compiler';
+import { type Evaluator, evaluator, type Modules } from '@synod/compiler';
+import { loadSpecification } from '@synod/compiler/node/internal';
 import {
   type Divergence,
   type ExplainGuards,
@@ -11,7 +12,6 @@ import {
 } from '@synod/conformance/internal';
 import type { ExplainedDivergence } from '@synod/conformance/text';
 import { type Model, type Project, transcriptionOf } from '@synod/models/internal';
-import { findModules } from '@synod/tla/node';
 
 /** Explains each divergence in a model that ships with Synod, by finding the conjuncts that cause it. */
 export async function explainBundled(
@@ -32,8 +32,9 @@ const loaded = new Map<string, Promise<Modules>>();
 
 /** Loads a module and its dependencies once, so that all explanations use the same source. */
 function loadModulesOnce(project: Project, module: string): Promise<Modules> {
-  const path = join(project.specs, module);
-  const modules = loaded.get(path) ?? loadModules(module, findModules(project.specs));
+  const path = join(project.specs, `${module}.tla`);
+  const modules =
+    loaded.get(path) ?? loadSpecification(path, { searchForRoot: true }).then((spec) => spec.modules);
   loaded.set(path, modules);
   return modules;
 }

@@ -1,13 +1,13 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { loadModules, parseModule } from '@synod/compiler';
+import { parseModule } from '@synod/compiler';
+import { loadSpecification } from '@synod/compiler/node/internal';
 import { lastState, type Path, pathTo } from '@synod/conformance/internal';
 import { stateText } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
 import { Paxos } from '@synod/paxos';
 import { explore, instantiate, labelKey, shortestPaths, type TransitionSystem } from '@synod/spec';
 import { InputError, key, parseConfig, SynodError, stateReader } from '@synod/tla';
-import { readModuleText } from '@synod/tla/node';
 import { findTlc, isViolation } from '@synod/tlc';
 import { checkWithTlc, withScratch } from '@synod/tlc/internal';
 
@@ -100,12 +100,9 @@ export async function findPathWithTlc(
   const tlc = await findTlc({ log });
   return withScratch(async (dir, signal) => {
     // Copy Paxos and every module that it refines.
-    await loadModules('Paxos', async (name) => {
-      const file = `${name}.tla`;
-      const text = await readModuleText(join(project.specs, file));
-      if (text !== undefined) await writeFile(join(dir, file), await withoutAssumption(text, file));
-      return text;
-    });
+    const { texts } = await loadSpecification(join(project.specs, 'Paxos.tla'));
+    for (const [name, text] of texts)
+      await writeFile(join(dir, `${name}.tla`), await withoutAssumption(text, `${name}.tla`));
     await writeFile(join(dir, 'Disagreement.tla'), module);
     await writeFile(join(dir, 'Disagreement.cfg'), cfg);
     const { exitCode, trace, errors } = await checkWithTlc(tlc, 'Disagreement', { cwd: dir, signal });

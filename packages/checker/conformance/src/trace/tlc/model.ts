@@ -1,5 +1,6 @@
-import { loadModules, type Modules, stepFormulas } from '@synod/compiler';
-import { findModules } from '@synod/tla/node';
+import { join } from 'node:path';
+import { type Modules, stepFormulas } from '@synod/compiler';
+import { loadSpecification } from '@synod/compiler/node/internal';
 import { readConfig } from '../../model/files.js';
 import type { TraceModel } from './generate-module.js';
 
@@ -40,13 +41,11 @@ export async function readTlcModel({
   constants,
 }: TlcModel): Promise<ParsedModel> {
   const config = await readConfig(cfg);
-  const files = new Map<string, string>();
-  const find = findModules(dir, library);
-  const modules = await loadModules(module, async (name) => {
-    const source = await find(name);
-    if (source !== undefined) files.set(`${name}.tla`, source.text);
-    return source;
+  const { modules, texts } = await loadSpecification(join(dir, `${module}.tla`), {
+    libraries: library,
+    searchForRoot: true,
   });
+  const files = new Map(Array.from(texts, ([name, text]) => [`${name}.tla`, text]));
   const identifiers = identifiersOf(modules);
   const formulas = stepFormulas(modules, module, config, identifiers);
   const model = {

@@ -1,0 +1,17 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release. It holds the parts of the compiler that need
+ * Node, so that the other entry points can be bundled for a browser.
+ *
+ * @packageDocumentation
+ */
+
+export {
+  type LoadedModel,
+  type LoadedSpecification,
+  type LoadOptions,
+  loadConfig,
+  loadModel,
+  loadSpecification,
+  readInput,
+  toPath,
+} from './load.js';

@@ -1,0 +1,123 @@
+// The loader through which every front end reads a specification from files.
+import { basename, dirname } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { type Config, describeFileError, InputError, parseConfig } from '@synod/tla';
+import { findModules, readText } from '@synod/tla/node';
+import type { parseModule } from '../parse/module.js';
+import { loadModules, type Modules, type ReadModule } from '../resolve/load-modules.js';
+import { rejectJavaOverrides } from './java-overrides.js';
+import { type TranslatorLimits, withTranslationStatus } from './translator.js';
+
+export interface LoadOptions extends TranslatorLimits {
+  /** Directories and archives to search for the modules that are not in the root module's directory. */
+  readonly libraries?: readonly (string | URL)[] | undefined;
+  /** Looks up the root module like any other module, and reports a missing one as `no-module` instead of `no-file`. */
+  readonly searchForRoot?: boolean | undefined;
+  /** Replaces `parseModule`, for example to cache syntax trees. */
+  readonly parse?: typeof parseModule | undefined;
+}
+
+/** A root module with every module that it depends on. */
+export interface LoadedSpecification {
+  /** The name of the root module. */
+  readonly root: string;
+  /** The path of the root module. */
+  readonly file: string;
+  readonly modules: Modules;
+  /** The text of each module that was found in a file, by module name. */
+  readonly texts: ReadonlyMap<string, string>;
+}
+
+/** A specification with its cfg file. */
+export interface LoadedModel extends LoadedSpecification {
+  /** The path of the cfg file. */
+  readonly cfg: string;
+  readonly config: Config;
+}
+
+/**
+ * Reads a module and its dependencies, and compares each PlusCal algorithm with its translation. `checklistFor` lists
+ * the outcome of that comparison.
+ *
+ * @throws InputError if a file cannot be read or parsed; `java-override` if TLC would replace a definition with Java code
+ */
+export async function loadSpecification(
+  spec: string | URL,
+  options: LoadOptions = {},
+): Promise<LoadedSpecification> {
+  const file = modulePath(spec);
+  const root = basename(file, '.tla');
+  const rootSource =
+    options.searchForRoot === true ? undefined : { text: await readInput(file, 'the module'), file };
+  const libraries = options.libraries?.map(toPath) ?? [];
+  const find = findModules(dirname(file), libraries);
+  const texts = new Map<string, string>();
+  const files = new Map<string, string | undefined>();
+  const read: ReadModule = async (name) => {
+    const source = (name === root ? rootSource : undefined) ?? (await find(name));
+    if (source === undefined && name === root)
+      throw new InputError('no-module', 'cannot read the module: no such file', { file });
+    if (source !== undefined) texts.set(name, source.text);
+    files.set(name, source?.file);
+    return source;
+  };
+  const modules = await loadModules(root, read, read, options.parse);
+  await rejectJavaOverrides(files, dirname(file), libraries);
+  return { root, file, texts, modules: await withTranslationStatus(modules, options) };
+}
+
+/**
+ * Reads a specification and its cfg file, which is by default the one that is named after the module.
+ *
+ * @throws InputError as {@link loadSpecification} does
+ */
+export async function loadModel(
+  spec: string | URL,
+  options: LoadOptions & { readonly cfg?: string | URL | undefined } = {},
+): Promise<LoadedModel> {
+  // The module comes first: a misspelled name makes both reads fail, and the module's error is the useful one.
+  const specification = await loadSpecification(spec, options);
+  const description = 'the cfg file (which specifies Init, Next and the constants)';
+  return { ...specification, ...(await loadConfig(specification.file, options.cfg, description)) };
+}
+
+/**
+ * Reads the given cfg file or, by default, the one that is named after the module.
+ *
+ * @param description names the file in the error message
+ */
+export async function loadConfig(
+  module: string,
+  location: string | URL | undefined,
+  description: string,
+): Promise<Pick<LoadedModel, 'cfg' | 'config'>> {
+  const cfg = location === undefined ? module.replace(/\.tla$/, '.cfg') : toPath(location);
+  return { cfg, config: parseConfig(await readInput(cfg, description), cfg) };
+}
+
+function modulePath(spec: string | URL): string {
+  const file = toPath(spec);
+  if (!file.endsWith('.tla')) throw new InputError('no-file', 'expected the path of a .tla file', { file });
+  return file;
+}
+
+/** @throws InputError `no-file` if the location is a URL, but not that of a file */
+export function toPath(location: string | URL): string {
+  if (typeof location === 'string' && !location.startsWith('file://')) return location;
+  try {
+    return fileURLToPath(location);
+  } catch (cause) {
+    throw new InputError('no-file', `expected a path or a file URL, got ${String(location)}`, {}, { cause });
+  }
+}
+
+/** @throws InputError `no-file` if the file is unreadable, `encoding` if it is not text */
+export async function readInput(file: string, description: string): Promise<string> {
+  try {
+    return await readText(file);
+  } catch (cause) {
+    if (cause instanceof InputError) throw cause;
+    const message = `cannot read ${description}: ${describeFileError(cause)}`;
+    throw new InputError('no-file', message, { file }, { cause });
+  }
+}
