@@ -98,20 +98,25 @@ export {
   openExportDirectory,
   type TlcExportSource,
 } from './graph/read/export-directory.js';
-export { getOrCreate } from './memoize.js';
+export { getOrCreate, once } from './memoize.js';
 export {
-  divergenceOf,
   inconclusiveVerdict,
   type ModelValidation,
-  strictReason,
-  strictReasons,
   type TraceValidator,
   traceReportFields,
   validateAgainstModel,
   validateAgainstSpace,
 } from './model/check-trace.js';
 export { modelChecklist } from './model/checklist.js';
+export {
+  concludeTrace,
+  type MatchReport,
+  recordTrace,
+  strictReasons,
+  validatePolicy,
+} from './model/conclude-trace.js';
 export { assertConstantsMatch, headerConstants } from './model/config.js';
+export { divergenceOf } from './model/divergence.js';
 export { graphBytes, readConfig, standardInput } from './model/files.js';
 export { openModel } from './model/from-graph.js';
 export { engineModel, modelOf, specSpace } from './model/from-spec.js';
@@ -130,8 +135,10 @@ export { eventReport } from './trace/explain/explain.js';
 export { boundHint, corruptLineReason, outOfBoundsReason } from './trace/explain/inconclusive.js';
 export { guardsOf } from './trace/explain/mismatch.js';
 export {
+  checkSafety,
+  heldInvariants,
+  type SafetyResult,
   uncheckedInvariants,
-  withInvariants,
   withoutViolations,
 } from './trace/invariants.js';
 export { streamMappedLog } from './trace/mapping/read-log.js';
@@ -143,6 +150,7 @@ export { createSequenceChecker, type SequenceChecker } from './trace/read/sequen
 export { type Line, type LineSplitter, splitLines } from './trace/read/split-lines.js';
 export { streamTrace, TraceLineReader, type TraceStream } from './trace/read/stream.js';
 export { tail } from './trace/read/tail.js';
+export { type Deadline, deadlineAt, interruptible } from './trace/search/deadline.js';
 export { maximalAmong } from './trace/search/partial-order.js';
 export { type EngineSpaceOptions, engineSpace } from './trace/space/compiled.js';
 export { type GraphSpaceOptions, graphSpace } from './trace/space/graph.js';

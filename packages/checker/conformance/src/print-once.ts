@@ -7,11 +7,14 @@ const printed = new Set<string>();
  * assertions do not flood a test run.
  */
 export function printUnchecked(unchecked: readonly Unchecked[], model: string): void {
-  const lines = uncheckedLines(unchecked)
-    .map((line) => `synod: ${model}: ${line}`)
-    .filter((line) => !printed.has(line));
-  if (lines.length === 0) return;
-  for (const line of lines) printed.add(line);
+  const lines = uncheckedLines(unchecked).map((line) => `${model}: ${line}`);
   // A cfg file asks for the deadlock check by default, so that alone is no cause for a warning.
-  console[unchecked.every(({ kind }) => kind === 'deadlock') ? 'info' : 'warn'](lines.join('\n'));
+  printOnce(lines, unchecked.every(({ kind }) => kind === 'deadlock') ? 'info' : 'warn');
+}
+
+/** Prints the lines that this process has not printed yet. */
+export function printOnce(lines: readonly string[], level: 'info' | 'warn' = 'warn'): void {
+  const fresh = lines.filter((line) => !printed.has(line));
+  for (const line of fresh) printed.add(line);
+  if (fresh.length > 0) console[level](fresh.map((line) => `synod: ${line}`).join('\n'));
 }

@@ -1,12 +1,12 @@
 import { join, relative } from 'node:path';
 import type { TraceHeader, TraceReport } from '@synod/conformance';
 import {
+  concludeTrace,
   gapText,
   headerConstants,
   joinTraces,
-  strictReason,
+  strictReasons,
   uncheckedInvariants,
-  withInvariants,
 } from '@synod/conformance/internal';
 import type { LogConstants } from '@synod/multipaxos';
 import { counted, formatError, InputError, TlaSet, type TlaValue } from '@synod/tla';
@@ -59,6 +59,7 @@ export async function validateLog(
     matched: 0,
     warnings: [],
   };
+  let uncompared: readonly string[] | undefined;
   try {
     const traces: TraceFile[] = [];
     for (const file of files) traces.push(await openTrace(file, files.length > 1));
@@ -84,18 +85,17 @@ export async function validateLog(
     report = { ...report, ...(await verdictOf(result, traces, openProject)) };
     const boundaries = report.verdict === 'conforms' ? boundariesOf(traces, constants) : undefined;
     if (boundaries !== undefined) onConfiguration?.(boundaries);
-    const reason = strictReason({ leftOut }, { warnings, conforms: report.verdict === 'conforms' }, options);
-    if (reason !== undefined) report = { ...report, verdict: 'could not tell', reason };
-    if (options.invariants === true) {
-      const skipReason =
-        'the window engine does not use a cfg file. Omit --invariants, or pass the module with --spec';
-      report = withInvariants(report, [uncheckedInvariants([], skipReason, { file: files[0] })], true);
-    }
+    uncompared = [...strictReasons({ leftOut }), ...warnings];
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     report = { ...report, verdict: 'could not tell', reason: formatError(error) };
   }
-  return { ...report, seconds: (performance.now() - started) / 1000 };
+  const reason =
+    'the window engine does not use a cfg file. Omit --invariants, or pass the module with --spec';
+  const isRequested = options.invariants === true && uncompared !== undefined;
+  const problems = isRequested ? [uncheckedInvariants([], reason, { file: files[0] })] : [];
+  const match = { ...report, seconds: (performance.now() - started) / 1000 };
+  return concludeTrace(match, { uncompared, safety: { problems, held: [] } }, options);
 }
 
 /**

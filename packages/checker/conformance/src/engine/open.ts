@@ -8,6 +8,7 @@ import { pathOf, readConfig } from '../model/files.js';
 import type { ResultCache } from '../model/model.js';
 import { compiledEngine, type OpenedEngine, type OpenedModule, openedModule } from '../model/module.js';
 import { checkFileOptions } from '../model/source-options.js';
+import { whileOpening } from '../trace/search/deadline.js';
 
 /** The files of a specification to compile, as paths or file URLs. */
 export interface EngineFiles {
@@ -30,6 +31,8 @@ export interface EngineFiles {
   readonly asked?: boolean | undefined;
   /** A cache for the parsed and compiled module. */
   readonly keep?: ResultCache | undefined;
+  /** Polled between the phases of opening the model. Once it returns true, an InputError `limit` is thrown. */
+  readonly expired?: (() => boolean) | undefined;
 }
 
 /**
@@ -48,15 +51,16 @@ function missingCfgError(file: string, error: InputError): InputError {
 export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
   checkFileOptions(files, 'openEngine');
   const { spec, cfg: alias, config = alias, asked: isGoalDirected = false, library, keep: cache } = files;
+  const { expired } = files;
   const file = pathOf(spec);
   const cfg = config === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(config);
-  const opened = await openModule(file, cfg, library, cache).catch((error: unknown) => {
+  const opened = await openModule(file, cfg, library, cache, expired).catch((error: unknown) => {
     const isMissing = error instanceof InputError && error.code === 'missing-file';
     throw config === undefined && isMissing && error.place.file === cfg
       ? missingCfgError(file, error)
       : error;
   });
-  const compiled = once(() => compiledEngine(opened, file, isGoalDirected));
+  const compiled = once(() => whileOpening(expired, () => compiledEngine(opened, file, isGoalDirected)));
   if (cache === undefined || opened.config === undefined || readsEnvironment(opened.modules))
     return compiled();
   const programs = await cache([`program ${isGoalDirected}`, cacheKey(opened)], () => compiled().programs);
@@ -84,6 +88,7 @@ export async function openModule(
   cfg: string | undefined,
   library?: readonly string[],
   cache?: ResultCache,
+  expired?: () => boolean,
 ): Promise<OpenedModule> {
   if (!file.endsWith('.tla'))
     throw new InputError('spec', '--spec must be a TLA+ module, a file ending in .tla', { file });
@@ -94,7 +99,7 @@ export async function openModule(
   });
   const config = cfg === undefined ? undefined : await readConfig(cfg);
   return cache === undefined || readsEnvironment(modules)
-    ? openedModule(root, modules, config)
+    ? whileOpening(expired, () => openedModule(root, modules, config))
     : cachedModule(root, modules, config, cache);
 }
 

@@ -1,23 +1,20 @@
-import type { Constants } from '@synod/spec';
-import { formatError, InputError, type TlaValue } from '@synod/tla';
-import { eventCount, gapReason } from '../trace/events.js';
-import { explainTrace } from '../trace/explain/explain.js';
-import {
-  boundHint,
-  corruptLineReason,
-  outOfBoundsReason,
-  stringKeysReason,
-} from '../trace/explain/inconclusive.js';
-import type { ExplainGuards } from '../trace/explain/mismatch.js';
-import { repeatedStepAdvice } from '../trace/explain/repeated-step.js';
-import { shrinkTrace } from '../trace/explain/shrink.js';
-import { suggestHidden } from '../trace/explain/suggest.js';
-import { checkInvariants, type InvariantOptions, withInvariants } from '../trace/invariants.js';
+import { formatError, InputError } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
+import { eventCount } from '../trace/events.js';
+import { checkSafety, type InvariantOptions } from '../trace/invariants.js';
 import type { TraceReport } from '../trace/report.js';
-import { searchOptionsOf } from '../trace/search/options.js';
+import { interruptible } from '../trace/search/deadline.js';
+import { reportOptionKinds, searchOptionsOf } from '../trace/search/options.js';
 import type { SearchOptions } from '../trace/search/search.js';
 import type { Trace } from '../trace/trace.js';
 import { type Validation, validateTrace } from '../trace/validate.js';
+import { concludeTrace, type MatchReport, strictReasons } from './conclude-trace.js';
+import {
+  type BoundAdvice,
+  divergenceOf,
+  type ExplainableValidation,
+  inconclusiveCause,
+} from './divergence.js';
 import type { Model } from './model.js';
 import type { Vocabulary } from './vocabulary.js';
 
@@ -29,16 +26,13 @@ export interface CheckedTrace {
 }
 
 /** How far a trace matches a model, with the data needed to explain a divergence. */
-export interface ModelValidation {
-  readonly validation: Validation;
-  /** Evaluates guards in the TLA+ module, if there is one. */
-  readonly guards: ExplainGuards | undefined;
-  /** The constants of the model, if known. */
-  readonly constants?: Constants | undefined;
+export interface ModelValidation extends ExplainableValidation {
   /** The model's largest ballot number, if the model derives that bound from the trace. */
   readonly ballots?: number;
   /** Why the result is inconclusive. */
   readonly reason?: string;
+  /** With `reason`: the code of the error that `checkTrace` throws. Default: `left-out`. */
+  readonly code?: string;
   /** Assumptions to report as warnings. Unlike other warnings, they do not mean that something went unchecked. */
   readonly assumptions?: readonly string[];
 }
@@ -46,7 +40,6 @@ export interface ModelValidation {
 /**
  * Validates a trace against a model, and detects inconclusive results.
  *
- * @param advice formats the advice for a logged value that is outside the bound set by a model constant
  * @throws InputError if the trace belongs to another specification, has other constants, or uses unknown names
  */
 export function validateAgainstSpace(
@@ -58,25 +51,24 @@ export function validateAgainstSpace(
     constants,
   }: Pick<Model<Vocabulary>, 'admit' | 'space' | 'guards' | 'constants'>,
   options: SearchOptions = {},
-  advice?: (constant: string, value: TlaValue) => string,
+  advice?: BoundAdvice,
 ): ModelValidation {
-  const warnings = checkHeader?.(trace) ?? [];
-  const result = validateTrace(trace, space, searchOptionsOf(options));
-  const reason =
-    outOfBoundsReason(result, constants, advice) ??
-    stringKeysReason(result) ??
-    corruptLineReason(result, trace) ??
-    (result.outcome.conforms ? undefined : gapReason(trace));
+  const warnings = [...(checkHeader?.(trace) ?? [])];
+  const search = searchOptionsOf(options);
+  const result = interruptible(search.expired, () => validateTrace(trace, space, search));
+  const warn = (warning: string): void => void warnings.push(warning);
+  const cause = inconclusiveCause({ validation: result, guards, constants }, search, warn, advice);
   const validation = { ...result, warnings: [...result.warnings, ...warnings] };
-  return { validation, guards, constants, ...(reason === undefined ? {} : { reason }) };
+  return { validation, guards, constants, ...cause };
 }
 
 /**
- * Validates a trace against a model, and evaluates the model's invariants along it.
+ * Validates a trace against a model's complete state graph, and evaluates the model's invariants along it.
  *
  * @param files the trace's file names, for messages
  * @throws InputError if the result is inconclusive: the trace does not fit the model or its bounds, diverges after a
- * corrupt line, reaches a search limit (code `limit`), or leaves an enforced invariant undecided (code `invariant`)
+ * corrupt line, reaches a search limit (code `limit`), or leaves an enforced invariant (code `invariant`) or another
+ * check (code `unchecked`) undecided
  */
 export function checkTrace(
   trace: Trace,
@@ -84,30 +76,25 @@ export function checkTrace(
   files: readonly string[],
   options: InvariantOptions = {},
 ): CheckedTrace {
-  const started = performance.now();
-  const { validation, reason, guards } = validateAgainstSpace(trace, model, options);
-  const { conforms, matched, first } = validation.outcome;
-  if (reason !== undefined) {
-    const isOutOfBounds = outOfBoundsReason(validation, model.constants) !== undefined;
-    const code = stringKeysReason(validation) === undefined ? 'left-out' : 'trace-value';
-    throw new InputError(isOutOfBounds ? 'beyond-model' : code, reason, first?.place);
-  }
-  const divergence = conforms ? undefined : explainTrace(validation, guards, searchOptionsOf(options));
-  const stepReport: TraceReport = {
-    files,
-    spec: trace.header.spec ?? '',
-    against: model.name,
-    engine: 'graph',
-    order: trace.header.order,
-    events: eventCount(trace),
-    matched,
-    warnings: [...trace.warnings, ...model.warnings, ...validation.warnings],
-    ...(divergence === undefined ? { verdict: 'conforms' } : { verdict: 'diverges', divergence }),
-    seconds: (performance.now() - started) / 1000,
-  };
-  const report = withInvariants(stepReport, checkInvariants(validation, options), options.invariants);
-  if (report.verdict === 'could not tell') throw new InputError('invariant', report.reason as string);
-  return { validation, report };
+  checkOptions<object>(options, reportOptionKinds, 'checkTrace');
+  // Callers compute coverage from the result, so it must have the graph's state IDs.
+  return decideTrace(trace, { ...model, searched: undefined }, files, { ...options, engine: 'graph' });
+}
+
+/** Like `reportTrace`, but throws an InputError if the result is inconclusive. */
+export function decideTrace(
+  trace: Trace,
+  model: Model<Vocabulary>,
+  files: readonly string[],
+  options: ReportOptions,
+): CheckedTrace {
+  const { report, result } = validateAndReport(trace, model, files, options);
+  if (result instanceof InputError) throw result;
+  const { validation, reason, code = 'left-out' } = result;
+  if (report.verdict !== 'could not tell') return { validation, report };
+  if (reason !== undefined) throw new InputError(code, reason, validation.outcome.first?.place);
+  const isInvariant = report.invariants?.some(({ message }) => message === report.reason) === true;
+  throw new InputError(isInvariant ? 'invariant' : 'unchecked', report.reason as string);
 }
 
 /** A custom validator, such as one that instantiates the specification with each trace's own constants. */
@@ -142,37 +129,58 @@ export function reportTrace(
   files: readonly string[],
   options: ReportOptions = {},
 ): TraceReport {
+  checkOptions<object>(options, reportOptionKinds, 'reportTrace');
+  return validateAndReport(trace, model, files, options).report;
+}
+
+type MatchOutcome = Pick<MatchReport, 'verdict' | 'reason' | 'divergence'>;
+
+function validateAndReport(
+  trace: Trace,
+  model: Model<Vocabulary> | TraceValidator,
+  files: readonly string[],
+  options: ReportOptions,
+): { readonly report: TraceReport; readonly result: ModelValidation | InputError } {
   const started = performance.now();
   const { engine = 'searched' in model ? 'spec' : 'graph' } = options;
-  const common = { ...traceReportFields(files, trace), against: model.name, engine };
-  const seconds = (): number => (performance.now() - started) / 1000;
   const warnings = [...trace.warnings];
-  let matched = 0;
+  const common = { ...traceReportFields(files, trace), against: model.name, engine, warnings };
+  const seconds = (): number => (performance.now() - started) / 1000;
   try {
-    const modelValidation = validateAgainstModel(model, trace, options);
-    options.onJudged?.(modelValidation);
-    const { validation, ballots } = modelValidation;
-    const { conforms } = validation.outcome;
-    matched = validation.outcome.matched;
-    warnings.push(...model.warnings, ...validation.warnings, ...(modelValidation.assumptions ?? []));
-    const base = { ...common, matched, warnings, ...(ballots === undefined ? {} : { ballots }) };
+    const result = validateAgainstModel(model, trace, options);
+    options.onJudged?.(result);
+    const { validation, ballots, reason } = result;
+    const { space, outcome } = validation;
+    warnings.push(...model.warnings, ...validation.warnings, ...(result.assumptions ?? []));
+    const match = matchOutcome(result, options, (warning) => warnings.push(warning));
     // `--engine model` checks invariants only on request: it has no cfg file, and its invariants are theorems that are
     // slow to evaluate with many ballots.
-    const skipsInvariants =
-      modelValidation.reason !== undefined || ('judge' in model && options.invariants !== true);
-    const finish = (result: Pick<TraceReport, 'verdict' | 'reason' | 'divergence'>): TraceReport => {
-      const invariants = skipsInvariants ? [] : checkInvariants(validation, options);
-      return withInvariants({ ...base, ...result, seconds: seconds() }, invariants, options.invariants);
-    };
-    const reason = modelValidation.reason ?? strictReason(trace, { ...validation, conforms }, options);
-    if (reason !== undefined) return finish({ verdict: 'could not tell', reason });
-    if (conforms) return finish({ verdict: 'conforms' });
-    const divergence = divergenceOf(modelValidation, options, (warning) => warnings.push(warning));
-    return finish({ verdict: 'diverges', divergence });
+    const skipsSafety = reason !== undefined || ('judge' in model && options.invariants !== true);
+    const safety = skipsSafety ? undefined : checkSafety(validation, options);
+    const uncompared = [...strictReasons(trace), ...validation.warnings];
+    const bounds = ballots === undefined ? {} : { ballots };
+    const found = { ...common, matched: outcome.matched, ...bounds, ...match, seconds: seconds() };
+    return { report: concludeTrace(found, { space, safety, uncompared }, options), result };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return { ...common, matched, warnings, ...inconclusiveVerdict(error), seconds: seconds() };
+    const report = concludeTrace({
+      ...common,
+      matched: 0,
+      ...inconclusiveVerdict(error),
+      seconds: seconds(),
+    });
+    return { report, result: error };
   }
+}
+
+function matchOutcome(
+  result: ModelValidation,
+  options: ReportOptions,
+  warn: (warning: string) => void,
+): MatchOutcome {
+  if (result.reason !== undefined) return { verdict: 'could not tell', reason: result.reason };
+  if (result.validation.outcome.conforms) return { verdict: 'conforms' };
+  return { verdict: 'diverges', divergence: divergenceOf(result, options, warn) };
 }
 
 /**
@@ -186,7 +194,9 @@ export function validateAgainstModel(
   options: SearchOptions = {},
 ): ModelValidation {
   if ('judge' in model) return model.judge(trace, options);
-  return validateAgainstSpace(trace, { ...model, ...model.searched }, options);
+  // The first use of that space generates the initial states.
+  const target = interruptible(options.expired, () => ({ ...model, ...model.searched }));
+  return validateAgainstSpace(trace, target, options);
 }
 
 /** The fields of a report that describe the trace itself. */
@@ -197,69 +207,6 @@ export function traceReportFields(
   const { header, leftOut: skippedLines = [] } = trace;
   const base = { files, spec: header.spec ?? '', order: header.order, events: eventCount(trace) };
   return skippedLines.length === 0 ? base : { ...base, leftOut: skippedLines };
-}
-
-/**
- * With `strict`, the reason why a conforming trace is inconclusive: something was not compared. A divergence is
- * unaffected.
- */
-export function strictReason(
-  trace: Pick<Trace, 'leftOut'>,
-  { warnings, conforms }: { readonly warnings: readonly string[]; readonly conforms: boolean },
-  { strict }: Pick<ReportOptions, 'strict'>,
-): string | undefined {
-  return strict === true && conforms ? [...strictReasons(trace), ...warnings][0] : undefined;
-}
-
-/** Returns one message per kind of skipped line. With `strict`, any skipped line makes the result inconclusive. */
-export function strictReasons({ leftOut: skippedLines = [] }: Pick<Trace, 'leftOut'>): readonly string[] {
-  return skippedLines.map(({ file, count, lines, reason }) => {
-    const subject =
-      count === 1 ? `line ${lines[0]} was` : `${count} lines, starting with line ${lines[0]}, were`;
-    return `${file}: ${subject} skipped (${reason}), which --strict does not allow`;
-  });
-}
-
-/**
- * Explains a divergence, with suggestions and a shrunk trace if requested.
- *
- * @param warn called if a requested search reaches its limit
- */
-export function divergenceOf(
-  { validation, guards, constants }: ModelValidation,
-  { suggestHidden: suggest, shrink, ...options }: ReportOptions,
-  warn: (warning: string) => void,
-): NonNullable<TraceReport['divergence']> {
-  const search = searchOptionsOf(options);
-  // The divergence is already established, so if a search reaches its limit, its result is just left out.
-  const unlessLimitReached = <T>(option: string, find: () => T): T | undefined => {
-    try {
-      return find();
-    } catch (error) {
-      if (!(error instanceof InputError) || error.code !== 'limit') throw error;
-      warn(`${option} gave up: ${error.message}`);
-      return undefined;
-    }
-  };
-  const onGiveUp = (attempt: string): void => warn(`--suggest-hidden gave up on ${attempt}: too many states`);
-  const suggestions =
-    suggest === true
-      ? unlessLimitReached('--suggest-hidden', () => suggestHidden(validation, search, onGiveUp))
-      : undefined;
-  const shrunk =
-    shrink === true
-      ? unlessLimitReached('--shrink', () => shrinkTrace(validation, guards, search))
-      : undefined;
-  const explained = explainTrace(validation, guards, search);
-  const bound = boundHint(explained, constants);
-  const repeated = repeatedStepAdvice(validation);
-  return {
-    ...explained,
-    ...(repeated === undefined ? {} : { repeated }),
-    ...(bound === undefined ? {} : { bound }),
-    ...(suggestions === undefined ? {} : { suggestions }),
-    ...(shrunk === undefined ? {} : { shrunk }),
-  };
 }
 
 /** The verdict and reason for a trace that could not be validated. */

@@ -7,6 +7,7 @@ import { type EngineFiles, openModule } from '../engine/open.js';
 import type { ExportedGraph } from '../graph/exported-graph.js';
 import { memoize, once } from '../memoize.js';
 import { namedValues } from '../state-values.js';
+import { whileOpening } from '../trace/search/deadline.js';
 import { graphSpace } from '../trace/space/graph.js';
 import { engineProperties } from '../trace/space/properties.js';
 import type { StateSpace } from '../trace/space/state-space.js';
@@ -42,6 +43,8 @@ export interface OpenModelOptions {
   readonly name?: string | undefined;
   /** A cache for the parsed graph of a `synod export` directory and for the module's semantic analysis. */
   readonly keep?: ResultCache | undefined;
+  /** Polled between the phases of opening the model. Once it returns true, an InputError `limit` is thrown. */
+  readonly expired?: (() => boolean) | undefined;
 }
 
 /**
@@ -77,7 +80,9 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
     // `synod export` labels every transition with its action.
     ...(exportDirectory(file) === undefined ? { coarse: unidentifiedActionLabels(graph, spec) } : {}),
     ...(operators === undefined ? {} : { operators }),
-    ...(spec?.constants === undefined ? {} : moduleChecks(spec, specFile as string, graph)),
+    ...(spec?.constants === undefined
+      ? {}
+      : whileOpening(options.expired, () => moduleChecks(spec, specFile as string, graph))),
   });
   const isCfgUnused = spec !== undefined && cfg !== undefined && spec.constants === undefined;
   return {
@@ -101,18 +106,18 @@ async function openSpec(
   specFile: string,
   cfg: string | undefined,
   exportCfg: string | undefined,
-  { library, keep: cache }: OpenModelOptions,
+  { library, keep: cache, expired }: OpenModelOptions,
 ): Promise<OpenedModule> {
   if (cfg === undefined && exportCfg !== undefined && existsSync(exportCfg)) {
     try {
-      const spec = await openModule(specFile, exportCfg, library, cache);
+      const spec = await openModule(specFile, exportCfg, library, cache, expired);
       if (spec.constants !== undefined) return spec;
     } catch (error) {
       // The export's cfg file may belong to a module that extends this one.
       if (!(error instanceof InputError)) throw error;
     }
   }
-  return openModule(specFile, cfg, library, cache);
+  return openModule(specFile, cfg, library, cache, expired);
 }
 
 const incompleteWarning =

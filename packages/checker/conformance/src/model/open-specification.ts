@@ -2,6 +2,7 @@ import type { Constants, Specification } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import { type EngineFiles, openEngine } from '../engine/open.js';
+import { whileOpening } from '../trace/search/deadline.js';
 import type { FileReference } from './files.js';
 import type { OpenModelOptions } from './from-graph.js';
 import { engineModel, type ModelOfOptions, modelOf } from './from-spec.js';
@@ -63,5 +64,6 @@ export async function specModel<V extends Vocabulary = AnyVocabulary>(
   checkFileOptions(options, 'specModel');
   const { limit, name, ...files }: SpecModelOptions = options;
   // `asked` compiles goal-directed successor functions, which trace validation uses to find single steps.
-  return engineModel(await openEngine({ ...files, asked: true }), { limit, name });
+  const opened = await openEngine({ ...files, asked: true });
+  return whileOpening(files.expired, () => engineModel<V>(opened, { limit, name }));
 }

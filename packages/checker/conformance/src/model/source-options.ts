@@ -16,6 +16,7 @@ const fileOptionKinds: OptionKinds<Record<string, unknown>> = {
   name: 'string',
   limit: 'number',
   keep: 'function',
+  expired: 'function',
   asked: 'boolean',
   tier: oneOf(['best', 'packed', 'values']),
   operators: 'array',

@@ -1,178 +1,205 @@
 import { EvaluationError, formatError, InputError, type Place } from '@synod/tla';
-import type { InvariantReport, TraceReport } from './report.js';
+import type { InvariantReport } from './report.js';
+import { type Failure, SafetyEvaluator } from './safety-evaluator.js';
+import { interruptible } from './search/deadline.js';
 import type { SearchOptions } from './search/search.js';
-import type { StateInvariant, StateSpace } from './space/state-space.js';
+import type { SpaceProperty, StateSpace } from './space/state-space.js';
 import { linearization, type MatchFailure, rematch, type Validation } from './validate.js';
 
 /** Options for checking invariants along a trace. */
 export interface InvariantOptions extends SearchOptions {
   /**
-   * `true`: the verdict is `diverges` if an invariant is violated, and inconclusive if one cannot be decided.
-   * `false`: invariants are not evaluated. By default, violated and undecided invariants are only warnings.
+   * `true`: the verdict is `diverges` if an invariant or a safety property of the cfg file is violated, and inconclusive
+   * if one cannot be decided. `false`: neither is evaluated. By default, violated and undecided invariants are only
+   * warnings, and properties are not evaluated.
    */
   readonly invariants?: boolean | undefined;
 }
 
+/** The result of evaluating invariants and safety properties along a trace. */
+export interface SafetyResult {
+  readonly problems: readonly InvariantReport[];
+  /** Those that were evaluated and held, as far as the trace matched. */
+  readonly held: readonly HeldCheck[];
+  /** Whether properties cannot be evaluated, because the model has no TLA+ module. */
+  readonly lacksProperties?: boolean;
+}
+
+interface HeldCheck {
+  readonly kind: 'invariant' | 'property';
+  readonly name: string;
+  readonly hasSafety: boolean;
+  readonly hasLiveness: boolean;
+}
+
+/** Invariants that held, for `SafetyResult.held`. */
+export function heldInvariants(names: readonly string[]): readonly HeldCheck[] {
+  return names.map((name) => ({ kind: 'invariant', name, hasSafety: true, hasLiveness: false }));
+}
+
 /**
- * Evaluates the invariants along a validated trace. A trace may match several behaviours, so an invariant is violated
- * only if none of them satisfies it: the trace is matched again without the states that violate it.
+ * Evaluates the invariants along a validated trace, and the safety properties if they are enforced. A trace may match
+ * several behaviours, so one is violated only if none of them satisfies it: the trace is matched again without the
+ * states and steps that violate it.
  */
-export function checkInvariants(
-  validation: Validation,
-  options: InvariantOptions,
-): readonly InvariantReport[] {
+export function checkSafety(validation: Validation, options: InvariantOptions): SafetyResult {
   const { trace, space, outcome, search } = validation;
   const hasBehaviour = outcome.conforms || (trace.header.order === 'total' && search.starts.length > 0);
-  if (options.invariants === false || !hasBehaviour) return [];
+  if (options.invariants === false || !hasBehaviour) return { problems: [], held: [] };
   const place = { file: validation.order.event(0, 0)?.place.file };
   const { invariants } = space;
+  const isEnforced = options.invariants === true;
   if (invariants === undefined) {
     const reason =
       'a state graph does not contain them. Pass its module with --spec and its cfg file with --cfg';
-    return options.invariants === true ? [uncheckedInvariants([], reason, place)] : [];
+    return { problems: isEnforced ? [uncheckedInvariants([], reason, place)] : [], held: [] };
   }
-  if (invariants.length === 0) return [];
+  const { properties, problems: unsupported } = enforcedProperties(space, options, place);
+  const evaluator = new SafetyEvaluator(invariants, properties);
+  const lacksProperties = space.properties === undefined;
   try {
-    return findProblems(validation, new InvariantEvaluator(invariants), options, place);
+    const problems = evaluator.isEmpty
+      ? []
+      : interruptible(options.expired, () => findProblems(validation, evaluator, options, place));
+    const evaluated = [
+      ...heldInvariants(invariants.map(({ name }) => name)),
+      ...properties.map(({ name, initial, always, step, hasLiveness }): HeldCheck => {
+        return { kind: 'property', name, hasLiveness, hasSafety: (initial ?? always ?? step) !== undefined };
+      }),
+    ];
+    const held = evaluated.filter(({ name }) => problems.length === 0 || !evaluator.failedNames.has(name));
+    return { problems: [...problems, ...unsupported], held, lacksProperties };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return [
-      uncheckedInvariants(
-        invariants.map(({ name }) => name),
-        error.message,
-        place,
-      ),
-    ];
+    const problem = uncheckedInvariants(evaluator.names, error.message, place, evaluator.propertyNames);
+    return { problems: [problem, ...unsupported], held: [], lacksProperties };
+  }
+}
+
+/** The properties to evaluate, and a problem for each that cannot be evaluated completely. */
+function enforcedProperties(
+  space: StateSpace,
+  { invariants, expired }: InvariantOptions,
+  place: Place,
+): { readonly properties: readonly SpaceProperty[]; readonly problems: readonly InvariantReport[] } {
+  const names = space.checks?.config?.properties ?? [];
+  if (invariants !== true || names.length === 0 || space.properties === undefined)
+    return { properties: [], problems: [] };
+  try {
+    const properties = interruptible(expired, space.properties);
+    const problems = properties.flatMap(({ name, unsupported }) => {
+      if (unsupported === undefined) return [];
+      const reason = `${unsupported} is not of the form []P or [][A]_v, and not known to be pure liveness`;
+      return [uncheckedInvariants([name], reason, place, names)];
+    });
+    return { properties, problems };
+  } catch (error) {
+    if (!(error instanceof InputError || error instanceof EvaluationError)) throw error;
+    return { properties: [], problems: [uncheckedInvariants(names, formatError(error), place, names)] };
   }
 }
 
 function findProblems(
   validation: Validation,
-  evaluator: InvariantEvaluator,
+  evaluator: SafetyEvaluator,
   options: SearchOptions,
   filePlace: Place,
 ): readonly InvariantReport[] {
   const { trace, space, search } = validation;
-  const rematchWithin = (allows: (state: number) => boolean): MatchFailure | undefined =>
+  const rematchWithout = (isExcluded: (failure: Failure) => boolean): MatchFailure | undefined =>
     rematch(
       validation,
-      search.matcher.restricted(restrict(space, allows)),
-      search.starts.filter(allows),
+      search.matcher.restricted(evaluator.restrict(space, isExcluded)),
+      search.starts.filter((state) => !evaluator.failuresAtStart(state).some(isExcluded)),
       options,
     );
   const placeOf = ({ event }: MatchFailure): Place => (event ?? trace.header).place;
-  const failure = rematchWithin((state) => evaluator.failuresIn(state).length === 0);
+  const failure = rematchWithout(() => true);
   if (evaluator.failedNames.size === 0) return [];
-  if (failure === undefined) return ambiguousStateProblems(validation, evaluator, filePlace);
-  const violated = violations([...evaluator.failedNames], (names) => {
-    const mismatch = rematchWithin(
-      (state) =>
-        !evaluator.failuresIn(state).some(({ name, error }) => error === undefined && names.includes(name)),
-    );
+  if (failure === undefined) return ambiguousProblems(validation, evaluator, filePlace);
+  const locate = (names: readonly string[]): ViolationPlace | undefined => {
+    const mismatch = rematchWithout(({ name, error }) => error === undefined && names.includes(name));
     return mismatch && { place: placeOf(mismatch), isInitial: mismatch.event === undefined };
-  });
-  return violated.length > 0 ? violated : [undecidedReport(evaluator.errors.slice(-1), placeOf(failure))];
+  };
+  const violated = violations([...evaluator.failedNames], locate, evaluator.propertyNames);
+  if (violated.length > 0) return violated;
+  return [undecidedReport(evaluator.errors.slice(-1), placeOf(failure), evaluator)];
 }
 
 /**
- * Called when some matching behaviour satisfies the invariants. Searches for another behaviour that matches the events
- * in the same order but passes through a violating state.
+ * Called when some matching behaviour satisfies the invariants and properties. Searches for another behaviour that
+ * matches the events in the same order but passes through a violating state or step.
  */
-function ambiguousStateProblems(
+function ambiguousProblems(
   validation: Validation,
-  evaluator: InvariantEvaluator,
+  evaluator: SafetyEvaluator,
   filePlace: Place,
 ): readonly InvariantReport[] {
   const { trace, search } = validation;
+  const { matcher } = search;
   const events = linearization(validation);
-  if (events === undefined) return [possibleViolation([...evaluator.failedNames], filePlace)];
-  type ViolatingState = { readonly state: number; readonly position: number } | undefined;
-  const violationAt = (state: number, position: number): ViolatingState =>
-    evaluator.failuresIn(state).length > 0 ? { state, position } : undefined;
-  // Maps each possible state to a violating state on some path to it, if there is one.
-  let frontier = new Map(search.starts.map((state) => [state, violationAt(state, -1)]));
+  if (events === undefined)
+    return [possibleViolation([...evaluator.failedNames], filePlace, evaluator.propertyNames)];
+  type Violation = { readonly failures: readonly Failure[]; readonly position: number } | undefined;
+  const violationAt = (failures: readonly Failure[], position: number): Violation =>
+    failures.length > 0 ? { failures, position } : undefined;
+  // As for conformance, it is enough that one choice of the hidden steps before an event satisfies the properties.
+  const stepFailures = (kind: number, from: number, to: number): readonly Failure[] => {
+    if (!evaluator.hasStepFailures) return evaluator.failuresIn(to);
+    const choices = matcher
+      .closure(from)
+      .filter((state) => !matcher.hides || Array.from(matcher.directly(kind, state)).includes(to))
+      .map((state) => evaluator.failuresOn(state, to));
+    return choices.find(({ length }) => length === 0) ?? choices[0] ?? [];
+  };
+  // Maps each possible state to a violation on some path to it, if there is one.
+  let frontier = new Map(
+    search.starts.map((state) => [state, violationAt(evaluator.failuresAtStart(state), -1)]),
+  );
   for (let position = 0; position < events.kinds.length; position++) {
-    const next = new Map<number, ViolatingState>();
+    const kind = events.kinds[position] as number;
+    const next = new Map<number, Violation>();
     for (const [from, earlier] of frontier) {
-      for (const to of search.matcher.after(events.kinds[position] as number, from))
-        next.set(to, next.get(to) ?? earlier ?? violationAt(to, position));
+      for (const to of matcher.after(kind, from))
+        next.set(to, next.get(to) ?? earlier ?? violationAt(stepFailures(kind, from, to), position));
     }
     frontier = next;
   }
-  const violating = [...frontier.values()].find((entry) => entry !== undefined);
-  if (violating === undefined) return [];
-  const event = violating.position < 0 ? undefined : events.event(violating.position);
-  return [undecidedReport(evaluator.failuresIn(violating.state), (event ?? trace.header).place)];
+  const violation = [...frontier.values()].find((entry) => entry !== undefined);
+  if (violation === undefined) return [];
+  const event = violation.position < 0 ? undefined : events.event(violation.position);
+  return [undecidedReport(violation.failures, (event ?? trace.header).place, evaluator)];
 }
 
-function undecidedReport(failures: readonly Failure[], place: Place): InvariantReport {
+function undecidedReport(
+  failures: readonly Failure[],
+  place: Place,
+  { propertyNames }: SafetyEvaluator,
+): InvariantReport {
   const errored = failures.find(({ error }) => error !== undefined);
-  if (errored?.error !== undefined) return uncheckedInvariants([errored.name], errored.error, place);
-  return possibleViolation(
-    failures.map(({ name }) => name),
-    place,
+  if (errored?.error !== undefined)
+    return uncheckedInvariants([errored.name], errored.error, place, propertyNames);
+  return possibleViolation([...new Set(failures.map(({ name }) => name))], place, propertyNames);
+}
+
+/**
+ * Restricts a state space to the states and steps in which no invariant or enforced property is false. Returns undefined
+ * if there are none to evaluate.
+ */
+export function withoutViolations(space: StateSpace, options: InvariantOptions = {}): StateSpace | undefined {
+  const evaluator = new SafetyEvaluator(
+    space.invariants ?? [],
+    enforcedProperties(space, options, {}).properties,
   );
+  if (evaluator.isEmpty) return undefined;
+  const isFalse = ({ error }: Failure): boolean => error === undefined;
+  const initial = space.initial.filter((state) => !evaluator.failuresAtStart(state).some(isFalse));
+  return { ...evaluator.restrict(space, isFalse), initial };
 }
 
-/** An invariant that is false in a state, or whose evaluation fails there with `error`. */
-interface Failure {
-  readonly name: string;
-  readonly error?: string;
-}
-
-const noFailures: readonly Failure[] = [];
-
-/** Evaluates the invariants once per state. */
-class InvariantEvaluator {
-  /** The invariants that have failed in some state. */
-  readonly failedNames = new Set<string>();
-  readonly errors: Failure[] = [];
-  readonly #invariants: readonly StateInvariant[];
-  readonly #byState: (readonly Failure[] | undefined)[] = [];
-
-  constructor(invariants: readonly StateInvariant[]) {
-    this.#invariants = invariants;
-  }
-
-  failuresIn(state: number): readonly Failure[] {
-    return (this.#byState[state] ??= this.#evaluate(state));
-  }
-
-  #evaluate(state: number): readonly Failure[] {
-    const failures: Failure[] = [];
-    for (const invariant of this.#invariants) {
-      const failure = evaluate(invariant, state);
-      if (failure === undefined) continue;
-      failures.push(failure);
-      this.failedNames.add(failure.name);
-      if (failure.error !== undefined) this.errors.push(failure);
-    }
-    return failures.length === 0 ? noFailures : failures;
-  }
-}
-
-function evaluate({ name, holds }: StateInvariant, state: number): Failure | undefined {
-  try {
-    return holds(state) ? undefined : { name };
-  } catch (error) {
-    if (!(error instanceof EvaluationError || error instanceof InputError)) throw error;
-    return { name, error: formatError(error) };
-  }
-}
-
-/** Restricts a state space to the states in which no invariant is false. */
-export function withoutViolations(space: StateSpace): StateSpace {
-  const evaluator = new InvariantEvaluator(space.invariants ?? []);
-  const allows = (state: number): boolean =>
-    evaluator.failuresIn(state).every(({ error }) => error !== undefined);
-  return { ...restrict(space, allows), initial: space.initial.filter(allows) };
-}
-
-function restrict(space: StateSpace, allows: (state: number) => boolean): StateSpace {
-  return {
-    ...space,
-    steps: (state, query) => Array.from(space.steps(state, query)).filter(({ to }) => allows(to)),
-  };
+interface ViolationPlace {
+  readonly place: Place;
+  readonly isInitial: boolean;
 }
 
 /**
@@ -180,15 +207,17 @@ function restrict(space: StateSpace, allows: (state: number) => boolean): StateS
  * have violated it.
  *
  * @param failure locates that event for a conjunction of invariants; undefined if some behaviour satisfies them
+ * @param properties the names that denote properties, for messages
  */
 export function violations(
   names: readonly string[],
-  failure: (names: readonly string[]) => { readonly place: Place; readonly isInitial: boolean } | undefined,
+  failure: (names: readonly string[]) => ViolationPlace | undefined,
+  properties: readonly string[] = [],
 ): readonly InvariantReport[] {
   const violation = (subset: readonly string[]): readonly InvariantReport[] => {
     const location = failure(subset);
     if (location === undefined) return [];
-    const message = `${subject(subset)} is violated ${location.isInitial ? 'in the initial state' : 'at this event'}`;
+    const message = `${subject(subset, properties)} is violated ${location.isInitial ? 'in the initial state' : 'at this event'}`;
     return [reportAt('violated', subset, message, location.place)];
   };
   const single = names.flatMap((name) => violation([name]));
@@ -198,19 +227,35 @@ export function violations(
 }
 
 /** Reports invariants that are violated by some, but not all, behaviours that match the trace. */
-export function possibleViolation(names: readonly string[], place: Place): InvariantReport {
-  const message = `${subject(names)} may be violated: the trace matches states that satisfy it and states that do not. Log more parameters or state`;
+export function possibleViolation(
+  names: readonly string[],
+  place: Place,
+  properties: readonly string[] = [],
+): InvariantReport {
+  const message = `${subject(names, properties)} may be violated: the trace matches states that satisfy it and states that do not. Log more parameters or state`;
   return reportAt('unknown', names, message, place);
 }
 
 /** Reports invariants that could not be checked. */
-export function uncheckedInvariants(names: readonly string[], reason: string, place: Place): InvariantReport {
-  const noun = names.length === 1 ? subject(names) : 'the invariants';
+export function uncheckedInvariants(
+  names: readonly string[],
+  reason: string,
+  place: Place,
+  properties: readonly string[] = [],
+): InvariantReport {
+  const noun = names.length === 1 ? subject(names, properties) : `the ${pluralNoun(names, properties)}`;
   return reportAt('unknown', names, `${noun} could not be checked: ${reason}`, place);
 }
 
-function subject(names: readonly string[]): string {
-  return names.length === 1 ? `invariant ${names[0]}` : `one of the invariants ${names.join(', ')}`;
+function subject(names: readonly string[], properties: readonly string[]): string {
+  if (names.length > 1) return `one of the ${pluralNoun(names, properties)} ${names.join(', ')}`;
+  return `${properties.includes(names[0] as string) ? 'property' : 'invariant'} ${names[0]}`;
+}
+
+function pluralNoun(names: readonly string[], properties: readonly string[]): string {
+  const count = names.filter((name) => properties.includes(name)).length;
+  if (count === 0) return 'invariants';
+  return count === names.length ? 'properties' : 'invariants and properties';
 }
 
 function reportAt(
@@ -226,32 +271,5 @@ function reportAt(
     ...(file === undefined ? {} : { file }),
     ...(line === undefined ? {} : { line }),
     message,
-  };
-}
-
-/**
- * Adds invariant problems to a report. They are warnings unless `enforce` is set, in which case the first one decides
- * the verdict of an otherwise conforming trace.
- */
-export function withInvariants<R extends Omit<TraceReport, 'seconds'>>(
-  report: R,
-  invariants: readonly InvariantReport[],
-  enforce: boolean | undefined,
-): R {
-  const [first] = invariants;
-  if (first === undefined) return report;
-  const messages = invariants.map(({ message }) => message);
-  const isViolated = first.status === 'violated';
-  // A violation also overrides the inconclusive verdict of --strict, as a divergence does.
-  const decides =
-    enforce === true && (isViolated ? report.verdict !== 'diverges' : report.verdict === 'conforms');
-  if (!decides) return { ...report, invariants, warnings: [...report.warnings, ...messages] };
-  const verdict = isViolated ? 'diverges' : 'could not tell';
-  return {
-    ...report,
-    verdict,
-    reason: first.message,
-    invariants,
-    warnings: [...report.warnings, ...messages.slice(1)],
   };
 }

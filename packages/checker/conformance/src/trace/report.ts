@@ -1,3 +1,4 @@
+import type { Unchecked } from '@synod/checklist/internal';
 import type { Json } from '@synod/tla';
 import type { Conjunct } from '../conjunct.js';
 import type { Difference } from './pattern/pattern.js';
@@ -26,8 +27,10 @@ export interface TraceReport {
   /** Skipped lines that may have been meant as events. The verdict does not cover them. */
   readonly leftOut?: readonly SkippedLines[];
   readonly divergence?: DivergenceReport;
-  /** Invariants that are violated along the trace, or that could not be decided. */
+  /** Invariants and safety properties that are violated along the trace, or that could not be decided. */
   readonly invariants?: readonly InvariantReport[];
+  /** What the verdict does not cover, and why. */
+  readonly unchecked?: readonly Unchecked[];
   /** For a store's rotated trace files, the range of the execution that they cover. */
   readonly covered?: CoveredRange;
   readonly seconds: number;
@@ -63,7 +66,7 @@ export interface CoveredRange {
   readonly gaps: readonly string[];
 }
 
-/** Invariants that a trace violates, or that could not be checked along it. */
+/** Invariants or safety properties that a trace violates, or that could not be checked along it. */
 export interface InvariantReport {
   /** `violated`: every behaviour that matches the trace violates one of `names`. */
   readonly status: 'violated' | 'unknown';

@@ -1,10 +1,12 @@
 import { formatError, InputError, thousands } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import { readBytesSync } from '@synod/tla/node';
-import { type CheckedTrace, checkTrace } from '../model/check-trace.js';
+import { type CheckedTrace, checkTrace, decideTrace } from '../model/check-trace.js';
 import type { FileReference } from '../model/files.js';
 import { pathOf } from '../model/files.js';
 import type { Model } from '../model/model.js';
 import type { Vocabulary } from '../model/vocabulary.js';
+import { printOnce, printUnchecked } from '../print-once.js';
 import {
   encodeNative,
   observationWithExactMaps,
@@ -13,16 +15,19 @@ import {
 } from '../trace/native-values.js';
 import { readExecutionSync } from '../trace/read/any-format-sync.js';
 import type { TraceReport } from '../trace/report.js';
+import { searchOptionKinds } from '../trace/search/options.js';
 import { divergenceText } from '../trace/text/divergence.js';
 import type { Trace } from '../trace/trace.js';
 
 /** The options of `toConformTo`. */
 export interface ConformOptions {
   /**
-   * `true`: a violated invariant fails the assertion. `false`: invariants are not evaluated. By default, a violation is
-   * a warning.
+   * `true`: a violated invariant or safety property fails the assertion. `false`: neither is evaluated. By default, a
+   * violated invariant is a warning, and properties are not evaluated.
    */
   readonly invariants?: boolean | undefined;
+  /** Throws if part of the trace was skipped or could not be compared, as `synod validate --strict` fails. */
+  readonly strict?: boolean | undefined;
 }
 
 export interface MatcherResult {
@@ -41,9 +46,19 @@ export function toConformTo(
   model: Model<Vocabulary>,
   options?: ConformOptions,
 ): MatcherResult {
+  checkOptions<object>(
+    options,
+    { ...searchOptionKinds, invariants: 'boolean', strict: 'boolean' },
+    'toConformTo',
+  );
   assertModel(model, 'toConformTo');
-  const { report } = validateInput(received, model, 'the trace', options);
-  const { verdict, events, against, files } = report;
+  const { report } = withLocation(() => {
+    const { name, trace } = readInput(received, model.spec, 'the trace');
+    return decideTrace(trace, model, [name], options ?? {});
+  });
+  warn(report);
+  const { verdict, events, against, files, unchecked = [] } = report;
+  if (verdict === 'conforms') printUnchecked(unchecked, against);
   const negatedMessage = `expected ${files.join(', ')} not to conform to ${against}, but a behaviour matches all ${thousands(events)} events`;
   return {
     pass: verdict === 'conforms',
@@ -89,15 +104,8 @@ export function withLocation<T>(work: () => T): T {
   }
 }
 
-const printedWarnings = new Set<string>();
-
-/** Prints each warning once per process. */
 function warn({ warnings }: TraceReport): void {
-  for (const warning of warnings) {
-    if (printedWarnings.has(warning)) continue;
-    printedWarnings.add(warning);
-    console.warn(`synod: warning: ${warning}`);
-  }
+  for (const warning of warnings) printOnce([`warning: ${warning}`]);
 }
 
 /** A trace line as an object: an event or, if it comes first and has the field `trace`, the header. */

@@ -34,6 +34,7 @@ export interface SpecificationOptions {
 export async function openFromOptions(
   openProject: () => Promise<Project>,
   options: SpecificationOptions,
+  expired?: () => boolean,
 ): Promise<Model> {
   const { model, graph, spec, library, tlcOutput, variables } = options;
   if (model !== undefined)
@@ -42,9 +43,17 @@ export async function openFromOptions(
   const { openSpecification } = await import('@synod/conformance');
   if (graph !== undefined) {
     const variableNames = variables?.split(',').map((name) => name.trim());
-    return openSpecification({ graph, spec, cfg, library, log: tlcOutput, variables: variableNames });
+    return openSpecification({
+      graph,
+      spec,
+      cfg,
+      library,
+      log: tlcOutput,
+      variables: variableNames,
+      expired,
+    });
   }
-  if (spec !== undefined) return openSpecification({ spec, cfg, library });
+  if (spec !== undefined) return openSpecification({ spec, cfg, library, expired });
   throw noSpecificationError('given');
 }
 

@@ -4,6 +4,7 @@ import {
   getOrCreate,
   headerConstants,
   type Model,
+  type SearchOptions,
   type TlcModel,
   type Trace,
   type TraceValidator,
@@ -40,6 +41,7 @@ export type EngineChoice =
 export function createTargetChooser(
   openProject: () => Promise<Project>,
   options: ValidateOptions,
+  { expired }: SearchOptions = {},
 ): (trace: Trace) => Promise<EngineChoice> {
   const targets = new Map<string, Promise<Target>>();
   const once = (name: string, open: () => Promise<Target>): Promise<Target> =>
@@ -55,7 +57,8 @@ export function createTargetChooser(
         const message = `--engine ${selectedEngine} cannot be used with --spec alone; omit --engine to compile the specification`;
         throw new InputError('options', message);
       }
-      const target = (): Promise<Target> => once('user', () => openFromOptions(openProject, options));
+      const target = (): Promise<Target> =>
+        once('user', () => openFromOptions(openProject, options, expired));
       if (selectedEngine !== 'tlc')
         return { engine: selectedEngine, target: withDisplayName(await target(), selectedEngine) };
       return {
@@ -98,7 +101,9 @@ export function createTargetChooser(
     const file = join(folderOf(project, entry), `${name}.tla`);
     const { openSpecification } = await import('@synod/conformance');
     const target = await once(`spec ${name}`, () =>
-      openSpecification({ spec: file, name, keep: cache }).then((model) => restrictToBundled(model, entry)),
+      openSpecification({ spec: file, name, keep: cache, expired }).then((model) =>
+        restrictToBundled(model, entry),
+      ),
     );
     return { engine: selectedEngine, target: withDisplayName(target, selectedEngine) };
   };

@@ -1,5 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
+import { uncheckedLines } from '@synod/checklist/internal';
 import { standardInput, type TraceReport } from '@synod/conformance/internal';
 import {
   divergencePlace,
@@ -17,7 +18,7 @@ import {
 import { type JunitCase, junitXml } from '../../terminal/junit-xml.js';
 import { toPosixPath } from '../init/repository.js';
 import type { SkippedFile } from './executions.js';
-import { reasonLine, warningLines } from './print-reports.js';
+import { reasonLine, uncheckedOf, warningLines } from './print-reports.js';
 import { skippedFilesText } from './trace-files.js';
 
 /** Returns the annotation for skipped files: a warning, or an error with `--strict`. */
@@ -123,7 +124,7 @@ export function reportsJunit(
     const printable = escapeInvisible(report);
     const { files, seconds, verdict, reason } = printable;
     const message = headline(printable);
-    const output = warningLines(printable).join('\n');
+    const output = [...warningLines(printable), ...uncheckedLines(uncheckedOf(printable))].join('\n');
     return {
       name: files.join(', '),
       seconds,

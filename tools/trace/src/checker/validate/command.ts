@@ -1,4 +1,8 @@
-import { addSpecification, type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
+import {
+  addSpecification,
+  type CommandDefinition,
+  defineCheckingCommand,
+} from '../../terminal/define-command.js';
 
 /** The trace validation engines. */
 export const engines = ['graph', 'model', 'spec', 'tlc', 'window'] as const;
@@ -29,7 +33,7 @@ export interface ValidateOptions {
   /** Ignore cached data for a bundled model. */
   readonly fresh?: boolean;
   readonly strict?: boolean;
-  /** If undefined, invariant violations are only warnings. */
+  /** If undefined, invariant violations are only warnings, and properties are not evaluated. */
   readonly invariants?: boolean;
   readonly ballots?: number;
   readonly maxFrontier?: number;
@@ -43,7 +47,7 @@ export interface ValidateOptions {
   readonly color: boolean;
 }
 
-export const addValidate: CommandDefinition = defineCommand(
+export const addValidate: CommandDefinition = defineCheckingCommand(
   `
 Validate recorded traces against a specification: every event must be a step that the specification allows. Exit codes: 0 all traces conform, 1 a trace diverges (the report shows where and why), 2 inconclusive or error.
 <trace...>           trace files (one JSON event per line, or an ITF or TLC JSON error trace), directories of them, or - for standard input
@@ -52,7 +56,7 @@ Validate recorded traces against a specification: every event must be a step tha
 --together           treat the inputs as one run: one trace per process, or a store's trace directory
 --follow             keep reading as the trace grows, until it diverges or you press Ctrl-C
 --strict             exit with 2 if part of a trace was skipped or could not be compared with the specification
---invariants         exit with 1 if a trace violates an invariant of the cfg file, and with 2 if that is inconclusive (default: warn)
+--invariants         exit with 1 if a trace violates an invariant or a safety property of the cfg file, and with 2 if that is inconclusive (default: only warn about invariants)
 --no-invariants      do not evaluate invariants
 --ballots <n>        with --engine model: highest allowed ballot number
 --max-frontier <n>   stop when more than n states match the trace so far

@@ -1,17 +1,20 @@
 import type {
   Mapping,
+  ReportOptions,
   SearchOptions,
   Trace,
   TraceHeader,
   TraceSource,
   TraceStream,
 } from '@synod/conformance/internal';
+import { type Deadline, deadlineAt } from '@synod/conformance/internal';
 import { graphBytes, joinTraces, readExecution, standardInput } from '@synod/conformance/judge';
 import { configurationNumber } from '@synod/models/internal';
 import { describeFileError, InputError } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import type { ValidateOptions } from './command.js';
 import { groupRotatedLogs, type RotatedLog } from './rotated-logs.js';
+import { untilAborted } from './until-aborted.js';
 
 /** An execution to validate: its files and the trace read from them. */
 export interface Execution {
@@ -33,18 +36,26 @@ interface ReadFailure {
 export interface ReadOptions extends Pick<ValidateOptions, 'map' | 'together'> {
   /** Files with an ambiguous extension, which are skipped if their content is not a trace. */
   readonly ambiguousFiles?: ReadonlySet<string>;
+  readonly expired?: Deadline;
 }
 
 /** Returns the search limits. The timeout starts now. */
 export function searchOptions({
   timeout,
   maxFrontier,
-}: Pick<ValidateOptions, 'timeout' | 'maxFrontier'>): SearchOptions & { readonly expired: () => boolean } {
-  const started = performance.now();
+}: Pick<ValidateOptions, 'timeout' | 'maxFrontier'>): SearchOptions & { readonly expired: Deadline } {
   return {
-    expired: () => timeout !== undefined && performance.now() - started > timeout * 1000,
+    expired: deadlineAt(performance.now() + (timeout ?? Number.POSITIVE_INFINITY) * 1000),
     ...(maxFrontier === undefined ? {} : { maxFrontier }),
   };
+}
+
+/** Returns the options of `reportTrace`. */
+export function reportOptions(
+  { strict, invariants, suggestHidden, shrink }: ValidateOptions,
+  search: SearchOptions,
+): ReportOptions {
+  return { ...search, strict, invariants, suggestHidden, shrink };
 }
 
 /** The error codes that mean that a file is not a trace at all. */
@@ -63,7 +74,7 @@ export async function readExecutions(
 /** Reads executions lazily, one at a time. */
 export async function* eachExecution(
   files: readonly string[],
-  { map, together, ambiguousFiles }: ReadOptions,
+  { map, together, ambiguousFiles, expired }: ReadOptions,
 ): AsyncGenerator<ReadResult> {
   const mapping = map === undefined ? undefined : await loadMapping(map);
   const isPart = together === true;
@@ -71,12 +82,17 @@ export async function* eachExecution(
   const counts = new Map<string, number>();
   const usedRules = new Set<string>();
   const read = async (file: string, rotated?: RotatedLog): Promise<Trace> => {
-    // Despite its name, `graphBytes` streams any file, or standard input.
-    const source = { chunks: graphBytes(file), file: file === '-' ? standardInput : file, part: isPart };
+    const source = {
+      chunks: bytesUntil(expired, file),
+      file: file === '-' ? standardInput : file,
+      part: isPart,
+    };
     if (mapping === undefined) return readExecution(source);
     const { readMappedLog } = await import('@synod/conformance');
     if (rotated === undefined) return readMappedLog(mapping, source);
-    const archives = rotated.files.slice(0, -1).map((name) => ({ chunks: graphBytes(name), file: name }));
+    const archives = rotated.files
+      .slice(0, -1)
+      .map((name) => ({ chunks: bytesUntil(expired, name), file: name }));
     const trace = await readMappedLog(mapping, { ...source, counts, usedRules, archives });
     return rotated.warning === undefined
       ? trace
@@ -108,6 +124,20 @@ export async function* eachExecution(
   });
   yield* skipped;
   yield 'error' in joined ? withAdvice(joined, files.length > 1) : { ...joined, files: parts };
+}
+
+/** Streams a file or standard input. @throws InputError `limit` at the deadline, even while no data arrives */
+async function* bytesUntil(expired: Deadline | undefined, file: string): AsyncGenerator<Uint8Array> {
+  const remainingMs = Math.ceil((expired?.at ?? Number.POSITIVE_INFINITY) - performance.now());
+  // Timers cannot wait longer than this.
+  if (remainingMs >= 2 ** 31) return yield* graphBytes(file);
+  const signal = AbortSignal.timeout(Math.max(0, remainingMs));
+  yield* untilAborted(graphBytes(file), signal);
+  if (!signal.aborted) return;
+  if (file === '-') process.stdin.destroy();
+  throw new InputError('limit', 'timed out while reading the trace. Increase --timeout.', {
+    file: file === '-' ? standardInput : file,
+  });
 }
 
 /** Warns about mapping rules that match in none of the logs. A single process usually performs only some actions. */

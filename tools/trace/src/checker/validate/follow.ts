@@ -1,6 +1,11 @@
+import type { Conclusion } from '@synod/checklist/internal';
 import {
+  type Deadline,
+  deadlineAt,
   followTrace,
   graphBytes,
+  interruptible,
+  type ReportOptions,
   reportTrace,
   type SearchOptions,
   type SkippedLines,
@@ -18,20 +23,21 @@ import { counted, InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
 import { createTargetChooser, type Target } from './choose-target.js';
 import type { ValidateOptions } from './command.js';
-import { openTraceStream, searchOptions } from './executions.js';
+import { openTraceStream, reportOptions, searchOptions } from './executions.js';
 import { printReports } from './print-reports.js';
+import { untilAborted } from './until-aborted.js';
 
 /**
  * `synod validate TRACE --follow`: validates a trace while it is being written, until it diverges, the timeout expires
  * or the process is interrupted. Standard input is read to its end.
  *
- * @returns the exit code; after an interrupt, the code for the verdict so far
+ * @returns after an interrupt, the verdict so far
  */
 export async function followCommand(
   openProject: () => Promise<Project>,
   file: string,
   options: ValidateOptions,
-): Promise<number> {
+): Promise<Conclusion> {
   const stop = new AbortController();
   const interrupt = (): void => stop.abort();
   process.once('SIGINT', interrupt);
@@ -63,6 +69,7 @@ async function follow(
   stop: AbortController,
   progress: ReturnType<typeof terminalProgress>,
 ): Promise<Report> {
+  const search = searchOptions(options);
   const hooks: { onIdle?: () => void } = {};
   const dataLossWarnings = new Set<string>();
   const listener = {
@@ -82,17 +89,20 @@ async function follow(
     warnings: [...warnings, ...dataLossWarnings],
     leftOut: isRejected ? markRotatedLines(received.at(-1) as TraceEvent, skippedLines) : skippedLines,
   });
-  const choice = await createTargetChooser(openProject, options)(trace());
+  const choice = await createTargetChooser(openProject, options, search)(trace());
   const { target } = choice;
   if (target === undefined)
     throw new InputError('options', '--follow requires a state graph or a model: specify one');
-  const search = searchOptions(options);
   const validateEvent = createEventValidator(header, target, search);
-  // Validate everything read so far, even if the timeout has expired.
-  const reportOptions = { ...options, ...search, expired: (): boolean => false, engine: choice.engine };
-  const reportNow = (): Report => reportTrace(trace(), target, [file], reportOptions);
+  const reportNow = (): Report =>
+    reportTrace(trace(), target, [file], {
+      ...reportOptions(options, withGrace(search)),
+      engine: choice.engine,
+    });
   let satisfiesInvariants =
-    options.invariants === false ? undefined : createInvariantValidator(header, target, search);
+    options.invariants === false
+      ? undefined
+      : createInvariantValidator(header, target, reportOptions(options, search));
   let validatedEvents = 0;
   hooks.onIdle = () => {
     // In a partial order, events from a lagging process may still enable a step that is disabled now.
@@ -123,6 +133,11 @@ async function follow(
   if (stop.signal.reason !== 'timeout') return inconclusiveIfIncomplete(reportNow(), dataLoss);
   const timeoutReason = `${name}: timed out after ${counted(received.length, 'event')}; increase --timeout`;
   return inconclusiveIfIncomplete(reportNow(), timeoutReason);
+}
+
+/** Extends the deadline, so that the events read before it can still be validated. */
+function withGrace(search: SearchOptions & { readonly expired: Deadline }): SearchOptions {
+  return { ...search, expired: deadlineAt(search.expired.at + 2000) };
 }
 
 /** Makes a conforming result inconclusive if part of the trace was not read. */
@@ -158,24 +173,27 @@ function createEventValidator(
   // Throws if the header does not match the model.
   target.admit?.({ header });
   // Prefer the state space that is explored on demand (`searched`), if there is one.
-  const { space } = target.searched ?? target;
-  const follower = followTrace(header, space, search);
-  return (event) => follower.push(event);
+  const follower = interruptible(search.expired, () =>
+    followTrace(header, (target.searched ?? target).space, search),
+  );
+  return (event) => interruptible(search.expired, () => follower.push(event));
 }
 
 /**
- * Like {@link createEventValidator}, but rejects the first event that cannot be matched without violating an invariant.
+ * Like {@link createEventValidator}, but rejects the first event that cannot be matched without violating an invariant
+ * or an enforced property.
  */
 function createInvariantValidator(
   header: TraceHeader,
   target: Target,
-  search: SearchOptions,
+  options: ReportOptions,
 ): ((event: TraceEvent) => boolean) | undefined {
   if (header.order !== 'total' || 'judge' in target) return undefined;
-  const { space } = target.searched ?? target;
-  if ((space.invariants ?? []).length === 0) return undefined;
-  const follower = followTrace(header, withoutViolations(space), search);
-  return (event) => {
+  const { expired } = options;
+  const space = interruptible(expired, () => withoutViolations((target.searched ?? target).space, options));
+  if (space === undefined) return undefined;
+  const follower = followTrace(header, space, options);
+  const push = (event: TraceEvent): boolean => {
     try {
       return follower.push(event);
     } catch (error) {
@@ -184,21 +202,5 @@ function createInvariantValidator(
       throw error;
     }
   };
-}
-
-/** Yields the chunks of a stream, such as standard input, until it ends or the signal is aborted. */
-export async function* untilAborted(
-  chunks: AsyncIterable<Uint8Array>,
-  signal: AbortSignal,
-): AsyncGenerator<Uint8Array> {
-  const iterator = chunks[Symbol.asyncIterator]();
-  const aborted = new Promise<undefined>((resolve) => {
-    if (signal.aborted) resolve(undefined);
-    else signal.addEventListener('abort', () => resolve(undefined), { once: true });
-  });
-  for (;;) {
-    const next = await Promise.race([iterator.next(), aborted]);
-    if (next === undefined || next.done === true) return;
-    yield next.value;
-  }
+  return (event) => interruptible(expired, () => push(event));
 }

@@ -1,5 +1,7 @@
+import type { Conclusion } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
 import {
+  concludeTrace,
   inconclusiveVerdict,
   type ModelValidation,
   reportTrace,
@@ -14,7 +16,13 @@ import { cfgOf } from '../open/specification.js';
 import { raiseOptimisationThreshold } from '../optimisation-threshold.js';
 import { createTargetChooser, type EngineChoice } from './choose-target.js';
 import type { Engine, ValidateOptions } from './command.js';
-import { type ReadResult, readExecutions, searchOptions, separateReplicatedLogRuns } from './executions.js';
+import {
+  type ReadResult,
+  readExecutions,
+  reportOptions,
+  searchOptions,
+  separateReplicatedLogRuns,
+} from './executions.js';
 import { printReports } from './print-reports.js';
 import { followsDirectories, validateRotatingTraces } from './segments.js';
 import type { TlcCase, ValidationContext } from './tlc-engine.js';
@@ -24,13 +32,12 @@ import { areSmall, separateNonTraces, skippedByName, traceFiles } from './trace-
  * `synod validate TRACE…`: checks that recorded executions are behaviours of a specification.
  *
  * @param paths trace files and directories; `-` is standard input
- * @returns the exit code: 1 if a trace diverges, else 2 if one is inconclusive, else 0
  */
 export async function validateCommand(
   openProject: () => Promise<Project>,
   paths: readonly string[],
   { config, ...rest }: ValidateOptions,
-): Promise<number> {
+): Promise<Conclusion> {
   const cfg = cfgOf({ ...rest, ...(config === undefined ? {} : { config }) });
   const options: ValidateOptions = cfg === undefined ? rest : { ...rest, cfg };
   const { map, graph, spec, tlcOutput, junit, html } = options;
@@ -68,7 +75,7 @@ export async function validateCommand(
     const inputTraces =
       separated.files.length === 0
         ? []
-        : await readExecutions(separated.files, { ...options, ambiguousFiles });
+        : await readExecutions(separated.files, { ...options, ambiguousFiles, expired: search.expired });
     const { executions, skipped } = separateNonTraces(inputTraces);
     const viewerTraces: ValidatedTrace[] = [];
     raiseOptimisationThreshold();
@@ -134,7 +141,7 @@ async function validateAll(
   viewerTraces: ValidatedTrace[],
 ): Promise<readonly TraceReport[]> {
   const { options, search, progress } = context;
-  const choose = createTargetChooser(openProject, options);
+  const choose = createTargetChooser(openProject, options, search);
   const { engine = options.graph === undefined ? 'spec' : 'graph' } = options;
   const reports: (TraceReport | undefined)[] = [];
   const toValidatedTrace =
@@ -153,10 +160,13 @@ async function validateAll(
     } else if (choice.engine === 'tlc') {
       tlcCases.push({ index, execution: input, ...choice });
     } else {
-      const reportOptions = { ...options, ...search, engine: choice.engine };
       let validationResult: ModelValidation | undefined;
       const onJudged = (result: ModelValidation): void => void (validationResult = result);
-      const report = reportTrace(input.trace, choice.target, input.files, { ...reportOptions, onJudged });
+      const report = reportTrace(input.trace, choice.target, input.files, {
+        ...reportOptions(options, search),
+        engine: choice.engine,
+        onJudged,
+      });
       reports[index] = report;
       if (toValidatedTrace !== undefined) viewerTraces.push(toValidatedTrace(report, validationResult));
     }
@@ -185,7 +195,7 @@ async function tryChoose(
 
 /** Creates the report for an execution that could not be read. */
 function unreadableReport(files: readonly string[], error: InputError, engine: Engine): TraceReport {
-  return {
+  return concludeTrace({
     files,
     spec: '',
     against: '',
@@ -196,5 +206,5 @@ function unreadableReport(files: readonly string[], error: InputError, engine: E
     warnings: [],
     ...inconclusiveVerdict(error),
     seconds: 0,
-  };
+  });
 }

@@ -1,11 +1,13 @@
 import { writeFile } from 'node:fs/promises';
+import { Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
+import { recordTrace } from '@synod/conformance/internal';
 import { standardInput } from '@synod/conformance/judge';
 import { divergenceText, escapeInvisible, filesText, shorten } from '@synod/conformance/text';
 import type { ValidatedTrace } from '@synod/page';
 import { InputError, thousands } from '@synod/tla';
+import { conclusionJson } from '../../terminal/conclusion.js';
 import type { Colours } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
 import type { ValidateOptions } from './command.js';
 import { coveredRangeText } from './covered-range.js';
@@ -17,7 +19,6 @@ import { skippedFilesText, skippedLinesText } from './trace-files.js';
  *
  * @param skipped files in input directories that were not validated
  * @param viewerTraces data for the HTML report: each trace's report and, where available, its states
- * @returns the exit code
  */
 export async function printReports(
   reports: readonly TraceReport[],
@@ -25,7 +26,7 @@ export async function printReports(
   colours: Colours,
   skipped: readonly SkippedFile[] = [],
   viewerTraces: readonly ValidatedTrace[] = [],
-): Promise<0 | 1 | 2> {
+): Promise<Conclusion> {
   const strict = options.strict === true;
   const skippedText = skippedFilesText(skipped);
   for (const report of reports) {
@@ -66,7 +67,7 @@ export async function printReports(
     const pageResults = options.map === undefined ? results : withOriginalLogLines(results);
     await writeReportFile(options.html, pageText({ judged: pageResults }));
   }
-  return exitCode(reports, skipped, strict);
+  return concludeReports(reports, skipped, strict);
 }
 
 /** Formats the reports as JSON. TLA+ values are in canonical text form. */
@@ -76,7 +77,38 @@ export function reportsJson(
   strict = false,
 ): string {
   const skippedField = skipped.length === 0 ? {} : { leftOut: skipped };
-  return resultJson(exitCode(reports, skipped, strict), { executions: reports, ...skippedField });
+  return conclusionJson(concludeReports(reports, skipped, strict), { executions: reports, ...skippedField });
+}
+
+/** The verdict on all executions. Without any, it is inconclusive. */
+function concludeReports(
+  reports: readonly TraceReport[],
+  skipped: readonly SkippedFile[],
+  strict: boolean,
+): Conclusion {
+  const checklist = new Checklist();
+  // A store's trace has a report per configuration, and a configuration may have no events.
+  const events = reports.reduce((sum, { matched }) => sum + matched, 0);
+  for (const report of reports) {
+    recordTrace(checklist, report, events);
+    for (const check of uncheckedOf(report)) {
+      checklist.add(check);
+      if (check.waiver === undefined) checklist.leaveUndecided(check, check.reason);
+      else checklist.waive(check, check.waiver, check.reason);
+    }
+  }
+  for (const { file, reason } of skipped) {
+    const check = { kind: 'trace', name: file } as const;
+    checklist.add(check);
+    if (strict || reports.length === 0) checklist.leaveUndecided(check, reason);
+    else checklist.waive(check, 'not-strict', reason);
+  }
+  return checklist.conclude();
+}
+
+/** What a report's verdict does not cover. The trace itself is left out, because its verdict is shown with the reason. */
+export function uncheckedOf({ unchecked = [] }: TraceReport): NonNullable<TraceReport['unchecked']> {
+  return unchecked.filter(({ kind }) => kind !== 'trace');
 }
 
 /**
@@ -102,12 +134,15 @@ async function writeReportFile(file: string, text: string): Promise<void> {
   }
 }
 
-/** Formats every divergence, followed by a table with one row per execution. */
+/** Formats every divergence, followed by a table with one row per execution, and by what was not checked. */
 export function reportText(reports: readonly TraceReport[], colours: Colours): string {
   const divergences = reports.flatMap((report) => divergenceText(report, colours) ?? []);
   const printable = reports.map((report) => escapeInvisible(report));
   const ranges = printable.flatMap(({ covered }) => (covered === undefined ? [] : coveredRangeText(covered)));
-  return [...divergences, ...ranges, reportTable(printable, colours)].join('\n\n');
+  const table = [reportTable(printable, colours), ...uncheckedLines(printable.flatMap(uncheckedOf))].join(
+    '\n',
+  );
+  return [...divergences, ...ranges, table].join('\n\n');
 }
 
 /** Returns an execution's warnings about values that could not be compared. They are printed for every verdict. */

@@ -1,12 +1,15 @@
 import {
+  concludeTrace,
+  type Deadline,
   divergenceOf,
   explainWithTlc,
   gapReason,
   getOrCreate,
   inconclusiveVerdict,
+  type MatchReport,
   type ModelValidation,
   type SearchOptions,
-  strictReason,
+  strictReasons,
   type TlcModel,
   type TlcRunner,
   type TlcTraceOutcome,
@@ -14,7 +17,6 @@ import {
   traceReportFields,
   validateAgainstModel,
   validateEachWithTlc,
-  withInvariants,
 } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
@@ -22,7 +24,8 @@ import { tlcRunner } from '@synod/tlc/internal';
 import type { Progress } from '../../terminal/display.js';
 import type { Target } from './choose-target.js';
 import type { ValidateOptions } from './command.js';
-import { type Execution } from './executions.js';
+import { type Execution, reportOptions } from './executions.js';
+import { openTlcChecks, type TlcChecks } from './tlc-checks.js';
 
 /** An execution to validate with TLC. */
 export interface TlcCase {
@@ -34,7 +37,7 @@ export interface TlcCase {
 
 export interface ValidationContext {
   readonly options: ValidateOptions;
-  readonly search: SearchOptions;
+  readonly search: SearchOptions & { readonly expired: Deadline };
   readonly progress: Progress;
 }
 
@@ -55,11 +58,38 @@ export async function validateWithTlcEngine(
     const outcomes = await validateGroup(group, tlc, context);
     // The run's duration is divided evenly among its traces.
     const seconds = (performance.now() - started) / 1000 / group.length;
+    const options = reportOptions(context.options, context.search);
+    let checks: TlcChecks | undefined;
     for (const [i, tlcCase] of group.entries()) {
       const outcome = outcomes[i] as TlcTraceOutcome | InputError;
-      const report = { ...(await createReport(tlcCase, outcome, tlc, context)), seconds };
-      const invariants = outcome instanceof InputError ? [] : outcome.invariants;
-      reports.set(tlcCase, withInvariants(report, invariants, context.options.invariants));
+      const {
+        execution: { files, trace },
+        model,
+      } = tlcCase;
+      const common = {
+        ...traceReportFields(files, trace),
+        against: model.module,
+        engine: 'tlc',
+        seconds,
+      } as const;
+      if (outcome instanceof InputError) {
+        reports.set(
+          tlcCase,
+          concludeTrace({ ...common, matched: 0, warnings: trace.warnings, ...inconclusiveVerdict(outcome) }),
+        );
+        continue;
+      }
+      checks ??= await openTlcChecks(model, context.search);
+      const warnings = [...trace.warnings, ...outcome.warnings];
+      const match = await matchOutcome(tlcCase, outcome, { ...context, tlc, checks }, (warning) =>
+        warnings.push(warning),
+      );
+      const safety = await checks.safety(trace, outcome, options);
+      const evidence = { space: checks, safety, uncompared: [...strictReasons(trace), ...outcome.warnings] };
+      reports.set(
+        tlcCase,
+        concludeTrace({ ...common, matched: outcome.matched, warnings, ...match }, evidence, options),
+      );
     }
   }
   return cases.map((tlcCase) => reports.get(tlcCase) as TraceReport);
@@ -79,10 +109,11 @@ function groupByModel(cases: readonly TlcCase[]): readonly (readonly TlcCase[])[
 async function validateGroup(
   cases: readonly TlcCase[],
   tlc: TlcRunner,
-  { options: { timeout, invariants = true }, progress }: ValidationContext,
+  { options: { invariants = true }, search, progress }: ValidationContext,
 ): Promise<readonly (TlcTraceOutcome | InputError)[]> {
   const traces = cases.map(({ execution }) => execution.trace);
   const { model } = cases[0] as TlcCase;
+  const timeout = remainingSeconds(search.expired);
   return validateEachWithTlc({ ...model, traces, tlc, timeout, invariants, onProgress: progress }).catch(
     (error: unknown) => {
       if (error instanceof InputError) return cases.map(() => error);
@@ -91,45 +122,36 @@ async function validateGroup(
   );
 }
 
-async function createReport(
+/** The time left, for TLC's own limit. */
+function remainingSeconds({ at }: Deadline): number | undefined {
+  return Number.isFinite(at) ? Math.max(0, at - performance.now()) / 1000 : undefined;
+}
+
+async function matchOutcome(
   { execution, model, target }: TlcCase,
-  outcome: TlcTraceOutcome | InputError,
-  tlc: TlcRunner,
-  context: ValidationContext,
-): Promise<Omit<TraceReport, 'seconds'>> {
-  const { files, trace } = execution;
-  const common = { ...traceReportFields(files, trace), against: model.module, engine: 'tlc' } as const;
-  if (outcome instanceof InputError) {
-    return { ...common, matched: 0, warnings: trace.warnings, ...inconclusiveVerdict(outcome) };
-  }
-  const warnings = [...trace.warnings, ...outcome.warnings];
-  const report = { ...common, matched: outcome.matched, warnings };
-  const strict = strictReason(trace, outcome, context.options);
-  if (strict !== undefined) return { ...report, verdict: 'could not tell', reason: strict };
-  if (outcome.conforms) return { ...report, verdict: 'conforms' };
+  outcome: TlcTraceOutcome,
+  context: ValidationContext & { readonly tlc: TlcRunner; readonly checks: TlcChecks },
+  warn: (warning: string) => void,
+): Promise<Pick<MatchReport, 'verdict' | 'reason' | 'divergence'>> {
+  const { trace } = execution;
+  const { options, search, tlc, checks } = context;
+  if (outcome.conforms) return { verdict: 'conforms' };
   const gap = gapReason(trace);
-  if (gap !== undefined) return { ...report, verdict: 'could not tell', reason: gap };
+  if (gap !== undefined) return { verdict: 'could not tell', reason: gap };
   const result = target && tryBuiltInEngine(target, execution, context);
   if (result === undefined) {
-    const divergence = await explainWithTlc(trace, outcome, {
-      ...model,
-      tlc,
-      timeout: context.options.timeout,
-    });
-    return { ...report, verdict: 'diverges', divergence };
+    const { reason, warning } = await checks.constraintCause(trace);
+    if (reason !== undefined) return { verdict: 'could not tell', reason };
+    if (warning !== undefined) warn(warning);
+    const request = { ...model, tlc, timeout: remainingSeconds(search.expired) };
+    return { verdict: 'diverges', divergence: await explainWithTlc(trace, outcome, request, warn) };
   }
-  if (enginesAgree(result, outcome) && result.reason !== undefined)
-    return { ...report, verdict: 'could not tell', reason: result.reason };
-  if (enginesAgree(result, outcome))
-    return {
-      ...report,
-      verdict: 'diverges',
-      divergence: divergenceOf(result, { ...context.options, ...context.search }, (warning) =>
-        warnings.push(warning),
-      ),
-    };
-  const reason = `TLC matched ${outcome.matched} of ${trace.events.length} events, but the exported graph matched ${result.validation.outcome.matched}: either the graph belongs to another module, or one of the engines has a bug`;
-  return { ...report, verdict: 'could not tell', reason };
+  if (!enginesAgree(result, outcome)) {
+    const reason = `TLC matched ${outcome.matched} of ${trace.events.length} events, but the exported graph matched ${result.validation.outcome.matched}: either the graph belongs to another module, or one of the engines has a bug`;
+    return { verdict: 'could not tell', reason };
+  }
+  if (result.reason !== undefined) return { verdict: 'could not tell', reason: result.reason };
+  return { verdict: 'diverges', divergence: divergenceOf(result, reportOptions(options, search), warn) };
 }
 
 /**

@@ -28,6 +28,7 @@ describe('the JSON report', () => {
       format: 1,
       exitCode: 1,
       verdict: 'diverges',
+      unchecked: expect.arrayContaining([expect.objectContaining({ kind: 'trace', status: 'undecided' })]),
       executions: JSON.parse(JSON.stringify(allReports)),
     });
   });

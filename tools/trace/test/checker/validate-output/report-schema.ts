@@ -59,6 +59,16 @@ const suggestion = z.strictObject({
   conforms: z.boolean(),
 });
 
+const unchecked = z.array(
+  z.strictObject({
+    kind: z.string(),
+    name: z.string(),
+    status: z.enum(['undecided', 'waived']),
+    waiver: z.string().optional(),
+    reason: z.string(),
+  }),
+);
+
 const execution = z.strictObject({
   files: z.array(z.string()),
   spec: z.string(),
@@ -114,6 +124,7 @@ const execution = z.strictObject({
       }),
     )
     .optional(),
+  unchecked: unchecked.optional(),
   covered: z
     .strictObject({
       configuration: z.int(),
@@ -145,6 +156,7 @@ export const reportsSchema = z.strictObject({
   format: z.literal(1),
   exitCode: z.literal([0, 1, 2]),
   verdict: execution.shape.verdict,
+  unchecked,
   executions: z.array(execution),
   leftOut: z.array(z.strictObject({ file: z.string(), reason: z.string() })).optional(),
 });

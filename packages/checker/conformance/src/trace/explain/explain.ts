@@ -74,6 +74,22 @@ export function explainTrace(
   };
 }
 
+/** Reports only where a trace diverges. It evaluates nothing, so it cannot fail. */
+export function locateDivergence(validation: Validation): DivergenceReport {
+  const { maximal } = validation.outcome;
+  const report = createEventReporter(validation);
+  const prefixes = maximal.slice(0, maxPrefixes).map(({ cut, states }) => ({
+    matched: cutSize(cut),
+    cut,
+    states: [],
+    stateCount: states.length,
+    next: [],
+  }));
+  const cuts = prefixes.map(({ cut }) => cut);
+  const lanes = laneReports(validation, cuts, report);
+  return { first: firstReport(validation, report), prefixes, prefixCount: maximal.length, lanes };
+}
+
 /** Reports the first unmatched event, which directly follows one of the longest prefixes. */
 function firstReport({ outcome, order }: Validation, report: EventReporter): EventReport {
   for (const { cut } of outcome.maximal) {

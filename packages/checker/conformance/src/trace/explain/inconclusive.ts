@@ -68,7 +68,7 @@ export function outOfBoundsReason(
   return `the trace exceeds the model's bounds${formatLocation(place)}: ${outside.text}. It conforms up to that point. ${advice(outside.constant, outside.value)}`;
 }
 
-function formatLocation(place: Place | undefined): string {
+export function formatLocation(place: Place | undefined): string {
   if (place?.line === undefined) return '';
   return ` at ${place.file === undefined ? 'line ' : `${place.file}:`}${place.line}`;
 }

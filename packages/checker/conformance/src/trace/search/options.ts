@@ -8,7 +8,7 @@ export const searchOptionKinds: OptionKinds<SearchOptions> = {
 };
 
 /** `ReportOptions` extends `SearchOptions`, so a program may pass one object to `reportTrace` and to a search. */
-const reportOptionKinds = {
+export const reportOptionKinds: OptionKinds<Record<string, unknown>> = {
   ...searchOptionKinds,
   invariants: 'boolean',
   strict: 'boolean',
@@ -16,7 +16,7 @@ const reportOptionKinds = {
   shrink: 'boolean',
   engine: 'string',
   onJudged: 'function',
-} as const;
+};
 
 /**
  * Validates the options of a search.
@@ -25,7 +25,7 @@ const reportOptionKinds = {
  * @throws InputError `unknown-option`, `options`
  */
 export function checkSearchOptions(options: SearchOptions, owner: string): readonly string[] {
-  checkOptions<SearchOptions>(options, reportOptionKinds, owner);
+  checkOptions<object>(options, reportOptionKinds, owner);
   return Object.entries(options)
     .filter(([name, value]) => value === true && (name === 'invariants' || name === 'strict'))
     .map(([name]) => `${owner} checks only the steps of a trace, and ignores "${name}"; use reportTrace.`);

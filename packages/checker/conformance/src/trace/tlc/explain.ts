@@ -1,4 +1,4 @@
-import { key, type TlaValue } from '@synod/tla';
+import { InputError, key, type TlaValue } from '@synod/tla';
 import { eventReport } from '../explain/explain.js';
 import { type EventOrder, orderEvents } from '../order.js';
 import type { DivergenceReport, EventReport, MismatchReport } from '../report.js';
@@ -22,11 +22,14 @@ interface UnmatchedEvent {
 /**
  * Explains a divergence using only TLC. Each unmatched event is retried without its observations (the logged state
  * values), and then also without its parameters, to find the part that fails to match.
+ *
+ * @param warn called if TLC fails or times out. The report then says only where the trace diverges
  */
 export async function explainWithTlc(
   trace: Trace,
   { maximal, first, variables }: TlcTraceOutcome,
   request: TlcModel & Pick<TlcRequest, 'tlc' | 'timeout'>,
+  warn?: (warning: string) => void,
 ): Promise<DivergenceReport> {
   const order = orderEvents(trace);
   const reports = new Map(trace.events.map((event, i) => [event, eventReport(event, i, undefined)]));
@@ -43,8 +46,15 @@ export async function explainWithTlc(
       events: [...unmatched.prefix, { ...withoutObservations(unmatched.event), parameters: undefined }],
     },
   ]);
-  const outcomes = variants.length === 0 ? [] : await validateWithTlc({ ...request, traces: variants });
-  const mismatches = next.map((unmatched): MismatchReport & { readonly cut: number } => {
+  let outcomes: readonly TlcTraceOutcome[] = [];
+  try {
+    if (variants.length > 0) outcomes = await validateWithTlc({ ...request, traces: variants });
+  } catch (error) {
+    if (!(error instanceof InputError) || warn === undefined) throw error;
+    warn(`explaining the divergence gave up: ${error.message}`);
+  }
+  const explained = outcomes.length < variants.length ? [] : next;
+  const mismatches = explained.map((unmatched): MismatchReport & { readonly cut: number } => {
     const i = retried.indexOf(unmatched);
     const event = report(unmatched.event);
     const hasStates = maximal[unmatched.cut]?.states.length !== 0;

@@ -196,7 +196,7 @@ async function withTimeout(
   interrupted: AbortSignal,
   work: (signal: AbortSignal) => Promise<void>,
 ): Promise<void> {
-  const deadline = timeout === undefined ? undefined : AbortSignal.timeout(timeout * 1000);
+  const deadline = timeout === undefined ? undefined : AbortSignal.timeout(Math.ceil(timeout * 1000));
   const signals = [interrupted, signal, deadline].filter((item) => item !== undefined);
   try {
     await work(AbortSignal.any(signals));

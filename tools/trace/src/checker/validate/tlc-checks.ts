@@ -1,0 +1,81 @@
+// The checks of a model that TLC's trace validation does not make. The compiled specification makes them instead.
+import { join } from 'node:path';
+import { openSpecification } from '@synod/conformance';
+import {
+  checkSafety,
+  heldInvariants,
+  type InvariantOptions,
+  type ModelValidation,
+  once,
+  openModule,
+  type SafetyResult,
+  type SearchOptions,
+  type StateSpace,
+  type TlcModel,
+  type TlcTraceOutcome,
+  type Trace,
+  uncheckedInvariants,
+  validateAgainstModel,
+} from '@synod/conformance/internal';
+import { formatError, InputError } from '@synod/tla';
+
+export interface TlcChecks extends Pick<StateSpace, 'checks'> {
+  /** Whether a trace that TLC rejects may have crossed a constraint, and the reason or a warning if so. */
+  readonly constraintCause: (
+    trace: Trace,
+  ) => Promise<{ readonly reason?: string; readonly warning?: string }>;
+  /** The invariants as TLC evaluated them, and the safety properties if they are enforced. */
+  readonly safety: (
+    trace: Trace,
+    outcome: TlcTraceOutcome,
+    options: InvariantOptions,
+  ) => Promise<SafetyResult>;
+}
+
+/** @throws InputError if the model cannot be read */
+export async function openTlcChecks(
+  { dir, module, cfg, library }: TlcModel,
+  search: SearchOptions,
+): Promise<TlcChecks> {
+  const spec = join(dir, `${module}.tla`);
+  const { modules, config } = await openModule(spec, cfg, library, undefined, search.expired);
+  const { invariants = [], properties = [], constraints = [], actionConstraints = [] } = config ?? {};
+  const compiled = once(() => openSpecification({ spec, cfg, library, expired: search.expired }));
+  /** Returns the result of the compiled specification, or why there is none. */
+  const validate = async (trace: Trace): Promise<ModelValidation | string> => {
+    try {
+      return validateAgainstModel(await compiled(), trace, search);
+    } catch (error) {
+      if (error instanceof InputError) return formatError(error);
+      throw error;
+    }
+  };
+  return {
+    // TLC evaluates the ASSUMEs before any trace, and fails if one is false.
+    checks: { modules, config, assumptions: [] },
+    async constraintCause(trace) {
+      const names = [...constraints, ...actionConstraints];
+      if (names.length === 0) return {};
+      const result = await validate(trace);
+      if (typeof result === 'string')
+        return {
+          warning: `a step that the constraint ${names.join(' or ')} excludes may explain the trace (${result})`,
+        };
+      return result.reason === undefined ? {} : { reason: result.reason };
+    },
+    async safety(trace, outcome, options) {
+      const held = outcome.invariants.length === 0 ? heldInvariants(invariants) : [];
+      if (options.invariants !== true || properties.length === 0 || !outcome.conforms)
+        return { problems: outcome.invariants, held };
+      const result = await validate(trace);
+      if (typeof result === 'string' || !result.validation.outcome.conforms) {
+        const reason = typeof result === 'string' ? result : 'the compiled specification rejects the trace';
+        const problem = uncheckedInvariants(properties, reason, trace.header.place, properties);
+        return { problems: [...outcome.invariants, problem], held };
+      }
+      const { validation } = result;
+      const rest = checkSafety({ ...validation, space: { ...validation.space, invariants: [] } }, options);
+      return { problems: [...outcome.invariants, ...rest.problems], held: [...held, ...rest.held] };
+    },
+  };
+}
