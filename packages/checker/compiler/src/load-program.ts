@@ -17,6 +17,7 @@ import type { Leaf } from './memo/successors.js';
 import { createCanonicalizer } from './search/canonicalizer.js';
 import { fromTla, toTla } from './values/convert.js';
 import { InternTable, valueOf, type WithTable, wordOf } from './values/intern-table.js';
+import { seedByState } from './values/random.js';
 import type { ConcreteValue, Value } from './values/types.js';
 
 /** A compiled model as plain data, which can be sent to another thread. */
@@ -135,6 +136,7 @@ function createEngine(
     successor: out,
     next: (states, at, emit) =>
       withTable(() => {
+        if (code.hasEffects === true) seedByState(() => read.map((readVariable) => readVariable(states, at)));
         for (const leaf of parts.leaves) leaf.run(states, at, emit);
       }),
     label: (number) => {

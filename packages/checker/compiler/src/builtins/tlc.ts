@@ -2,7 +2,7 @@ import { EvaluationError, key, type Place } from '@synod/tla';
 import { effectful, effectfulPredicate, type Operations, predicate, pure } from '../builtins/operation.js';
 import { unsupportedAt } from '../parse/errors.js';
 import { placeOf, type Span } from '../parse/syntax.js';
-import { evaluationContext, warn } from '../values/context.js';
+import { currentRegisters, evaluationContext, warn } from '../values/context.js';
 import { fromTla, toTla } from '../values/convert.js';
 import { fail, requireString } from '../values/errors.js';
 import { formatValue, show } from '../values/format.js';
@@ -38,7 +38,7 @@ export class FailedAssertion extends EvaluationError {
 
 /** The value of a `TLCSet` register, if it has been set. */
 function readRegister(name: Value, span: Span): Value | undefined {
-  const register = evaluationContext.registers.get(key(toTla(name, span)));
+  const register = currentRegisters().get(key(toTla(name, span)));
   return register === undefined ? undefined : fromTla(register, span);
 }
 
@@ -46,7 +46,7 @@ function readRegister(name: Value, span: Span): Value | undefined {
  * `TLCGet("all")`: maps each numbered register to a sequence with one value per worker. There is only one worker here.
  */
 function allRegisters(span: Span): Value {
-  const numbered = [...evaluationContext.registers].filter(([name]) => /^\d+$/.test(name));
+  const numbered = [...currentRegisters()].filter(([name]) => /^\d+$/.test(name));
   return functionOf(new Map(numbered.map(([name, value]) => [Number(name), fromTla([value], span)])), span);
 }
 
@@ -102,7 +102,7 @@ export const tlcOperations: Operations = {
   }),
   TLCGetOrDefault: effectful.binary((name, value, span) => readRegister(name, span) ?? value),
   TLCSet: effectfulPredicate.binary((name, value, span) => {
-    evaluationContext.registers.set(key(toTla(name, span)), toTla(value, span));
+    currentRegisters().set(key(toTla(name, span)), toTla(value, span));
     return true;
   }),
   TLCEval: pure.unary(concrete),

@@ -45,6 +45,7 @@ export function bindInternTable(table: InternTable): WithTable {
     const previous = internTable;
     if (previous === table) return action();
     enterTable(table);
+    table.random = undefined;
     try {
       return action();
     } catch (error) {

@@ -1,6 +1,7 @@
 import { randomNumbers } from '@synod/spec';
 import type { Engine } from '../engine.js';
 import { collectWarnings } from '../values/context.js';
+import { seededGenerator } from '../values/random.js';
 import { selectChecks } from './checks.js';
 import { runTimeSliced } from './deadline.js';
 import { createExpander, type Expander } from './expand.js';
@@ -13,7 +14,7 @@ import type { Ending, EngineExploreOptions } from './types.js';
 
 export interface SimulationOptions
   extends Pick<EngineExploreOptions, 'check' | 'signal' | 'onPrint' | 'deadline' | 'onInterrupt'> {
-  /** The same seed gives the same walks. The default is 0. */
+  /** The same seed gives the same walks, and the same values of `RandomElement`. The default is 0. */
   readonly seed?: number | undefined;
   /** The maximum number of walks. The default is 1,000. */
   readonly walks?: number | undefined;
@@ -49,7 +50,8 @@ export interface Simulation {
  * @throws any exception other than an evaluation error, which is reported in `ending`
  */
 export async function simulateEngine(engine: Engine, options: SimulationOptions = {}): Promise<Simulation> {
-  return collectWarnings({ print: options.onPrint }, async (inContext) => {
+  const context = { print: options.onPrint, registers: new Map(), random: seededGenerator(options.seed) };
+  return collectWarnings(context, async (inContext) => {
     const run = new RandomWalks(engine, options);
     const beforeSlice = (): void => {
       if (run.stats.generated > 0) options.onProgress?.(run.stats);

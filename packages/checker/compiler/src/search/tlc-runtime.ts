@@ -1,6 +1,7 @@
 import { InputError, type TlaRecord, type TlaValue } from '@synod/tla';
 import type { Engine, StatePredicate, Temporal } from '../engine.js';
 import { type EvaluationContext, withContext } from '../values/context.js';
+import { seededGenerator } from '../values/random.js';
 import type { CheckViolation } from './checks.js';
 import type { EngineExploration } from './types.js';
 
@@ -20,9 +21,10 @@ interface QueueProperty {
 /** Implements `TLCGet` and `TLCSet` during a search, as TLC does with one worker. */
 export class TlcRuntime {
   /** The context in which the search evaluates everything. */
-  readonly context: EvaluationContext = {
+  readonly context: EvaluationContext & { readonly registers: Map<string, TlaValue> } = {
     tlcGet: (name) => this.#get(name),
     registers: new Map(),
+    random: seededGenerator(),
   };
   /** The search that `TLCGet` reports on. */
   search: SearchCounters | undefined;

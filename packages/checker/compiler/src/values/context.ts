@@ -1,7 +1,8 @@
 import type { TlaValue } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
+import { internTable } from './intern-table.js';
 
-/** The ambient state for evaluating TLA+ expressions: output, warnings, and the values of `TLCGet` and `TLCSet`. */
+/** The ambient state for evaluating TLA+ expressions: output, warnings, random numbers, and the values of `TLCGet` and `TLCSet`. */
 export interface EvaluationContext {
   /** Receives the output of `Print` and `PrintT`. */
   readonly print?: ((text: string) => void) | undefined;
@@ -12,10 +13,18 @@ export interface EvaluationContext {
   /** Whether a primed expression is being evaluated, in which `TLCGet("level")` is the level of the next state. */
   readonly isPrimed?: boolean;
   /** The registers of `TLCSet`, by the canonical text of their key. */
-  readonly registers: Map<string, TlaValue>;
+  readonly registers?: Map<string, TlaValue>;
+  /** The generator of `RandomElement` and its relatives. */
+  readonly random?: () => number;
 }
 
-export let evaluationContext: EvaluationContext = { registers: new Map() };
+/** Empty outside a run, so that nothing carries over from one check to the next. */
+export let evaluationContext: EvaluationContext = {};
+
+/** The registers of the run or, outside a run, those of the engine. */
+export function currentRegisters(): Map<string, TlaValue> {
+  return evaluationContext.registers ?? internTable.registers;
+}
 
 /** Runs a function with some fields of the evaluation context replaced. The context applies to all engines. */
 export function withContext<Result>(overrides: Partial<EvaluationContext>, work: () => Result): Result {

@@ -1,3 +1,4 @@
+import type { TlaValue } from '@synod/tla';
 import {
   type ConcreteValue,
   FUNCTION,
@@ -65,6 +66,9 @@ export class InternTable {
   readonly intervals: Map<number, InternedValue> = new Map();
   /** Cached conversions to `@synod/tla` values, by id. */
   readonly decoded: unknown[] = [];
+  /** The engine's `TLCSet` registers and random generator, for evaluation outside a run. A run has its own. */
+  readonly registers: Map<string, TlaValue> = new Map();
+  random: (() => number) | undefined;
 
   /** @param texts the strings and model values of a specification, in the order in which TLC encounters them */
   constructor(texts: readonly string[] = [], cachesMembership = false) {

@@ -1,24 +1,40 @@
 import { randomNumbers } from '@synod/spec';
 import { hashOfKey } from '@synod/tla';
+import { evaluationContext, withContext } from './context.js';
 import { formatValue } from './format.js';
+import { internTable } from './intern-table.js';
 import type { ConcreteValue } from './types.js';
 
-/** The seed is fixed, so that results are reproducible. */
-let random = randomNumbers(1);
+/** The generator of one run. Seeds are fixed, so that results are reproducible. */
+export function seededGenerator(seed = 0): () => number {
+  // The offset separates these numbers from those with which a simulation of the same seed picks its steps.
+  return randomNumbers(seed + 1);
+}
 
+/** Draws from the generator of the run or, outside a run, from one that restarts with each call of the engine. */
 export function randomBelow(end: number): number {
+  const random = evaluationContext.random ?? (internTable.random ??= seededGenerator());
   return Math.floor(random() * end);
 }
 
 /** Runs a function with a separate generator, so that its random numbers do not depend on what was evaluated before. */
 export function withSeed<Result>(seed: number, evaluate: () => Result): Result {
-  const outer = random;
-  random = randomNumbers(seed);
-  try {
-    return evaluate();
-  } finally {
-    random = outer;
-  }
+  return withContext({ random: randomNumbers(seed) }, evaluate);
+}
+
+/**
+ * Seeds the current call of the engine with a state. Outside a run, states are expanded on demand and shared between
+ * checks, so their successors must not depend on the order of expansion.
+ */
+export function seedByState(state: () => readonly ConcreteValue[]): void {
+  let random: (() => number) | undefined;
+  const seed = (): number =>
+    hashOfKey(
+      state()
+        .map((value) => formatValue(value))
+        .join(),
+    );
+  internTable.random = () => (random ??= randomNumbers(seed()))();
 }
 
 /** Wraps `compute` with a seed that is drawn now, so that the random numbers in each call depend only on the argument. */

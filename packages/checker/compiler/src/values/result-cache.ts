@@ -110,8 +110,10 @@ export class ResultCache {
   }
 
   #allocate(slots: number): void {
-    this.#keys = new Int32Array(slots * this.#width);
+    // Allocate both before assigning either, so that a time limit cannot leave the old results under the new keys.
+    const keys = new Int32Array(slots * this.#width);
     this.#results = new Array<Value | undefined>(slots).fill(undefined);
+    this.#keys = keys;
     this.#shift = slots === 0 ? 0 : Math.clz32(slots) + 1;
     this.#missesLeft = slots === 0 ? missesWhileDisabled : slots === this.#maxSlots ? maxSlots : slots;
   }

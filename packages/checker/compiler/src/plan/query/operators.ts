@@ -77,6 +77,16 @@ export function withSuccessorQuery<T>(query: SuccessorQuery, generate: () => T):
   }
 }
 
+/** Like `withSuccessorQuery`, but keeps the current query. It restores that query if `work` is terminated inside another. */
+export function preservingSuccessorQuery<T>(work: () => T): T {
+  const outer = activeQuery;
+  try {
+    return work();
+  } finally {
+    activeQuery = outer;
+  }
+}
+
 type Known = KnownValue | undefined;
 
 /** The operators through which a specialized plan reads the query. */
