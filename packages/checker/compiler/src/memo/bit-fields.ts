@@ -1,5 +1,7 @@
 import { randomNumbers } from '@synod/spec';
 import type { Engine } from '../engine.js';
+import { withTimeLimit } from '../search/deadline.js';
+import { forEachSuccessor } from '../search/successors.js';
 import { valueOf } from '../values/intern-table.js';
 import { type ConcreteValue, FUNCTION, InternedValue, SET } from '../values/types.js';
 
@@ -50,6 +52,12 @@ export interface Packable {
   readonly functions: readonly number[];
 }
 
+/**
+ * The walks reach states far deeper than the search may ever go, where one evaluation can take arbitrarily long. A
+ * sample that is cut short changes no result: a field that turns out too small is widened during the search.
+ */
+const maxSamplingMs = 1000;
+
 /** Uses a few random walks to estimate the bit field that each variable needs. Also returns a sample value per variable. */
 export function estimateBitLayout(
   engine: Engine,
@@ -69,7 +77,8 @@ export function estimateBitLayout(
     }
   };
   try {
-    sampleStates(engine, visit);
+    const deadline = performance.now() + maxSamplingMs;
+    withTimeLimit({ deadline })(() => sampleStates(engine, visit, deadline));
   } catch {
     // The search will report the error.
   }
@@ -95,21 +104,22 @@ function isPackable(
  * Takes a few random walks with a fixed seed.
  *
  * @param visit is called for each generated state, which is in `engine.successor`
+ * @param deadline is also checked between steps, because a browser cannot interrupt an evaluation
  */
-function sampleStates(engine: Engine, visit: () => void): void {
+function sampleStates(engine: Engine, visit: () => void, deadline: number): void {
   const random = randomNumbers(1);
   const initial = firstInitialStates(engine, visit);
   for (let walks = 0; walks < 4; walks++) {
     let state = initial[Math.floor(random() * initial.length)];
-    for (let step = 0; step < 40 && state !== undefined; step++) {
+    for (let step = 0; step < 40 && state !== undefined && performance.now() < deadline; step++) {
       const from: Int32Array = state;
       // Beyond the states that the search would expand, values may grow without bound.
-      if (![...engine.constraints, ...engine.invariants].every(({ holds }) => holds(from, 0))) break;
+      if (!engine.invariants.every(({ holds }) => holds(from, 0))) break;
       let count = 0;
       state = undefined;
-      engine.next(from, 0, () => {
+      forEachSuccessor(engine, from, (_, excludedBy) => {
         visit();
-        if (!engine.actionConstraints.every(({ holds }) => holds(from, 0, engine.successor, 0))) return;
+        if (excludedBy !== undefined) return;
         count += 1;
         if (random() * count < 1) state = engine.successor.slice();
       });
@@ -124,9 +134,11 @@ function firstInitialStates(engine: Engine, visit: () => void): readonly Int32Ar
   const states: Int32Array[] = [];
   const sampleComplete = new Error('the sample is complete');
   try {
-    engine.init(() => {
+    let count = 0;
+    forEachSuccessor(engine, undefined, (_, excludedBy) => {
       visit();
-      if (states.push(engine.successor.slice()) === maxSampledInitialStates) throw sampleComplete;
+      if (excludedBy === undefined) states.push(engine.successor.slice());
+      if (++count === maxSampledInitialStates) throw sampleComplete;
     });
   } catch (error) {
     if (error !== sampleComplete) throw error;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { grid, predicate, toyEngine } from '../../test/toy-engine.js';
+import { RestartSearch } from '../engine.js';
 import { withTimeLimit } from './deadline.js';
 import { exploreEngine } from './explore.js';
 
@@ -17,6 +18,19 @@ describe('the deadline interrupts', () => {
     const deadline = performance.now() + 1000;
     const found = await exploreEngine(toyEngine(toy), { deadline });
     expect(found).toMatchObject({ ending: { type: 'cancelled' }, distinct });
+  });
+
+  const restart = (): never => {
+    throw new RestartSearch(forever);
+  };
+  it.each([
+    ['the creation of the memoizing engine', { forSearch: forever }],
+    ['a restart', { forSearch: () => ({ ...toyEngine(grid(60)), init: restart }) }],
+    ['the constants of temporal properties', { hasEffects: true, behaviour: forever }],
+  ])('%s', async (_, parts) => {
+    const deadline = performance.now() + 1000;
+    const found = await exploreEngine({ ...toyEngine(grid(60)), ...parts }, { deadline });
+    expect(found.ending).toEqual({ type: 'cancelled' });
   });
 });
 

@@ -2,12 +2,12 @@ import { InputError } from '@synod/tla';
 import { type Engine, RestartSearch } from '../engine.js';
 import { collectWarnings, type InContext } from '../values/context.js';
 import { BreadthFirstSearch } from './breadth-first.js';
-import { runTimeSliced, withTimeLimit } from './deadline.js';
+import { runTimeSliced, waitUntil, withTimeLimit } from './deadline.js';
 import { DepthFirstSearch } from './depth-first.js';
 import { checkAssumptions } from './failure.js';
 import { reductionsOf, withReductionsOf } from './state-keys.js';
 import { TlcRuntime } from './tlc-runtime.js';
-import type { EngineExploration, EngineExploreOptions } from './types.js';
+import type { Ending, EngineExploration, EngineExploreOptions } from './types.js';
 
 /**
  * Model-checks a compiled model by breadth-first search, as TLC does. It checks assumptions, the initial conditions of
@@ -29,14 +29,13 @@ export async function exploreEngine(
       'options',
       'a depth-first search cannot record the state graph: remove depthFirst or steps',
     );
-  const tlcRuntime = new TlcRuntime(engine);
+  const inTime = withTimeLimit(options);
+  const tlcRuntime = inTime(() => new TlcRuntime(engine))?.value;
+  if (tlcRuntime === undefined) return withoutStates(cancelled);
   return collectWarnings({ print: options.onPrint, ...tlcRuntime.context }, async (inContext) => {
-    const assumptionCheck = inContext(() => withTimeLimit(options)(() => checkAssumptions(engine)));
-    const earlyEnding =
-      assumptionCheck === undefined ? ({ type: 'cancelled' } as const) : assumptionCheck.value;
-    if (earlyEnding !== undefined) {
-      return { ending: earlyEnding, distinct: 0, generated: 0, depth: 0, threads: 1, bytes: 0 };
-    }
+    const assumptionCheck = inContext(() => inTime(() => checkAssumptions(engine)));
+    const earlyEnding = assumptionCheck === undefined ? cancelled : assumptionCheck.value;
+    if (earlyEnding !== undefined) return withoutStates(earlyEnding);
     if (engine.forSearch === undefined) return search(engine, options, inContext, tlcRuntime);
     const { threads: _, limit = Number.POSITIVE_INFINITY, ...singleThreaded } = options;
     const smallRun = await search(
@@ -46,7 +45,9 @@ export async function exploreEngine(
       tlcRuntime,
     );
     if (smallRun.ending.type !== 'limit' || limit <= smallModelStates) return smallRun;
-    for (let searchEngine = inContext(engine.forSearch); ; ) {
+    for (let createEngine = engine.forSearch; ; ) {
+      const searchEngine = inContext(() => inTime(createEngine))?.value;
+      if (searchEngine === undefined) return { ...smallRun, ending: cancelled };
       try {
         return await search(
           withReductionsOf(reductionsOf(engine), searchEngine),
@@ -56,10 +57,16 @@ export async function exploreEngine(
         );
       } catch (error) {
         if (!(error instanceof RestartSearch)) throw error;
-        searchEngine = inContext(error.engine);
+        createEngine = error.engine;
       }
     }
   });
+}
+
+const cancelled: Ending = { type: 'cancelled' };
+
+function withoutStates(ending: Ending): EngineExploration {
+  return { ending, distinct: 0, generated: 0, depth: 0, threads: 1, bytes: 0 };
 }
 
 /** Above this many states, memoization saves more time than it takes to set up. */
@@ -84,12 +91,14 @@ async function search(
   };
   try {
     parallel?.startWorkersIfDue();
-    await parallel?.pool?.started;
+    let hasStarted = parallel?.pool === undefined;
+    void parallel?.pool?.started.then(() => (hasStarted = true));
+    if (!(await waitUntil(() => hasStarted, options))) return run.result('cancelled');
     const end = await runTimeSliced(options, inContext, () => run.step(), beforeSlice);
     // Let the workers finish: the returned state graph still uses the engine, and a worker that is terminated
     // mid-task could leave the engine locked.
-    if (end === 'complete' && options.steps === true) await parallel?.pool?.drain();
-    return run.result(end);
+    const needsDrain = end === 'complete' && options.steps === true;
+    return run.result(needsDrain && (await parallel?.pool?.drain(options)) === false ? 'cancelled' : end);
   } finally {
     await parallel?.pool?.terminate();
   }

@@ -1,5 +1,6 @@
 import type { MessagePort, Worker } from 'node:worker_threads';
 import type { CheckOptions } from './checks.js';
+import { type StopConditions, waitUntil } from './deadline.js';
 import type { SeenSet, SeenSetMemory } from './seen-set.js';
 import type { Reductions } from './state-keys.js';
 import type { Task, TaskResult } from './tasks.js';
@@ -161,15 +162,17 @@ export class WorkerPool {
     }
   }
 
-  /** Waits until no worker is running a task. A worker that is terminated during a task may never release the lock on the shared values. */
-  async drain(): Promise<void> {
+  /**
+   * Waits until no worker is running a task. A worker that is terminated during a task may never release the lock on the shared values.
+   *
+   * @returns false if it had to stop waiting
+   */
+  async drain(stop: StopConditions = {}): Promise<boolean> {
     this.skipBelow(2 ** 31 - 1, 2 ** 31 - 1);
-    for (
+    return waitUntil(() => {
       this.receive();
-      this.failure === undefined && this.ready.some(({ tasks }) => tasks.length > 0);
-      this.receive()
-    )
-      await new Promise((resolve) => setTimeout(resolve, 1));
+      return this.failure !== undefined || this.ready.every(({ tasks }) => tasks.length === 0);
+    }, stop);
   }
 
   async terminate(): Promise<void> {
