@@ -110,10 +110,11 @@ function attempter(
     try {
       return interruptible(expired, search, graceMs);
     } catch (error) {
-      if (error instanceof InputError || error instanceof EvaluationError)
+      // A RangeError is a stack overflow, or an allocation that is too large.
+      const isLimit = error instanceof RangeError || (error instanceof InputError && error.code === 'limit');
+      if (isLimit) warn(`${task} gave up: ${error.message}`);
+      else if (error instanceof InputError || error instanceof EvaluationError)
         warn(`${task} gave up: ${formatError(error)}`);
-      // A stack overflow, or an allocation that is too large.
-      else if (error instanceof RangeError) warn(`${task} gave up: ${error.message}`);
       else throw error;
       return undefined;
     }

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import {
   emptyObjectCases,
   shelfConfig,
@@ -9,10 +9,11 @@ import {
   tillConfig,
   tillModule,
 } from '../../../../../packages/checker/conformance/test/till.js';
+import { spawnSynod } from '../../synod.js';
 import { reportsSchema } from '../validate-output/report-schema.js';
 import { createFixture, slow } from './fixtures.js';
 
-const { write, read, validate } = createFixture();
+const { dir, write, read, validate } = createFixture();
 write('Till.tla', tillModule);
 write('Till.cfg', tillConfig);
 write('Shelf.tla', shelfModule);
@@ -86,4 +87,56 @@ it('compares an empty JSON object with TLA+ values under --engine tlc', { timeou
     warnings[0]?.replace(/^[^:]*/, 'run').split(': {} ')[0],
   ]);
   expect(results).toEqual(emptyObjectCases.map(({ verdict, warning }) => [verdict, warning]));
+});
+
+describe.each(['spec', 'graph', 'tlc'])('the %s engine', (engine) => {
+  const run = (actions: readonly string[], ...options: readonly string[]) => {
+    const trace = writeTrace('dial.ndjson', [
+      { trace: 1, spec: 'Dial' },
+      ...actions.map((action) => ({ action })),
+    ]);
+    const graph = engine === 'graph' ? ['--graph', 'dial.dot', '--cfg', 'Dial.cfg'] : [];
+    return validate([trace, '--spec', 'Dial.tla', '--engine', engine, ...graph, ...options]);
+  };
+
+  beforeAll(() => {
+    write('Dial.tla', [
+      '---- MODULE Dial ----',
+      'EXTENDS Naturals',
+      'VARIABLE n',
+      'Init == n = 0',
+      "Up == n' = n + 1",
+      String.raw`Down == n > 0 /\ n' = n - 1`,
+      String.raw`Next == Up \/ Down`,
+      'Bound == n <= 2',
+      "Grows == [][n' > n]_n",
+      '====',
+    ]);
+    write('Dial.cfg', 'INIT Init NEXT Next CONSTRAINT Bound PROPERTY Grows');
+    if (engine !== 'graph') return;
+    write('Plain.cfg', 'INIT Init NEXT Next CONSTRAINT Bound');
+    spawnSynod(['tlc', '-config', 'Plain.cfg', '-dump', 'dot,actionlabels', 'dial', 'Dial.tla'], {
+      cwd: dir,
+    });
+  });
+
+  it('enforces a safety property', slow, async () => {
+    expect((await run(['Up', 'Up'], '--invariants')).status).toBe(0);
+    const violated = await run(['Up', 'Down'], '--invariants');
+    expect([violated.status, violated.stdout]).toEqual([
+      1,
+      expect.stringContaining('dial.ndjson:3: property Grows'),
+    ]);
+    const waived = await run(['Up', 'Down']);
+    expect([waived.status, waived.stdout]).toEqual([
+      0,
+      expect.stringContaining('not checked: property Grows'),
+    ]);
+  });
+
+  it('tells a step beyond a constraint from a disabled one', slow, async () => {
+    const beyond = await run(['Up', 'Up', 'Up']);
+    expect([beyond.status, beyond.stderr]).toEqual([2, expect.stringContaining('CONSTRAINT Bound')]);
+    expect((await run(['Down'])).status).toBe(1);
+  });
 });
