@@ -119,3 +119,13 @@ export const advancedCommands: Names = nameSet(
 export const memoryIntensiveCommands: Names = nameSet(
   'certificate check coverage drive explore export generate graph history live prove show study types valence validate',
 );
+
+/** Commands whose exit code is a verdict. They run to their end even if nothing reads their output. */
+export const checkingCommands: Names = nameSet(
+  'certificate check coverage drive explore export history live mutants prove simulate specrefs study validate',
+);
+
+/** Finds the command name. `--project` is the only global option that takes a value. */
+export function findCommandName(args: readonly string[]): string | undefined {
+  return args.find((arg, i) => !arg.startsWith('-') && args[i - 1] !== '--project');
+}

@@ -1,11 +1,6 @@
 #!/usr/bin/env node
 import { url as inspectorUrl } from 'node:inspector';
-import { memoryIntensiveCommands } from './command-table.js';
-
-/** Finds the command name. `--project` is the only global option that takes a value. */
-function findCommandName(args: readonly string[]): string | undefined {
-  return args.find((arg, i) => !arg.startsWith('-') && args[i - 1] !== '--project');
-}
+import { findCommandName, memoryIntensiveCommands } from './command-table.js';
 
 /** The numbers of the terminating signals. */
 const signals = { SIGHUP: 1, SIGINT: 2, SIGTERM: 15 };

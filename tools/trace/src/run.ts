@@ -1,6 +1,6 @@
 import { type Command, CommanderError } from 'commander';
 import { commandLine } from './command-line.js';
-import { commandLoaders } from './command-table.js';
+import { checkingCommands, commandLoaders, findCommandName } from './command-table.js';
 import { hasJsonFlag } from './terminal/json-result.js';
 
 /**
@@ -10,9 +10,12 @@ import { hasJsonFlag } from './terminal/json-result.js';
  */
 export async function run(onPrint?: () => void): Promise<void> {
   const { stdout } = process;
-  // A reader that closes the pipe early, such as `head`, is not an error.
   stdout.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code === 'EPIPE') process.exit(0);
+    // A reader that closes the pipe early, such as `head`, is not an error. It must not turn a failed check into a pass.
+    if (error.code === 'EPIPE') {
+      if (checkingCommands.has(findCommandName(process.argv.slice(2)))) return;
+      process.exit(0);
+    }
     console.error(`synod: cannot write to standard output: ${error.message}`);
     process.exit(2);
   });

@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import { type FileHandle, open, realpath, rename, rm, stat } from 'node:fs/promises';
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
@@ -13,7 +12,11 @@ const batchLength = 65_536;
  */
 export async function writeToStandardOutput(chunks: Iterable<string>): Promise<void> {
   for (const text of batches(chunks)) {
-    if (!process.stdout.write(text)) await once(process.stdout, 'drain');
+    // `run` handles the stream's errors, and only a closed pipe lets the command continue.
+    const isWritten = await new Promise((resolve) => {
+      process.stdout.write(text, (error) => resolve(error === undefined || error === null));
+    });
+    if (isWritten !== true) return;
   }
 }
 
