@@ -79,9 +79,12 @@ export {
 export { type ExploreTypeScriptOptions, exploreTypeScript } from './check/sides/typescript.js';
 export { variablesOf } from './check/transcription/common-operators.js';
 export { shownConjuncts, withRelativePath } from './conjunct.js';
+export { concludeCoverage } from './coverage/conclusion.js';
 export { type CoverageLimits, type TraceCoverage, traceCoverage } from './coverage/per-trace.js';
 export { rateText } from './coverage/thresholds.js';
 export { closestMatch, didYouMean } from './did-you-mean.js';
+export type { BehaviourChoice } from './drive/checklist.js';
+export { type DriveResult, driveAll } from './drive/driver.js';
 export { openEngine, openModule } from './engine/open.js';
 export {
   graphOfEngine,
@@ -120,6 +123,7 @@ export { divergenceOf } from './model/divergence.js';
 export { graphBytes, readConfig, standardInput } from './model/files.js';
 export { openModel } from './model/from-graph.js';
 export { engineModel, modelOf, specSpace } from './model/from-spec.js';
+export { coveragePolicy, drivePolicy, waiveExcludedSteps } from './model/graph-policy.js';
 export {
   checkHeader,
   compiledEngine,

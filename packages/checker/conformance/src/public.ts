@@ -22,10 +22,10 @@ export {
 export { missedThresholds, type Thresholds } from './coverage/thresholds.js';
 export type { Adapter, Awaitable, NativeAdapter, StepCall } from './drive/adapter.js';
 export { assertConforms } from './drive/assert-conforms.js';
-export { type DriveOptions, driveBehaviours } from './drive/drive.js';
+export { driveBehaviours } from './drive/drive.js';
 export type { ProcessAdapterOptions as ConversationOptions } from './drive/line-protocol.js';
 export { type ProcessAdapter, processAdapter } from './drive/process-adapter.js';
-export type { DriveFailure, DriveReport } from './drive/report.js';
+export type { DriveFailure, DriveOptions, DriveReport } from './drive/report.js';
 export type { EngineFiles } from './engine/open.js';
 export type { GeneratedBound, GeneratedSuite, GenerateOptions } from './generate/generate.js';
 export { generateBehaviours } from './generate/generate.js';

@@ -1,3 +1,4 @@
+import { uncheckedLines } from '@synod/checklist/internal';
 import type { CoverageCount, CoverageReport, CoveredTrace } from '@synod/conformance/internal';
 import { filesText } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
@@ -27,6 +28,7 @@ export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.El
     missing,
     traces,
     warnings,
+    unchecked = [],
   } = coverage;
   return (
     <>
@@ -34,7 +36,7 @@ export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.El
         headline={`${percentText(steps)}% of the transitions of ${spec} are covered.`}
         description={`${thousands(traces.length)} ${traces.length === 1 ? 'trace' : 'traces'}, measured against ${modelName}.`}
       />
-      {warnings.map((warning) => (
+      {[...warnings, ...uncheckedLines(unchecked)].map((warning) => (
         <p class="muted" key={warning}>
           {warning}
         </p>

@@ -1,3 +1,4 @@
+import type { Unchecked } from '@synod/checklist/internal';
 import type { StateGraph } from '@synod/spec';
 import { InputError, type Place } from '@synod/tla';
 import * as z from 'zod';
@@ -123,7 +124,7 @@ function corruptReport(field: string, problem: string, location: Place): InputEr
  */
 type StoredReport = Pick<
   CoverageReport,
-  'graph' | 'actions' | 'steps' | 'states' | 'traces' | 'sets' | 'warnings'
+  'graph' | 'actions' | 'steps' | 'states' | 'traces' | 'sets' | 'warnings' | 'unchecked'
 >;
 
 const countSchema = z.int('must be an integer').min(0, 'must not be negative');
@@ -161,6 +162,18 @@ const traceSchema = z.object(
   'must be an object',
 );
 
+/** A later version may add kinds and waivers. They are kept as they are, because only the status affects the verdict. */
+const uncheckedSchema = z.object(
+  {
+    kind: textSchema,
+    name: textSchema,
+    status: z.literal(['undecided', 'waived'], 'must be undecided or waived'),
+    waiver: z.exactOptional(textSchema),
+    reason: textSchema,
+  },
+  'must be an object',
+) as z.ZodType<Unchecked>;
+
 /** Unknown fields are allowed. */
 const reportSchema: z.ZodType<StoredReport> = z.object({
   graph: textSchema,
@@ -170,4 +183,5 @@ const reportSchema: z.ZodType<StoredReport> = z.object({
   traces: z.array(traceSchema, 'must be an array of traces'),
   sets: setsSchema,
   warnings: textsSchema,
+  unchecked: z.exactOptional(z.array(uncheckedSchema, 'must be an array of checks')),
 });

@@ -1,3 +1,5 @@
+import type { Unchecked } from '@synod/checklist/internal';
+
 /**
  * The number of actions, transitions or states: in total, certainly covered (`taken`), and only possibly covered
  * (`perhaps`). Coverage is uncertain when a trace matches several behaviours.
@@ -37,6 +39,8 @@ export interface CoverageReport {
   /** The covered transitions and states, as base64 bit sets: item i is bit `i & 7` of byte `i >> 3`. */
   readonly sets: CoverageSets;
   readonly warnings: readonly string[];
+  /** What was not checked, and why. Absent from the reports of earlier versions. */
+  readonly unchecked?: readonly Unchecked[];
 }
 
 export interface ActionCoverage {

@@ -1,8 +1,11 @@
+import { Checklist, type Unchecked, waivers } from '@synod/checklist/internal';
 import { type Label, type Paths, type StateGraph, shortestPaths } from '@synod/spec';
 import type { Place } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
+import type { StateSpace } from '../trace/space/state-space.js';
 import type { Validation } from '../trace/validate.js';
 import { encodeBits, hasBit } from './bit-set.js';
+import { addTraceCheck, addUnchecked, coverageChecklist } from './conclusion.js';
 import { graphDigest } from './graph-digest.js';
 import { actionOf } from './lattice.js';
 import { type CoverageLimits, coverageLimitKinds, traceCoverage } from './per-trace.js';
@@ -53,6 +56,23 @@ export interface CoverageSuite {
   report(): CoverageReport;
 }
 
+/** Stands in for the list that the report of an earlier version lacks. */
+const unlisted: Unchecked = {
+  kind: 'cfg',
+  name: 'the invariants and properties',
+  status: 'waived',
+  waiver: 'needs-search',
+  reason: waivers['needs-search'],
+};
+
+const skipped: Unchecked = {
+  kind: 'trace',
+  name: 'the lines and values that were skipped',
+  status: 'waived',
+  waiver: 'not-strict',
+  reason: 'only "synod validate --strict" rejects them (see the warnings)',
+};
+
 /** Creates a suite that measures how much of a state graph a set of traces covers. */
 export function coverageSuite(options: CoverageSuiteOptions): CoverageSuite {
   checkOptions(
@@ -65,17 +85,27 @@ export function coverageSuite(options: CoverageSuiteOptions): CoverageSuite {
   const tally = emptyTally(graph);
   const traces: CoveredTrace[] = [];
   const warnings = new Set<string>();
+  const checklist = new Checklist();
+  let listedSpace: StateSpace | undefined;
   let paths: Paths | undefined;
   return {
     add(files, outcome) {
       const trace = countTrace(files, outcome);
       traces.push(trace);
+      addTraceCheck(checklist, trace);
+      if (outcome.type === 'judged') listUnchecked(outcome.validation);
       return trace;
     },
     merge(json, place = {}) {
       const { report, tally: other } = readReport(json, graph, graphName, place);
       addTally(tally, other);
       traces.push(...report.traces);
+      // Thresholds belong to the run that set them.
+      addUnchecked(
+        checklist,
+        (report.unchecked ?? [unlisted]).filter(({ kind }) => kind !== 'threshold'),
+      );
+      for (const trace of report.traces) addTraceCheck(checklist, trace);
       for (const warning of report.warnings) warnings.add(warning);
     },
     report() {
@@ -93,9 +123,16 @@ export function coverageSuite(options: CoverageSuiteOptions): CoverageSuite {
         traces: [...traces],
         sets: encodeSets(normalized),
         warnings: [...warnings].toSorted(),
+        unchecked: checklist.conclude().unchecked,
       };
     },
   };
+
+  function listUnchecked({ space, trace, warnings: uncompared }: Validation): void {
+    if (space !== listedSpace) addUnchecked(checklist, coverageChecklist(space).conclude().unchecked);
+    listedSpace = space;
+    if (uncompared.length > 0 || (trace.leftOut ?? []).length > 0) addUnchecked(checklist, [skipped]);
+  }
 
   function countTrace(files: readonly string[], outcome: TraceOutcome): CoveredTrace {
     if (outcome.type === 'could not tell') {

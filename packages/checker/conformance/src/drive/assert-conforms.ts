@@ -1,21 +1,24 @@
 import { checkOptions } from '@synod/tla/internal';
+import { assertDecided } from '../assert-decided.js';
 import { generateBehaviours } from '../generate/generate.js';
 import type { FileReference } from '../model/files.js';
 import type { Model } from '../model/model.js';
 import { specModel } from '../model/open-specification.js';
 import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
-import { divergenceText } from '../trace/text/divergence.js';
+import { printUnchecked } from '../print-once.js';
 import type { Adapter, NativeAdapter } from './adapter.js';
-import { type DriveOptions, driveBehaviours, driveOptionKinds } from './drive.js';
-import type { DriveFailure } from './report.js';
+import { driveOptionKinds } from './drive.js';
+import { driveAll } from './driver.js';
+import { formatDriveFailure } from './failure.js';
+import type { DriveOptions } from './report.js';
 
 /**
  * Drives an implementation through every transition of a specification, and checks that it rejects the disabled actions
- * in each state. It works with any test runner. Anything that was not compared is printed as a warning.
+ * in each state. It works with any test runner. It prints what it did not check.
  *
  * @param model a model, or the path of a TLA+ module that has a cfg file with the same name in its directory
  * @throws Error for the first failure, with its cause and the shortest behaviour found that reproduces it
- * @throws InputError if the model or the adapter is invalid
+ * @throws InputError if the model or the adapter is invalid, or the result is inconclusive
  */
 export async function assertConforms<V extends Vocabulary = AnyVocabulary>(
   model: Model<V> | FileReference,
@@ -25,22 +28,22 @@ export async function assertConforms<V extends Vocabulary = AnyVocabulary>(
   checkOptions(options, driveOptionKinds, 'assertConforms');
   const opened = typeof model === 'object' && 'space' in model ? model : await specModel<V>(model);
   const { behaviours } = generateBehaviours(opened.graph(), { cover: 'steps' });
-  const report = await driveBehaviours(opened, adapter, behaviours, options);
+  const { conclusion, report } = await driveAll(opened, adapter, { behaviours }, options);
   const { failure, left: abandoned } = report;
-  if (failure !== undefined)
-    throw new Error(
-      `${formatDriveFailure(failure)}\n\nbehaviour: ${failure.labels.join(', ') || 'no steps'}`,
-    );
+  if (conclusion.verdict === 'violated') {
+    const labels = failure?.labels.join(', ') || 'no steps';
+    throw new Error(`${failure && formatDriveFailure(failure)}\n\nbehaviour: ${labels}`);
+  }
+  assertDecided(conclusion);
   for (const warning of report.warnings) console.warn(`synod: warning: ${warning}`);
   if (abandoned > 0) {
     console.warn(
       `synod: warning: not every transition was tested: ${abandoned} of ${report.behaviours} behaviours ended early, because the implementation chose another allowed transition.`,
     );
   }
-}
-
-/** The cause of a failure, and the point at which the run diverges from the specification. */
-export function formatDriveFailure({ message, report, thrown }: DriveFailure): string {
-  const divergence = report === undefined ? undefined : divergenceText(report);
-  return [message, divergence, thrown].filter((text) => text !== undefined).join('\n\n');
+  // Leave out what the warnings have said.
+  printUnchecked(
+    conclusion.unchecked.filter(({ kind, waiver }) => kind !== 'comparison' && waiver !== 'nondeterminism'),
+    opened.name,
+  );
 }

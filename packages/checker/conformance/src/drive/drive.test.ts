@@ -22,6 +22,10 @@ describe('a conforming implementation', () => {
       left: 0,
       refusals: report.refusals,
       warnings: [],
+      unchecked: [
+        expect.objectContaining({ waiver: 'no-module' }),
+        expect.objectContaining({ waiver: 'option' }),
+      ],
     });
     const graph: StateGraph = model.graph();
     const possible = (state: number): number =>

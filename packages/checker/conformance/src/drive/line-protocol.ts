@@ -30,6 +30,8 @@ export interface LineProtocolClient {
 const maxResponseLength = 16_000_000;
 /** How long the process may take to exit after its standard input is closed. */
 const exitGraceMs = 500;
+/** A timer with a longer delay fires at once. */
+const maxDelayMs = 2 ** 31 - 1;
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 interface PendingRequest {
@@ -93,7 +95,10 @@ export function startLineProtocol(
       if (closeError !== undefined) return Promise.reject(closeError);
       const text = JSON.stringify(message);
       const timeoutMessage = `${command} did not reply to ${truncate(text)} within ${timeoutSeconds} s.`;
-      const timer = setTimeout(() => stop(failure(timeoutMessage)), timeoutSeconds * 1000);
+      const timer = setTimeout(
+        () => stop(failure(timeoutMessage)),
+        Math.min(timeoutSeconds * 1000, maxDelayMs),
+      );
       const response = new Promise<Json>((resolve, reject) => {
         pending = { resolve, reject };
       });

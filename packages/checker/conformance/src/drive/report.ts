@@ -1,4 +1,20 @@
+import type { Unchecked } from '@synod/checklist/internal';
 import type { TraceReport } from '../trace/report.js';
+import type { SpaceStep } from '../trace/space/state-space.js';
+
+/** Options for `driveBehaviours`. */
+export interface DriveOptions {
+  /** Whether to check, once in each state, that the implementation rejects the disabled steps. Default: true. */
+  readonly refusals?: boolean;
+  /** Whether to shrink a failing behaviour. Default: true. */
+  readonly shrink?: boolean;
+  /** Called after each behaviour with the running totals. */
+  readonly onProgress?: (totals: Pick<DriveReport, 'behaviours' | 'steps' | 'refusals'>) => void;
+  /** Called with the message of a failure, before it is reproduced and shrunk. */
+  readonly onFailure?: (message: string) => void;
+  /** Called with each step that the implementation is known to have taken, and the step's source state. */
+  readonly onStep?: (from: number, step: SpaceStep) => void;
+}
 
 /** The result of a model-based test, which drives an implementation through behaviours. It is plain data. */
 export interface DriveReport {
@@ -20,6 +36,8 @@ export interface DriveReport {
   readonly failure?: DriveFailure;
   /** Warnings about anything that was not compared, such as a variable that was never observed. */
   readonly warnings: readonly string[];
+  /** What was not checked, and why. */
+  readonly unchecked?: readonly Unchecked[];
 }
 
 /** A behaviour in which the implementation diverges from the specification. */

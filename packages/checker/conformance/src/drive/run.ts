@@ -9,6 +9,7 @@ import type { SpaceStep } from '../trace/space/state-space.js';
 import type { NativeAdapter } from './adapter.js';
 import { differenceText, type Observation, type Observer } from './observer.js';
 import type { DriveFailure } from './report.js';
+import type { UnconstrainedStates } from './unconstrained.js';
 
 /** The model, adapter and caches that all runs share. */
 export interface DriveContext {
@@ -17,6 +18,10 @@ export interface DriveContext {
   readonly labels: readonly Label[];
   readonly stepsOf: StepLookup;
   readonly observer: Observer;
+  /** The constraints that bound the model, for messages. Empty if it has none. */
+  readonly constraints: string;
+  /** Starts following a run without the constraints. Undefined if there are none, or the module is not available. */
+  readonly unconstrained: ((start: number) => UnconstrainedStates) | undefined;
   /** Called with a step and its source state, if the observations identify both its source and its target uniquely. */
   readonly onStep?: (from: number, step: SpaceStep) => void;
 }
@@ -40,6 +45,8 @@ export interface RunFailure {
 
 export interface RunOutcome {
   readonly failed?: RunFailure;
+  /** Why it is not known whether the last step was allowed. */
+  readonly undecided?: string;
   /** Whether the run ended early because nondeterminism led it off the planned behaviour. This is not a failure. */
   readonly abandoned: boolean;
   readonly steps: number;
@@ -53,6 +60,8 @@ export interface RunState {
   readonly context: DriveContext;
   /** The states that are consistent with all observations so far. */
   candidates: readonly Candidate[];
+  /** Likewise, without the model's constraints. The implementation may be in any of these. */
+  unconstrained: UnconstrainedStates | undefined;
   observation: Observation;
   init: JsonValues;
   readonly lines: string[];
@@ -61,7 +70,15 @@ export interface RunState {
 }
 
 /** The reason why a run stops, or undefined if it continues. */
-export type StopReason = RunFailure | 'abandoned' | undefined;
+export type StopReason = RunFailure | { readonly undecided: string } | 'abandoned' | undefined;
+
+/** The number of states beyond the constraints that a run follows. Unobserved variables can make it grow without end. */
+const maxStatesBeyond = 1000;
+
+/** Without the module, a graph cannot tell a disabled step from one that a constraint excludes. */
+export function knowsDisabledSteps({ constraints, unconstrained }: DriveContext): boolean {
+  return constraints === '' || unconstrained !== undefined;
+}
 
 function isEnabled({ context }: RunState, state: number, label: Label): boolean {
   return context.stepsOf(state, label).length > 0;
@@ -128,6 +145,7 @@ export async function runPlan(
   const run: RunState = {
     context,
     candidates: [{ state: behaviour.start }],
+    unconstrained: context.unconstrained?.(behaviour.start),
     observation: { json: {}, checks: [], text: () => '' },
     init,
     lines: [],
@@ -136,7 +154,7 @@ export async function runPlan(
   };
   const stop = await runSteps(run, behaviour, disabledStep, probed);
   return {
-    ...(stop === undefined || stop === 'abandoned' ? {} : { failed: stop }),
+    ...(stop === undefined || stop === 'abandoned' ? {} : 'undecided' in stop ? stop : { failed: stop }),
     abandoned: stop === 'abandoned',
     steps: run.steps,
     rejections: run.rejections,
@@ -156,9 +174,16 @@ async function runSteps(
     const stop = (probed && (await probeState(run, probed))) ?? (step && (await takeStep(run, step)));
     if (stop !== undefined) return stop;
   }
-  const isDisabled =
-    disabledStep !== undefined && run.candidates.every(({ state }) => !isEnabled(run, state, disabledStep));
-  return isDisabled ? attemptDisabledStep(run, disabledStep) : undefined;
+  const isDue = disabledStep !== undefined && isDisabled(run, disabledStep);
+  return isDue ? attemptDisabledStep(run, disabledStep) : undefined;
+}
+
+/** Whether the specification itself, and not just a constraint, rules out a step in every possible state. */
+function isDisabled(run: RunState, label: Label): boolean {
+  return (
+    run.candidates.every(({ state }) => !isEnabled(run, state, label)) &&
+    run.unconstrained?.mayAccept(label) !== true
+  );
 }
 
 async function reset(run: RunState, start: number): Promise<StopReason> {
@@ -184,9 +209,10 @@ async function reset(run: RunState, start: number): Promise<StopReason> {
 async function probeState(run: RunState, probed: Set<number>): Promise<StopReason> {
   const [current] = run.candidates;
   if (current === undefined || run.candidates.length > 1 || probed.has(current.state)) return undefined;
-  probed.add(current.state);
+  // If the implementation may also be beyond a constraint, only some of the state's disabled steps can be attempted.
+  if ((run.unconstrained?.size ?? 1) === 1) probed.add(current.state);
   for (const label of run.context.labels) {
-    if (isEnabled(run, current.state, label)) continue;
+    if (!isDisabled(run, label)) continue;
     const stop = await attemptDisabledStep(run, label);
     if (stop !== undefined) return stop;
   }
@@ -260,12 +286,20 @@ async function takeStep(run: RunState, planned: SpaceStep): Promise<StopReason> 
   if (response.value === false) {
     // The implementation may be in a candidate state in which the step is disabled.
     if (candidates.some(({ state }) => !isEnabled(run, state, label))) return 'abandoned';
+    const { unconstrained } = run;
+    if (
+      unconstrained !== undefined &&
+      unconstrained.size > candidates.length &&
+      unconstrained.mayReject(label)
+    )
+      return 'abandoned';
     run.lines.push(eventLine(space, label, undefined));
-    return {
-      kind: 'refused',
-      ...failureFields,
-      message: `the implementation rejected ${label.key}, which the specification allows here`,
-    };
+    const message = `the implementation rejected ${label.key}, which the specification allows here`;
+    const failure = { kind: 'refused', ...failureFields, message } as const;
+    // An earlier step may have crossed a constraint unnoticed only if part of the state is hidden.
+    return run.steps > 0 && run.observation.checks.length < space.variables.length
+      ? unlessExcluded(context, failure)
+      : failure;
   }
   const observation = await observe(run);
   run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
@@ -277,21 +311,41 @@ async function takeStep(run: RunState, planned: SpaceStep): Promise<StopReason> 
     };
   run.observation = observation.value;
   run.candidates = possible.filter(({ state }) => satisfiesChecks(run.observation.checks, state));
+  if (hasLeftModel(run, label)) {
+    run.steps += 1;
+    return 'abandoned';
+  }
   if (run.candidates.length === 0) {
     const states = possible.map(({ state }) => state);
     const message = `after ${label.key}, the implementation's state does not match the specification: ${differenceText(run.observation.checks, states)}`;
-    return { kind: 'observation', ...failureFields, message };
+    return unlessExcluded(context, { kind: 'observation', ...failureFields, message });
   }
-  context.observer.recordMatch(run.observation, run.candidates);
-  run.steps += 1;
-  const [from, to] = [candidates[0], run.candidates[0]];
-  if (
-    candidates.length === 1 &&
-    run.candidates.length === 1 &&
-    from !== undefined &&
-    to?.predecessor !== undefined
-  ) {
-    context.onStep?.(from.state, to.predecessor.step);
-  }
+  recordStep(run, candidates);
   return undefined;
+}
+
+/** Follows a step without the constraints. Returns whether the run cannot continue, because the step may have crossed one. */
+function hasLeftModel(run: RunState, label: Label): boolean {
+  if (run.unconstrained === undefined) return false;
+  run.unconstrained = run.unconstrained.after(label, run.observation);
+  if (run.unconstrained === undefined) return true;
+  const beyond = run.unconstrained.size - run.candidates.length;
+  return beyond > (run.candidates.length === 0 ? 0 : maxStatesBeyond);
+}
+
+/** A graph that was exported under constraints cannot tell a wrong step from one that they exclude. */
+function unlessExcluded(context: DriveContext, failure: RunFailure): StopReason {
+  if (knowsDisabledSteps(context)) return failure;
+  return {
+    undecided: `${failure.message}. However, the graph omits the steps that ${context.constraints} excludes, and the implementation may have taken one. Pass the module and its cfg file to find out`,
+  };
+}
+
+function recordStep(run: RunState, previous: readonly Candidate[]): void {
+  const { context, candidates, observation } = run;
+  context.observer.recordMatch(observation, candidates);
+  run.steps += 1;
+  const step = candidates[0]?.predecessor;
+  const isExact = previous.length === 1 && candidates.length === 1 && (run.unconstrained?.size ?? 1) === 1;
+  if (isExact && step !== undefined) context.onStep?.(step.candidate.state, step.step);
 }

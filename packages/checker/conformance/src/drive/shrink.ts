@@ -1,6 +1,6 @@
 import { shrinkCandidates } from '../behaviour/shrink.js';
 import type { DriveContext, Plan, RunFailure, RunOutcome } from './run.js';
-import { runPlan } from './run.js';
+import { knowsDisabledSteps, runPlan } from './run.js';
 
 /** The maximum number of runs spent on shrinking. */
 const maxShrinkRuns = 5000;
@@ -33,22 +33,29 @@ export async function reproduceAndShrink(
   shrink: boolean,
 ): Promise<ShrunkFailure> {
   const { kind, label, plan } = failedRun.failed;
+  let best = failedRun;
   const rerun = async (candidatePlan: Plan, probe: boolean): Promise<FailedRun | undefined> => {
     const { behaviour } = candidatePlan;
     const run = await runPlan(context, probe ? { behaviour } : candidatePlan, probe ? new Set() : undefined);
     const { failed } = run;
-    const isSame = failed?.kind === kind && failed.label?.action === label?.action;
-    return isSame ? { ...run, failed } : undefined;
+    if (failed?.kind !== kind || failed.label?.action !== label?.action) return undefined;
+    best = { ...run, failed };
+    return best;
   };
-  // A probe attempts a disabled step, to check that the implementation rejects it.
-  const withoutProbes = await rerun(plan, false);
-  const withProbes = withoutProbes === undefined ? await rerun(plan, true) : undefined;
-  const first = withoutProbes ?? withProbes;
-  if (first === undefined) return { run: failedRun, remark: flakyRemark };
-  const run = shrink
-    ? await shrinkRun(context, first, (candidatePlan) => rerun(candidatePlan, withoutProbes === undefined))
-    : first;
-  return { run, ...(withoutProbes === undefined ? { remark: needsProbesRemark } : {}) };
+  try {
+    // A probe attempts a disabled step, to check that the implementation rejects it.
+    const needsProbes = (await rerun(plan, false)) === undefined;
+    if (needsProbes && (!knowsDisabledSteps(context) || (await rerun(plan, true)) === undefined))
+      return { run: failedRun, remark: flakyRemark };
+    const run = shrink
+      ? await shrinkRun(context, best, (candidatePlan) => rerun(candidatePlan, needsProbes))
+      : best;
+    return { run, ...(needsProbes ? { remark: needsProbesRemark } : {}) };
+  } catch (error) {
+    // The failure is established, whatever happens in later runs.
+    const cause = error instanceof Error ? error.message : String(error);
+    return { run: best, remark: `Reproducing and shrinking the failure stopped early: ${cause}` };
+  }
 }
 
 /** Shrinks greedily: continues from the first failing candidate until no candidate fails. */

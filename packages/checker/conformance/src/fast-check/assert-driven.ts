@@ -1,12 +1,20 @@
 import { InputError } from '@synod/tla';
 import * as fc from 'fast-check';
+import { assertDecided } from '../assert-decided.js';
+import type { SpaceBehaviour } from '../behaviour/behaviour.js';
 import type { Adapter, NativeAdapter } from '../drive/adapter.js';
-import { formatDriveFailure } from '../drive/assert-conforms.js';
-import { driveBehaviours } from '../drive/drive.js';
+import { uncoveredTransitions } from '../drive/checklist.js';
+import { createDriver } from '../drive/driver.js';
+import { formatDriveFailure } from '../drive/failure.js';
+import type { DriveFailure } from '../drive/report.js';
+import { once } from '../memoize.js';
+import { modelChecklist } from '../model/checklist.js';
 import type { FileReference } from '../model/files.js';
+import { drivePolicy, waiveExcludedSteps } from '../model/graph-policy.js';
 import type { Model } from '../model/model.js';
 import { specModel } from '../model/open-specification.js';
 import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
+import { printUnchecked } from '../print-once.js';
 import { type BehaviourConstraints, behaviours } from './behaviours.js';
 import { type ModelBehaviour, resolveBehaviour } from './model-behaviour.js';
 import { checkPropertyOptions } from './options.js';
@@ -22,11 +30,11 @@ export type AssertDrivenOptions<V extends Vocabulary = AnyVocabulary> = DrivenOp
 /**
  * Drives an implementation through random behaviours of a specification: `numRuns` of them, 100 by default. On a
  * failure, the error message gives the cause, the shortest failing behaviour that fast-check found, and the `seed` and
- * `path` that replay it.
+ * `path` that replay it. Otherwise it prints what it did not check.
  *
  * @param model a model, or the path of a TLA+ module that has a cfg file with the same name in its directory
  * @throws Error for the first failing behaviour, after shrinking it
- * @throws InputError if the adapter or the options are invalid
+ * @throws InputError if the adapter or the options are invalid, or the result is inconclusive
  */
 export async function assertDriven<V extends Vocabulary = AnyVocabulary>(
   model: Model<V> | FileReference,
@@ -35,20 +43,39 @@ export async function assertDriven<V extends Vocabulary = AnyVocabulary>(
 ): Promise<void> {
   checkPropertyOptions(options, 'assertDriven');
   const opened = typeof model === 'object' && 'space' in model ? model : await specModel<V>(model);
-  const property = driven(opened, adapter, options);
+  const driver = createDriver(opened, adapter, { refusals: options.refusals ?? true, shrink: false });
+  const property = driverProperty(opened, options, (behaviour) => driver.run(behaviour, new Set()));
   const parameters = options as fc.Parameters<[ModelBehaviour<V>]>;
   // oxlint-disable-next-line typescript/no-deprecated -- needed for versions of fast-check without plugins
-  const { reporter, asyncReporter } = { ...fc.readConfigureGlobal(), ...parameters };
+  const {
+    reporter,
+    asyncReporter,
+    examples = [],
+    path = '',
+  } = { ...fc.readConfigureGlobal(), ...parameters };
   // A custom reporter takes precedence over our message.
-  if (reporter !== undefined || asyncReporter !== undefined) return fc.assert(property, parameters);
-  return runProperty(property, parameters, async (details) => {
-    const { errorInstance: cause } = details;
-    if (cause instanceof InputError) throw cause;
-    // The message includes the report, so a DivergenceError is not attached as the cause: a test runner would print
-    // the report twice.
-    if (details.failed)
-      throw new Error(await formatRunFailure(details), cause instanceof DivergenceError ? {} : { cause });
+  const hasReporter = reporter !== undefined || asyncReporter !== undefined;
+  await (hasReporter ? fc.assert(property, parameters) : runProperty(property, parameters, throwIfFailed));
+  const { conclusion, report } = driver.conclude({
+    limit: ['simulation'],
+    isReplay: examples.length > 0 || path !== '',
   });
+  // Only a custom reporter can have let a failure pass, and fast-check leaves it to that reporter to throw.
+  if (conclusion.verdict === 'violated' && !hasReporter)
+    throw new Error(report.failure && formatDriveFailure(report.failure));
+  assertDecided(conclusion);
+  printUnchecked(conclusion.unchecked, opened.name);
+}
+
+async function throwIfFailed<V extends Vocabulary>(
+  details: fc.RunDetails<[ModelBehaviour<V>]>,
+): Promise<void> {
+  const { errorInstance: cause } = details;
+  if (cause instanceof InputError) throw cause;
+  // The message includes the report, so a DivergenceError is not attached as the cause: a test runner would print
+  // the report twice.
+  if (details.failed)
+    throw new Error(await formatRunFailure(details), cause instanceof DivergenceError ? {} : { cause });
 }
 
 /** The implementation diverged from the specification. */
@@ -91,14 +118,38 @@ export function driven<V extends Vocabulary = AnyVocabulary>(
   options: DrivenOptions = {},
 ): ReturnType<typeof fc.asyncProperty<[ModelBehaviour<V>]>> {
   checkPropertyOptions(options, 'driven');
-  const { refusals = true, ...constraints } = options;
+  const driver = once(() => {
+    const checklist = modelChecklist(model, drivePolicy);
+    waiveExcludedSteps(checklist, model.space);
+    checklist.add(uncoveredTransitions);
+    checklist.waive(uncoveredTransitions, 'simulation');
+    const conclusion = checklist.conclude();
+    assertDecided(conclusion);
+    printUnchecked(conclusion.unchecked, model.name);
+    return createDriver(model, adapter, { refusals: options.refusals ?? true, shrink: false });
+  });
+  return driverProperty(model, options, async (behaviour) => {
+    const failure = await driver().run(behaviour, new Set());
+    // A property does not learn when its last run has ended, so each run must be decided.
+    if (failure === undefined && driver().isUndecided())
+      assertDecided(driver().conclude({ limit: ['simulation'] }).conclusion);
+    return failure;
+  });
+}
+
+/** @param run must attempt the disabled steps anew each time, so that its result depends only on the behaviour */
+function driverProperty<V extends Vocabulary>(
+  model: Model<V>,
+  constraints: BehaviourConstraints,
+  run: (behaviour: SpaceBehaviour) => Promise<DriveFailure | undefined>,
+): ReturnType<typeof fc.asyncProperty<[ModelBehaviour<V>]>> {
   return fc.asyncProperty(behaviours(model, constraints), async (input) => {
     const behaviour = resolveBehaviour(model.space, input);
     if (behaviour === undefined) {
       const message = `${model.name} has no such behaviour: ${fc.stringify(input)}; an example must be a list of labels or a value generated by behaviours().`;
       throw new InputError('no-behaviour', message);
     }
-    const { failure } = await driveBehaviours(model, adapter, [behaviour], { refusals, shrink: false });
+    const failure = await run(behaviour);
     if (failure !== undefined) throw new DivergenceError(formatDriveFailure(failure));
   });
 }

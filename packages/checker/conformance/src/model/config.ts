@@ -36,6 +36,14 @@ export function assertNoAlias({ alias, places }: Config): void {
   throw new InputError('alias', message, places.get(alias));
 }
 
+/** The constraints of a cfg file, such as `CONSTRAINT Bound`. */
+export function constraintNames(config: Config | undefined): readonly string[] {
+  return [
+    ...(config?.constraints ?? []).map((name) => `CONSTRAINT ${name}`),
+    ...(config?.actionConstraints ?? []).map((name) => `ACTION_CONSTRAINT ${name}`),
+  ];
+}
+
 /** Whether a model has constraints, in which case TLC counts transitions that it omits from its graph. */
 export function isConstrained(
   { constraints, actionConstraints }: Config,

@@ -5,6 +5,7 @@ import { EvaluationError, InputError, key, type TlaValue } from '@synod/tla';
 import { readManifest, verifySources } from '@synod/tla/node';
 import { type EngineFiles, openModule } from '../engine/open.js';
 import type { ExportedGraph } from '../graph/exported-graph.js';
+import { excludedStatesText } from '../graph/read/dot.js';
 import { memoize, once } from '../memoize.js';
 import { namedValues } from '../state-values.js';
 import { whileOpening } from '../trace/search/deadline.js';
@@ -13,8 +14,9 @@ import { engineProperties } from '../trace/space/properties.js';
 import type { StateSpace } from '../trace/space/state-space.js';
 import type { Trace } from '../trace/trace.js';
 import { exportAssumptions } from './assumptions.js';
+import { constraintNames, isConstrained } from './config.js';
 import type { FileReference } from './files.js';
-import { pathOf } from './files.js';
+import { pathOf, readConfig } from './files.js';
 import { specSpace } from './from-spec.js';
 import type { Model, ResultCache } from './model.js';
 import { checkHeader, compiledEngine, moduleGuards, type OpenedModule } from './module.js';
@@ -81,7 +83,7 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
     ...(exportDirectory(file) === undefined ? { coarse: unidentifiedActionLabels(graph, spec) } : {}),
     ...(operators === undefined ? {} : { operators }),
     ...(spec?.constants === undefined
-      ? {}
+      ? { exportedUnder: await exportConstraints(exported, cfg) }
       : whileOpening(options.expired, () => moduleChecks(spec, specFile as string, graph))),
   });
   const isCfgUnused = spec !== undefined && cfg !== undefined && spec.constants === undefined;
@@ -257,6 +259,17 @@ function moduleChecks(
     },
     unconstrained: (onExcluded) => specSpace(compiled(), onExcluded),
   };
+}
+
+/** The constraints that a cfg file names or, failing that, that a dump with `constrained` reveals. */
+async function exportConstraints(
+  { kind, warnings }: ExportedGraph,
+  cfg: string | undefined,
+): Promise<readonly string[]> {
+  if (cfg === undefined)
+    return warnings.some((warning) => warning.includes(excludedStatesText)) ? ['a constraint'] : [];
+  const config = await readConfig(cfg);
+  return isConstrained(config, kind === 'transitions') ? constraintNames(config) : [];
 }
 
 /** The invariants of the cfg file, each evaluated once per state. */

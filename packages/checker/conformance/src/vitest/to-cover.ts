@@ -1,10 +1,14 @@
+import { uncheckedLines } from '@synod/checklist/internal';
 import { InputError, thousands } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
+import { assertDecided } from '../assert-decided.js';
+import { concludeCoverage } from '../coverage/conclusion.js';
 import type { CoverageCount, CoverageReport, MissingStep } from '../coverage/report.js';
 import { coverageSuite } from '../coverage/suite.js';
-import { missedThresholds, rateText, type Thresholds, thresholdKinds } from '../coverage/thresholds.js';
+import { rateText, type Thresholds, thresholdKinds } from '../coverage/thresholds.js';
 import type { Model } from '../model/model.js';
 import type { Vocabulary } from '../model/vocabulary.js';
+import { printUnchecked } from '../print-once.js';
 import { divergenceText } from '../trace/text/divergence.js';
 import { shorten } from '../trace/text/layout.js';
 import {
@@ -20,7 +24,7 @@ import {
  * took it.
  *
  * @param thresholds the minimum coverage, in percent
- * @throws InputError if there are no traces or no thresholds, or a trace is unreadable or diverges
+ * @throws InputError if there are no traces or no thresholds, a trace is unreadable or diverges, or the result is inconclusive
  */
 export function toCover(
   received: readonly TraceInput[],
@@ -31,8 +35,12 @@ export function toCover(
   checkOptions(thresholds, thresholdKinds, 'toCover');
   assertCoverArguments(received, thresholds);
   const report = withLocation(() => measureCoverage(received, model));
-  const missed = withLocation(() => missedThresholds(report, thresholds));
-  return { pass: missed.length === 0, message: () => coverageMessage(report, missed) };
+  const { conclusion, missed } = withLocation(() => concludeCoverage(model.space, report, thresholds));
+  // An inconclusive result must not satisfy `.not` either.
+  assertDecided(conclusion);
+  const pass = conclusion.verdict === 'passed';
+  if (pass) printUnchecked(conclusion.unchecked, model.name);
+  return { pass, message: () => coverageMessage({ ...report, unchecked: conclusion.unchecked }, missed) };
 }
 
 function measureCoverage(traces: readonly TraceInput[], model: Model<Vocabulary>): CoverageReport {
@@ -62,7 +70,7 @@ const [maxBehaviours, maxBehaviourLength] = [5, 400];
 
 /** Formats a coverage report as an assertion message. */
 function coverageMessage(report: CoverageReport, missed: readonly string[]): string {
-  const { actions, steps, states, against, byAction, missing, traces } = report;
+  const { actions, steps, states, against, byAction, missing, traces, unchecked = [] } = report;
   const isSingle = traces.length === 1;
   const suite = isSingle ? 'the trace' : `the ${thousands(traces.length)} traces`;
   const passVerb = isSingle ? 'covers' : 'cover';
@@ -82,6 +90,7 @@ function coverageMessage(report: CoverageReport, missed: readonly string[]): str
     ...(lines.length === 0 ? [] : ['', 'shortest behaviour to an uncovered transition of each action:']),
     ...lines,
     ...(rest > 0 ? [`  and ${thousands(rest)} more`] : []),
+    ...(unchecked.length === 0 ? [] : ['', ...uncheckedLines(unchecked)]),
   ].join('\n');
 }
 

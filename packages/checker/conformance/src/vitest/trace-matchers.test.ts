@@ -150,6 +150,8 @@ describe('toCover', () => {
       '',
       'shortest behaviour to an uncovered transition of each action:',
       '  Add(2)',
+      '',
+      expect.stringContaining('not checked: invariant Small, property L!Spec'),
     ]);
     expect(failure(() => expect(all).not.toCover(model, { steps: 95 }))).toMatch(
       /^the 3 traces cover Counter in TypeScript\n\nactions: 1 of 1/,

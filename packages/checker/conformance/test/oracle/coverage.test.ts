@@ -66,7 +66,8 @@ describe.each<Draft['order']>(['total', 'clock', 'interval'])(
         if (expected === undefined) continue;
         compared++;
         const text = textOf(lines);
-        const space = graphSpace(fixture.graph, { parameters: true, ...fixture });
+        const { graph, formals, operators } = fixture;
+        const space = graphSpace(graph, { parameters: true, formals, operators });
         const trace = await readTrace({ chunks: [Buffer.from(text)], file: 'trace' });
         const coverage = traceCoverage(validateTrace(trace, space), fixture.graph);
         const actual = { taken: coveredItems(coverage, 'taken'), perhaps: coveredItems(coverage, 'perhaps') };

@@ -1,4 +1,8 @@
-import { addSpecification, type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
+import {
+  addSpecification,
+  type CommandDefinition,
+  defineCheckingCommand,
+} from '../../terminal/define-command.js';
 import type { ValidateOptions } from '../validate/command.js';
 
 /** Options of `synod coverage`. Options shared with `synod validate` have the same meaning. */
@@ -32,7 +36,7 @@ export interface CoverageOptions
   readonly out?: string;
 }
 
-export const addCoverage: CommandDefinition = defineCommand(
+export const addCoverage: CommandDefinition = defineCheckingCommand(
   `
 Measure how many of a specification's actions, transitions and states a set of traces covers. Exit codes: 0 all traces conform and all thresholds are met, 1 a trace diverges or coverage is below a threshold, 2 inconclusive or error.
 [trace...]               trace files or directories, as for "synod validate"

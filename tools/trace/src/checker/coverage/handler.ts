@@ -1,20 +1,23 @@
-import { type CoverageReport, missedThresholds } from '@synod/conformance';
+import type { Conclusion } from '@synod/checklist/internal';
+import type { CoverageReport } from '@synod/conformance';
 import {
   type CoverageSuite,
+  concludeCoverage,
   coverageSuite,
+  type Deadline,
+  divergenceOf,
   eventCount,
-  explainTrace,
+  interruptible,
   type Model,
   type ModelValidation,
-  type SearchOptions,
   traceReportFields,
   validateAgainstSpace,
 } from '@synod/conformance/internal';
 import { escapeInvisible, headline } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
 import { findJsonSyntaxError, formatError, InputError } from '@synod/tla';
+import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-result.js';
 import { shellQuote } from '../../terminal/shell-quote.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import { assertSpecificationOptions, cfgOf, openFromOptions } from '../open/specification.js';
@@ -25,7 +28,7 @@ import {
   type SkippedFile,
   searchOptions,
 } from '../validate/executions.js';
-import { exitCode, withLocation } from '../validate/print-reports.js';
+import { withLocation } from '../validate/print-reports.js';
 import { skippedByName, skippedFilesText, type TraceFiles, traceFiles } from '../validate/trace-files.js';
 import type { CoverageOptions } from './command.js';
 import { coverageText } from './text.js';
@@ -34,25 +37,26 @@ import { coverageText } from './text.js';
  * `synod coverage TRACE…`: measures how much of a state graph the traces cover.
  *
  * @param paths trace files and directories; `-` is standard input
- * @returns the exit code: 1 if a trace diverges or a threshold is missed, else 2 if a trace is inconclusive, else 0
  * @throws InputError if there are no traces to measure
  */
 export async function coverageCommand(
   openProject: () => Promise<Project>,
   paths: readonly string[],
   options: CoverageOptions,
-): Promise<number> {
+): Promise<Conclusion> {
   assertValidOptions(paths, options);
+  const search = searchOptions(options);
   const { map, graph, spec, tlcOutput, html, out, merge = [] } = options;
   const inputs = traceFiles(paths, [map, graph, spec, cfgOf(options), tlcOutput, html, out, ...merge]);
   const earlierReports: EarlierReport[] = [];
   for (const file of options.merge ?? []) earlierReports.push(await readEarlierReport(file));
   const progress = terminalProgress();
+  let model: Model;
   let report: CoverageReport;
   try {
     progress('loading the state graph');
-    const model = await openFromOptions(openProject, options);
-    report = await measureCoverage(inputs, earlierReports, { model, options, progress });
+    model = await openFromOptions(openProject, options, search.expired);
+    report = await measureCoverage(inputs, earlierReports, { model, options, search, progress });
   } finally {
     progress.done();
   }
@@ -62,23 +66,24 @@ export async function coverageCommand(
     const message = 'the reports contain no traces, so there is no coverage to measure';
     throw new InputError('no-traces', message);
   }
-  // The problem with each trace has been reported already.
-  if (report.traces.every(({ verdict }) => verdict === 'could not tell')) {
-    if (options.json === true) await writeToStandardOutput([`${resultJson(2, report)}\n`]);
-    return 2;
-  }
   const { minActions: actions, minSteps: steps, minStates: states } = options;
-  const thresholdFailures = missedThresholds(report, { actions, steps, states });
-  for (const message of thresholdFailures) console.error(`synod: ${message}`);
-  const code = thresholdFailures.length > 0 ? 1 : exitCode(report.traces);
-  await writeReport(report, code, options);
-  return code;
+  const { conclusion, missed } = concludeCoverage(model.space, report, { actions, steps, states });
+  for (const message of missed) console.error(`synod: ${message}`);
+  await writeReport({ ...report, unchecked: conclusion.unchecked }, conclusion, options);
+  return conclusion;
 }
 
-async function writeReport(report: CoverageReport, code: number, options: CoverageOptions): Promise<void> {
-  // If no trace diverges, exit code 1 means that a threshold was missed.
-  const diverges = report.traces.some(({ verdict }) => verdict === 'diverges');
-  const json = `${resultJson(code, { ...(code === 1 && !diverges ? { verdict: 'too little' } : {}), ...report })}\n`;
+async function writeReport(
+  report: CoverageReport,
+  conclusion: Conclusion,
+  options: CoverageOptions,
+): Promise<void> {
+  const { violated } = conclusion;
+  const isTooLittle = violated.length > 0 && violated.every(({ kind }) => kind === 'threshold');
+  const json = `${conclusionJson(conclusion, { ...(isTooLittle ? { verdict: 'too little' } : {}), ...report })}\n`;
+  // Nothing was measured, and the problem with each trace has been reported already.
+  if (report.traces.every(({ verdict }) => verdict === 'could not tell'))
+    return options.json === true ? writeToStandardOutput([json]) : undefined;
   const text =
     options.json === true ? json : `${coverageText(report, options.all === true, colours(options.color))}\n`;
   await writeToStandardOutput([text]);
@@ -136,9 +141,12 @@ function validateCommandLine(files: readonly string[], options: CoverageOptions)
   return ['synod validate', ...files.map(shellQuote), ...flagArgs, ...extraArgs].join(' ');
 }
 
+type Warn = (warning: string) => void;
+
 interface CoverageContext {
   readonly model: Model;
   readonly options: CoverageOptions;
+  readonly search: ReturnType<typeof searchOptions>;
   readonly progress: Progress;
 }
 
@@ -152,25 +160,24 @@ async function measureCoverage(
   earlierReports: readonly EarlierReport[],
   context: CoverageContext,
 ): Promise<CoverageReport> {
-  const { model, options, progress } = context;
+  const { model, options, search, progress } = context;
   const { files, ambiguousFiles } = inputs;
-  const graph = model.graph();
-  const search = searchOptions(options);
   const { expired } = search;
+  const graph = graphUntil(expired, model);
   const spec = model.space.name === '' ? graph.name : model.space.name;
   const suite = coverageSuite({ graph, spec, against: model.name, limits: { expired } });
   for (const { file, json } of earlierReports) suite.merge(json, { file });
   const warnings = new Set(model.warnings);
   let filesRead = 0;
   const skipped: SkippedFile[] = [...skippedByName(inputs)];
-  for await (const result of eachExecution(files, { ...options, ambiguousFiles })) {
+  for await (const result of eachExecution(files, { ...options, ambiguousFiles, expired })) {
     if ('error' in result && result.isNonTrace === true) {
       skipped.push(...result.files.map((file) => ({ file, reason: '' })));
     } else if ('error' in result) {
       suite.add(result.files, { type: 'could not tell', events: 0, reason: formatError(result.error) });
     } else {
       for (const warning of result.trace.warnings) warnings.add(warning);
-      addExecution(suite, result, search, model);
+      addExecution(suite, result, context, (warning) => void warnings.add(warning));
     }
     filesRead += result.files.length;
     progress(`${filesRead} of ${files.length} traces`);
@@ -181,7 +188,23 @@ async function measureCoverage(
   return { ...report, warnings: [...new Set([...warnings, ...report.warnings])].toSorted() };
 }
 
-function addExecution(suite: CoverageSuite, execution: Execution, search: SearchOptions, model: Model): void {
+/** @throws InputError `limit` if the deadline passes before the model is explored */
+function graphUntil(expired: Deadline, model: Model): ReturnType<Model['graph']> {
+  try {
+    return interruptible(expired, () => model.graph());
+  } catch (error) {
+    if (!(error instanceof InputError) || error.code !== 'limit' || !expired()) throw error;
+    throw new InputError('limit', `timed out while exploring ${model.name}. Increase --timeout.`);
+  }
+}
+
+function addExecution(
+  suite: CoverageSuite,
+  execution: Execution,
+  context: CoverageContext,
+  warn: Warn,
+): void {
+  const { model, search } = context;
   const { files, trace } = execution;
   try {
     const result = validateAgainstSpace(trace, model, search);
@@ -189,7 +212,7 @@ function addExecution(suite: CoverageSuite, execution: Execution, search: Search
       suite.add(files, { type: 'could not tell', events: eventCount(trace), reason: result.reason });
       return;
     }
-    const reason = divergenceText(execution, result, model);
+    const reason = divergenceText(execution, result, context, warn);
     const { validation } = result;
     suite.add(files, { type: 'judged', validation, ...(reason === undefined ? {} : { reason }) });
   } catch (error) {
@@ -201,10 +224,11 @@ function addExecution(suite: CoverageSuite, execution: Execution, search: Search
 /** Returns the first line that `synod validate` prints for a divergence, or undefined if the trace conforms. */
 function divergenceText(
   { files, trace }: Execution,
-  { validation, guards }: ModelValidation,
-  { name }: Model,
+  result: ModelValidation,
+  { model: { name }, search }: CoverageContext,
+  warn: Warn,
 ): string | undefined {
-  const { conforms, matched } = validation.outcome;
+  const { conforms, matched } = result.validation.outcome;
   if (conforms) return undefined;
   return headline({
     ...traceReportFields(files, trace),
@@ -213,7 +237,7 @@ function divergenceText(
     matched,
     warnings: [],
     verdict: 'diverges',
-    divergence: explainTrace(validation, guards),
+    divergence: divergenceOf(result, search, warn),
     seconds: 0,
   });
 }

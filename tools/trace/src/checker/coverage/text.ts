@@ -1,3 +1,4 @@
+import { uncheckedLines } from '@synod/checklist/internal';
 import type { CoverageReport, MissingStep } from '@synod/conformance';
 import { type Colours, escapeInvisible, shorten } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
@@ -12,7 +13,7 @@ export function coverageText(rawReport: CoverageReport, showAll: boolean, colour
   if (uncovered.length > 0) parts.push(uncovered.join('\n'));
   if (report.byAction.length > 0) parts.push(actionTable(report, colours));
   if (report.missing.length > 0) parts.push(uncoveredPathsText(report.missing, showAll, colours));
-  parts.push(tracesText(report.traces));
+  parts.push([tracesText(report.traces), ...uncheckedLines(report.unchecked ?? [])].join('\n'));
   return parts.join('\n\n');
 }
 

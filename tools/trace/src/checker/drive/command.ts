@@ -3,7 +3,7 @@ import type { Option } from 'commander';
 import {
   addSpecification,
   type CommandDefinition,
-  defineCommand,
+  defineCheckingCommand,
   parsePositiveInteger,
 } from '../../terminal/define-command.js';
 import { coverKinds } from '../generate/options.js';
@@ -11,7 +11,7 @@ import type { SpecificationOptions } from '../open/specification.js';
 
 const positiveInteger = (option: Option): Option => option.argParser(parsePositiveInteger);
 
-export const addDrive: CommandDefinition = defineCommand(
+export const addDrive: CommandDefinition = defineCheckingCommand(
   `
 Test a program against a specification (model-based testing): the program must perform every enabled action and reject every disabled one. Exit codes: 0 the program conforms, 1 it diverges (a shrunk counterexample is printed), 2 inconclusive or error.
 [command...]         the program and its arguments, after --; it reads JSON requests from standard input and responds to each, one per line

@@ -1,15 +1,10 @@
 import { randomInt } from 'node:crypto';
-import {
-  type DriveReport,
-  driveBehaviours,
-  generateBehaviours,
-  type Model,
-  randomBehaviour,
-  type SpaceBehaviour,
-} from '@synod/conformance';
+import type { Conclusion } from '@synod/checklist/internal';
+import { generateBehaviours, type Model, randomBehaviour, type SpaceBehaviour } from '@synod/conformance';
+import { type BehaviourChoice, type DriveResult, driveAll } from '@synod/conformance/internal';
 import type { Project } from '@synod/models/internal';
+import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-result.js';
 import { writeToStandardOutput } from '../../terminal/write-output.js';
 import { coverNoun } from '../generate/options.js';
 import { assertSpecificationOptions, openFromOptions, rejectOptions } from '../open/specification.js';
@@ -22,14 +17,13 @@ import { driveText } from './text.js';
  * `--roles`, the implementation is Synod's own Paxos.
  *
  * @param command the program and its arguments; empty with --roles
- * @returns the exit code: 1 if the implementation diverges, else 0
  * @throws InputError if there is no state graph, or the program does not follow the drive protocol
  */
 export async function driveCommand(
   openProject: () => Promise<Project>,
   command: readonly string[],
   options: DriveCommandOptions,
-): Promise<0 | 1> {
+): Promise<Conclusion> {
   assertValidOptions(command, options);
   const progress = terminalProgress();
   try {
@@ -37,41 +31,42 @@ export async function driveCommand(
     const model = await openFromOptions(openProject, options);
     progress('generating behaviours');
     const selection = chooseBehaviours(model, options);
-    const coveredSteps = new Set<string>();
     const implementation = await openImplementation(openProject, command, options);
-    const report = await run(model, implementation, selection, options, progress, coveredSteps);
+    const { conclusion, report, covered } = await run(model, implementation, selection, options, progress);
     progress.done();
     for (const warning of report.warnings) console.error(`synod: warning: ${warning}`);
-    const coverage = { reached: coveredSteps.size, total: model.graph().targets.length };
+    const coverage = { reached: covered, total: model.graph().targets.length };
     const { description, seed } = selection;
-    const exitCode = report.failure === undefined ? 0 : 1;
+    const { verdict: _, ...fields } = report;
     const text =
       options.json === true
-        ? resultJson(exitCode, { ...report, ...(seed === undefined ? {} : { seed }), graphSteps: coverage })
-        : driveText(report, description, coverage, colours(options.color));
+        ? conclusionJson(conclusion, {
+            ...fields,
+            ...(seed === undefined ? {} : { seed }),
+            graphSteps: coverage,
+          })
+        : driveText(conclusion, report, description, coverage, colours(options.color));
     await writeToStandardOutput([`${text}\n`]);
-    return exitCode;
+    return conclusion;
   } finally {
     progress.done();
   }
 }
 
-/** @param coveredSteps collects the state graph transitions that the implementation is known to have taken */
 async function run(
   model: Model,
   implementation: Implementation,
-  { behaviours, count }: BehaviourSelection,
+  selection: BehaviourSelection,
   { refusals, shrink }: DriveCommandOptions,
   progress: Progress,
-  coveredSteps: Set<string>,
-): Promise<DriveReport> {
+): Promise<DriveResult> {
   try {
-    return await driveBehaviours(model, implementation.adapter, behaviours, {
+    return await driveAll(model, implementation.adapter, selection, {
       refusals,
       shrink,
-      onProgress: (counts) => progress(`behaviour ${counts.behaviours} of ${count}, ${counts.steps} steps`),
+      onProgress: (counts) =>
+        progress(`behaviour ${counts.behaviours} of ${selection.count}, ${counts.steps} steps`),
       onFailure: (message) => progress(`shrinking: ${message}`),
-      onStep: (from, { label, to }) => void coveredSteps.add(`${from} ${to} ${label.key}`),
     });
   } finally {
     await implementation.close();
@@ -105,7 +100,7 @@ function assertValidImplementation(command: readonly string[], options: DriveCom
 
 const defaultRandomLength = 40;
 
-interface BehaviourSelection {
+interface BehaviourSelection extends BehaviourChoice {
   readonly behaviours: Iterable<SpaceBehaviour>;
   readonly count: number;
   /** How the behaviours were generated, for the report. */
@@ -121,8 +116,13 @@ function chooseBehaviours(model: Model, options: DriveCommandOptions): Behaviour
     const generated = generateBehaviours(model.graph(), { cover, maxLength });
     const { behaviours, covered, total } = generated;
     const extent = covered < total ? `${covered} of ${total}` : 'all';
+    const flags = [
+      ...(cover === 'steps' ? [] : [`--cover ${cover}`]),
+      ...(covered < total && maxLength !== undefined ? [`--max-length ${maxLength}`] : []),
+    ];
     return {
       behaviours,
+      limit: flags.length === 0 ? undefined : ['option', `left out by ${flags.join(' ')}`],
       count: behaviours.length,
       description: `generated to cover ${extent} ${coverNoun(cover)}`,
     };
@@ -130,7 +130,8 @@ function chooseBehaviours(model: Model, options: DriveCommandOptions): Behaviour
   const seed = options.seed ?? randomInt(2 ** 31);
   const length = options.length ?? defaultRandomLength;
   const description = `generated at random; reproduce with --random ${random} --seed ${seed} --length ${length}`;
-  return { behaviours: randomBehaviours(model, random, seed, length), count: random, description, seed };
+  const behaviours = randomBehaviours(model, random, seed, length);
+  return { behaviours, limit: ['simulation'], count: random, description, seed };
 }
 
 /** Generates behaviours lazily and deterministically from the seed. */

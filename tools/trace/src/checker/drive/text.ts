@@ -1,3 +1,4 @@
+import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import type { DriveFailure, DriveReport } from '@synod/conformance';
 import { type Colours, divergenceText } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
@@ -10,6 +11,7 @@ export interface TransitionCoverage {
 
 /** Formats the result of `synod drive` for the terminal. */
 export function driveText(
+  conclusion: Conclusion,
   report: DriveReport,
   description: string,
   coverage: TransitionCoverage,
@@ -24,7 +26,11 @@ export function driveText(
     left: abandoned,
     failure,
   } = report;
-  const verdict = failure === undefined ? colours.green('conforms') : colours.red('diverges');
+  const verdict = {
+    passed: colours.green('conforms'),
+    violated: colours.red('diverges'),
+    inconclusive: colours.yellow('inconclusive'),
+  }[conclusion.verdict];
   const percent = coverage.total === 0 ? 100 : Math.floor((1000 * coverage.reached) / coverage.total) / 10;
   const lines = [
     `${spec === '' ? modelName : spec} (${modelName}): ${verdict}`,
@@ -36,6 +42,7 @@ export function driveText(
       : [
           `  abandoned   ${thousands(abandoned)} behaviours, in which the program took another transition with the same label`,
         ]),
+    ...uncheckedLines(conclusion.unchecked).map((line) => `  ${line}`),
   ];
   return failure === undefined ? lines.join('\n') : `${failureText(failure, colours)}\n\n${lines.join('\n')}`;
 }

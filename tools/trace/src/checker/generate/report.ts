@@ -1,3 +1,4 @@
+import { type Unchecked, uncheckedLines } from '@synod/checklist/internal';
 import type {
   CoverageCriterion,
   GeneratedSuite,
@@ -5,6 +6,7 @@ import type {
   SpaceBehaviour,
   UncoveredGoal,
 } from '@synod/conformance';
+import { drivePolicy, modelChecklist, waiveExcludedSteps } from '@synod/conformance/internal';
 import { counted, thousands } from '@synod/tla';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import { successJson } from '../../terminal/json-result.js';
@@ -23,6 +25,7 @@ export function generatedText(
 ): string {
   const parts = [statisticsText(statistics, colours)];
   if (statistics.uncovered.length > 0) parts.push(uncoveredText(statistics));
+  if (statistics.unchecked !== undefined) parts.push(uncheckedLines(statistics.unchecked).join('\n'));
   if (statistics.out === undefined) parts.push(behavioursText(behaviours, colours));
   else parts.push(`written to ${statistics.out}: ${fileRange(statistics.behaviours)}`);
   return wrapToTerminal(parts.join('\n\n'));
@@ -134,13 +137,26 @@ export interface GenerationStatistics {
   readonly uncovered: readonly UncoveredGoal[];
   /** The output directory. */
   readonly out?: string;
+  /** What the test cases leave out, or rely on unchecked. Absent if there is nothing. */
+  readonly unchecked?: readonly Unchecked[];
+}
+
+/** Generating tests gives no verdict, so the checks of the cfg file are beside the point. */
+function uncheckedOf(model: Model): readonly Unchecked[] {
+  const checklist = modelChecklist(model, drivePolicy);
+  waiveExcludedSteps(checklist, model.space);
+  return checklist
+    .conclude()
+    .unchecked.filter(({ kind }) => ['assumption', 'translation', 'transitions'].includes(kind));
 }
 
 export function toStatistics(
-  { name, spec }: Model,
+  model: Model,
   { behaviours, events, total, covered, bound, uncovered }: GeneratedSuite,
   { cover, maxLength, out }: GenerateCommandOptions,
 ): GenerationStatistics {
+  const { name, spec } = model;
+  const unchecked = uncheckedOf(model);
   return {
     against: name,
     spec,
@@ -156,6 +172,7 @@ export function toStatistics(
     ratio: bound.events === 0 ? 1 : events / bound.events,
     uncovered,
     ...(out === undefined ? {} : { out }),
+    ...(unchecked.length === 0 ? {} : { unchecked }),
   };
 }
 

@@ -111,20 +111,6 @@ export function uncheckedOf({ unchecked = [] }: TraceReport): NonNullable<TraceR
   return unchecked.filter(({ kind }) => kind !== 'trace');
 }
 
-/**
- * Returns 1 if an execution diverges, else 2 if one is inconclusive, else 0. With `strict`, skipped files also give 2.
- */
-export function exitCode(
-  reports: readonly Pick<TraceReport, 'verdict'>[],
-  skipped: readonly SkippedFile[] = [],
-  strict = false,
-): 0 | 1 | 2 {
-  if (reports.some(({ verdict }) => verdict === 'diverges')) return 1;
-  // Validating nothing must not count as success.
-  const isInconclusive = reports.length === 0 || (strict && skipped.length > 0);
-  return isInconclusive || reports.some(({ verdict }) => verdict === 'could not tell') ? 2 : 0;
-}
-
 async function writeReportFile(file: string, text: string): Promise<void> {
   try {
     await writeFile(file, text);

@@ -85,11 +85,14 @@ function createEdgeBuffer(): {
   };
 }
 
+/** Identifies the warning about a graph that was exported under constraints. */
+export const excludedStatesText = 'states that a constraint excludes';
+
 function warnings({ outside, excluded }: DotSummary, labels: LabelReader): string[] {
   const result: string[] = [];
   if (outside > 0 || excluded > 0) {
     result.push(
-      `omitted ${outside} states that a constraint excludes, and ${excluded} transitions that are excluded or lead to an excluded state`,
+      `omitted ${outside} ${excludedStatesText}, and ${excluded} transitions that are excluded or lead to an excluded state`,
     );
   }
   const unparsed = labels.unparsed();

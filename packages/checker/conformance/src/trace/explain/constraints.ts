@@ -1,5 +1,5 @@
 import { InputError } from '@synod/tla';
-import { sectionEntries, sectionKeyword } from '@synod/tla/internal';
+import { constraintNames } from '../../model/config.js';
 import { limitError, type SearchOptions } from '../search/search.js';
 import type { StateSpace } from '../space/state-space.js';
 import type { Trace, TraceEvent } from '../trace.js';
@@ -15,12 +15,14 @@ import { formatLocation } from './inconclusive.js';
  */
 export function beyondConstraints(validation: Validation, options: SearchOptions): string | undefined {
   const { space, outcome } = validation;
-  const config = space.checks?.config;
-  if (outcome.conforms || config === undefined || space.unconstrained === undefined) return undefined;
-  const constraints = (['constraints', 'actionConstraints'] as const).flatMap((section) =>
-    sectionEntries(config, section).map((name) => `${sectionKeyword(section)} ${name}`),
-  );
-  if (constraints.length === 0) return undefined;
+  const constraints = space.exportedUnder ?? constraintNames(space.checks?.config);
+  if (outcome.conforms || constraints.length === 0) return undefined;
+  const mayExplain = (cause: string): InputError =>
+    limitError(
+      `a step that ${constraints.join(' or ')} excludes may explain the trace (${cause})`,
+      undefined,
+    );
+  if (space.unconstrained === undefined) throw mayExplain('pass the module and its cfg file to find out');
   const crossed = new Set<string>();
   try {
     const unconstrained = space.unconstrained((by) => crossed.add(by));
@@ -28,10 +30,7 @@ export function beyondConstraints(validation: Validation, options: SearchOptions
     if (crossed.size === 0 || (!further.conforms && further.matched <= outcome.matched)) return undefined;
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    throw limitError(
-      `a step that ${constraints.join(' or ')} excludes may explain the trace (${error.message})`,
-      undefined,
-    );
+    throw mayExplain(error.message);
   }
   const names = [...crossed].join(' or ');
   return `the trace exceeds the model's bounds${formatLocation(outcome.first?.place)}: the specification allows it to continue, but ${names} excludes that. It conforms up to that point. Validate it with a cfg file that has a weaker constraint, or none.`;

@@ -7,7 +7,10 @@ import type { ActionSignature, CoarseLabels, SpaceStep, StateSpace, StepQuery } 
 
 /** Information about a graph in addition to its states and transitions. */
 export interface GraphSpaceOptions
-  extends Pick<StateSpace, 'invariants' | 'checks' | 'properties' | 'excluded' | 'unconstrained'> {
+  extends Pick<
+    StateSpace,
+    'invariants' | 'checks' | 'properties' | 'excluded' | 'unconstrained' | 'exportedUnder'
+  > {
   /** Whether its labels include the actions' arguments. */
   readonly parameters: boolean;
   /** The parameter names of each action, where known. */
@@ -32,6 +35,7 @@ export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): State
       properties: 'function',
       excluded: 'function',
       unconstrained: 'function',
+      exportedUnder: 'strings',
     },
     'graphSpace',
   );
@@ -65,6 +69,7 @@ export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): State
     properties: options.properties,
     excluded: options.excluded,
     unconstrained: options.unconstrained,
+    exportedUnder: options.exportedUnder,
   };
 }
 

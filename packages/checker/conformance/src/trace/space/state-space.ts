@@ -101,6 +101,8 @@ export interface StateSpace {
    * @throws InputError if the module cannot be compiled
    */
   readonly unconstrained?: ((onExcluded: (by: string) => void) => StateSpace) | undefined;
+  /** The constraints under which TLC exported the graph, if `checks` cannot tell because the module is not known. */
+  readonly exportedUnder?: readonly string[] | undefined;
 }
 
 /** The checks of a model. Its ASSUMEs were evaluated when it was opened, and none is false. */
