@@ -3,7 +3,7 @@ description: Installs Synod and checks that a program's execution traces conform
 
 inputs:
   traces:
-    description: Trace files, directories or glob patterns such as traces/*.ndjson, separated by spaces
+    description: Trace files, directories or glob patterns such as traces/**/*.ndjson, separated by spaces or newlines. Each must match something
     required: true
   spec:
     description: The specification, such as Your.tla. Synod compiles it, so neither Java nor a TLC export is needed
@@ -20,6 +20,9 @@ inputs:
     default: 'false'
   strict:
     description: 'Whether to fail if part of a trace was skipped or could not be compared: true or false'
+    default: 'true'
+  invariants:
+    description: "Whether to fail if a trace violates an invariant or a safety property of the cfg file: true, or false to only warn"
     default: 'true'
   report:
     description: The directory for report.xml (JUnit) and report.html (the HTML report)
@@ -49,19 +52,72 @@ runs:
         map: ${{ inputs.map }}
         together: ${{ inputs.together }}
         strict: ${{ inputs.strict }}
+        invariants: ${{ inputs.invariants }}
         report: ${{ inputs.report }}
       run: |
         options=(--junit "$report/report.xml" --html "$report/report.html")
         for name in spec cfg graph model map; do
           if [ -n "${!name}" ]; then options+=("--$name" "${!name}"); fi
         done
-        for name in together strict; do
+        # Invariants need the module and its cfg file. An export's directory records the cfg file, but a plain TLC dump does not.
+        if [ "$invariants" = true ] && [ -n "$graph" ] && { [ -z "$spec" ] || { [ -z "$cfg" ] && [ ! -d "$graph" ]; }; }; then
+          echo "::warning::Invariants and properties were not checked: a state graph has none. Set the inputs spec and cfg to check them."
+          invariants=false
+        fi
+        for name in together strict invariants; do
           case ${!name} in
             true) options+=("--$name") ;;
             false) ;;
             *) echo "synod: $name must be true or false, not ${!name}" >&2; exit 2 ;;
           esac
         done
-        mkdir -p "$report"
-        # $traces is unquoted, so that bash splits it and expands glob patterns.
-        "$RUNNER_TEMP/synod/node_modules/.bin/synod" validate $traces "${options[@]}"
+
+        read -r -d '' -a patterns <<< "$traces" || true
+        # From here on, unquoted variables are expanded as glob patterns, but not split.
+        IFS=
+        shopt -s nullglob
+        files=()
+        seen=$'\n'
+
+        # Adds a path once, because --together would count the events of a repeated file twice.
+        add() {
+          matched=true
+          case $seen in *$'\n'"${1#./}"$'\n'*) return ;; esac
+          seen+="${1#./}"$'\n'
+          files+=("$1")
+        }
+
+        # Adds the matches of the pattern $2 in the directory $1, which is empty or ends with a slash.
+        # It implements ** itself, because macOS has bash 3.2, which lacks globstar.
+        expand() {
+          local path rest=${2#*/}
+          case $2 in
+            '' | '**') if [ -n "$recursive" ]; then descendants "$1" f add; else add "$1"; fi ;;
+            '**/'*) descendants "$1" d expand_in "$rest" ;;
+            /*) expand "$1/" "$rest" ;;
+            */*) for path in "$1"${2%%/*}; do if [ -d "$path" ]; then expand "$path/" "$rest"; fi; done ;;
+            *) for path in "$1"$2; do
+                 if [ -d "$path" ] && [ -n "$recursive" ]; then descendants "$path" f add; elif [ -e "$path" ]; then add "$path"; fi
+               done ;;
+          esac
+        }
+        expand_in() { if [ "$1" = . ]; then expand '' "$2"; else expand "${1%/}/" "$2"; fi; }
+
+        # Calls the function $3 for each path of the type $2 in the directory $1, at any depth.
+        descendants() {
+          local path start=${1%/}
+          case $1 in '') start=. ;; /) start=/ ;; -*) start=./$start ;; esac
+          [ -d "$start" ] || return 0
+          while read -r -d '' path; do "$3" "${path#./}" "$4"; done < <(find -H "$start" -type "$2" -print0 | sort -z)
+        }
+
+        for pattern in "${patterns[@]}"; do
+          matched=
+          case /$pattern/ in */'**'/*) recursive=true ;; *) recursive= ;; esac
+          if [ -e "$pattern" ]; then add "$pattern"; else expand '' "$pattern"; fi
+          if [ -z "$matched" ]; then echo "synod: no file matches $pattern" >&2; exit 2; fi
+        done
+        if [ ${#files[@]} = 0 ]; then echo "synod: traces must name a file, a directory or a pattern" >&2; exit 2; fi
+
+        mkdir -p -- "$report"
+        "$RUNNER_TEMP/synod/node_modules/.bin/synod" validate "${options[@]}" -- "${files[@]}"
