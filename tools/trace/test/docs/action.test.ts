@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { main } from '../synod.js';
 import { type Outcome, runAction } from './workflow.js';
 
 const root = resolve(import.meta.dirname, '../../../..');
@@ -85,7 +86,7 @@ NeverNegative == n >= 0
     const outcome = run(
       files,
       { traces, spec: 'Stock.tla', ...inputs },
-      `exec '${join(root, 'synod')}' "$@"`,
+      `exec '${process.execPath}' '${main}' "$@"`,
     );
     expect(outcome).toMatchObject({ status, output: expect.stringContaining('NeverNegative') });
   });

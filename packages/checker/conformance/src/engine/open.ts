@@ -8,7 +8,7 @@ import { pathOf, readConfig } from '../model/files.js';
 import type { ResultCache } from '../model/model.js';
 import { compiledEngine, type OpenedEngine, type OpenedModule, openedModule } from '../model/module.js';
 import { checkFileOptions } from '../model/source-options.js';
-import { whileOpening } from '../trace/search/deadline.js';
+import { type Deadline, whileOpening } from '../trace/search/deadline.js';
 
 /** The files of a specification to compile, as paths or file URLs. */
 export interface EngineFiles {
@@ -95,6 +95,7 @@ export async function openModule(
   const { root, modules } = await loadSpecification(file, {
     libraries: library,
     searchForRoot: true,
+    deadline: (expired as Partial<Deadline> | undefined)?.at,
     parse: cache && ((text, path) => cache(['module', path, text], () => parseModule(text, path))),
   });
   const config = cfg === undefined ? undefined : await readConfig(cfg);

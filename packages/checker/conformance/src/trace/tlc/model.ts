@@ -28,7 +28,7 @@ interface ParsedModel {
 }
 
 /**
- * Reads a model.
+ * Reads a model. `timeout`, in seconds, bounds the PlusCal translator.
  *
  * @throws InputError if a file cannot be read, or the specification cannot be split into actions
  */
@@ -39,11 +39,13 @@ export async function readTlcModel({
   library,
   spec,
   constants,
-}: TlcModel): Promise<ParsedModel> {
+  timeout,
+}: TlcModel & { readonly timeout?: number | undefined }): Promise<ParsedModel> {
   const config = await readConfig(cfg);
   const { modules, texts } = await loadSpecification(join(dir, `${module}.tla`), {
     libraries: library,
     searchForRoot: true,
+    deadline: timeout && performance.now() + timeout * 1000,
   });
   const files = new Map(Array.from(texts, ([name, text]) => [`${name}.tla`, text]));
   const identifiers = identifiersOf(modules);
