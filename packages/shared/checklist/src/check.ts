@@ -18,6 +18,10 @@ export type CheckKind =
   | 'transitions'
   | 'threshold'
   | 'comparison'
+  | 'action'
+  | 'operator'
+  | 'refinement'
+  | 'history'
   | 'theorem'
   | 'replay';
 
