@@ -24,6 +24,8 @@ export {
   type CertifyExportOptions,
   certifyExport,
 } from './check/certificate/from-tlc-export.js';
+export { checkModule } from './check/check-module.js';
+export { checkPolicy, notComparedConclusion } from './check/checklist.js';
 export { compareGraphs, type GraphComparison } from './check/compare-graphs.js';
 export { compareOperators } from './check/compare-operators.js';
 export {
@@ -77,7 +79,9 @@ export {
   type TlcExport,
 } from './check/sides/tlc-export.js';
 export { type ExploreTypeScriptOptions, exploreTypeScript } from './check/sides/typescript.js';
-export { variablesOf } from './check/transcription/common-operators.js';
+export { concludeTranscription } from './check/transcription/check.js';
+export { definesOperator, variablesOf } from './check/transcription/common-operators.js';
+export { reportedVerdict } from './check/transcription/report.js';
 export { shownConjuncts, withRelativePath } from './conjunct.js';
 export { concludeCoverage } from './coverage/conclusion.js';
 export { type CoverageLimits, type TraceCoverage, traceCoverage } from './coverage/per-trace.js';
@@ -110,7 +114,7 @@ export {
   validateAgainstModel,
   validateAgainstSpace,
 } from './model/check-trace.js';
-export { modelChecklist } from './model/checklist.js';
+export { engineChecklist, modelChecklist } from './model/checklist.js';
 export {
   concludeTrace,
   type MatchReport,

@@ -31,6 +31,10 @@ export async function expectChecked(group: 'large' | 'others'): Promise<void> {
   expect(status, stdout).toBe(0);
   expect(rowsOf(stdout)).toEqual([head, ...rows]);
   expect(stdout).toContain(`\n\n${rows.length} models conform: `);
+  // Nothing else is waived in the bundled project. In particular, its modules define every transcribed operator.
+  expect(stdout.match(/^.*not checked.*$/gm) ?? []).toEqual(
+    group === 'large' ? ['MCVotingAll: not checked: refinement C: the model has no transitions'] : [],
+  );
 }
 
 /** Normalizes a printed table to the form of `checkedTable`, and drops the text below it. */

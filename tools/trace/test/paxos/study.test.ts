@@ -18,14 +18,13 @@ it('lists and explores a TLA+-only model in a subdirectory', async () => {
 });
 
 it('checks only the compiled specification, and says so', async () => {
-  const [exitCode, note, , row, ...rest] = await runInProject(project, 'check');
+  const [exitCode, , row, ...rest] = await runInProject(project, 'check');
   expect(exitCode).toBe(0);
-  expect(note).toBe(
-    "synod: MCLight: Light has no TypeScript transcription; only the compiled specification was compared with TLC's result",
-  );
   expect(row).toMatch(/^MCLight +4 +8 .* conforms$/);
   // There is no summary about the code, because there is no code.
-  expect(rest).toEqual([]);
+  expect(rest.filter(Boolean)).toEqual([
+    'MCLight: not checked: the TypeScript code: the module has no TypeScript transcription',
+  ]);
 });
 
 it('finds where the specification differs from the export', async () => {

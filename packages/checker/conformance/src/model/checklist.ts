@@ -1,6 +1,8 @@
 import { Checklist } from '@synod/checklist/internal';
 import { checklistFor, type Policy } from '@synod/compiler/internal';
 import type { StateSpace } from '../trace/space/state-space.js';
+import { engineAssumptions } from './assumptions.js';
+import type { OpenedEngine } from './module.js';
 
 /**
  * Lists the checks of a model under a front end's policy. The assumptions are already decided.
@@ -24,4 +26,14 @@ export function modelChecklist(
     checklist.waive(check, 'no-module');
   }
   return checklist;
+}
+
+/**
+ * Like `modelChecklist`, for a compiled specification.
+ *
+ * @throws InputError `assumption` if one is false
+ */
+export function engineChecklist({ engine, spec }: OpenedEngine, policy: Policy): Checklist {
+  const checks = { modules: spec.modules, config: spec.config, assumptions: engineAssumptions(engine, spec) };
+  return modelChecklist({ space: { checks } }, policy);
 }

@@ -52,3 +52,9 @@ it('fails the test even if it is not awaited', async () => {
   expect((await result).pass).toBe(false);
   expect(task.promises).toEqual([]);
 });
+
+it('rejects an unknown option, with or without .not', async () => {
+  const options = { exept: ['Exclusive'] } as never;
+  await expect(expect(Lock).toTranscribe(module, options)).rejects.toMatchObject({ code: 'unknown-option' });
+  await expect(expect(Lock).not.toTranscribe(module, options)).rejects.toThrow(/toTranscribe/);
+});

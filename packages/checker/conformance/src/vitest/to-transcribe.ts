@@ -2,9 +2,11 @@ import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import type { Specification, Vocabulary } from '@synod/spec';
 import { InputError } from '@synod/tla';
-import { checkTranscription } from '../check/transcription/check.js';
-import type { TranscriptionOptions } from '../check/transcription/report.js';
+import { checkOptions } from '@synod/tla/internal';
+import { concludeTranscription } from '../check/transcription/check.js';
+import { type TranscriptionOptions, transcriptionOptionKinds } from '../check/transcription/report.js';
 import type { FileReference } from '../model/files.js';
+import { printUnchecked } from '../print-once.js';
 import type { MatcherResult } from './trace-matchers.js';
 
 /** The promises that vitest awaits before a test ends, in addition to those that the test awaits. */
@@ -46,10 +48,12 @@ async function runCheck(
   module: FileReference,
   options: TranscriptionOptions | undefined,
 ): Promise<MatcherResult> {
+  checkOptions(options, transcriptionOptionKinds, 'toTranscribe');
   assertArguments(received, module);
-  const { verdict, text } = await checkTranscription(received, module, options);
-  if (verdict === 'could not tell') throw new InputError('transcription', text);
-  return { pass: verdict === 'conforms', message: () => text };
+  const { conclusion, report } = await concludeTranscription(received, module, options ?? {});
+  if (conclusion.verdict === 'inconclusive') throw new InputError('transcription', report.text);
+  if (conclusion.verdict === 'passed') printUnchecked(conclusion.unchecked, received.name);
+  return { pass: conclusion.verdict === 'passed', message: () => report.text };
 }
 
 function assertArguments(received: unknown, module: unknown): void {

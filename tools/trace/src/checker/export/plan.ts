@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { openModule, signatures } from '@synod/conformance/internal';
+import { definesOperator, openEngine, openModule, signatures } from '@synod/conformance/internal';
 import {
   folderOf,
   isTranscribed,
@@ -19,9 +19,14 @@ import { terminalProgress } from '../../terminal/display.js';
  * port), the plan is derived from the TLA+ source and includes transitions but no operator values.
  */
 export async function planExport(project: Project, entry: ModelEntry): Promise<ExportPlan> {
-  if (isTranscribed(entry)) return planTranscribedExport(project, await openModel(project, entry));
   const dir = folderOf(project, entry);
   const file = (extension: string): string => join(dir, `${entry.name}.${extension}`);
+  if (isTranscribed(entry)) {
+    const plan = planTranscribedExport(project, await openModel(project, entry));
+    // The module of an earlier release may lack operators of the transcription. `synod check` lists them as not compared.
+    const { lowered } = await openEngine({ spec: file('tla'), cfg: file('cfg') });
+    return { ...plan, operators: plan.operators.filter(({ name }) => definesOperator(lowered, name)) };
+  }
   const { planUserExport } = await import('./module-plan.js');
   const { plan } = await planUserExport(await openModule(file('tla'), file('cfg')), dir);
   return { ...plan, module: entry.module, expected: expectedCounts(entry) };

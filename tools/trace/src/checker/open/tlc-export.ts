@@ -33,7 +33,10 @@ export async function committedExport(
  *
  * @throws InputError if the export is missing or stale
  */
-export async function committedSource(project: Project, entry: ModelEntry): Promise<TlcExportSource> {
+export async function committedSource(
+  project: Project,
+  entry: ModelEntry,
+): Promise<TlcExportSource & Pick<TlcExport, 'verifiedProperties'>> {
   const { name, committed } = entry;
   const dir = join(project.traces, name);
   if (!committed && !existsSync(join(dir, 'manifest.json'))) {
@@ -42,7 +45,10 @@ export async function committedSource(project: Project, entry: ModelEntry): Prom
   }
   const manifest = await readManifest(dir);
   await verifyFreshness(manifest, project);
-  return openExportSource(dir, manifest, entry);
+  return {
+    ...(await openExportSource(dir, manifest, entry)),
+    verifiedProperties: manifest.checked.properties,
+  };
 }
 
 /** Runs TLC on a model, reads the export and deletes its files. */

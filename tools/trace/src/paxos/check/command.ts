@@ -1,7 +1,7 @@
-import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCheckingCommand } from '../../terminal/define-command.js';
 import type { CheckOptions } from './handler.js';
 
-export const addCheck: CommandDefinition = defineCommand(
+export const addCheck: CommandDefinition = defineCheckingCommand(
   `
 Check the transcriptions (line-by-line translations to TypeScript) against the Paxos specifications. A specification and its transcription must both have the same states and transitions as TLC's state graph. Exit codes: 0 conforms, 1 diverges (the first divergence is printed), 2 inconclusive or error.
 [model...]      the models to check; see "synod models" (default: the Paxos models, except the largest)

@@ -1,12 +1,13 @@
 import { availableParallelism } from 'node:os';
-import type { Side } from '@synod/conformance';
+import { Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/internal';
+import { reportedVerdict, type Side } from '@synod/conformance/internal';
 import type { ModelEntry, Project } from '@synod/models/internal';
 import { counted, InputError } from '@synod/tla';
 import { jobPool } from '@synod/tla/node';
 import { chooseModels } from '../../checker/open/specification.js';
 import { raiseOptimisationThreshold } from '../../checker/optimisation-threshold.js';
+import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours, terminalProgress, wrapToTerminal } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-result.js';
 import { junitXml } from '../../terminal/junit-xml.js';
 import { writeToFile } from '../../terminal/write-output.js';
 import {
@@ -31,14 +32,12 @@ export interface CheckOptions {
 /**
  * Runs `synod check [MODEL…]`, which compares the TypeScript transcriptions of the specifications with TLC's state
  * graphs. Prints one row per model, and every divergence.
- *
- * @returns the exit code
  */
 export async function checkCommand(
   project: Project,
   names: readonly string[],
   options: CheckOptions,
-): Promise<number> {
+): Promise<Conclusion> {
   const models = chooseModels(
     project,
     names,
@@ -61,9 +60,12 @@ export async function checkCommand(
   // Omit the cache notice after an error, so that the error is the only line printed.
   if (cachedSides.length > 0 && results.every(({ reason }) => reason === undefined))
     console.error(cacheNotice(cachedSides));
-  print(results, options);
+  const checklist = new Checklist();
+  for (const result of results) checklist.include(result.conclusion, result.model);
+  const conclusion = checklist.conclude();
+  print(results, conclusion, options);
   if (options.junit !== undefined) await writeToFile(options.junit, [junit(results)]);
-  return exitCode(results);
+  return conclusion;
 }
 
 /**
@@ -102,20 +104,16 @@ async function checkModels(
   return models.map((entry) => results.get(entry) as Result);
 }
 
-/** Returns 1 if a model diverges, otherwise 2 if a check was inconclusive, otherwise 0. */
-function exitCode(results: readonly Result[]): 0 | 1 | 2 {
-  if (results.some(({ verdict }) => verdict === 'diverges')) return 1;
-  return results.some(({ verdict }) => verdict === 'could not tell') ? 2 : 0;
-}
-
 /** Formats the results as JSON. TLA+ values are in canonical text form. */
-function resultsJson(results: readonly Result[]): string {
-  const models = results.map(({ compared, divergences, ...result }) => ({
+function resultsJson(results: readonly Result[], overall: Conclusion): string {
+  const models = results.map(({ conclusion, compared, divergences, ...result }) => ({
     ...result,
+    verdict: reportedVerdict(conclusion),
+    unchecked: conclusion.unchecked,
     ...compared,
     divergences: divergences.map(({ json }) => json),
   }));
-  return resultJson(exitCode(results), { models });
+  return conclusionJson(overall, { models });
 }
 
 const countPhrase = (number: number, subject: string): readonly string[] =>
@@ -131,21 +129,32 @@ function cacheNotice(cachedSides: readonly Side[]): string {
   return `synod: used cached results for ${subject} (unchanged since an earlier check); --fresh ignores the cache`;
 }
 
-function print(results: readonly Result[], options: CheckOptions): void {
+function print(results: readonly Result[], conclusion: Conclusion, options: CheckOptions): void {
   if (options.json === true) {
-    console.log(resultsJson(results));
+    console.log(resultsJson(results, conclusion));
     return;
   }
-  for (const { model, reason, note, divergences } of results) {
-    if (note !== undefined) console.error(`synod: ${model}: ${note}`);
+  for (const { model, reason, divergences } of results) {
     if (reason !== undefined) console.error(`synod: ${model}: ${reason}`);
     for (const { coloured } of divergences) console.log(`${coloured}\n`);
   }
   console.log(resultTable(results, colours(options.color)));
-  // Count only the models with a TypeScript transcription (side `actual`). For the others, a note was printed above.
+  const unchecked = uncheckedByModel(results.filter(({ reason }) => reason === undefined));
+  if (unchecked.length > 0) console.log(`\n${wrapToTerminal(unchecked.join('\n'))}`);
+  // Count only the models with a TypeScript transcription (side `actual`). The others are listed as not checked.
   const transcribedCount = results.filter(({ compared }) => compared?.sides.includes('actual')).length;
-  if (exitCode(results) === 0 && transcribedCount > 0)
+  if (conclusion.verdict === 'passed' && transcribedCount > 0)
     console.log(`\n${wrapToTerminal(conformsText(transcribedCount))}`);
+}
+
+/** The `not checked` lines, each with the models to which it applies. */
+function uncheckedByModel(results: readonly Result[]): readonly string[] {
+  const modelsByLine = new Map<string, readonly string[]>();
+  for (const { model, conclusion } of results) {
+    for (const line of uncheckedLines(conclusion.unchecked))
+      modelsByLine.set(line, [...(modelsByLine.get(line) ?? []), model]);
+  }
+  return Array.from(modelsByLine, ([line, models]) => `${models.join(', ')}: ${line}`);
 }
 
 /** A plain-language summary, for readers who do not know what the columns mean. */
@@ -156,18 +165,20 @@ function conformsText(models: number): string {
 
 /** A JUnit XML report with one test case per model. */
 function junit(results: readonly Result[]): string {
-  const cases = results.map(({ model, seconds, verdict, reason, divergences }) => ({
-    name: model,
-    seconds,
-    ...(reason === undefined ? {} : { error: reason }),
-    ...(verdict === 'diverges'
-      ? {
-          failure: {
-            message: counted(divergences.length, 'divergence'),
-            text: divergences.map(({ text }) => text).join('\n\n'),
-          },
-        }
-      : {}),
-  }));
+  const cases = results.map(
+    ({ model, seconds, conclusion: { verdict, unchecked }, reason, divergences }) => ({
+      name: model,
+      seconds,
+      ...(verdict === 'inconclusive' ? { error: reason ?? uncheckedLines(unchecked).join('; ') } : {}),
+      ...(verdict === 'violated'
+        ? {
+            failure: {
+              message: counted(divergences.length, 'divergence'),
+              text: divergences.map(({ text }) => text).join('\n\n'),
+            },
+          }
+        : {}),
+    }),
+  );
   return junitXml('check', cases);
 }

@@ -1,10 +1,9 @@
 import { join } from 'node:path';
+import type { Conclusion } from '@synod/checklist/internal';
 import {
-  type CompiledResult,
-  checkTranscription,
-  compareWithTlc,
-  exploreCompiled,
-  openEngine,
+  checkModule,
+  concludeTranscription,
+  notComparedConclusion,
   type PackedSideResult,
   packCompiledResult,
   packSideResult,
@@ -37,10 +36,10 @@ import { divergenceJson } from '../../terminal/divergence-json.js';
 export interface Result {
   readonly model: string;
   readonly seconds: number;
-  readonly verdict: 'conforms' | 'diverges' | 'could not tell';
-  /** Why the check was inconclusive. */
+  readonly conclusion: Conclusion;
+  /** The error that ended the check. */
   readonly reason?: string;
-  /** A caveat on the verdict: what was not compared. */
+  /** Says that the model has no transcription. */
   readonly note?: string;
   /** What was compared. Undefined if the check was inconclusive. */
   readonly compared?: Omit<Verdict, 'conforms' | 'divergences'>;
@@ -94,7 +93,7 @@ export async function checkConformance(job: CheckJob, onEvent: (event: CheckEven
     const { differences, names, ...comparison } = await (isTranscribed(entry)
       ? checkWithTypeScript
       : checkCompiledOnly)(job, tlc, onEvent);
-    if (job.runsTlc && comparison.verdict === 'conforms') assertStateCounts(entry, tlc.counts);
+    if (job.runsTlc && comparison.conclusion.verdict === 'passed') assertStateCounts(entry, tlc.counts);
     const divergences = differences.map((explained) => {
       const text = (useColor: boolean): string =>
         `${entry.name}: ${differenceText(explained, colours(useColor), names)}`;
@@ -104,7 +103,7 @@ export async function checkConformance(job: CheckJob, onEvent: (event: CheckEven
   } catch (error) {
     if (!(error instanceof SynodError)) throw error;
     const reason = error instanceof InputError ? formatError(error) : error.message;
-    return { ...common(), verdict: 'could not tell', reason, divergences: [] };
+    return { ...common(), conclusion: notComparedConclusion(reason), reason, divergences: [] };
   }
 }
 
@@ -120,6 +119,7 @@ async function loadTlcResult(job: CheckJob, onEvent: (event: CheckEvent) => void
   return {
     ...(await computeCached(job, 'expected', undefined, read, [packSideResult, unpackSideResult], onEvent)),
     counts: source.counts,
+    verifiedProperties: source.verifiedProperties,
   };
 }
 
@@ -160,7 +160,7 @@ async function checkWithTypeScript(
   onEvent: (event: CheckEvent) => void,
 ): Promise<Comparison> {
   const { specification, url } = transcriptionOf(job.entry.module);
-  const report = await checkTranscription(specification, modelFile(job, 'tla'), {
+  const { report, conclusion } = await concludeTranscription(specification, modelFile(job, 'tla'), {
     source: url,
     tlc,
     keep: (system, compute) =>
@@ -174,9 +174,9 @@ async function checkWithTypeScript(
       ),
     onProgress: (activity) => onEvent({ activity }),
   });
-  const { verdict, figures: statistics, differences, notCompared } = report;
-  if (statistics === undefined) return { verdict, reason: notCompared.join(), differences };
-  return { verdict, compared: statistics, differences };
+  const { figures: statistics, differences, notCompared } = report;
+  if (statistics === undefined) return { conclusion, reason: notCompared.join(), differences };
+  return { conclusion, compared: statistics, differences };
 }
 
 /** Only two sides are compared, so the compiled specification takes the place of the transcription. */
@@ -186,45 +186,21 @@ const compiledOnlyNames: SideNames = {
   actual: ['the compiled specification', 'compiled:'],
 };
 
-/**
- * Checks a model whose module has no TypeScript transcription, by comparing only the compiled specification with TLC's
- * export. The result has a note that says so.
- */
 async function checkCompiledOnly(
   job: CheckJob,
-  { graph }: TlcResult,
+  tlc: TlcResult,
   onEvent: (event: CheckEvent) => void,
 ): Promise<Comparison> {
-  const { entry } = job;
-  const onProgress = (activity: string): void => onEvent({ activity });
-  onProgress('compiling the specification');
-  const { engine } = await openEngine({ spec: modelFile(job, 'tla'), cfg: modelFile(job, 'cfg') });
-  const compiled: CompiledResult = exploreCompiled(engine, {
-    expected: entry.distinct,
-    operators: [],
-    domain: () => [],
-    onProgress,
-  });
-  onProgress('comparing');
-  const { divergences, depth } = compareWithTlc(graph, compiled);
-  const differences = [...divergences, ...compiled.broken].map((divergence) => ({
-    divergence,
-    conjuncts: [],
-  }));
+  const { module } = job.entry;
+  const files = { spec: modelFile(job, 'tla'), cfg: modelFile(job, 'cfg') };
+  const { conclusion, divergences, ...compared } = await checkModule(files, tlc, (activity) =>
+    onEvent({ activity }),
+  );
   return {
-    verdict: differences.length === 0 ? 'conforms' : 'diverges',
-    note: `${entry.module} has no TypeScript transcription; only the compiled specification was compared with TLC's result`,
-    compared: {
-      module: entry.module,
-      sides: ['expected', 'compiled'],
-      states: graph.size,
-      steps: graph.targets.length,
-      depth,
-      operators: { count: 0, values: 0 },
-      invariants: engine.invariants.map(({ name }) => name),
-      refinements: [],
-    },
-    differences,
+    conclusion,
+    note: `${module} has no TypeScript transcription; only the compiled specification was compared with TLC's result`,
+    compared: { module, ...compared },
+    differences: divergences.map((divergence) => ({ divergence, conjuncts: [] })),
     names: compiledOnlyNames,
   };
 }

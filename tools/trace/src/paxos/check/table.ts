@@ -38,7 +38,7 @@ function countCells({ model, compared }: Result): readonly string[] {
   ];
 }
 
-function verdictText({ verdict }: Result, colours: Colours): string {
-  const paint = { conforms: colours.green, diverges: colours.red, 'could not tell': colours.yellow }[verdict];
-  return paint(verdict === 'could not tell' ? 'inconclusive' : verdict);
+function verdictText({ conclusion: { verdict } }: Result, colours: Colours): string {
+  if (verdict === 'inconclusive') return colours.yellow('inconclusive');
+  return verdict === 'passed' ? colours.green('conforms') : colours.red('diverges');
 }

@@ -4,6 +4,7 @@ import type { StateValues } from '../../state-values.js';
 import type { Colours } from '../../trace/text/values.js';
 import { changesText, conjunctText, stateText } from '../../trace/text/values.js';
 import type { Divergence, Path, Side, Sides } from '../divergence.js';
+import { deadlockFreedom } from '../divergence.js';
 
 /** A divergence, and the conjuncts that cause it, where they could be found. */
 export interface ExplainedDivergence {
@@ -67,7 +68,7 @@ function sections(divergence: Divergence, names: SideNames): Sections {
       return operatorSections(divergence, names);
     case 'invariant':
       return {
-        title: `invariant ${divergence.invariant} is violated in ${names[divergence.side ?? 'actual'][0]} (${counted(divergence.count, 'state')})`,
+        title: `${divergence.invariant === deadlockFreedom ? 'deadlock' : `invariant ${divergence.invariant} is violated`} in ${names[divergence.side ?? 'actual'][0]} (${counted(divergence.count, 'state')})`,
         path: divergence.path,
         details: [],
       };

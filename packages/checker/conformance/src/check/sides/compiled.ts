@@ -5,15 +5,15 @@ import {
   type StatePredicate,
   withSearchEngine,
 } from '@synod/compiler';
-import { type Label, shortestPaths } from '@synod/spec';
+import { shortestPaths } from '@synod/spec';
 import { InputError, product, type TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
-import { type StepGraph, stepGraphOf } from '../../engine/state-graph.js';
-import { stateValues } from '../../state-values.js';
-import { type PropertyDivergence, pathTo } from '../divergence.js';
+import { stepGraphOf } from '../../engine/state-graph.js';
+import { violatedName } from '../divergence.js';
 import { resolveAppliedOperator } from '../operators/applied-name.js';
 import { compiledColumns, type OperatorRequest, packStates } from '../operators/evaluate-compiled.js';
 import { operatorTable, type Signature } from '../operators/table.js';
+import { deadlocks, propertyViolations, violationsBeyondConstraints } from './cfg-violations.js';
 import { type CompiledResult, invariantViolations, maxStates } from './result.js';
 
 /** Options for exploring the compiled TLA+ specification. */
@@ -85,6 +85,16 @@ function exploreWith(engine: Engine, options: ExploreCompiledOptions): CompiledR
   const columns = compiledColumns(requests, packStates(engine, explored.states));
   const { graph, expanded } = explored;
   const paths = shortestPaths(graph);
+  const violations = [
+    ...engine.invariants.flatMap(({ name }) => {
+      const column = columns[requests.findIndex((entry) => entry.name === name)];
+      return invariantViolations(name, column, graph, paths, 'compiled');
+    }),
+    ...propertyViolations(engine, explored, paths),
+  ];
+  const violatedNames = new Set(violations.map(violatedName));
+  const isConstrained = engine.constraints.length + engine.actionConstraints.length > 0;
+  const beyond = isConstrained ? violationsBeyondConstraints(engine, explored, paths) : [];
   return {
     graph,
     operators: operatorTable(
@@ -93,13 +103,8 @@ function exploreWith(engine: Engine, options: ExploreCompiledOptions): CompiledR
       columns.slice(0, requested.length),
     ),
     expanded,
-    broken: [
-      ...engine.invariants.flatMap(({ name }) => {
-        const column = columns[requests.findIndex((entry) => entry.name === name)];
-        return invariantViolations(name, column, graph, paths, 'compiled');
-      }),
-      ...propertyViolations(engine, explored),
-    ],
+    broken: [...violations, ...beyond.filter((violation) => !violatedNames.has(violatedName(violation)))],
+    ...(engine.checkDeadlock && { deadlocks: deadlocks(explored, paths) }),
   };
 }
 
@@ -129,7 +134,7 @@ function requireOperator(
 ): EngineOperator {
   const operator = find(name);
   if (operator === undefined || operator.formals.length !== formals.length) {
-    const message = `TLC evaluated ${name} with ${formals.length} arguments, but the compiled specification has no such operator; export the model again`;
+    const message = `cannot compare ${name}: the compiled specification has no such operator with ${formals.length} arguments`;
     throw new InputError('operators-differ', message);
   }
   return operator;
@@ -147,46 +152,4 @@ function asOperator({ holds }: StatePredicate): EngineOperator {
       value: (number) => number === 1,
     }),
   };
-}
-
-function propertyViolations(
-  { properties, width }: Engine,
-  { graph, states }: StepGraph,
-): readonly PropertyDivergence[] {
-  const paths = shortestPaths(graph);
-  const from = new Int32Array(width);
-  return properties.flatMap(({ name, initial, always, step }): PropertyDivergence[] => {
-    let first: { readonly state: number; readonly step?: number } | undefined;
-    let count = 0;
-    const record = (position: NonNullable<typeof first>): void => {
-      first ??= position;
-      count++;
-    };
-    for (const state of graph.initial) if (!initial(states.words(state), 0)) record({ state });
-    for (const state of paths.order) {
-      from.set(states.words(state));
-      if (always?.(from, 0) === false) record({ state });
-      if (step === undefined) continue;
-      for (
-        let position = graph.offsets[state] as number;
-        position < (graph.offsets[state + 1] as number);
-        position++
-      ) {
-        if (!step(from, 0, states.words(graph.targets[position] as number), 0))
-          record({ state, step: position });
-      }
-    }
-    if (first === undefined) return [];
-    const position = first.step;
-    const violatingStep =
-      position === undefined
-        ? {}
-        : {
-            label: graph.labels[graph.stepLabels[position] as number] as Label,
-            target: stateValues(graph, graph.targets[position] as number),
-          };
-    return [
-      { type: 'property', property: name, path: pathTo(graph, paths, first.state), ...violatingStep, count },
-    ];
-  });
 }

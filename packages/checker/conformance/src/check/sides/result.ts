@@ -46,4 +46,18 @@ export interface CompiledResult extends SideResult {
   readonly expanded: number;
   /** Violations of the invariants and properties in the cfg file. */
   readonly broken: readonly (InvariantDivergence | PropertyDivergence)[];
+  /** The first deadlock, if there is one. Absent if deadlock was not checked. */
+  readonly deadlocks?: readonly InvariantDivergence[];
+  /** What the exploration evaluated. It is part of the result so that a cached result needs no compilation. */
+  readonly evaluated?: EvaluatedChecks;
+}
+
+/** The checks of a model that its compiled specification evaluated. */
+export interface EvaluatedChecks {
+  /** None of them is false. `error` says why one could not be evaluated. */
+  readonly assumptions: readonly { readonly name: string; readonly error?: string }[];
+  readonly invariants: readonly string[];
+  readonly properties: readonly string[];
+  /** The properties with a part that applies to whole behaviours, such as liveness. That part was not evaluated. */
+  readonly temporal: readonly string[];
 }

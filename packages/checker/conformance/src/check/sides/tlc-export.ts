@@ -9,6 +9,8 @@ import { type KnownStates, StateLineParser } from './tlc-state-lines.js';
 export interface TlcExport {
   readonly graph: StateGraph;
   readonly operators: OperatorTable;
+  /** The properties that TLC verified, according to the export's manifest. Absent if TLC only exported the graph. */
+  readonly verifiedProperties?: readonly string[] | undefined;
 }
 
 /**

@@ -1,18 +1,34 @@
+import type { Conclusion } from '@synod/checklist/internal';
 import { type EngineOperator, withSearchEngine } from '@synod/compiler';
 import type { Specification, TransitionSystem, Vocabulary } from '@synod/spec';
 import { formatError, InputError, SynodError, TlaSet, type TlaValue } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import { didYouMean } from '../../did-you-mean.js';
 import type { FileReference } from '../../model/files.js';
 import { pathOf } from '../../model/files.js';
 import { openModel } from '../../model/from-graph.js';
 import { stateLimitError } from '../../model/from-spec.js';
+import {
+  decideComparison,
+  type EvaluatedResult,
+  evaluateChecks,
+  excepted,
+  exploredChecklist,
+  notComparedConclusion,
+} from '../checklist.js';
 import { compareResults, compareWithTlc } from '../compare-with-tlc.js';
 import { explainDivergences } from '../explain/failing-conjuncts.js';
 import { signatures } from '../operators/evaluate-typescript.js';
 import { exploreCompiled } from '../sides/compiled.js';
 import { type CompiledResult } from '../sides/result.js';
 import { exploreTypeScript } from '../sides/typescript.js';
-import { type CommonOperators, commonOperators, notTranscribed } from './common-operators.js';
+import {
+  type CommonOperators,
+  commonOperators,
+  exportedOperators,
+  notTranscribed,
+  type Omission,
+} from './common-operators.js';
 import { applyConstraints, type ComparisonSides, loadComparisonSides } from './open-sides.js';
 import {
   type ComparisonResult,
@@ -20,6 +36,7 @@ import {
   inconclusiveReport,
   type TranscriptionOptions,
   type TranscriptionReport,
+  transcriptionOptionKinds,
 } from './report.js';
 
 /**
@@ -30,20 +47,34 @@ import {
  * @param module the path or URL of the TLA+ module
  * @returns a report. Its verdict is `could not tell` (inconclusive) if something could not be compared and is not
  * listed in `except`
+ * @throws InputError `unknown-option` or `options` if the options are invalid
  */
 export async function checkTranscription(
   specification: Specification<unknown, unknown, Vocabulary>,
   module: FileReference,
   options: TranscriptionOptions = {},
 ): Promise<TranscriptionReport> {
+  checkOptions(options, transcriptionOptionKinds, 'checkTranscription');
+  return (await concludeTranscription(specification, module, options ?? {})).report;
+}
+
+/** Like `checkTranscription`, and also returns the conclusion from which the report's verdict follows. */
+export async function concludeTranscription(
+  specification: Specification<unknown, unknown, Vocabulary>,
+  module: FileReference,
+  options: TranscriptionOptions,
+): Promise<{ readonly report: TranscriptionReport; readonly conclusion: Conclusion }> {
   const file = pathOf(module);
   const { name } = specification;
   try {
     const cfg = options.cfg === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(options.cfg);
-    return createReport(name, file, await compare(specification, { ...options, file, cfg }));
+    const result = await compare(specification, { ...options, file, cfg });
+    return { report: createReport(name, file, result), conclusion: result.conclusion };
   } catch (error) {
     if (!(error instanceof SynodError)) throw error;
-    return inconclusiveReport(name, file, error instanceof InputError ? formatError(error) : error.message);
+    const reason = error instanceof InputError ? formatError(error) : error.message;
+    const conclusion = notComparedConclusion(reason);
+    return { report: inconclusiveReport(name, file, reason, conclusion), conclusion };
   }
 }
 
@@ -66,10 +97,14 @@ async function compare(
   }
   // Compare the operators that both specifications define or, given a TLC export, every operator that TLC evaluated.
   const common = tlc ? undefined : commonOperators(sides.system, sides.parsed.lowered, new Set(except));
-  const system = withInvariants(applyConstraints(common?.system ?? sides.system, sides), sides);
-  const computeCompiled = (): CompiledResult => exploreModule(sides, common, system, options);
-  // `keep` is an optional result cache.
-  const compiled = await (options.keep?.(system, computeCompiled) ?? computeCompiled());
+  const exported = tlc && exportedOperators(sides.system, tlc.operators.signatures, sides.parsed);
+  const system = withInvariants(applyConstraints((common ?? exported ?? sides).system, sides), sides);
+  const compiled = await exploreCached(
+    sides,
+    system,
+    () => exploreModule(sides, common, system, options),
+    options,
+  );
   const expected = tlc ?? compiled;
   const { size } = expected.graph;
   const transcribed = attributeToTypeScript(() =>
@@ -81,17 +116,51 @@ async function compare(
     conforms: _,
     ...compared
   } = compareResults(system, expected, transcribed, tlc && compiled);
-  const violations = tlc === undefined ? compiled.broken : [];
+  const violations = tlc === undefined ? compiled.broken : (compiled.deadlocks ?? []);
+  // `openModel` only warns about a graph that may be incomplete. Anything missing is reported as a difference here.
+  const withTlc =
+    graph === undefined
+      ? undefined
+      : compareWithTlc((await openModel({ graph, spec: file, cfg })).graph(), compiled);
+  const checklist = exploredChecklist(sides.spec, compiled, tlc, except);
+  const all = [...divergences, ...(withTlc?.divergences ?? [])];
+  decideComparison(
+    checklist,
+    { ...compared, divergences: all },
+    transcribed.operators.signatures,
+    sides.startsAnywhere,
+  );
+  for (const name of exported?.missing ?? []) {
+    checklist.add({ kind: 'operator', name });
+    checklist.waive({ kind: 'operator', name }, 'not-in-module');
+  }
+  const omissions = common === undefined ? [] : listOmissions(sides, common, except);
+  for (const omission of omissions) {
+    checklist.add(omission);
+    if (except.includes(omission.name)) checklist.waive(omission, 'option', excepted);
+    else checklist.leaveUndecided(omission, omission.reason);
+  }
   return {
     compared,
     differences: await explainDivergences([...divergences, ...violations], sides.context),
-    notCompared: common === undefined ? [] : listNotCompared(sides, common, except),
-    // `openModel` only warns about a graph that may be incomplete. Anything missing is reported as a difference here.
-    tlc:
-      graph === undefined
-        ? undefined
-        : compareWithTlc((await openModel({ graph, spec: file, cfg })).graph(), compiled),
+    conclusion: checklist.conclude(),
+    omissions,
+    tlc: withTlc,
   };
+}
+
+/** Explores the compiled module, unless the optional cache `keep` has the result. */
+async function exploreCached(
+  sides: ComparisonSides,
+  system: TransitionSystem,
+  explore: () => CompiledResult,
+  { keep }: TranscriptionOptions,
+): Promise<EvaluatedResult> {
+  const compute = (): EvaluatedResult =>
+    evaluateChecks({ engine: sides.engine, lowered: sides.parsed.lowered, spec: sides.spec }, explore);
+  const cached = await keep?.(system, compute);
+  // A result that an earlier version cached does not say what it evaluated.
+  return cached?.evaluated === undefined ? compute() : { ...cached, evaluated: cached.evaluated };
 }
 
 function exploreModule(
@@ -154,41 +223,41 @@ function withInvariants<S>(
 }
 
 /**
- * Describes each definition that was not compared, for example because only the TLA+ or only the TypeScript code has it.
+ * Lists each definition that was not compared, for example because only the TLA+ or only the TypeScript code has it.
  *
  * @throws InputError if `except` lists an unknown name, which would silently exclude nothing
  */
-function listNotCompared(
+function listOmissions(
   { parsed, system }: ComparisonSides,
   { missing }: Pick<CommonOperators<unknown>, 'missing'>,
   except: readonly string[],
-): readonly string[] {
-  const operatorNames = new Set(system.operators.map(({ name }) => name));
+): readonly Omission[] {
+  const operators = signatures(system).map(({ name }) => name);
   const actions = new Set(parsed.lowered.actions.map(({ name }) => name));
-  const messages = new Map([
-    ...missing.map(
-      (name) => [name, `operator ${name}: defined in the TypeScript code, but not in the module`] as const,
+  const reason = 'defined in the TypeScript code, but not in the module';
+  const omissions: readonly Omission[] = [
+    ...[...missing, ...operators.filter((name) => except.includes(name))].map(
+      (name): Omission => ({ kind: 'operator', name, reason }),
     ),
     ...notTranscribed(parsed, system),
     ...system.invariants
-      .filter((name) => !operatorNames.has(name))
-      .map((name) => [name, `invariant ${name}: not an operator of the TypeScript specification`] as const),
+      .filter((name) => !operators.includes(name))
+      .map(
+        (name): Omission => ({
+          kind: 'invariant',
+          name,
+          reason: 'not an operator of the TypeScript specification',
+        }),
+      ),
     ...system.actions
       .filter(({ name }) => !actions.has(name))
-      .map(
-        ({ name }) =>
-          [name, `action ${name}: defined in the TypeScript code, but not in the module`] as const,
-      ),
-    ...parsed.lowered.unchecked.map(
-      ({ name }) =>
-        [name, `property ${name}: applies to whole behaviours, but only steps are compared`] as const,
-    ),
-  ]);
-  const validNames = [...messages.keys(), ...signatures(system).map(({ name }) => name)];
+      .map(({ name }): Omission => ({ kind: 'action', name, reason })),
+  ];
+  const validNames = [...[...omissions, ...parsed.lowered.unchecked].map(({ name }) => name), ...operators];
   const unknown = except.find((name) => !validNames.includes(name));
-  if (unknown !== undefined) {
-    const message = `"except" lists an unknown name, ${unknown}${didYouMean(unknown, validNames)}.`;
-    throw new InputError('except', message);
-  }
-  return [...messages].filter(([name]) => !except.includes(name)).map(([, message]) => message);
+  if (unknown === undefined) return omissions;
+  throw new InputError(
+    'except',
+    `"except" lists an unknown name, ${unknown}${didYouMean(unknown, validNames)}.`,
+  );
 }

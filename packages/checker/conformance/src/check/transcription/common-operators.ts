@@ -1,3 +1,4 @@
+import type { Check } from '@synod/checklist/internal';
 import {
   type AskedOperator,
   type Definition,
@@ -11,7 +12,16 @@ import type { Operator, Refinement, TransitionSystem } from '@synod/spec';
 import { InputError, key, product, type TlaValue } from '@synod/tla';
 import { extendedModules } from '../../model/module.js';
 import { parseAppliedName, resolveAppliedOperator } from '../operators/applied-name.js';
+import { signatures } from '../operators/evaluate-typescript.js';
+import type { Signature } from '../operators/table.js';
 import { type ParsedModule, refinementInstances } from './open-sides.js';
+
+/** A definition that cannot be compared, because only the module or only the TypeScript code has it. */
+export interface Omission extends Check {
+  readonly reason: string;
+  /** How a report refers to it. Default: its kind and name. */
+  readonly subject?: string;
+}
 
 /** The operators that both a TypeScript specification and its TLA+ module define. */
 export interface CommonOperators<S> {
@@ -103,6 +113,36 @@ export function commonOperators<S>(
   }
 }
 
+/**
+ * Omits the operators that neither TLC's export nor the module has. The transcription can be newer than the module, as
+ * with the project of an earlier release. An operator that only the export lacks is kept, so the comparison rejects it.
+ */
+export function exportedOperators<S>(
+  system: TransitionSystem<S>,
+  exported: readonly Signature[],
+  parsed: ParsedModule,
+): Pick<CommonOperators<S>, 'system' | 'missing'> {
+  const exportedNames = new Set(exported.map(({ name }) => name));
+  // `parsed.lowered` compiles the module, so it is read only if the export lacks an operator.
+  const missing = signatures(system)
+    .map(({ name }) => name)
+    .filter((name) => !exportedNames.has(name) && !definesOperator(parsed.lowered, name));
+  const restrict = <T>(subsystem: TransitionSystem<T>, prefix: string): TransitionSystem<T> => ({
+    ...subsystem,
+    operators: subsystem.operators.filter(({ name }) => !missing.includes(prefix + name)),
+    refinements: subsystem.refinements.map((refinement) => ({
+      ...refinement,
+      above: restrict(refinement.above, `${prefix}${refinement.name}!`),
+    })),
+  });
+  return { system: missing.length === 0 ? system : restrict(system, ''), missing };
+}
+
+/** Whether a module defines an operator of a transcription, such as `V(1)!chosen`. */
+export function definesOperator({ operators }: Lowered, name: string): boolean {
+  return operators.has(parseAppliedName(name).name);
+}
+
 function booleanValued<T>(name: string, operator: Operator<T>): Operator<T>['value'] {
   return (state, parameters) => assertBoolean(name, operator.value(state, parameters));
 }
@@ -137,13 +177,11 @@ function assertBoolean(name: string, value: TlaValue): TlaValue {
 /**
  * Lists the parts of a module that the TypeScript code lacks: derived operators, and refinement mappings (named instances).
  * An operator that is used by Init, Next or a compared operator is not listed, because it is compared indirectly.
- *
- * @returns a message for each name
  */
 export function notTranscribed(
   { modules, root, config, lowered }: ParsedModule,
   system: TransitionSystem,
-): ReadonlyMap<string, string> {
+): readonly Omission[] {
   const definitions = definitionsOf(modules, root);
   // A cfg file cannot name a theorem, so the model module defines an operator with the suffix `Holds` for it.
   const transcribed = system.operators.flatMap((operator) => {
@@ -153,11 +191,15 @@ export function notTranscribed(
   const { specification, init = 'Init', next = 'Next', constraints, actionConstraints } = config;
   const roots = specification === undefined ? [init, next] : [specification];
   const used = usedBy([...roots, ...constraints, ...actionConstraints, ...transcribed], definitions);
-  const messages = new Map<string, string>();
+  const omissions: Omission[] = [];
   for (const [name, definition] of definitions) {
     if (used.has(name) || name === 'Init' || !lowered.operators.has(name)) continue;
     if (variablesOf(lowered, name).length === 0 || isTupleOfVariables(definition.body, lowered)) continue;
-    messages.set(name, `operator ${name}: defined in the module, but not in the TypeScript code`);
+    omissions.push({
+      kind: 'operator',
+      name,
+      reason: 'defined in the module, but not in the TypeScript code',
+    });
   }
   const refinements = new Set(system.refinements.map(({ name }) => name));
   const instances = extendedModules(modules, root).flatMap((name) => {
@@ -166,12 +208,10 @@ export function notTranscribed(
   });
   for (const { name = '', module, parameters } of instances) {
     if (refinements.has(name) || parameters.length > 0) continue;
-    messages.set(
-      name,
-      `instance ${name} of ${module}: the TypeScript code has no refinement mapping with that name`,
-    );
+    const reason = 'the TypeScript code has no refinement mapping with that name';
+    omissions.push({ kind: 'refinement', name, subject: `instance ${name} of ${module}`, reason });
   }
-  return messages;
+  return omissions;
 }
 
 function definitionsOf(modules: Modules, root: string): ReadonlyMap<string, Definition> {

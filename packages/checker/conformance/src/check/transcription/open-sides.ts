@@ -40,6 +40,7 @@ export interface ParsedModule {
 
 /** The two sides of a comparison: a TLA+ module and its TypeScript specification, with the same constants and bounds. */
 export interface ComparisonSides {
+  readonly spec: OpenedModule;
   readonly parsed: ParsedModule;
   /** Compiled lazily, as is `parsed.lowered`, so that a cached result avoids compilation. */
   readonly engine: Engine;
@@ -81,6 +82,7 @@ export async function loadComparisonSides(
     return compileModel({ modules, root, config, labels: true, operatorNames });
   });
   return {
+    spec,
     parsed: {
       modules: spec.modules,
       root,

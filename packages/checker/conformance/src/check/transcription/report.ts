@@ -1,5 +1,7 @@
+import { type Conclusion, describeCheck, type Unchecked, uncheckedLines } from '@synod/checklist/internal';
 import type { TransitionSystem } from '@synod/spec';
 import { thousands } from '@synod/tla';
+import type { OptionKinds } from '@synod/tla/internal';
 import type { FileReference } from '../../model/files.js';
 import { noColours } from '../../trace/text/values.js';
 import type { TlcComparison, Verdict } from '../compare-with-tlc.js';
@@ -11,12 +13,14 @@ import {
 } from '../explain/format.js';
 import type { CompiledResult } from '../sides/result.js';
 import type { TlcExport } from '../sides/tlc-export.js';
+import type { Omission } from './common-operators.js';
 
 /** The raw result of comparing a TLA+ module with its transcription (its line-by-line translation to TypeScript). */
 export interface ComparisonResult {
   readonly compared: Omit<Verdict, 'conforms' | 'divergences'>;
   readonly differences: readonly ExplainedDivergence[];
-  readonly notCompared: readonly string[];
+  readonly conclusion: Conclusion;
+  readonly omissions: readonly Omission[];
   /** The comparison of the module with a state graph exported by TLC, if such a graph was given. */
   readonly tlc: TlcComparison | undefined;
 }
@@ -37,43 +41,70 @@ const tlcSideNames: SideNames = {
  * @param file the path of the module
  */
 export function createReport(name: string, file: string, result: ComparisonResult): TranscriptionReport {
-  const { tlc, notCompared } = result;
+  const { tlc, conclusion, omissions } = result;
+  const { unchecked } = conclusion;
   const differences = [...tlcDifferences(tlc), ...result.differences];
-  const compared = countsOf(result);
-  const statistics = { compared, figures: result.compared };
-  const counts = `${countsText(compared)}${tlcText(tlc)}`;
+  const notCompared = unchecked
+    .filter(({ status }) => status === 'undecided')
+    .map((check) => {
+      const omission = omissions.find((other) => other.kind === check.kind && other.name === check.name);
+      return `${omission?.subject ?? describeCheck(check)}: ${check.reason}`;
+    });
   const notComparedLines = notCompared.map((message) => `  ${message}`);
-  const [first, ...rest] = differences;
-  if (first !== undefined) {
-    // A three-way comparison uses the same side names as `synod check`.
-    const twoSideNames = result.compared.sides.length === 3 ? undefined : names;
-    const sides = ({ divergence }: ExplainedDivergence): SideNames | undefined =>
-      tlc?.divergences.includes(divergence) === true ? tlcSideNames : twoSideNames;
-    const otherTitles = rest.map((other) => `  ${differenceTitle(other.divergence, sides(other))}`);
-    const subject =
-      sides(first) === tlcSideNames ? 'the TLC export differs from' : `${name} in TypeScript differs from`;
-    const text = [
-      `${subject} ${file}: ${differenceText(first, noColours, sides(first))}`,
-      ...(otherTitles.length === 0 ? [] : ['', 'other differences:', ...otherTitles]),
-      ...(notComparedLines.length === 0 ? [] : ['', 'not compared:', ...notComparedLines]),
-    ].join('\n');
-    return { verdict: 'diverges', text, ...statistics, differences, notCompared };
-  }
-  if (notCompared.length > 0) {
-    const text = [
+  const compared = countsOf(result);
+  const counts = `${countsText(compared)}${tlcText(tlc)}`;
+  const lines = {
+    violated: () => [
+      ...differenceLines(name, file, differences, result),
+      ...(notCompared.length === 0 ? [] : ['', 'not compared:', ...notComparedLines]),
+    ],
+    inconclusive: () => [
       `${name} in TypeScript matches ${file} (${counts}), but the comparison is incomplete:`,
       ...notComparedLines,
       'Add the missing definitions to the TypeScript code, or list them in "except" to skip them.',
-    ].join('\n');
-    return { verdict: 'could not tell', text, ...statistics, differences, notCompared };
-  }
-  const text = `${name} in TypeScript conforms to ${file}: ${counts}`;
-  return { verdict: 'conforms', text, ...statistics, differences, notCompared };
+    ],
+    passed: () => [`${name} in TypeScript conforms to ${file}: ${counts}`],
+  }[conclusion.verdict]();
+  const text = [...lines, ...uncheckedLines(unchecked.filter(({ status }) => status === 'waived'))].join(
+    '\n',
+  );
+  const verdict = reportedVerdict(conclusion);
+  return { verdict, text, compared, figures: result.compared, differences, notCompared, unchecked };
 }
 
-export function inconclusiveReport(name: string, file: string, reason: string): TranscriptionReport {
+export function reportedVerdict({ verdict }: Conclusion): TranscriptionReport['verdict'] {
+  return ({ passed: 'conforms', violated: 'diverges', inconclusive: 'could not tell' } as const)[verdict];
+}
+
+/** The first difference in full, and the titles of the others. */
+function differenceLines(
+  name: string,
+  file: string,
+  [first, ...rest]: readonly ExplainedDivergence[],
+  { compared, tlc }: ComparisonResult,
+): readonly string[] {
+  if (first === undefined) return [`${name} in TypeScript does not conform to ${file}`];
+  // A three-way comparison uses the same side names as `synod check`.
+  const twoSideNames = compared.sides.length === 3 ? undefined : names;
+  const sides = ({ divergence }: ExplainedDivergence): SideNames | undefined =>
+    tlc?.divergences.includes(divergence) === true ? tlcSideNames : twoSideNames;
+  const otherTitles = rest.map((other) => `  ${differenceTitle(other.divergence, sides(other))}`);
+  const subject =
+    sides(first) === tlcSideNames ? 'the TLC export differs from' : `${name} in TypeScript differs from`;
+  return [
+    `${subject} ${file}: ${differenceText(first, noColours, sides(first))}`,
+    ...(otherTitles.length === 0 ? [] : ['', 'other differences:', ...otherTitles]),
+  ];
+}
+
+export function inconclusiveReport(
+  name: string,
+  file: string,
+  reason: string,
+  { unchecked }: Conclusion,
+): TranscriptionReport {
   const text = `cannot determine whether ${name} in TypeScript conforms to ${file}: ${reason}`;
-  return { verdict: 'could not tell', text, differences: [], notCompared: [reason] };
+  return { verdict: 'could not tell', text, differences: [], notCompared: [reason], unchecked };
 }
 
 function tlcDifferences(tlc: TlcComparison | undefined): readonly ExplainedDivergence[] {
@@ -147,6 +178,17 @@ export interface TranscriptionOptions {
   readonly onProgress?: ((phase: string) => void) | undefined;
 }
 
+export const transcriptionOptionKinds: OptionKinds<TranscriptionOptions> = {
+  cfg: 'path',
+  graph: 'path',
+  except: 'strings',
+  limit: 'number',
+  source: 'path',
+  tlc: 'object',
+  keep: 'function',
+  onProgress: 'function',
+};
+
 /** The size of a comparison. */
 export interface TranscriptionCounts {
   readonly states: number;
@@ -177,4 +219,6 @@ export interface TranscriptionReport {
   readonly differences: readonly ExplainedDivergence[];
   /** A message for each part that could not be compared and is not listed in `except`. */
   readonly notCompared: readonly string[];
+  /** Every check that neither passed nor failed, with the reason. It includes waived checks, such as those in `except`. */
+  readonly unchecked?: readonly Unchecked[];
 }
