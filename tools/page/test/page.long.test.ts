@@ -175,6 +175,8 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     const other = await open(browser, '');
     await drop(other.page, { 'schedule.ndjson': saved });
     await expectText(other.page, 'A is chosen.');
+    await drop(other.page, { 'schedule.ndjson': `${saved}{"move":"restart","node":"a1"}\n` });
+    await expectText(other.page, 'The saved run was not reproduced');
     expect(errors).toEqual([]);
   });
 

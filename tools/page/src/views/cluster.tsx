@@ -55,18 +55,31 @@ function formatSchedule(scenario: Scenario): string {
     : logScheduleText({ ...scenario, timing: scenario.timing ?? {}, limits: scenario.limits ?? {} });
 }
 
+/** A schedule from a file may have moves that are not enabled. They are skipped. */
+function appliedMoves(scenario: Scenario): number {
+  const world = scenario.kind === 'paxos' ? simulate(scenario, scenario.moves).world : simulateLog(scenario);
+  return world.run().schedule.moves.length;
+}
+
 /** Lets the user drive a simulated cluster, which runs the production protocol code. */
 export function ClusterView(props: ClusterProps): JSX.Element {
   const { cluster: scenario, setScenario, startScenario, previous, showCounterexample } = props;
   const { moves } = scenario;
   // A schedule does not record the implementation, so it would not reproduce a seeded bug.
   const hasSeededBug = scenario.kind === 'paxos' && scenario.protocol !== undefined;
+  const skipped = useMemo(() => moves.length - appliedMoves(scenario), [scenario]);
   const save = (): void => saveFile('schedule.ndjson', formatSchedule(scenario));
   return (
     <>
       <ViewHeader
         headline={scenario.kind === 'paxos' ? paxosHeadline(scenario) : logHeadline(scenario)}
-        description={<Instructions {...{ hasSeededBug, showCounterexample }} />}
+        description={
+          skipped > 0 ? (
+            `The saved run was not reproduced: ${skipped} of its moves could not be applied.`
+          ) : (
+            <Instructions {...{ hasSeededBug, showCounterexample }} />
+          )
+        }
       >
         <div class="tabs">
           <button

@@ -7,6 +7,7 @@ import { type Protocol, productionProtocol } from '@synod/simulator';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { simulateCommand } from '../../src/paxos/simulate/handler.js';
 import type { SimulateOptions } from '../../src/paxos/simulate/options.js';
+import { exitCodeOf } from '../../src/terminal/conclusion.js';
 import { synod } from '../synod.js';
 
 let dir: string;
@@ -39,7 +40,7 @@ async function runSimulate(
 ): Promise<[number, string]> {
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   const allOptions = { seeds: '1..200', faults: 'all', color: false, workers: 1, ...options };
-  const exitCode = await simulateCommand(() => openProject(undefined), allOptions, protocol);
+  const exitCode = exitCodeOf(await simulateCommand(() => openProject(undefined), allOptions, protocol));
   const text = log.mock.calls.flat().join('\n');
   log.mockRestore();
   return [exitCode, text];

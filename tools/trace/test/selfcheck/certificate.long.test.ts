@@ -28,7 +28,9 @@ describe('synod certificate', () => {
     await withCertificate(async (project) => {
       const { status, stdout, stderr } = await synod(['--project', project, 'certificate', 'MCPaxosTiny']);
       expect(status, stderr).toBe(0);
-      expect(stdout).toBe('MCPaxosTiny: 3,921 states, matches the certificate\n');
+      expect(stdout).toMatch(
+        /^MCPaxosTiny: 3,921 states, matches the certificate\nnot checked: invariant TypeOK, .*\n$/,
+      );
 
       const change = { package: 'paxos', file: 'Phase2b.js', from: 'm.bal >= at(', to: 'm.bal > at(' };
       const other = await synodWith(change, ['--project', project, 'certificate', 'MCPaxosTiny']);

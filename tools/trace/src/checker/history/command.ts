@@ -1,7 +1,7 @@
-import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCheckingCommand } from '../../terminal/define-command.js';
 import type { HistoryOptions } from './check-file.js';
 
-export const addHistory: CommandDefinition = defineCommand(
+export const addHistory: CommandDefinition = defineCheckingCommand(
   `
 Check histories of concurrent client operations for linearizability. A history is linearizable if a sequential service could have returned the same responses, with each operation taking effect between its invocation and its response. Exit codes: 0 linearizable, 1 not linearizable (a minimized counterexample is printed), 2 inconclusive or error.
 <file...>                 history files in JSON Lines, Jepsen EDN or Jepsen log format; - for standard input

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkLinearizability } from '@synod/linearizable';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
+import { exitCodeOf } from '../../terminal/conclusion.js';
 import type { HistoryOptions } from './check-file.js';
 import { historyCommand } from './handler.js';
 
@@ -30,7 +31,7 @@ async function run(files: readonly string[], options: Partial<HistoryOptions> = 
   const print = (line: string): void => void lines.push(line.replaceAll(`${dir}/`, ''));
   vi.spyOn(console, 'log').mockImplementation(print);
   vi.spyOn(console, 'error').mockImplementation(print);
-  const exitCode = await historyCommand(files, { color: false, ...options });
+  const exitCode = exitCodeOf(await historyCommand(files, { color: false, ...options }));
   return [...lines, `exit code ${exitCode}`].join('\n');
 }
 
@@ -134,4 +135,13 @@ it('accepts a user-defined model', async () => {
   expect(await run([twice], { object: model })).toContain('process 0: next → 2 cannot be linearized');
   await expect(run([twice])).rejects.toThrow('supports the operations "next"');
   await expect(run([twice], { object: 'counter' })).rejects.toThrow('unknown model "counter"');
+});
+
+it.each([
+  ['failed', '1\t:invoke\t:write\t7\n1\t:fail\t:write\t7\n'],
+  ['has an unknown outcome', '1\t:invoke\t:write\t7\n1\t:info\t:write\t7\n'],
+])('lists a history as not checked if every operation %s', async (_, history) => {
+  const files = [file('vacuous.log', history)];
+  expect(await run(files)).toMatch(/\nnot checked: history vacuous\.log: .*\nexit code 0$/);
+  expect(await run(files, { json: true })).toContain('"waiver": "no-responses"');
 });

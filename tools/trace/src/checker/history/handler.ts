@@ -1,7 +1,8 @@
+import { Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import { drawSvg } from '@synod/linearizable';
 import { formatError, InputError } from '@synod/tla';
+import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-result.js';
 import { writeToFile } from '../../terminal/write-output.js';
 import {
   type CustomModel,
@@ -10,31 +11,27 @@ import {
   type HistoryResult,
   loadCustomModel,
 } from './check-file.js';
-import { exitCodeOf, findOutOfOrder, formatResult, resultToJson, verdictName } from './report.js';
+import { concludeHistory, findOutOfOrder, formatResult, resultToJson, verdictName } from './report.js';
 
-/**
- * `synod history FILE...`: checks histories for linearizability.
- *
- * @returns the exit code: 1 if a history is not linearizable, else 2 if one is inconclusive or unreadable, else 0
- */
-export async function historyCommand(files: readonly string[], options: HistoryOptions): Promise<number> {
+/** `synod history FILE...`: checks histories for linearizability. */
+export async function historyCommand(files: readonly string[], options: HistoryOptions): Promise<Conclusion> {
   const { json = false, picture, color } = options;
   if (picture !== undefined && files.length > 1) {
     throw new InputError('options', '--picture requires exactly one history file');
   }
   const customModel = await loadCustomModel(options.object);
   const results: object[] = [];
-  const exitCodes = new Set<number>();
+  const checklist = new Checklist();
   for (const file of files) {
     const result =
       files.length === 1
         ? checkHistoryFile(file, customModel, options)
         : tryCheckFile(file, customModel, options);
-    const isUnreadable = result instanceof InputError;
-    exitCodes.add(isUnreadable ? 2 : exitCodeOf(result));
-    if (isUnreadable) {
+    const conclusion = concludeHistory(file, result);
+    checklist.include(conclusion, file);
+    if (result instanceof InputError) {
       console.error(`synod: ${formatError(result)}`);
-      results.push({ file, verdict: verdictName(2), reason: result.message });
+      results.push({ file, verdict: verdictName(conclusion), reason: result.message });
     } else {
       const outOfOrder = findOutOfOrder(result.history.events);
       if (outOfOrder !== undefined) {
@@ -43,14 +40,18 @@ export async function historyCommand(files: readonly string[], options: HistoryO
           `synod: ${location}: this operation's timestamps are earlier than those of preceding lines; if the file combines the logs of several clients, sort it by time first`,
         );
       }
-      results.push(resultToJson(result));
+      results.push(resultToJson(result, conclusion));
       if (!json) console.log(formatResult(result, colours(color)));
       if (picture !== undefined) await writePicture(result, picture);
     }
   }
-  const exitCode = exitCodes.has(1) ? 1 : exitCodes.has(2) ? 2 : 0;
-  if (json) console.log(resultJson(exitCode, { verdict: verdictName(exitCode), histories: results }));
-  return exitCode;
+  const overall = checklist.conclude();
+  if (json) console.log(conclusionJson(overall, { verdict: verdictName(overall), histories: results }));
+  // An undecided history has already been reported with its reason.
+  else
+    for (const line of uncheckedLines(overall.unchecked.filter(({ status }) => status === 'waived')))
+      console.log(line);
+  return overall;
 }
 
 /** Returns input errors instead of throwing them, so that the remaining files are still checked. */

@@ -1,3 +1,4 @@
+import { Checklist, type Conclusion } from '@synod/checklist/internal';
 import {
   drawText,
   explain,
@@ -10,13 +11,13 @@ import { counted, thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
 import type { HistoryResult } from './check-file.js';
 
-export function resultToJson(result: HistoryResult): object {
+export function resultToJson(result: HistoryResult, conclusion: Conclusion): object {
   const { file, history, model, verdict } = result;
   const { type: _, ...details } = verdict;
   const reason = inconclusiveReason(result);
   return {
     file,
-    verdict: verdictName(exitCodeOf(result)),
+    verdict: verdictName(conclusion),
     model,
     format: history.format,
     events: history.events.length,
@@ -51,9 +52,9 @@ export function findOutOfOrder(events: readonly HistoryEvent[]): HistoryEvent | 
   return undefined;
 }
 
-/** The verdict for an exit code, as it appears in JSON output. */
-export function verdictName(exitCode: 0 | 1 | 2): string {
-  return (['linearizable', 'not linearizable', 'could not tell'] as const)[exitCode];
+/** The verdict as it appears in JSON output. */
+export function verdictName({ verdict }: Conclusion): string {
+  return { passed: 'linearizable', violated: 'not linearizable', inconclusive: 'could not tell' }[verdict];
 }
 
 /** Explains an inconclusive result and what to do about it. */
@@ -118,7 +119,15 @@ function parsingNotes({ otherLines, isIndependent: hasKeyedValues }: HistoryText
   return notes.map((note) => `; ${note}`).join('');
 }
 
-export function exitCodeOf({ verdict }: HistoryResult): 0 | 1 | 2 {
-  if (verdict.type === 'linearizable') return 0;
-  return verdict.type === 'not-linearizable' ? 1 : 2;
+/** Concludes the check of one history. An error means that the file could not be read. */
+export function concludeHistory(file: string, result: HistoryResult | Error): Conclusion {
+  const check = { kind: 'history', name: file } as const;
+  const checklist = new Checklist([check]);
+  if (result instanceof Error) checklist.leaveUndecided(check, result.message);
+  else if (result.verdict.type === 'not-linearizable') checklist.fail(check);
+  else if (result.verdict.type !== 'linearizable')
+    checklist.leaveUndecided(check, inconclusiveReason(result) ?? '');
+  else if (result.verdict.operations === result.verdict.unknown) checklist.waive(check, 'no-responses');
+  else checklist.pass(check, result.verdict.operations - result.verdict.unknown);
+  return checklist.conclude();
 }

@@ -1,7 +1,7 @@
-import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCheckingCommand } from '../../terminal/define-command.js';
 import type { LiveOptions } from './handler.js';
 
-export const addLive: CommandDefinition = defineCommand(
+export const addLive: CommandDefinition = defineCheckingCommand(
   `
 Check liveness: Paxos eventually chooses a value if its actions are weakly fair and, from some point on, no higher ballot is started. Then drop each of these assumptions in turn, and show a counterexample that never chooses a value. The exit code is 1 if a check fails.
 [model...]  the models to check (default: all)

@@ -1,3 +1,4 @@
+import { Checklist, type Conclusion } from '@synod/checklist/internal';
 import {
   checkLivenessModel,
   chooseLivenessModels,
@@ -8,8 +9,9 @@ import {
 import { thousands } from '@synod/tla';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { colours, terminalProgress } from '../../terminal/display.js';
+import { bundledChecklist } from '../bundled-checklist.js';
 import { liveJson, liveText } from './report.js';
-import { type LiveResult, type LiveRow, liveExitCode } from './result.js';
+import { concludeRows, type LiveResult, type LiveRow, livePolicy } from './result.js';
 import { tlcVerdict } from './tlc.js';
 
 export interface LiveOptions {
@@ -27,7 +29,7 @@ export async function liveCommand(
   project: Project,
   names: readonly string[],
   options: LiveOptions,
-): Promise<number> {
+): Promise<Conclusion> {
   const models = await Promise.all(
     chooseLivenessModels(names).map((entry) => openLivenessModel(project, entry)),
   );
@@ -35,8 +37,13 @@ export async function liveCommand(
     options.tlc === true ? await findTlc({ log: (text) => console.error(`synod: ${text}`) }) : undefined;
   const results: LiveResult[] = [];
   for (const model of models) results.push(await check(project, model, tlc));
-  console.log(options.json === true ? liveJson(results) : liveText(results, colours(options.color)));
-  return liveExitCode(results);
+  const checklist = new Checklist();
+  for (const result of results) checklist.include(result.conclusion, result.model.entry.name);
+  const conclusion = checklist.conclude();
+  console.log(
+    options.json === true ? liveJson(results, conclusion) : liveText(results, colours(options.color)),
+  );
+  return conclusion;
 }
 
 async function check(project: Project, model: LivenessModel, tlc: Tlc | undefined): Promise<LiveResult> {
@@ -47,6 +54,7 @@ async function check(project: Project, model: LivenessModel, tlc: Tlc | undefine
     const start = performance.now();
     const checked = checkLivenessModel(model, (states) => report(`${thousands(states)} states`));
     const seconds = (performance.now() - start) / 1000;
+    const checklist = await bundledChecklist(project, model.entry, livePolicy);
     const rows: LiveRow[] = [];
     for (const row of checked.rows) {
       if (tlc !== undefined)
@@ -57,7 +65,7 @@ async function check(project: Project, model: LivenessModel, tlc: Tlc | undefine
         tlc === undefined ? undefined : await tlcVerdict(tlc, project, model, row.dropped?.name);
       rows.push({ ...row, tlc: verdict });
     }
-    return { model, graph: checked.graph, rows, seconds };
+    return { model, graph: checked.graph, rows, seconds, conclusion: concludeRows(checklist, rows) };
   } finally {
     progress.done();
   }

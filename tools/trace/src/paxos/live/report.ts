@@ -1,19 +1,24 @@
+import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import { stateValues } from '@synod/conformance/internal';
 import { type Lasso, unroll } from '@synod/liveness';
 import type { StateGraph } from '@synod/spec';
 import { counted, key, thousands } from '@synod/tla';
+import { conclusionJson } from '../../terminal/conclusion.js';
 import type { Colours } from '../../terminal/display.js';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { resultJson } from '../../terminal/json-result.js';
 import { plainTable } from '../../terminal/table.js';
-import { isAsExpected, type LiveResult, type LiveRow, liveExitCode } from './result.js';
+import { isAsExpected, type LiveResult, type LiveRow } from './result.js';
 import type { TlcVerdict } from './tlc.js';
 
 /** Formats the liveness results of each model: a table of verdicts, followed by the counterexamples (lassos). */
 export function liveText(results: readonly LiveResult[], colours: Colours): string {
   return results
     .map((result) =>
-      [heading(result, colours), table(result, colours), ...lassos(result, colours)].join('\n\n'),
+      [
+        heading(result, colours),
+        [table(result, colours), ...uncheckedLines(result.conclusion.unchecked)].join('\n'),
+        ...lassos(result, colours),
+      ].join('\n\n'),
     )
     .join('\n\n\n');
 }
@@ -87,14 +92,15 @@ function lassoText(graph: StateGraph, lasso: Lasso): readonly string[] {
 }
 
 /** Formats the results as JSON. TLA+ values are in canonical text form. */
-export function liveJson(results: readonly LiveResult[]): string {
-  const models = results.map(({ model, graph, rows, seconds }) => ({
+export function liveJson(results: readonly LiveResult[], overall: Conclusion): string {
+  const models = results.map(({ model, graph, rows, seconds, conclusion }) => ({
     model: model.entry.name,
     module: model.entry.module,
     parameters: stateJson(model.parameters),
     states: graph.size,
     steps: graph.targets.length,
     seconds,
+    unchecked: conclusion.unchecked,
     rows: rows.map((row) => ({
       dropped: row.dropped?.name ?? null,
       text: row.dropped?.text ?? null,
@@ -108,7 +114,7 @@ export function liveJson(results: readonly LiveResult[]): string {
       asClaimed: isAsExpected(row),
     })),
   }));
-  return resultJson(liveExitCode(results), { models });
+  return conclusionJson(overall, { models });
 }
 
 function lassoJson(graph: StateGraph, lasso: Lasso): unknown {

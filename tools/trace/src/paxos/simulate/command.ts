@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { exitCodeOf } from '../../terminal/conclusion.js';
 import { applyHelpText, type CommandRunner } from '../../terminal/define-command.js';
 import type { SimulateOptions } from './options.js';
 
@@ -30,8 +31,11 @@ export function addSimulate(simulate: Command, run: CommandRunner): void {
     learning: (option) => option.choices(['all', 'distinguished', 'set']),
   }).action((options: Omit<SimulateOptions, 'color'>) =>
     run(async ({ project, color }) => {
+      // `--savings` checks nothing, so this command cannot use `defineCheckingCommand`.
       if (options.savings !== true)
-        return (await import('./handler.js')).simulateCommand(project, { ...options, color });
+        return exitCodeOf(
+          await (await import('./handler.js')).simulateCommand(project, { ...options, color }),
+        );
       const isOnCommandLine = (name: string): boolean => simulate.getOptionValueSource(name) === 'cli';
       const specified = simulate.options.filter((option) => isOnCommandLine(option.attributeName()));
       const flags = specified.map(({ long }) => long ?? '');

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type LogProtocol, productionLogProtocol } from '@synod/simulator';
 import { afterAll, describe, expect, it, vi } from 'vitest';
+import { exitCodeOf } from '../../terminal/conclusion.js';
 import { simulateLogCommand } from './log/handler.js';
 import type { SimulateOptions } from './options.js';
 
@@ -17,7 +18,7 @@ async function runSimulate(
   const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
   try {
     const allOptions = { log: true, seeds: '1..5', faults: 'all', color: false, ...options };
-    return [await simulateLogCommand(allOptions, protocol), log.mock.calls.flat().join('\n')];
+    return [exitCodeOf(await simulateLogCommand(allOptions, protocol)), log.mock.calls.flat().join('\n')];
   } finally {
     log.mockRestore();
   }

@@ -1,9 +1,11 @@
+import type { Checklist, Conclusion } from '@synod/checklist/internal';
 import { type CoverageReport, missedThresholds } from '@synod/conformance';
 import type { Project } from '@synod/models/internal';
 import { type Protocol, replay } from '@synod/simulator';
 import { colours } from '../../terminal/display.js';
 import { readScheduleFile } from '../schedule-file.js';
 import { emptyTally, explainRun, openCoverageSuite, openRunContext, shrinkFailure } from './batch.js';
+import { concludeRuns, planChecklist } from './checklist.js';
 import { openRunChecker } from './conformance.js';
 import { simulateLogCommand } from './log/handler.js';
 import { parseSeeds, readPlan, type SimulateOptions, type SimulationPlan } from './options.js';
@@ -22,17 +24,17 @@ import {
  * Runs `synod simulate`, which simulates one run per seed and checks each against the specification.
  *
  * @param protocol replaces the production protocol in tests, and forces a single thread
- * @returns the exit code: 1 if a run fails, 2 if interrupted before all runs finished, otherwise 0
  */
 export async function simulateCommand(
   openProject: () => Promise<Project>,
   options: SimulateOptions,
   protocol?: Protocol,
-): Promise<number> {
+): Promise<Conclusion> {
   if (options.log === true) return simulateLogCommand(options);
   if (options.replay !== undefined) return replayCommand(openProject, options, options.replay, protocol);
   const seeds = parseSeeds(options.seeds);
   const plan = await readPlan(await openProject(), options);
+  const checklist = await planChecklist(plan);
   const workers = protocol === undefined ? workerCount(options, seeds.to - seeds.from + 1) : 1;
   const openPool = async (): Promise<RunPool> =>
     workers === 1 ? singleThreadPool(await openRunContext(plan, protocol)) : threadPool(plan, workers);
@@ -46,14 +48,27 @@ export async function simulateCommand(
           outcome.failedSeed,
         );
   const coverage = failure === undefined ? await mergeCoverage(plan, outcome) : undefined;
-  const thresholdFailures =
-    coverage === undefined || outcome.stopped
-      ? []
-      : missedThresholds(coverage, { states: options.minStates });
-  const result = { ...simulated, plan, failure, coverage, thresholdFailures };
-  const exitCode = printOutcome(result, options, colours(options.color));
-  for (const message of thresholdFailures) console.error(`synod: ${message}`);
-  return exitCode;
+  const missed = decideThreshold(checklist, outcome.stopped ? undefined : coverage, options.minStates);
+  const conclusion = concludeRuns(checklist, simulated);
+  printOutcome({ ...simulated, plan, failure, coverage, conclusion }, options, colours(options.color));
+  for (const message of missed) console.error(`synod: ${message}`);
+  return conclusion;
+}
+
+/** Decides `--min-states`, if the runs are complete. Returns a message if the threshold was missed. */
+function decideThreshold(
+  checklist: Checklist,
+  coverage: CoverageReport | undefined,
+  states: number | undefined,
+): readonly string[] {
+  if (states === undefined) return [];
+  const check = { kind: 'threshold', name: '--min-states' } as const;
+  checklist.add(check);
+  if (coverage === undefined) return [];
+  const missed = missedThresholds(coverage, { states });
+  if (missed.length > 0) checklist.fail(check);
+  else checklist.pass(check, coverage.states.total);
+  return missed;
 }
 
 /** Merges the coverage of all threads. */
@@ -66,17 +81,13 @@ async function mergeCoverage(
   return suite?.report();
 }
 
-/**
- * Runs `synod simulate --replay FILE`, which replays and checks a saved schedule.
- *
- * @returns the exit code: 1 if the run fails
- */
+/** Runs `synod simulate --replay FILE`, which replays and checks a saved schedule. */
 async function replayCommand(
   openProject: () => Promise<Project>,
   options: SimulateOptions,
   file: string,
   protocol?: Protocol,
-): Promise<number> {
+): Promise<Conclusion> {
   const schedule = readScheduleFile(file);
   const { cluster } = schedule;
   const values = [
@@ -93,7 +104,7 @@ async function replayCommand(
   const { failure } = (await openRunChecker(plan))(run);
   const report = await explainRun(run, plan, file);
   const { violations, learned } = run;
-  return printReplay(schedule, run, options, {
+  return printReplay(await planChecklist(plan), schedule, run, options, {
     failure,
     json: { learned, violations, report },
     lines: (paint) => outcomeLines(run, report, paint),

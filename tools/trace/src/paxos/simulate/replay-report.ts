@@ -1,11 +1,18 @@
+import { type Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import type { LogMove, LogViolation, MessageName, Move, Violation } from '@synod/simulator';
 import { counted } from '@synod/tla';
+import { conclusionJson } from '../../terminal/conclusion.js';
 import { type Colours, colours } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-result.js';
 import type { ShrunkRun } from './batch.js';
+import { concludeReplay, type Replayed, savedRun, skippedText } from './checklist.js';
 import type { SimulateOptions } from './options.js';
 
-export const verdicts = { 0: 'conforms', 1: 'fails', 2: 'stopped' } as const;
+/** The verdict as it appears in JSON output. */
+export function verdictName({ verdict }: Conclusion, isStopped: boolean = false): string {
+  return { passed: 'conforms', violated: 'fails', inconclusive: isStopped ? 'stopped' : 'could not tell' }[
+    verdict
+  ];
+}
 
 /** A run of single-decree Paxos or of a replicated log. */
 interface SimulatedRun {
@@ -29,6 +36,7 @@ function scheduleLines({ moves }: SimulatedRun['schedule']): string {
 
 /** Prints the result of replaying a saved schedule. */
 export function printReplay(
+  checklist: Checklist,
   { moves }: SimulatedRun['schedule'],
   { schedule }: SimulatedRun,
   { json, color }: Pick<SimulateOptions, 'json' | 'color'>,
@@ -39,23 +47,44 @@ export function printReplay(
     readonly lines: (paint: Colours) => readonly string[];
     readonly specification: string;
   },
-): 0 | 1 {
-  const { failure } = result;
-  const exitCode = failure === undefined ? 0 : 1;
-  const applied = schedule.moves.length;
+): Conclusion {
+  const { failure, specification } = result;
+  const replayed = { saved: moves.length, applied: schedule.moves.length, failure };
+  const { saved, applied } = replayed;
+  const conclusion = concludeReplay(checklist, replayed);
   if (json === true) {
-    const verdict = verdicts[exitCode];
-    console.log(resultJson(exitCode, { verdict, failure, moves: applied, of: moves.length, ...result.json }));
-    return exitCode;
+    const counts = { moves: applied, of: saved, reproduced: applied > 0 && applied === saved };
+    console.log(
+      conclusionJson(conclusion, { verdict: verdictName(conclusion), failure, ...counts, ...result.json }),
+    );
+    return conclusion;
   }
   const paint = colours(color);
-  console.log(scheduleLines(schedule));
-  if (applied < moves.length)
-    console.log(`Skipped ${moves.length - applied} of ${moves.length} moves that were not enabled.`);
-  for (const line of result.lines(paint)) console.log(line);
-  if (exitCode === 0)
-    console.log(`${paint.green('conforms')}: the run is a behaviour of ${result.specification}.`);
-  return exitCode;
+  const lines = [
+    ...(applied === 0 ? [] : [scheduleLines(schedule)]),
+    ...result.lines(paint),
+    // The verdict line reports the saved run.
+    ...uncheckedLines(conclusion.unchecked.filter(({ kind }) => kind !== savedRun.kind)),
+    ...replayVerdict(conclusion, replayed, specification, paint),
+  ];
+  console.log(lines.join('\n'));
+  return conclusion;
+}
+
+function replayVerdict(
+  { verdict }: Conclusion,
+  replayed: Replayed,
+  specification: string,
+  paint: Colours,
+): readonly string[] {
+  const isReproduced = replayed.applied > 0 && replayed.applied === replayed.saved;
+  const caveat = `the saved run was not reproduced: ${skippedText(replayed)}.`;
+  if (verdict === 'violated') return isReproduced ? [] : [`${paint.red('fails')}, but ${caveat}`];
+  if (verdict === 'inconclusive')
+    return [`${paint.yellow('inconclusive')}: ${isReproduced ? 'not everything was checked.' : caveat}`];
+  return isReproduced
+    ? [`${paint.green('conforms')}: the run is a behaviour of ${specification}.`]
+    : [`${paint.yellow('conforms')}, but ${caveat} The applied moves are a behaviour of ${specification}.`];
 }
 
 export function violationLines(

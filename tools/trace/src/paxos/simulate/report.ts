@@ -1,42 +1,32 @@
+import { type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import type { CoverageReport, TraceReport } from '@synod/conformance';
 import { divergenceText } from '@synod/conformance/text';
 import type { Cluster } from '@synod/roles';
 import { allFaults, type FaultName, type Run, scheduleText } from '@synod/simulator';
 import { counted, thousands } from '@synod/tla';
 import { percentText } from '../../checker/coverage/summary.js';
+import { conclusionJson } from '../../terminal/conclusion.js';
 import { type Colours, wrapToTerminal } from '../../terminal/display.js';
-import { resultJson } from '../../terminal/json-result.js';
 import { type Failure, saveSchedule, type Tally } from './batch.js';
 import type { Seeds, SimulateOptions, SimulationPlan } from './options.js';
-import { shrunkText, verdicts, violationLines } from './replay-report.js';
+import { shrunkText, verdictName, violationLines } from './replay-report.js';
 import type { TimedOutcome } from './seeds.js';
 
 interface SimulationResult extends TimedOutcome {
   readonly plan: SimulationPlan;
   readonly failure: Failure | undefined;
   readonly coverage: CoverageReport | undefined;
-  /** One message per coverage threshold that was missed. */
-  readonly thresholdFailures: readonly string[];
+  readonly conclusion: Conclusion;
 }
 
 /** Prints the simulation result, and saves the schedule if a run failed. */
-export function printOutcome(
-  result: SimulationResult,
-  options: SimulateOptions,
-  colours: Colours,
-): 0 | 1 | 2 {
+export function printOutcome(result: SimulationResult, options: SimulateOptions, colours: Colours): void {
   const { failure } = result;
   const file =
     failure === undefined ? undefined : (options.save ?? `simulate-${failure.seed}.schedule.ndjson`);
   if (failure !== undefined && file !== undefined) saveSchedule(scheduleText(failure.schedule), file);
   const print = options.json === true ? jsonText : plainText;
   console.log(print(result, file, colours));
-  return exitCodeOf(result);
-}
-
-function exitCodeOf({ failure, outcome, thresholdFailures }: SimulationResult): 0 | 1 | 2 {
-  if (failure !== undefined || thresholdFailures.length > 0) return 1;
-  return outcome.stopped ? 2 : 0;
 }
 
 function plainText(result: SimulationResult, file: string | undefined, colours: Colours): string {
@@ -46,7 +36,7 @@ function plainText(result: SimulationResult, file: string | undefined, colours: 
     ...(coverage === undefined ? [] : [coverageText(coverage)]),
     timeText(result),
     ...(failure === undefined || file === undefined
-      ? [verdictText(result, colours)]
+      ? verdictLines(result, colours)
       : [
           '',
           shrunkText(failure, outcomeLines(failure.run, failure.report, colours), colours),
@@ -66,12 +56,21 @@ export function timeText({
   return `${'time'.padEnd(9)}${seconds.toFixed(1)} s with ${threads}, ${rate} runs/s`;
 }
 
-function verdictText({ plan, outcome, seeds }: SimulationResult, colours: Colours): string {
-  if (outcome.stopped) return stoppedText(outcome.tally, seeds, colours);
+function verdictLines(
+  { plan, outcome, seeds, conclusion }: SimulationResult,
+  colours: Colours,
+): readonly string[] {
+  if (outcome.stopped) return [stoppedText(outcome.tally, seeds, colours)];
   const claim = plan.observe === 'all' ? 'every run maps to a behaviour' : 'every run is a behaviour';
-  return wrapToTerminal(
-    `${colours.green('conforms')}: ${claim} of ${plan.model ?? 'Paxos'}; agreement and validity hold.`,
-  );
+  const verdict = {
+    passed: colours.green('conforms'),
+    violated: `${colours.red('coverage is too low')}, but the code conforms`,
+    inconclusive: colours.yellow('inconclusive'),
+  }[conclusion.verdict];
+  return [
+    ...uncheckedLines(conclusion.unchecked),
+    `${verdict}: ${claim} of ${plan.model ?? 'Paxos'}; agreement and validity hold.`,
+  ].map((line) => wrapToTerminal(line));
 }
 
 export function stoppedText({ runs }: { readonly runs: number }, seeds: Seeds, colours: Colours): string {
@@ -85,10 +84,10 @@ function replayHint({ model, observe }: SimulationPlan, file: string): string {
 }
 
 function jsonText(result: SimulationResult, file: string | undefined): string {
-  const { seeds, plan, outcome, seconds, workers, failure, coverage } = result;
+  const { seeds, plan, outcome, seconds, workers, failure, coverage, conclusion } = result;
   const { cluster, faults, observe, model = null } = plan;
-  return resultJson(exitCodeOf(result), {
-    verdict: verdicts[exitCodeOf(result)],
+  return conclusionJson(conclusion, {
+    verdict: verdictName(conclusion, outcome.stopped),
     seeds,
     cluster,
     faults,

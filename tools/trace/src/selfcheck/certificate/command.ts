@@ -1,7 +1,7 @@
-import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCheckingCommand } from '../../terminal/define-command.js';
 import type { CertificateOptions } from './handler.js';
 
-export const addCertificate: CommandDefinition = defineCommand(
+export const addCertificate: CommandDefinition = defineCheckingCommand(
   `
 Check large models against their certificates. A certificate holds checksums of a TLC state graph that is too large to store; this command explores the state space again and compares the checksums. The exit code is 1 if they differ.
 [model...]  the models to check (default: all that have a certificate)

@@ -1,5 +1,6 @@
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import {
   certificateDifference,
   certifyEngine,
@@ -21,7 +22,8 @@ import { specFile } from '@synod/tla/node';
 import { sourcesOf } from '@synod/tlc';
 import { chooseModels } from '../../checker/open/specification.js';
 import { certifyWithTlc } from '../../checker/open/tlc-export.js';
-import { type Progress, terminalProgress } from '../../terminal/display.js';
+import { bundledChecklist, graphOnlyPolicy } from '../../paxos/bundled-checklist.js';
+import { type Progress, terminalProgress, wrapToTerminal } from '../../terminal/display.js';
 
 export interface CertificateOptions {
   readonly tlc?: boolean;
@@ -37,23 +39,35 @@ export async function certificateCommand(
   project: Project,
   names: readonly string[],
   options: CertificateOptions,
-): Promise<number> {
-  let exitCode = 0;
-  for (const entry of selectModels(project, names)) {
-    const progress = terminalProgress();
-    try {
-      const model = await openModel(project, entry);
-      const difference = await compare(project, model, options, progress);
-      progress.done();
-      if (difference !== undefined) exitCode = 1;
-      console.log(
-        `${entry.name}: ${difference ?? `${thousands(entry.distinct)} states, matches the certificate`}`,
-      );
-    } finally {
-      progress.done();
-    }
+): Promise<Conclusion> {
+  const entries = selectModels(project, names);
+  if (entries.length === 0) throw new InputError('no-models', 'no models to check');
+  const checklist = new Checklist();
+  for (const entry of entries) checklist.include(await checkModel(project, entry, options), entry.name);
+  const conclusion = checklist.conclude();
+  for (const line of uncheckedLines(conclusion.unchecked)) console.log(wrapToTerminal(line));
+  return conclusion;
+}
+
+async function checkModel(
+  project: Project,
+  entry: ModelEntry,
+  options: CertificateOptions,
+): Promise<Conclusion> {
+  const model = await openModel(project, entry);
+  const checklist = await bundledChecklist(project, entry, graphOnlyPolicy);
+  const check = { kind: 'comparison', name: `the certificate of ${entry.name}` } as const;
+  checklist.add(check);
+  const progress = terminalProgress();
+  const result = await compare(project, model, options, progress).finally(() => progress.done());
+  if ('difference' in result) {
+    checklist.fail(check);
+    console.log(`${entry.name}: ${result.difference}`);
+  } else {
+    checklist.pass(check, result.states);
+    console.log(`${entry.name}: ${thousands(result.states)} states, matches the certificate`);
   }
-  return exitCode;
+  return checklist.conclude();
 }
 
 /** The check needs a TypeScript transcription. Models without one are skipped by default, and rejected if named. */
@@ -65,13 +79,13 @@ function selectModels(project: Project, names: readonly string[]): readonly Mode
   return entries.filter(isTranscribed);
 }
 
-/** Describes how a model's state graphs differ from its certificate, or returns undefined if they match. */
+/** Describes how a model's state graphs differ from its certificate, or counts their states if they match. */
 async function compare(
   project: Project,
   model: Model,
   { tlc, write }: CertificateOptions,
   progress: Progress,
-): Promise<string | undefined> {
+): Promise<{ readonly difference: string } | { readonly states: number }> {
   const { entry, system } = model;
   const report = (activity: string): void => progress(`${entry.name}: ${activity}`);
   // With `--write`, TLC's result is the reference. Otherwise the committed certificate is.
@@ -79,7 +93,7 @@ async function compare(
     write === true ? await certifyWithTlc(project, model, report) : await readCertificate(project, entry);
   if (tlc === true && write !== true) {
     const difference = certificateDifference(expected, await certifyWithTlc(project, model, report));
-    if (difference !== undefined) return `TLC found ${difference}`;
+    if (difference !== undefined) return { difference: `TLC found ${difference}` };
   }
   const { graph } = explore(system, {
     onProgress: (count) => report(`exploring: ${count} states`),
@@ -96,10 +110,10 @@ async function compare(
       ...(codeDifference === undefined ? [] : [`the TypeScript code has ${codeDifference}`]),
       ...(compiledDifference === undefined ? [] : [`the compiled specification has ${compiledDifference}`]),
     ];
-    return `${differences.join('; ')}; run "synod check ${entry.name} --tlc" for details`;
+    return { difference: `${differences.join('; ')}; run "synod check ${entry.name} --tlc" for details` };
   }
   if (write === true) await writeCertificate(project, await withMetadata(project, entry, expected));
-  return undefined;
+  return { states: graph.size };
 }
 
 /** Computes the certificate of the compiled specification, without storing its transitions. */

@@ -1,7 +1,9 @@
+import { Checklist, type Conclusion } from '@synod/checklist/internal';
 import { type LogProtocol, logScheduleText, replayLog, shrinkLog, simulateLog } from '@synod/simulator';
 import { colours } from '../../../terminal/display.js';
 import { readLogScheduleFile } from '../../schedule-file.js';
 import { saveSchedule } from '../batch.js';
+import { concludeRuns } from '../checklist.js';
 import {
   clusterFrom,
   createRecordDir,
@@ -27,12 +29,11 @@ const singleDecreeOptions = {
  * Runs `synod simulate --log`, which simulates a replicated log.
  *
  * @param protocol replaces the production protocol in tests, and forces a single thread
- * @returns the exit code: 1 if a run fails, 2 if interrupted before all runs finished, otherwise 0
  */
 export async function simulateLogCommand(
   options: SimulateOptions,
   protocol?: LogProtocol,
-): Promise<0 | 1 | 2> {
+): Promise<Conclusion> {
   rejectSingleDecreeOptions(options);
   if (options.replay !== undefined) {
     const schedule = readLogScheduleFile(options.replay);
@@ -52,7 +53,9 @@ export async function simulateLogCommand(
   const { failedSeed } = simulated.outcome;
   const failure =
     failedSeed === undefined ? undefined : shrinkAndSave(plan, failedSeed, options.save, protocol);
-  return printLogResult({ ...simulated, plan, failure }, options, colours(options.color));
+  const conclusion = concludeRuns(new Checklist(), simulated);
+  printLogResult({ ...simulated, plan, failure, conclusion }, options, colours(options.color));
+  return conclusion;
 }
 
 function rejectSingleDecreeOptions(options: SimulateOptions): void {

@@ -1,10 +1,11 @@
+import { Checklist, type Conclusion } from '@synod/checklist/internal';
 import type { LogRun, LogSchedule } from '@synod/simulator';
 import { thousands } from '@synod/tla';
+import { conclusionJson } from '../../../terminal/conclusion.js';
 import { type Colours, wrapToTerminal } from '../../../terminal/display.js';
-import { resultJson } from '../../../terminal/json-result.js';
 import type { ShrunkRun } from '../batch.js';
 import type { SimulateOptions } from '../options.js';
-import { printReplay, shrunkText, verdicts, violationLines } from '../replay-report.js';
+import { printReplay, shrunkText, verdictName, violationLines } from '../replay-report.js';
 import { faultCountsText, faultNamesText, stoppedText, tableText, timeText } from '../report.js';
 import type { TimedOutcome } from '../seeds.js';
 import { checkLogRun, type LogPlan, type LogTally, rejectedStepLines } from './batch.js';
@@ -17,27 +18,25 @@ export interface LogFailure extends ShrunkRun<LogRun> {
 interface LogSimulationResult extends TimedOutcome<LogTally> {
   readonly plan: LogPlan;
   readonly failure: LogFailure | undefined;
+  readonly conclusion: Conclusion;
 }
 
-/** @returns the exit code */
 export function printLogResult(
   result: LogSimulationResult,
   options: Pick<SimulateOptions, 'json'>,
   colours: Colours,
-): 0 | 1 | 2 {
-  const { outcome, failure } = result;
-  const exitCode = failure !== undefined ? 1 : outcome.stopped ? 2 : 0;
-  console.log(options.json === true ? jsonText(result, exitCode) : plainText(result, colours));
-  return exitCode;
+): void {
+  console.log(options.json === true ? jsonText(result) : plainText(result, colours));
 }
 
 function plainText(result: LogSimulationResult, colours: Colours): string {
-  const { plan, outcome, failure, seeds } = result;
-  const verdict = failure === undefined ? verdictText(colours) : `\n${failureText(failure, plan, colours)}`;
+  const { plan, outcome, failure, seeds, conclusion } = result;
+  const verdict =
+    conclusion.verdict === 'passed' ? verdictText(colours) : stoppedText(outcome.tally, seeds, colours);
   return [
     tallyText(plan, outcome.tally),
     timeText(result),
-    outcome.stopped ? stoppedText(outcome.tally, seeds, colours) : verdict,
+    failure === undefined ? verdict : `\n${failureText(failure, plan, colours)}`,
   ].join('\n');
 }
 
@@ -106,10 +105,10 @@ export function printLogReplay(
   schedule: LogSchedule,
   run: LogRun,
   options: Pick<SimulateOptions, 'json' | 'color'>,
-): 0 | 1 {
+): Conclusion {
   const { failure, refused: rejectedStep } = checkLogRun(run);
   const { log, answers: responses, violations } = run;
-  return printReplay(schedule, run, options, {
+  return printReplay(new Checklist(), schedule, run, options, {
     failure,
     json: { log, answers: responses, violations, refused: rejectedStep },
     lines: (colours) => outcomeLines(run, colours),
@@ -117,13 +116,18 @@ export function printLogReplay(
   });
 }
 
-function jsonText(
-  { seeds, plan, outcome, seconds, workers, failure }: LogSimulationResult,
-  exitCode: 0 | 1 | 2,
-): string {
+function jsonText({
+  seeds,
+  plan,
+  outcome,
+  seconds,
+  workers,
+  failure,
+  conclusion,
+}: LogSimulationResult): string {
   const { cluster, faults } = plan;
-  return resultJson(exitCode, {
-    verdict: verdicts[exitCode],
+  return conclusionJson(conclusion, {
+    verdict: verdictName(conclusion, outcome.stopped),
     spec: 'ReplicatedLog',
     seeds,
     cluster,
