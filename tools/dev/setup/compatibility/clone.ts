@@ -8,8 +8,10 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { format } from 'node:util';
 import type * as Log from '@synod/log';
+import type * as Roles from '@synod/roles';
 import type * as Runtime from '@synod/runtime';
 import type * as Services from '@synod/services';
+import type * as Simulator from '@synod/simulator';
 import type * as Trace from '@synod/trace';
 import { packageDir } from '../packages.mjs';
 
@@ -18,8 +20,10 @@ export const thisClone: string = resolve(import.meta.dirname, '../../../..');
 
 interface Packages {
   readonly log: typeof Log;
+  readonly roles: typeof Roles;
   readonly runtime: typeof Runtime;
   readonly services: typeof Services;
+  readonly simulator: typeof Simulator;
   readonly trace: typeof Trace;
 }
 

@@ -1,6 +1,6 @@
 // Records the public interfaces and data formats of a release, from a built clone; see docs/compatibility.md.
 //
-//   npx tsx tools/dev/setup/compatibility/record.ts COMMIT [DIR]
+//   npx tsx tools/dev/setup/compatibility/record.ts COMMIT [DIR] [FILE...]
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { thisClone } from './clone.js';
@@ -10,6 +10,13 @@ import { readErrorCodes } from './error-codes.js';
 import { readStandaloneFields } from './json-fields.js';
 import { readApi } from './read-api.js';
 import { releasesDir } from './releases.js';
+import {
+  writeAdapterSamples,
+  writeProjectSample,
+  writeProofSample,
+  writeScheduleSamples,
+  writeSegmentSample,
+} from './samples.js';
 import { observeServers } from './servers.js';
 import { writeMemberSample } from './stored-data.js';
 
@@ -22,6 +29,11 @@ const files: Readonly<Record<string, readonly [read: (root: string) => unknown, 
   'member.json': [writeMemberSample, 3],
   'servers.json': [observeServers, 2],
   'json-fields.json': [readStandaloneFields, 1],
+  'adapters.json': [writeAdapterSamples, 1],
+  'project.json': [writeProjectSample, 2],
+  'schedules.json': [writeScheduleSamples, 2],
+  'segments.json': [writeSegmentSample, 2],
+  'proof.json': [writeProofSample, 1],
 };
 
 function format(value: unknown, levels: number, indent = ''): string {
@@ -35,12 +47,13 @@ function format(value: unknown, levels: number, indent = ''): string {
   return `{\n${lines.join(',\n')}\n${indent}}`;
 }
 
-const [commit, root = thisClone] = process.argv.slice(2);
-if (commit === undefined || !/^[\da-f]{7,40}$/.test(commit))
-  throw new Error('usage: record.ts COMMIT [DIRECTORY]');
+const [commit, root = thisClone, ...selected] = process.argv.slice(2);
+if (commit === undefined || !/^[\da-f]{7,40}$/.test(commit) || selected.some((name) => !(name in files)))
+  throw new Error(`usage: record.ts COMMIT [DIRECTORY] [${Object.keys(files).join(' | ')}]...`);
 const dir = join(releasesDir, commit);
 mkdirSync(dir, { recursive: true });
 for (const [name, [read, levels]] of Object.entries(files)) {
+  if (selected.length > 0 && !selected.includes(name)) continue;
   const file = join(dir, name);
   // A recorded file is never overwritten, because that would hide a breaking change.
   const isNew = !existsSync(file);

@@ -35,7 +35,7 @@ export function unpack(files: Files, dir: string): void {
   }
 }
 
-function pack(dir: string): Files {
+export function pack(dir: string): Files {
   const names = readdirSync(dir, { recursive: true, encoding: 'utf8' }).toSorted();
   // This omits the directory lock, which is a Unix socket.
   const files = names.filter((name) => statSync(join(dir, name)).isFile());
