@@ -2,6 +2,7 @@ import type { Formula, Local } from '@synod/compiler';
 import { type FormulaBound, splitBounds, type Theory } from '@synod/compiler/internal';
 import { and, anyOf, not, sizeOf, type Term } from '../smt/term.js';
 import { evaluateBuiltin } from './builtins.js';
+import { choose } from './choose.js';
 import {
   asBoolean,
   asSet,
@@ -17,7 +18,7 @@ import {
 } from './core.js';
 import type { Encoding } from './encoding.js';
 import { applyFunction, isTupleOf, update } from './functions.js';
-import { checkElements, choose, filter, flatMap, functionSet, product, recordSet } from './sets.js';
+import { checkElements, filter, flatMap, functionSet, product, recordSet } from './sets.js';
 import { boolean, integer, type SetValue, tuple, type Value } from './value.js';
 
 /** An unevaluated operator argument and its environment (call by name). */

@@ -1,5 +1,6 @@
 import { add, and, atMost, ite, not, or, subtract, type Term } from '../smt/term.js';
 import { opaque } from './abstraction.js';
+import { choose } from './choose.js';
 import {
   asFunction,
   asInteger,
@@ -14,7 +15,7 @@ import {
   someCase,
 } from './core.js';
 import type { Encoding } from './encoding.js';
-import { choose, lengthsOf, union } from './sets.js';
+import { lengthsOf, union } from './sets.js';
 import {
   type FunctionValue,
   integer,

@@ -1,19 +1,5 @@
-import {
-  add,
-  allOf,
-  and,
-  atMost,
-  cartesianProduct,
-  forall,
-  implies,
-  ite,
-  not,
-  or,
-  subtract,
-  type Term,
-  type Variable,
-} from '../smt/term.js';
-import { abstractionOf, uninterpreted } from './abstraction.js';
+import { add, allOf, and, atMost, cartesianProduct, ite, not, or, subtract, type Term } from '../smt/term.js';
+import { uninterpreted } from './abstraction.js';
 import {
   asFunction,
   asInteger,
@@ -35,17 +21,9 @@ import {
   unknownFiniteness,
 } from './core.js';
 import type { Encoding } from './encoding.js';
-import { functionShape, ifNoFreeVariables, joinShapes, recordShapes, shapeKey } from './shape.js';
-import { fitsShapes, genericValue, symbolic } from './symbolic.js';
-import {
-  type FunctionValue,
-  haveSameFields,
-  isAtom,
-  mapFields,
-  type SetValue,
-  type Shape,
-  type Value,
-} from './value.js';
+import { functionShape, ifNoFreeVariables, joinShapes, recordShapes } from './shape.js';
+import { genericValue } from './symbolic.js';
+import { type FunctionValue, haveSameFields, isAtom, mapFields, type SetValue, type Value } from './value.js';
 
 export function filter(encoding: Encoding, set: SetValue, test: (element: Value) => Term): SetValue {
   const result = makeSet(encoding, {
@@ -263,41 +241,6 @@ export function lengthsOf(
     equal(encoding, f.domain, interval(encoding, 1, asInteger(encoding, n))),
   );
   return { set, isNonEmpty: f.domain.interval?.[0] === 1 || some(encoding, set, () => true) };
-}
-
-const isFlat = (shape: Shape): boolean =>
-  shape.kind === 'scalar' || (shape.kind === 'record' && [...shape.fields.values()].every(isFlat));
-
-/** CHOOSE: a Skolem function of the set's free variables, with an axiom that its value is in the set unless the set is empty. */
-export function choose(encoding: Encoding, set: SetValue, description: string): Value {
-  encoding.require(
-    some(encoding, set, () => true),
-    description,
-  );
-  const shapes = joinShapes(encoding, set.shapes());
-  const { name, isNew, args } = abstractionOf(encoding, 'choose', set, shapeKey(encoding, shapes));
-  const value = symbolic(encoding, shapes, name, args);
-  if (isNew) {
-    // The axiom must be satisfiable even where the set is undefined, so its premise is that the set has an element
-    // that `value` can represent.
-    const [statement, isDefined] = encoding.isolated(() =>
-      implies(
-        some(encoding, set, (element, guard) =>
-          element.kind === 'scalar' ? guard : fitsShapes(encoding, element, shapes),
-        ),
-        memberByGenerators(encoding, value, set),
-      ),
-    );
-    const axiom = shapes.every(isFlat) ? statement : implies(isDefined, statement);
-    encoding.addAxiom({
-      prefixes: [name],
-      term: forall(
-        args.map(({ term }) => term as Variable),
-        axiom,
-      ),
-    });
-  }
-  return value;
 }
 
 export function product(encoding: Encoding, sets: readonly SetValue[]): SetValue {

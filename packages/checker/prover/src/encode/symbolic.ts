@@ -1,11 +1,12 @@
 import {
   allOf,
   and,
-  anyOf,
   atMost,
+  booleanIte,
   exists,
   forall,
   iff,
+  implies,
   newVariable,
   not,
   or,
@@ -14,7 +15,6 @@ import {
 } from '../smt/term.js';
 import { flatten } from './abstraction.js';
 import {
-  asFunction,
   equal,
   every,
   isSubset,
@@ -22,7 +22,6 @@ import {
   mapCases,
   member,
   sequence,
-  shortCircuitAnd,
   someCase,
   string,
   valueIte,
@@ -32,9 +31,6 @@ import { shapeKey } from './shape.js';
 import {
   type FunctionValue,
   type Generator,
-  haveSameFields,
-  isAtom,
-  isAtomSort,
   mapFields,
   type Scalar,
   type SetValue,
@@ -56,10 +52,80 @@ export function symbolic(
   args: readonly Scalar[] = [],
 ): Value {
   return shapes.reduceRight<Value>((rest, shape, index) => {
-    const value = symbolicOfShape(encoding, shape, shapes.length === 1 ? name : `${name}|${index}`, args);
-    return valueIte(encoding, encoding.apply(`${name}#is${index}`, args, 'Bool'), value, rest);
+    const value = symbolicOfShape(encoding, shape, alternativeName(name, shapes, index), args);
+    return valueIte(encoding, isAlternative(encoding, name, index, args), value, rest);
   }, undefinedValue);
 }
+
+const alternativeName = (name: string, shapes: readonly Shape[], index: number): string =>
+  shapes.length === 1 ? name : `${name}|${index}`;
+
+const isAlternative = (encoding: Encoding, name: string, index: number, args: readonly Scalar[]): Term =>
+  encoding.apply(`${name}#is${index}`, args, 'Bool');
+
+/**
+ * What the shapes say about the symbols of `symbolic(encoding, shapes, name, args)`: no length is negative, and each set
+ * is within its superset. Every value of these shapes has a representation that satisfies this, so it is a sound
+ * hypothesis. It follows the construction of the symbols and never inspects the value, in which alternatives are merged.
+ */
+export function representationInvariant(
+  encoding: Encoding,
+  shapes: readonly Shape[],
+  name: string,
+  args: readonly Scalar[] = [],
+): Term {
+  const terms = shapes.map((shape, index) =>
+    invariantOfShape(encoding, shape, alternativeName(name, shapes, index), args),
+  );
+  if (terms.length === 0) return false;
+  return terms.reduceRight((rest, term, index) =>
+    term === rest ? term : booleanIte(isAlternative(encoding, name, index, args), term, rest),
+  );
+}
+
+function invariantOfShape(encoding: Encoding, shape: Shape, name: string, args: readonly Scalar[]): Term {
+  if (shape.kind === 'scalar') return true;
+  if (shape.kind === 'record')
+    return allOf(
+      [...shape.fields].map(([key, field]) => invariantOfShape(encoding, field, `${name}.${key}`, args)),
+    );
+  if (shape.kind === 'set') {
+    const set = symbolicSet(encoding, shape, name, args);
+    const elements = set
+      .generators()
+      .map(({ variables, guard, value }, index) =>
+        forall(
+          variables,
+          implies(guard, invariantOfElement(encoding, shape.elements[index] as Shape, value)),
+        ),
+      );
+    return and(...elements, shape.superset === undefined || isSubset(encoding, set, shape.superset));
+  }
+  const { domain, length } = symbolicOfShape(encoding, shape, name, args) as FunctionValue;
+  const results = every(encoding, domain, (argument) =>
+    someCase(encoding, argument, (key) => {
+      const { layout, leaves } = flatten(encoding, [key]);
+      return representationInvariant(encoding, shape.range, `${name}${layout}`, [...args, ...leaves]);
+    }),
+  );
+  return and(length === undefined || atMost(0, length), results);
+}
+
+/** The representation invariant of the boxes in a {@link genericValue}. */
+function invariantOfElement(encoding: Encoding, shape: Shape, value: Value): Term {
+  if (shape.kind === 'record' && value.kind === 'record')
+    return allOf(
+      [...shape.fields].map(([key, field]) =>
+        invariantOfElement(encoding, field, value.fields.get(key) as Value),
+      ),
+    );
+  if (!('box' in value)) return true;
+  const { sort, index } = value.box;
+  return invariantOfShape(encoding, shape, contentName(sort), [scalar(sort, index)]);
+}
+
+/** The name of the symbols that represent the content of a box. */
+const contentName = (sort: Sort): string => `${sort.slice(sort.indexOf(':') + 1)}#content`;
 
 function symbolicOfShape(encoding: Encoding, shape: Shape, name: string, args: readonly Scalar[]): Value {
   if (shape.kind === 'scalar')
@@ -142,7 +208,7 @@ export function genericBox(encoding: Encoding, shapes: readonly Shape[], path?: 
       : { name: path, isNew: false };
   const sort: Sort = `${path === undefined ? sharedBoxSort : 'box:'}${symbolPrefix.name}`;
   const unbox = (index: Term): Value => {
-    const value = symbolic(encoding, shapes, `${symbolPrefix.name}#content`, [scalar(sort, index)]);
+    const value = symbolic(encoding, shapes, contentName(sort), [scalar(sort, index)]);
     return value.kind === 'set' || value.kind === 'function' ? { ...value, box: { sort, index } } : value;
   };
   if (symbolPrefix.isNew && shapes.length === 1 && shapes[0]?.kind === 'set') {
@@ -166,49 +232,4 @@ function comprehension(encoding: Encoding, sort: Sort, unbox: (index: Term) => V
     return exists([j], differsOnlyInX);
   });
   return forall([i], and(isSubset(encoding, a, superset), canToggle));
-}
-
-/** Whether a value can be represented by {@link symbolic} with these shapes. False negatives are possible. */
-export function fitsShapes(encoding: Encoding, value: Value, shapes: readonly Shape[]): Term {
-  return someCase(encoding, value, (item) => anyOf(shapes.map((shape) => fitsShape(encoding, item, shape))));
-}
-
-function fitsShape(encoding: Encoding, value: Value, shape: Shape): Term {
-  if (shape.kind === 'scalar') {
-    if (isAtom(value) && isAtomSort(shape.sort) && value.sort !== shape.sort)
-      encoding.merge(value.sort, shape.sort);
-    if (value.kind !== 'scalar' || value.sort !== shape.sort) return false;
-    return shape.text === undefined || equal(encoding, value, string(shape.text));
-  }
-  if (shape.kind === 'record') {
-    if (value.kind !== 'record' || !haveSameFields(value, shape)) return false;
-    return allOf(
-      [...shape.fields].map(([name, field]) =>
-        fitsShapes(encoding, value.fields.get(name) as Value, [field]),
-      ),
-    );
-  }
-  if (shape.kind === 'set') {
-    if (value.kind !== 'set') return false;
-    const elementsConform = every(encoding, value, (element) =>
-      fitsShapes(encoding, element, shape.elements),
-    );
-    return and(elementsConform, shape.superset === undefined || isSubset(encoding, value, shape.superset));
-  }
-  if (value.kind !== 'function' && value.kind !== 'record') return false;
-  const f = asFunction(encoding, value);
-  return shortCircuitAnd(encoding, domainConforms(encoding, f, shape), () =>
-    every(encoding, f.domain, (key) => fitsShapes(encoding, f.at(key), shape.range)),
-  );
-}
-
-function domainConforms(
-  encoding: Encoding,
-  f: FunctionValue,
-  shape: Extract<Shape, { range: unknown }>,
-): Term {
-  if (shape.kind === 'sequence')
-    return f.length === undefined ? f.domain.interval?.[0] === 1 : atMost(0, f.length);
-  if (shape.domain !== undefined) return equal(encoding, f.domain, shape.domain);
-  return every(encoding, f.domain, (key) => fitsShapes(encoding, key, shape.keys));
 }

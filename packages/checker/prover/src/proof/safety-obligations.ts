@@ -1,6 +1,6 @@
 import type { Formula } from '@synod/compiler';
 import { type State, scopeOf } from '../encode/evaluate.js';
-import { fitsShapes } from '../encode/symbolic.js';
+import { fitsShapes } from '../encode/fits-shapes.js';
 import type { Value } from '../encode/value.js';
 import { allOf, anyOf, keyOf, not } from '../smt/term.js';
 import { hasQuantifierAlternation } from '../smt/witnesses.js';
@@ -76,9 +76,9 @@ export function safetyObligations(background: Background, system: System, goals:
     kind: 'state',
     path: startPath('Next', now, true),
     assumptions,
-    hypotheses: [...shapeFacts(background, system, encoded, now), ...before]
-      .map(({ term }) => term)
-      .filter((term) => term !== true),
+    hypotheses: [...encoded.shapeHypotheses, ...before.map(({ term }) => term)].filter(
+      (term) => term !== true,
+    ),
     premises: [...background.formulas, ...invariant.map(({ formula }) => formula)],
   };
   const context: Context = {
@@ -126,43 +126,26 @@ export function safetyObligations(background: Background, system: System, goals:
   return { background, obligations, hasInitialState: anyOf(init.paths.map(({ guards }) => allOf(guards))) };
 }
 
-/** For each variable that has no type in the invariant, the fact that it has its inferred type (shape) in `state`. */
-function shapeFacts(
-  { evaluator }: Background,
-  { next }: System,
-  { inferred }: TransitionSystem,
-  state: State,
-): readonly Fact[] {
-  const { encoding, theory } = evaluator;
-  return [...inferred].map(([index, shapes]) => {
-    const [term, conditions] = encoding.collect(() => fitsShapes(encoding, state[index] as Value, shapes));
-    const formula: Formula = { op: 'variable', index, span: next.span };
-    return {
-      name: `the inferred type of ${theory.variables[index]}`,
-      formula,
-      span: next.span,
-      term,
-      conditions,
-    };
-  });
-}
-
+/** Each variable that has no type in the invariant must have its inferred type (shape) in `state`. */
 function shapeObligations(
   { background, system, encoded, knownConditions }: Context,
   scenario: Scenario,
   state: State,
 ): readonly Obligation[] {
+  const { encoding, theory } = background.evaluator;
+  const { span } = system.next;
   const isStep = scenario.kind === 'step';
-  const subject: Formula = isStep ? system.next : { op: 'and', items: system.init, span: system.next.span };
-  return shapeFacts(background, system, encoded, state).flatMap((fact) => [
-    ...definednessObligations(
-      scenario,
-      { ...fact, formula: subject },
-      [],
-      isStep ? knownConditions : undefined,
-    ),
-    ...validityObligations(scenario, fact, { kind: 'shape' }),
-  ]);
+  const formula: Formula = isStep ? system.next : { op: 'and', items: system.init, span };
+  return [...encoded.inferred].flatMap(([index, shapes]) => {
+    // An unchanged variable has its type by the induction hypothesis.
+    if (isStep && state[index] === encoded.now[index]) return [];
+    const [term, conditions] = encoding.collect(() => fitsShapes(encoding, state[index] as Value, shapes));
+    const fact = { name: `the inferred type of ${theory.variables[index]}`, formula, span, term, conditions };
+    return [
+      ...definednessObligations(scenario, fact, [], isStep ? knownConditions : undefined),
+      ...validityObligations(scenario, fact, { kind: 'shape' }),
+    ];
+  });
 }
 
 function initialObligations(context: Context, path: Path): readonly Obligation[] {
@@ -194,19 +177,12 @@ function initialObligations(context: Context, path: Path): readonly Obligation[]
  * Each conjunct of the invariant must be well defined in every state that satisfies the preceding conjuncts.
  * Checking only the next state is not enough, because every operation on an untyped value counts as defined in it.
  */
-function hypothesisObligations({
-  background,
-  system,
-  encoded,
-  before,
-  state,
-}: Context): readonly Obligation[] {
+function hypothesisObligations({ background, encoded, before, state }: Context): readonly Obligation[] {
   const { theory } = background.evaluator;
   const types = before.filter((fact) => isTypeFact(theory, fact));
-  const shapes = shapeFacts(background, system, encoded, encoded.now);
   const scenarioAssuming = (facts: readonly Fact[]): Scenario => ({
     ...state,
-    hypotheses: [...shapes, ...facts].map(({ term }) => term),
+    hypotheses: [...encoded.shapeHypotheses, ...facts.map(({ term }) => term)],
     premises: [...background.formulas, ...facts.map(({ formula }) => formula)],
   });
   const [untyped, typed] = [scenarioAssuming([]), scenarioAssuming(types)];

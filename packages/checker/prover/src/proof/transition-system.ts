@@ -2,9 +2,9 @@ import { structuralTerm } from '../encode/abstraction.js';
 import { type Condition, UnsupportedError } from '../encode/encoding.js';
 import { type State, scopeOf } from '../encode/evaluate.js';
 import { generalize, shapeKey, shapesOf } from '../encode/shape.js';
-import { symbolic } from '../encode/symbolic.js';
+import { representationInvariant, symbolic } from '../encode/symbolic.js';
 import { opaqueSort, type SetValue, type Shape, type Value } from '../encode/value.js';
-import { hasSubterm, is } from '../smt/term.js';
+import { allOf, hasSubterm, implies, is, type Term } from '../smt/term.js';
 import type { System } from './claim.js';
 import type { Conjunct } from './conjuncts.js';
 import { type Background, constantPrefix } from './constants.js';
@@ -22,6 +22,8 @@ export interface TransitionSystem {
   readonly now: State;
   /** The inferred shapes (types) of variables that have no type in the invariant. Every step must be proved to preserve them. */
   readonly inferred: ReadonlyMap<number, readonly Shape[]>;
+  /** What the inferred shapes say about `now`. */
+  readonly shapeHypotheses: readonly Term[];
   readonly init: Branches;
   readonly next: Branches;
 }
@@ -70,10 +72,11 @@ export function encodeSystem(
   for (let round = 1; ; round++) {
     const current = shapes;
     // Each round declares fresh symbols, because the axioms for the old ones assume narrower shapes.
-    const now = theory.variables.map(
-      (name, index) =>
-        typed[index] ??
-        symbolic(encoding, current.get(index) ?? [], encoding.allocateSymbolPrefix(name).name),
+    const prefixes = new Map(
+      untyped.map((index) => [index, encoding.allocateSymbolPrefix(theory.variables[index] as string).name]),
+    );
+    const now = typed.map(
+      (value, index) => value ?? symbolic(encoding, current.get(index) ?? [], prefixes.get(index) as string),
     );
     const next = branchesOf(background, (finder) =>
       finder.extend([startPath('Next', now, false)], system.next).map((path) => finder.complete(path, true)),
@@ -83,8 +86,17 @@ export function encodeSystem(
     const growing = untyped.find(
       (index) => shapeKey(encoding, shapes.get(index) ?? []) !== shapeKey(encoding, current.get(index) ?? []),
     );
-    if (growing === undefined)
-      return { now, inferred: new Map([...current].filter(([, old]) => old !== opaqueShapes)), init, next };
+    if (growing === undefined) {
+      const inferred = new Map([...current].filter(([, old]) => old !== opaqueShapes));
+      const shapeHypotheses = [...inferred].map(([index, list]) => {
+        const [term, conditions] = encoding.collect(() =>
+          representationInvariant(encoding, list, prefixes.get(index) as string),
+        );
+        // No obligation covers these conditions, and the term is meaningless where one fails.
+        return implies(allOf(conditions.map((condition) => condition.term)), term);
+      });
+      return { now, inferred, shapeHypotheses, init, next };
+    }
     if (round === maxInferenceRounds) {
       const name = theory.variables[growing];
       throw new UnsupportedError(
