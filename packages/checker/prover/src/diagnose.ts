@@ -1,16 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Formula, Modules, Span } from '@synod/compiler';
+import type { Modules, Span } from '@synod/compiler';
 import type { Theory } from '@synod/compiler/internal';
 import { EvaluationError, key, type Place, parseConfig, SynodError, type TlaValue } from '@synod/tla';
 import { mixedEquality } from './encode/core.js';
 import { symbolPrefixOf } from './encode/encoding.js';
-import { exploreModel, type VisitedState } from './explore.js';
+import { compileInstance, exploreModel, type VisitedState } from './explore.js';
 import type { Claim } from './proof/claim.js';
-import { actionName, type Conjunct, distinctConjuncts } from './proof/conjuncts.js';
 import type { Refutation } from './proof/counterexample.js';
 import type { Obligation } from './proof/obligation.js';
-import type { Counterexample, CounterexampleState, TheoremResult } from './result.js';
+import type { Counterexample, TheoremResult } from './result.js';
 import { hasSubterm, is, walk } from './smt/term.js';
+import { behaviourTo, evaluatorFor, stateOf, type Violation, violationFinder } from './violation.js';
 
 export type Diagnosis = Pick<TheoremResult, 'outcome' | 'reason' | 'at' | 'counterexample'>;
 
@@ -77,30 +77,36 @@ function overlapHint({ scenario, goal }: Obligation): string {
   return hint;
 }
 
+export function describeFailure(
+  theory: Theory,
+  constants: readonly TlaValue[],
+  kind: Counterexample['kind'],
+  { subject, error, states }: Violation,
+  reason: string,
+): Diagnosis {
+  return {
+    outcome: 'failed',
+    reason,
+    at: error?.place ?? placeOf(subject.span),
+    counterexample: {
+      kind,
+      violated: subject.name,
+      ...(error ? { error: error.message } : {}),
+      constants: Object.fromEntries(
+        theory.constants.map(({ name }, index) => [name, constants[index] as TlaValue]),
+      ),
+      states,
+    },
+  };
+}
+
 /** Describes a counterexample. For a counterexample to induction, model checking tests whether a violation is reachable. */
 export function describeRefutation(source: Source, claim: Claim, refutation: Refutation): Diagnosis {
   const { theory } = source;
   const { obligation, now, next, error } = refutation;
   const { scenario, subject } = obligation;
-  const constants = Object.fromEntries(
-    theory.constants.map(({ name }, index) => [name, refutation.constants[index] as TlaValue]),
-  );
-  const failedDiagnosis = (
-    kind: Counterexample['kind'],
-    violation: Violation,
-    reason: string,
-  ): Diagnosis => ({
-    outcome: 'failed',
-    reason,
-    at: violation.error?.place ?? placeOf(violation.subject.span),
-    counterexample: {
-      kind,
-      violated: violation.subject.name,
-      ...(violation.error ? { error: violation.error.message } : {}),
-      constants,
-      states: violation.states,
-    },
-  });
+  const failedDiagnosis = (kind: Counterexample['kind'], violation: Violation, reason: string): Diagnosis =>
+    describeFailure(theory, refutation.constants, kind, violation, reason);
   // A formula's counterexample has arbitrary values for the variables that it does not read.
   const reads = claim.kind === 'formula' ? theory.analysis.reads(claim.formula) : undefined;
   const states = [
@@ -142,32 +148,13 @@ export function describeRefutation(source: Source, claim: Claim, refutation: Ref
   );
 }
 
-interface Violation {
-  readonly subject: Pick<Conjunct, 'name' | 'span'>;
-  readonly error: EvaluationError | undefined;
-  readonly states: readonly CounterexampleState[];
-}
-
-function stateOf(
-  { variables }: Theory,
-  values: readonly TlaValue[],
-  action?: string,
-  shownIndices?: ReadonlySet<number>,
-): CounterexampleState {
-  const valuesByName = Object.fromEntries(
-    values.flatMap((value, index) =>
-      shownIndices?.has(index) === false ? [] : [[variables[index] as string, value]],
-    ),
-  );
-  return action === undefined ? { values: valuesByName } : { action, values: valuesByName };
-}
-
 /** Model-checks the claim with the constants of a counterexample. */
 function findViolation(
-  { modules, root, theory }: Source,
+  source: Source,
   claim: Extract<Claim, { kind: 'safety' }>,
   refutation: Refutation,
 ): Violation | 'none' | 'unknown' {
+  const { theory } = source;
   const { system, safety } = claim;
   if (system.cfg === undefined) return 'unknown';
   const constants = theory.constants.flatMap(({ name, isDeclared }, index) =>
@@ -176,52 +163,28 @@ function findViolation(
       : [],
   );
   const config = { ...parseConfig(system.cfg), constants: Object.fromEntries(constants) };
-  const invariants = distinctConjuncts(safety.always, 'the invariant');
-  const initial = [...distinctConjuncts(safety.initial, 'Init'), ...invariants];
-  const steps = safety.steps.map((formula) => ({
-    name: actionName(formula),
-    formula,
-    span: formula.span,
-  }));
-  const behaviour = (last: VisitedState | undefined): CounterexampleState[] => {
-    const states: CounterexampleState[] = [];
-    for (let visit = last; visit !== undefined; visit = visit.parent)
-      states.push(stateOf(theory, visit.values, visit.parent && visit.action));
-    return states.toReversed();
-  };
-  const evaluate = (formula: Formula, before: VisitedState, after: VisitedState): TlaValue =>
-    theory.evaluate(
-      formula,
-      [...before.values, ...refutation.constants],
-      [...after.values, ...refutation.constants],
-    );
+  const violatedIn = violationFinder(safety, evaluatorFor(theory, refutation.constants));
   let violation: Violation | undefined;
   /** The state being evaluated. If the evaluation fails, the error trace ends in this state. */
   let current: VisitedState | undefined;
   try {
     const outcome = exploreModel(
-      modules,
-      root,
-      config,
+      compileInstance(source, config),
       (visit) => {
-        const { parent, isNew } = visit;
         current = visit;
-        const subject =
-          (isNew
-            ? (parent ? invariants : initial).find(({ formula }) => evaluate(formula, visit, visit) === false)
-            : undefined) ??
-          (parent && steps.find(({ formula }) => evaluate(formula, parent, visit) === false));
-        violation = subject && { subject, error: undefined, states: behaviour(visit) };
-        current = parent;
+        const subject = violatedIn(visit);
+        violation = subject && { subject, error: undefined, states: behaviourTo(theory, visit) };
+        current = visit.parent;
         return subject !== undefined;
       },
-      (state) => (current = state),
+      { onExpand: (state) => (current = state) },
     );
     return violation ?? (outcome === 'complete' ? 'none' : 'unknown');
   } catch (error) {
     const isSameError =
       error instanceof EvaluationError && isDeepStrictEqual(error.place, refutation.error?.place);
-    if (isSameError) return { subject: refutation.obligation.subject, error, states: behaviour(current) };
+    if (isSameError)
+      return { subject: refutation.obligation.subject, error, states: behaviourTo(theory, current) };
     if (error instanceof SynodError) return 'unknown';
     throw error;
   }

@@ -1,4 +1,5 @@
-import { compileModel, type Modules } from '@synod/compiler';
+import { type CompiledModel, compileModel, type Modules } from '@synod/compiler';
+import { traverseStateSpace } from '@synod/compiler/internal';
 import type { Config, TlaValue } from '@synod/tla';
 
 /** A reachable state, with its incoming transition in a breadth-first search. */
@@ -10,46 +11,57 @@ export interface VisitedState {
   readonly isNew: boolean;
 }
 
-/** The search only cross-checks the solver's counterexamples and samples states, so it must be fast rather than complete. */
-const maxStates = 20_000;
-const maxTransitions = 200_000;
+interface ExploreOptions {
+  readonly maxStates?: number;
+  readonly maxTransitions?: number;
+  readonly onExpand?: (state: VisitedState) => void;
+}
+
+/** Compiles the transition system of a model, without the checks that its cfg file lists. @throws the errors of `compileModel` */
+export function compileInstance(
+  { modules, root }: { readonly modules: Modules; readonly root: string },
+  config: Config,
+): CompiledModel['engine'] {
+  const behaviour = { ...config, invariants: [], properties: [], symmetry: undefined, view: undefined };
+  return compileModel({ modules, root, config: behaviour, labels: true }).engine;
+}
 
 /**
- * Visits the initial states and the transitions of a model, breadth first, until `visit` returns true.
+ * Visits the initial states and the transitions of a model, breadth first, until `visit` returns true. A transition that
+ * a constraint excludes is visited, but not followed. The search only supports proofs, so it is fast rather than complete.
  *
- * @throws the errors of `compileModel`, and EvaluationError
+ * @throws EvaluationError
  */
 export function exploreModel(
-  modules: Modules,
-  root: string,
-  config: Config,
+  engine: CompiledModel['engine'],
   visit: (reached: VisitedState) => boolean,
-  onExpand?: (state: VisitedState) => void,
+  { maxStates = 20_000, maxTransitions = 200_000, onExpand }: ExploreOptions = {},
 ): 'stopped' | 'complete' | 'incomplete' {
-  const { engine } = compileModel({ modules, root, config, labels: true });
-  const seen = new Map<string, { readonly words: Int32Array; readonly state: VisitedState }>();
+  const states: VisitedState[] = [];
   let transitions = 0;
-  const add = (parent: VisitedState | undefined, label: number): void => {
-    if (++transitions > maxTransitions || seen.size > maxStates) throw new StopSearch('incomplete');
-    const words = engine.successor.slice();
-    const known = seen.get(words.join());
-    const action = label < 0 ? undefined : engine.label(label).action;
+  const reach = (from: number, label: number, to?: number): void => {
+    if (++transitions > maxTransitions || states.length > maxStates) throw new StopSearch('incomplete');
+    const known = to === undefined ? undefined : states[to];
     const reached = {
-      values: known?.state.values ?? engine.decode(words, 0),
-      action,
-      parent,
+      values: known?.values ?? engine.decode(engine.successor, 0),
+      action: from < 0 || label < 0 ? undefined : engine.label(label).action,
+      parent: states[from],
       isNew: known === undefined,
     };
+    if (to !== undefined) states[to] ??= reached;
     if (visit(reached)) throw new StopSearch('stopped');
-    if (known === undefined && engine.constraints.every(({ holds }) => holds(words, 0)))
-      seen.set(words.join(), { words, state: reached });
   };
   try {
-    engine.init((label) => add(undefined, label));
-    for (const { words, state: parent } of seen.values()) {
-      onExpand?.(parent);
-      engine.next(words, 0, (label) => add(parent, label));
-    }
+    traverseStateSpace(
+      engine,
+      {},
+      {
+        initial: (state) => reach(-1, -1, state),
+        from: (state) => onExpand?.(states[state] as VisitedState),
+        step: reach,
+        excluded: (from, label) => reach(from, label),
+      },
+    );
     return 'complete';
   } catch (error) {
     if (error instanceof StopSearch) return error.outcome;

@@ -1,6 +1,6 @@
-import { inspect } from 'node:util';
-import { unknownName } from '@synod/options';
+import type { OptionKinds } from '@synod/options/internal';
 import { InputError } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
 import type { TheoremResult } from './result.js';
 
 /** The options of `prove`. Unknown options are rejected. */
@@ -13,7 +13,7 @@ export interface ProveOptions {
   readonly theorems?: readonly string[] | undefined;
   /** Tries to strengthen an invariant that is not inductive. Inference samples the reachable states of the model in the cfg file. */
   readonly infer?: boolean | undefined;
-  /** The cfg file for `infer`. Default: `NAME.cfg` next to `NAME.tla`. */
+  /** A small model, on which theorems are cross-checked and `infer` samples states. Default: `NAME.cfg` next to `NAME.tla`, if it exists. */
   readonly cfg?: string | URL | undefined;
   /** Directories or jar files to search for modules that are not next to the specification. */
   readonly libraries?: readonly (string | URL)[] | undefined;
@@ -21,7 +21,7 @@ export interface ProveOptions {
   readonly rounds?: number | undefined;
   /** Writes the strategies that succeeded to `NAME.proof.json` next to `NAME.tla`. Later runs try them first. */
   readonly record?: boolean | undefined;
-  /** Stops the solver after this time. The remaining theorems are `unknown`. Default: no limit. */
+  /** Stops after this time. The remaining theorems are `unknown`. Default: no limit. */
   readonly timeoutMs?: number | undefined;
   /** Stops the solver when aborted. The remaining theorems are `unknown`. */
   readonly signal?: AbortSignal | undefined;
@@ -38,14 +38,9 @@ export interface ProofProgress {
   readonly total: number;
 }
 
-type Rule = readonly [expected: string, accepts: (value: unknown) => boolean];
-
-const isPath = (value: unknown): boolean => typeof value === 'string' || value instanceof URL;
 const isName = (value: unknown): boolean => typeof value === 'string' && /^\w+(?:!\w+)*$/.test(value);
-const boolean: Rule = ['true or false', (value) => typeof value === 'boolean'];
-const callback: Rule = ['a function', (value) => typeof value === 'function'];
 
-const rules: Readonly<Record<keyof ProveOptions, Rule>> = {
+const optionKinds: OptionKinds<ProveOptions> = {
   invariants: [
     'a non-empty array of definition names',
     (value) => Array.isArray(value) && value.length > 0 && value.every(isName),
@@ -55,29 +50,23 @@ const rules: Readonly<Record<keyof ProveOptions, Rule>> = {
     'a non-empty array of theorem names',
     (value) => Array.isArray(value) && value.length > 0 && value.every((name) => typeof name === 'string'),
   ],
-  infer: boolean,
-  cfg: ['a path or a file URL', isPath],
-  libraries: ['an array of paths or file URLs', (value) => Array.isArray(value) && value.every(isPath)],
+  infer: 'boolean',
+  cfg: 'path',
+  libraries: 'paths',
   rounds: ['an integer from 1 to 5', (value) => [1, 2, 3, 4, 5].includes(value as number)],
-  record: boolean,
+  record: 'boolean',
   timeoutMs: [
     'a positive number below 2^31',
     (value) => typeof value === 'number' && value > 0 && value < 2 ** 31,
   ],
-  signal: ['an AbortSignal', (value) => value instanceof AbortSignal],
-  onProgress: callback,
-  onResult: callback,
+  signal: 'signal',
+  onProgress: 'function',
+  onResult: 'function',
 };
 
 /** @throws InputError `unknown-option` for an unknown option, `options` for an invalid value or combination */
 export function validateOptions(options: ProveOptions): void {
-  const unknown = unknownName(options, rules, 'prove');
-  if (unknown !== undefined) throw new InputError('unknown-option', unknown);
-  for (const [name, [expected, accepts]] of Object.entries(rules)) {
-    const value = options[name as keyof ProveOptions];
-    if (value !== undefined && !accepts(value))
-      throw new InputError('options', `${name} must be ${expected}, not ${inspect(value)}`);
-  }
+  checkOptions(options, optionKinds, 'prove');
   if (options.invariants !== undefined && options.theorems !== undefined)
     throw new InputError('options', 'select either invariants or theorems, not both');
   if (options.specification !== undefined && options.invariants === undefined)

@@ -1,3 +1,4 @@
+import type { Unchecked } from '@synod/checklist/internal';
 import type { Place, TlaValue } from '@synod/tla';
 
 /** The result of `prove`. */
@@ -12,6 +13,8 @@ export interface ProofResult {
   readonly module: string;
   readonly theorems: readonly TheoremResult[];
   readonly warnings: readonly string[];
+  /** What was not checked, and why. `prove` always sets it. */
+  readonly unchecked?: readonly Unchecked[];
 }
 
 /** The result for a theorem, a requested invariant, or an assumption of the abstract module in a refinement. */
@@ -31,6 +34,8 @@ export interface TheoremResult {
   readonly counterexample?: Counterexample;
   /** Whether the theorem also has a liveness part, which was not attempted. */
   readonly hasLiveness: boolean;
+  /** The liveness conjuncts that were not attempted. `prove` always sets it. */
+  readonly skipped?: readonly { readonly formula: string; readonly place: Place }[];
   /** The invariants that were proved earlier, and were available to this proof. */
   readonly using: readonly string[];
   /** What the proof assumes in addition to the ASSUMEs, as TLA+ formulas such as `N \in Int`. */
@@ -40,7 +45,7 @@ export interface TheoremResult {
   readonly seconds: number;
 }
 
-/** A counterexample from the solver, confirmed by evaluating the specification on its concrete values. */
+/** A counterexample from the solver or from the cfg file's model, confirmed by evaluating the specification on its concrete values. */
 export interface Counterexample {
   /**
    * - `reachable`: `states` is a behaviour of the specification, so the theorem is false.

@@ -10,12 +10,15 @@ export interface Task extends Omit<Theorem, 'name'> {
   readonly statement: string;
 }
 
-export function taskOf(theorem: Theorem): Task {
-  const statement = theorem.span.text
+/** TLA+ text without its comments and line breaks. */
+export const oneLine = (text: string): string =>
+  text
     .replaceAll(/\(\*[^]*?\*\)|\\\*.*/g, '')
-    .replace(/^\w+\s+(?:\w+\s*==)?/, '')
     .replaceAll(/\s+/g, ' ')
     .trim();
+
+export function taskOf(theorem: Theorem): Task {
+  const statement = oneLine(theorem.span.text).replace(/^\w+ (?:\w+ ?== ?)?/, '');
   return { ...theorem, name: theorem.name ?? `line ${theorem.span.line}`, statement };
 }
 

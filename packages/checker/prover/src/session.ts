@@ -61,6 +61,12 @@ export class Session {
     );
   }
 
+  /** Stops using the results so far as lemmas, because one of them has been refuted. */
+  forgetProofs(): void {
+    this.#lemmas.length = 0;
+    this.#invariants.length = 0;
+  }
+
   /** Whether each conjunct of these formulas is syntactically a conjunct of a proved invariant. */
   isProved(system: System, formulas: readonly Formula[]): boolean {
     return includesConjuncts(
@@ -77,7 +83,7 @@ export class Session {
     // Skip the assumptions of an instantiated module (names with `!`): they usually repeat this module's own.
     const isLemma = !name.includes('!') && this.source.theory.analysis.reads(formula).next.size === 0;
     if (attempt.kind === 'proved' && isLemma) this.#lemmas.push({ name, formula });
-    return this.#diagnose({ kind: 'formula', formula }, attempt);
+    return this.#diagnose({ kind: 'formula', formula, span: formula.span }, attempt);
   }
 
   /** Proves an invariant from the already proved invariants if possible, and otherwise by induction. */
@@ -124,22 +130,27 @@ export class Session {
   /** Encodes the constants as SMT terms, and calls `build` with that encoding. @throws UnsupportedError */
   encode<Result>(premises: readonly Formula[], build: (background: Background) => Result): Result {
     const { theory } = this.source;
-    return withEncoding(this.uses, (encoding) => {
-      try {
-        return build(encodeConstants(encoding, theory, premises));
-      } catch (error) {
-        if (error instanceof UnassignedError)
-          encoding.unsupported(
-            `a set or function that reads ${theory.variables[error.index]} before it is assigned`,
-          );
-        throw error;
-      }
-    });
+    return this.options.solver.deadline.run(() =>
+      withEncoding(this.uses, (encoding) => {
+        try {
+          return build(encodeConstants(encoding, theory, premises));
+        } catch (error) {
+          if (error instanceof UnassignedError)
+            encoding.unsupported(
+              `a set or function that reads ${theory.variables[error.index]} before it is assigned`,
+            );
+          throw error;
+        }
+      }),
+    );
   }
 
   #diagnose(claim: Claim, attempt: Attempt): Diagnosis {
     if (attempt.kind === 'proved') return proved;
-    if (attempt.kind === 'refuted') return describeRefutation(this.source, claim, attempt.refutation);
+    if (attempt.kind === 'refuted')
+      return this.options.solver.deadline.run(() =>
+        describeRefutation(this.source, claim, attempt.refutation),
+      );
     return attempt.kind === 'open' ? describeUnprovedObligation(attempt.obligation) : attempt.diagnosis;
   }
 

@@ -2,6 +2,7 @@
 // `interpret` cannot evaluate them. Instead, this test checks that Z3 cannot derive a wrong value from their axioms.
 import { key } from '@synod/tla';
 import { expect, test } from 'vitest';
+import { createDeadline } from '../dist/deadline.js';
 import type { Model } from '../dist/smt/finite-model.js';
 import { scriptOf } from '../dist/smt/script.js';
 import { createSolver } from '../dist/smt/solver.js';
@@ -47,7 +48,7 @@ function describeModel({ cells }: Model, terms: readonly Term[]): readonly Term[
 
 test('the axioms never imply a wrong value for a generated formula', async () => {
   const [translate, pick] = [await createTranslator(), createPicker()];
-  const solver = createSolver(new AbortController().signal);
+  const solver = createSolver(createDeadline({}));
   let decided = 0;
   try {
     for (let run = 0; run < runs(40); run++) {

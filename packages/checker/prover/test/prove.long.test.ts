@@ -200,3 +200,9 @@ test('aborting keeps the finished results, and leaves the others unknown', async
   ]);
   expect(result.verdict).toBe('unknown');
 });
+
+test('a behaviour does not refute a theorem that has a premise which the prover cannot use', async () => {
+  const body = String.raw`VARIABLE x
+THEOREM x = 0 /\ [][x' = x + 1]_x /\ ~<>(x = 2) => [](x < 2)`;
+  expect((await proveFiles(moduleFile('M', body))).theorems).toMatchObject([{ outcome: 'unknown' }]);
+});

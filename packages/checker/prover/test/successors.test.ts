@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { withEncoding } from '../dist/encode/encoding.js';
 import { scopeOf } from '../dist/encode/evaluate.js';
 import type { Value } from '../dist/encode/value.js';
-import { classify } from '../dist/proof/claim.js';
+import { splitTheorem } from '../dist/proof/claim.js';
 import { distinctConjuncts } from '../dist/proof/conjuncts.js';
 import { encodeConstants } from '../dist/proof/constants.js';
 import { translate } from '../dist/proof/obligation.js';
@@ -81,8 +81,8 @@ test.for(instances)(
     const config = parseConfig(`CONSTANTS ${constants} SPECIFICATION Spec`);
     const { engine } = compileModel({ modules, root, config });
     const constantValues = theory.constants.map(({ name }) => config.constants[name] as TlaValue);
-    const claim = classify(theory, await theory.parse(`Spec => []${invariant}`));
-    if (claim.kind !== 'safety') throw new Error('expected a safety claim');
+    const [claim] = splitTheorem(theory, await theory.parse(`Spec => []${invariant}`));
+    if (claim?.kind !== 'safety') throw new Error('expected a safety claim');
     const conjuncts = distinctConjuncts(claim.safety.always, invariant);
     const uses = { sets: new Set<string>(), integers: new Set<string>(), finite: new Set<string>() };
     const { background, system, facts } = withEncoding(uses, (encoding) => {

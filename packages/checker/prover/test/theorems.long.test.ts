@@ -122,6 +122,8 @@ Down == Start(0) /\ [][Only(x' = x - 1)]_vars
 OtherFields == Start({}) /\ [][Only(x' = {[b |-> 1]})]_vars
 Longer == Start(<<0>>) /\ [][Only(x' = <<0, 0>>)]_vars
 Grow == Start(SUBSET {1}) /\ [][Only(x' = {{1, 2}}) \/ \E e \in x : y' = Cardinality(e) /\ x' = x]_vars
+Queue == Start([i \in 1..2 |-> 0]) /\ [][Only(Len(x) < 5 /\ x' = Append(x, 0))]_vars
+Mixed == Start(<<0>>) /\ [][Only(x' = [i \in 1..2 |-> 0] \/ (Len(x) = 1 /\ x' = <<x[1] + 1>>))]_vars
 Shift == Start(0) /\ [][x' = y /\ y' = IF y = 0 THEN 0 ELSE 1]_vars`,
   String.raw`
   state     | a variable without a type | x \in Nat => y \in Nat
@@ -145,6 +147,17 @@ Shift == Start(0) /\ [][x' = y /\ y' = IF y = 0 THEN 0 ELSE 1]_vars`,
   reachable | an inferred type that grows | Grow => []((\A e \in x : IsFiniteSet(e)) /\ y <= 1)
   reachable | an action property | Count => [][x' > x + 1]_x
   reachable | the initial condition of a refinement | Count => x = 1 /\ [][x' > x]_x
+  reachable | a function that is used as a sequence | Queue => [](Len(x) <= 3)
+  reachable | a tuple that is one of several types | Mixed => [](x[1] < 2)
+  rejected  | safety beside liveness, under a premise | Count => [](y = 0) /\ (x = 0 => [](x < 2) /\ <>(x = 3))
+  reachable | a conjunction of implications | (Count => [](y = 0)) /\ (Count => [](x < 2))
+  reachable | an implication under LET | LET Limit == 2 IN Count => [](x < Limit)
+  reachable | an implication in an operator | LET IsInvariant(P) == Count => []P IN IsInvariant(x < 2)
+  state     | a state formula beside an implication | (x \in Nat => x > 0) /\ (Count => [](y = 0))
+  rejected  | a quantifier over the state, outside [] | Count => \A v \in {x} : [][x = v]_x
+  proved    | a sequence whose length is not negative |
+    Start(<<>>) /\ [][Only(x' = Append(x, 0))]_vars => [](Len(x) >= 0)
+  proved    | true implications under LET | LET Low == 0 IN (Count => [](x >= Low)) /\ (Down => [](x <= Low))
   proved    | an inductive invariant | Shift => [](x = 0 /\ y = 0)
   proved    | an invariant that follows from a proved one | Shift => [](x <= y)
   proved    | a true action property | Count => x = 0 /\ [][x' > x]_x

@@ -42,9 +42,20 @@ describe('synod prove', { timeout: 120_000 }, () => {
       /^ {2}proved \(safety part\) +[\d.]+ s {2}Safe: .*\n +using TypeOK\n +assuming N \\in Int$/m,
     );
     expect(stdout).toMatch(/^ {2}not attempted +Live: /m);
+    expect(stdout).toMatch(/^ +skipped <>\(x >= N\) at Counter\.tla:8$/m);
+    expect(stdout).toMatch(/^ {2}not checked: .*Live.*Safe.*liveness/ms);
     expect(stdout).toMatch(/^1 theorem proved, 1 not attempted$/m);
     expect(status).toBe(0);
     expect(existsSync(join(dir, 'Counter.proof.json'))).toBe(true);
+  });
+
+  it('lists the skipped liveness conjuncts in JSON', async () => {
+    const { stdout } = await prove(counter, '--theorem', 'Safe', '--json');
+    expect(JSON.parse(stdout)).toMatchObject({
+      exitCode: 0,
+      unchecked: [{ kind: 'theorem', status: 'waived', waiver: 'liveness' }],
+      modules: [{ theorems: [{ skipped: [{ formula: '<>(x >= N)', place: { line: 8 } }] }] }],
+    });
   });
 
   it('exits with 1 if one of several invariants fails, and prints its counterexample as JSON', async () => {
@@ -89,7 +100,7 @@ describe('synod prove', { timeout: 120_000 }, () => {
   it.each([
     ['--invariant Inv', /--invariant requires a file/],
     [`${counter} --spec Spec`, /--spec requires --invariant/],
-    [`${counter} --cfg Counter.cfg`, /--cfg requires --infer/],
+    [`${counter} --cfg Missing.cfg`, /Missing\.cfg: cannot read/],
     [`${counter} --invariant Small --theorem Safe`, /not both/],
     [`${counter} --invariant x<2`, /--invariant expects the name of a definition/],
     [`${counter} --rounds 6`, /from 1 to 5/],

@@ -10,7 +10,7 @@ import { isRigid } from './specification.js';
  *
  * False means only that the form is not known. The test is syntactic: it assumes that an awaited predicate is satisfiable.
  *
- * @param variableCount see {@link isRigid}
+ * @param variableCount the index from which a `variable` node is a constant, as it is in a `Theory`
  */
 export function isPureLiveness(root: Formula, lowering: Lowering, variableCount?: number): boolean {
   const { facts: analysis } = lowering;

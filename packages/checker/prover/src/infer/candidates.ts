@@ -1,5 +1,6 @@
 import type { Theory } from '@synod/compiler/internal';
 import { isTuple, key, SynodError, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
+import type { Deadline } from '../deadline.js';
 
 /** The reachable states of a small instance. */
 export interface Sample {
@@ -27,17 +28,22 @@ const bounds = (used: readonly Binder[]): string =>
  * Finds candidate invariants: the universally quantified clauses of up to three literals that hold in all sampled
  * states. Returns them as TLA+ text, shortest first.
  */
-export async function findCandidates(theory: Theory, sample: Sample): Promise<readonly string[]> {
+export async function findCandidates(
+  theory: Theory,
+  sample: Sample,
+  { run }: Deadline,
+): Promise<readonly string[]> {
   const stride = Math.ceil(sample.states.length / maxSampledStates);
   const states = sample.states.filter((_, index) => index % stride === 0);
-  const binders = await bindersFor(theory, { ...sample, states });
+  const binders = await bindersFor(theory, { ...sample, states }, run);
   const columns = new Map<string, string>();
-  for (const atom of atomsFor(theory, { ...sample, states }, binders)) {
+  for (const atom of run(() => atomsFor(theory, { ...sample, states }, binders))) {
     if (columns.size === maxAtoms) break;
     const column = await evaluateAtom(
       theory,
       { ...sample, states },
       binders.length === 0 ? `<<${atom}>>` : `[${bounds(binders)} |-> ${atom}]`,
+      run,
     );
     if (column !== undefined) columns.set(atom, column);
   }
@@ -54,7 +60,7 @@ export async function findCandidates(theory: Theory, sample: Sample): Promise<re
       .sort()
       .join();
   const seen = new Set<string>();
-  return validClauses(columns)
+  return run(() => validClauses(columns))
     .filter(
       (clause) =>
         !clause.includes(`${first?.name} # ${second?.name}`) &&
@@ -78,16 +84,19 @@ async function evaluateAtom(
   theory: Theory,
   { constants, states }: Sample,
   table: string,
+  run: Deadline['run'],
 ): Promise<string | undefined> {
   try {
     const formula = await theory.parse(table);
-    return states
-      .flatMap(
-        (state) =>
-          entriesOf(theory.evaluate(formula, [...state, ...constants], [...state, ...constants])) ?? [],
-      )
-      .map(([, value]) => (value === true ? '1' : '0'))
-      .join('');
+    return run(() =>
+      states
+        .flatMap(
+          (state) =>
+            entriesOf(theory.evaluate(formula, [...state, ...constants], [...state, ...constants])) ?? [],
+        )
+        .map(([, value]) => (value === true ? '1' : '0'))
+        .join(''),
+    );
   } catch (error) {
     if (error instanceof SynodError) return undefined;
     throw error;
@@ -143,7 +152,11 @@ function entriesOf(value: TlaValue): readonly (readonly [TlaValue, TlaValue])[] 
  * Chooses the quantified variables: two over one constant set that occurs in the states, and one over a second, disjoint
  * set. Sets that are the domain of a state variable are preferred.
  */
-async function bindersFor(theory: Theory, { constants, states }: Sample): Promise<readonly Binder[]> {
+async function bindersFor(
+  theory: Theory,
+  { constants, states }: Sample,
+  run: Deadline['run'],
+): Promise<readonly Binder[]> {
   const sets = new Map<string, TlaValue | undefined>(
     theory.constants.map(({ name }, index) => [name, constants[index]]),
   );
@@ -155,7 +168,10 @@ async function bindersFor(theory: Theory, { constants, states }: Sample): Promis
       const dependsOnlyOnConstants =
         now.size > 0 && next.size === 0 && [...now].every((index) => index >= theory.variables.length);
       if (dependsOnlyOnConstants && !theory.analysis.isTemporal(formula))
-        sets.set(name, theory.evaluate(formula, state, state));
+        sets.set(
+          name,
+          run(() => theory.evaluate(formula, state, state)),
+        );
     } catch (error) {
       if (!(error instanceof SynodError)) throw error;
     }

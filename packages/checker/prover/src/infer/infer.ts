@@ -1,7 +1,7 @@
 import type { Formula } from '@synod/compiler';
 import { type Config, InputError, modelValue, SynodError, type TlaValue } from '@synod/tla';
 import type { Diagnosis, Source } from '../diagnose.js';
-import { exploreModel } from '../explore.js';
+import { compileInstance, exploreModel } from '../explore.js';
 import { describeUnsupported, type SafetyClaim, type Session } from '../session.js';
 import { proveSafety } from '../tactics.js';
 import { findCandidates, type Sample } from './candidates.js';
@@ -20,7 +20,9 @@ export async function proveByInference(
 ): Promise<(Diagnosis & { readonly inferred: readonly string[] }) | string> {
   const { theory } = session.source;
   const { system, safety } = claim;
-  const texts = await findCandidates(theory, sampleStates(session.source, config));
+  const { deadline } = session.options.solver;
+  const sample = deadline.run(() => sampleStates(session.source, config));
+  const texts = await findCandidates(theory, sample, deadline);
   const candidates: Formula[] = [];
   for (const text of texts) candidates.push(await theory.parse(text));
   const provedInvariants = session.invariantsOf(system).flatMap(({ formulas }) => formulas);
@@ -45,10 +47,10 @@ export async function proveByInference(
 }
 
 /** @throws InputError `cfg` if the cfg file's model cannot be explored */
-function sampleStates({ modules, root, theory }: Source, config: Config): Sample {
+function sampleStates(source: Source, config: Config): Sample {
   const states: (readonly TlaValue[])[] = [];
   try {
-    exploreModel(modules, root, { ...config, invariants: [], properties: [] }, ({ values, isNew }) => {
+    exploreModel(compileInstance(source, config), ({ values, isNew }) => {
       if (isNew) states.push(values);
       return false;
     });
@@ -58,7 +60,7 @@ function sampleStates({ modules, root, theory }: Source, config: Config): Sample
       file: config.file,
     });
   }
-  const constants = theory.constants.map(({ name, isDeclared }) => {
+  const constants = source.theory.constants.map(({ name, isDeclared }) => {
     const value = config.constants[name] ?? (isDeclared ? undefined : modelValue(name));
     if (value !== undefined) return value;
     throw new InputError(

@@ -1,7 +1,7 @@
 import type { Formula } from '@synod/compiler';
-import { contains, type Theory } from '@synod/compiler/internal';
+import { builtin, contains, splitImplication, type Theory } from '@synod/compiler/internal';
 import { UnsupportedError } from '../encode/encoding.js';
-import { isBuiltin, isConstantLevel, unfold } from './conjuncts.js';
+import { isConstantLevel, unfold } from './conjuncts.js';
 
 /** The safety part of a specification, `Init /\ [][Next]_vars`. */
 export interface System {
@@ -11,6 +11,8 @@ export interface System {
   readonly premises: readonly Formula[];
   readonly init: readonly Formula[];
   readonly next: Formula;
+  /** A temporal conjunct that is neither used nor pure liveness. It may exclude a behaviour of `init` and `next`. */
+  readonly unusedPremise: Formula | undefined;
   /** Compared by identity. A property proved for one system holds for every system with a superset of its conjuncts. */
   readonly conjuncts: ReadonlySet<Formula>;
 }
@@ -23,68 +25,80 @@ export interface Safety {
   readonly steps: readonly Formula[];
 }
 
-/** What a theorem states. */
-export type Claim =
-  /** A constant, state or action formula. */
-  | { readonly kind: 'formula'; readonly formula: Formula }
+/** A conjunct of a theorem. */
+export type Claim = { readonly span: Formula['span'] } & (
+  | /** A constant, state or action formula. */ { readonly kind: 'formula'; readonly formula: Formula }
   | {
       readonly kind: 'safety';
       readonly system: System;
       readonly safety: Safety;
-      readonly hasLiveness: boolean;
       /** The module instances (`INSTANCE`) whose actions or specifications the conclusion uses. */
       readonly refinedInstances: readonly number[];
     }
-  | { readonly kind: 'liveness' };
+  /** A known pure liveness form, which the prover skips. */
+  | { readonly kind: 'liveness' }
+  | { readonly kind: 'unsupported'; readonly error: UnsupportedError }
+);
 
-/** Whether a formula requires that something happens eventually. `~<>P` does not, and `~[]P` does. */
-function isLiveness(formula: Formula, isPositive = true): boolean {
-  const [first, second] = formula.op === 'builtin' ? formula.arguments : [];
-  if (first && formula.op === 'builtin' && (formula.name === '~' || formula.name === '=>'))
-    return isLiveness(first, !isPositive) || (second !== undefined && isLiveness(second, isPositive));
-  if (formula.op === 'always' || formula.op === 'eventually')
-    return (formula.op === 'eventually') === isPositive || isLiveness(formula.of, isPositive);
-  if ('items' in formula) return formula.items.some((item) => isLiveness(item, isPositive));
-  if ('body' in formula) return isLiveness(formula.body, isPositive);
-  const unfolded = unfold(formula);
-  if (unfolded !== formula) return isLiveness(unfolded, isPositive);
-  return isPositive && contains(formula, ({ op }) => op === 'eventually' || op === 'fair');
-}
+const unsupported = (construct: string, { span }: Formula): UnsupportedError =>
+  new UnsupportedError(`${construct} is not supported by the prover`, span);
 
-function unsupported(construct: string, { span }: Formula): never {
-  throw new UnsupportedError(`${construct} is not supported by the prover`, span);
-}
-
-/** @throws UnsupportedError for a temporal formula that is neither `Spec => Property` nor a liveness property */
-export function classify(theory: Theory, theorem: Formula): Claim {
-  if (!theory.analysis.isTemporal(theorem)) return { kind: 'formula', formula: theorem };
-  const premises: Formula[] = [];
-  let [original, isQuantified] = [theorem, false];
-  for (;;) {
-    const formula = unfold(original);
-    if (isBuiltin(formula, '=>')) {
-      premises.push(formula.arguments[0]);
-      original = formula.arguments[1];
-    } else if (formula.op === 'forall' && !premises.some((premise) => theory.analysis.isTemporal(premise))) {
-      [original, isQuantified] = [formula.body, true];
-    } else break;
-  }
-  const { initial, always, steps, temporal } = theory.split(original);
-  const nested = temporal.find((part) => !isLiveness(part));
-  if (nested !== undefined) unsupported('a temporal formula that is not of the form []P or [][A]_v', nested);
-  if (initial.length + always.length + steps.length === 0) return { kind: 'liveness' };
-  if (isQuantified) unsupported('a quantifier around a specification', theorem);
-  const actions = steps.map(
-    ({ action, unchanged, span }): Formula => ({ op: 'or', items: [action, unchanged], span }),
-  );
-  const safety = { initial, always, steps: actions };
-  return {
-    kind: 'safety',
-    system: systemOf(theory, premises, theorem),
-    safety,
-    hasLiveness: temporal.length > 0,
-    refinedInstances: refinedInstances(theory, original),
+/** Splits a theorem into claims whose conjunction is equivalent to it. */
+export function splitTheorem(theory: Theory, theorem: Formula): readonly Claim[] {
+  if (!theory.analysis.isTemporal(theorem))
+    return [{ kind: 'formula', formula: theorem, span: theorem.span }];
+  const visit = (premises: readonly Formula[], conclusion: Formula): readonly Claim[] => {
+    const { initial, always, steps, temporal } = theory.split(conclusion);
+    const actions = steps.map(
+      ({ action, unchanged, span }): Formula => ({ op: 'or', items: [action, unchanged], span }),
+    );
+    const others = temporal.flatMap((part): readonly Claim[] => {
+      const sides = splitImplication(part);
+      if (sides !== undefined) return visit([...premises, sides[0]], sides[1]);
+      if (theory.isPureLiveness(part)) return [{ kind: 'liveness', span: bodyOf(part).span }];
+      return [{ kind: 'unsupported', error: explainUnsplit(theory, premises, part), span: part.span }];
+    });
+    if (initial.length + always.length + steps.length === 0) return others;
+    return [...safetyClaims(theory, premises, conclusion, { initial, always, steps: actions }), ...others];
   };
+  return visit([], theorem);
+}
+
+/** A conjunct as it is written, without the quantifiers and LETs that it shares with other conjuncts. */
+const bodyOf = (formula: Formula): Formula =>
+  formula.op === 'let' || formula.op === 'forall' ? bodyOf(formula.body) : formula;
+
+function explainUnsplit(theory: Theory, premises: readonly Formula[], part: Formula): UnsupportedError {
+  for (let inner = part; inner.op === 'let' || inner.op === 'forall'; inner = inner.body) {
+    const bound =
+      'bounds' in inner ? inner.bounds.find(({ set }) => !isConstantLevel(theory, set)) : undefined;
+    if (bound === undefined) continue;
+    const construct = `a temporal formula that quantifies over the non-constant set \`${bound.set.span.text}\``;
+    return unsupported(construct, bound.set);
+  }
+  return part.op === 'forall' && !premises.some((premise) => theory.analysis.isTemporal(premise))
+    ? unsupported('a quantifier around a specification', part)
+    : unsupported('a temporal formula that is neither []P, [][A]_v nor a known form of liveness', part);
+}
+
+function safetyClaims(
+  theory: Theory,
+  premises: readonly Formula[],
+  conclusion: Formula,
+  safety: Safety,
+): readonly Claim[] {
+  const { span } = conclusion;
+  const isTemporal = premises.some((premise) => theory.analysis.isTemporal(premise));
+  if (safety.always.length + safety.steps.length === 0 && !isTemporal)
+    return safety.initial.map((part) => ({
+      kind: 'formula',
+      formula: premises.reduceRight<Formula>((rest, premise) => builtin('=>', [premise, rest], span), part),
+      span: part.span,
+    }));
+  const system = systemOf(theory, premises, conclusion);
+  return system instanceof UnsupportedError
+    ? [{ kind: 'unsupported', error: system, span }]
+    : [{ kind: 'safety', system, safety, refinedInstances: refinedInstances(theory, conclusion), span }];
 }
 
 function refinedInstances({ analysis }: Theory, conclusion: Formula): readonly number[] {
@@ -97,28 +111,36 @@ function refinedInstances({ analysis }: Theory, conclusion: Formula): readonly n
   return [...instances];
 }
 
-function systemOf(theory: Theory, premises: readonly Formula[], theorem: Formula): System {
+function systemOf(
+  theory: Theory,
+  premises: readonly Formula[],
+  conclusion: Formula,
+): System | UnsupportedError {
   const { variables } = theory;
-  const { initial, always, steps } = theory.split({ op: 'and', items: premises, span: theorem.span });
+  const { initial, always, steps, temporal } = theory.split({
+    op: 'and',
+    items: premises,
+    span: conclusion.span,
+  });
   const [step, second] = steps;
   if (step === undefined || second !== undefined || always.length > 0 || step.unchanged.op !== 'unchanged')
-    unsupported('a premise that is not of the form Init /\\ [][Next]_vars', premises.at(-1) ?? theorem);
+    return unsupported(
+      'a premise that is not of the form Init /\\ [][Next]_vars',
+      premises.at(-1) ?? conclusion,
+    );
   const subscript = theory.components(step.unchanged.of);
   const missing = variables.find(
     (_, index) => !subscript.some((part) => part.op === 'variable' && part.index === index),
   );
   if (missing !== undefined) {
     const message = `the subscript of [Next]_vars omits the variable ${missing}, so a stuttering step may change it`;
-    throw new UnsupportedError(message, step.unchanged.span);
+    return new UnsupportedError(message, step.unchanged.span);
   }
   const isConstant = (formula: Formula): boolean => isConstantLevel(theory, formula);
   const leaves = (formula: Formula): readonly Formula[] => {
     const body = unfold(formula);
-    return body.op === 'and'
-      ? body.items.flatMap(leaves)
-      : isLiveness(body) && !hasSafety(theory, body)
-        ? []
-        : [body];
+    if (body.op === 'and') return body.items.flatMap(leaves);
+    return hasSafety(theory, body) ? [body] : [];
   };
   const init = initial.filter((formula) => !isConstant(formula));
   const specification = soleDefinitionName(premises.filter((premise) => !isConstant(premise)));
@@ -130,6 +152,7 @@ function systemOf(theory: Theory, premises: readonly Formula[], theorem: Formula
     premises: initial.filter(isConstant),
     init,
     next: step.action,
+    unusedPremise: temporal.find((part) => !theory.isPureLiveness(part)),
     conjuncts: new Set(premises.flatMap(leaves)),
   };
 }
@@ -137,7 +160,9 @@ function systemOf(theory: Theory, premises: readonly Formula[], theorem: Formula
 /** If the list is a single reference to a definition that a cfg file can name, returns the definition's name. */
 function soleDefinitionName([first, second]: readonly Formula[]): string | undefined {
   const name =
-    first?.op === 'call' && first.arguments.length === 0 && second === undefined ? first.definition.name : '';
+    first?.op === 'call' && first.arguments.length === 0 && !first.definition.inner && second === undefined
+      ? first.definition.name
+      : '';
   return /^\w+$/.test(name) ? name : undefined;
 }
 

@@ -53,19 +53,22 @@ export async function findRefutation(
     if (smallModel === undefined) continue;
     const { model } = smallModel;
     try {
-      shrinkModel(model, smallModel.terms);
-      const values = valuesIn(background, obligation, model);
-      const failed =
-        obligation.conditions?.filter(
-          ({ term, span }) => !isOperatorDomain(theory, span) && interpret(term, model) === false,
-        ) ?? [];
-      const integers = model.domains('Int') as readonly number[];
-      const exact = confirm(theory, obligation, values, failed, undefined);
-      // The evaluator cannot enumerate Nat. In that case it checks a finite range of integers, and the solver checks that
-      // the integers outside the range do not affect the result.
-      const bounded =
-        exact === 'cannot evaluate' &&
-        confirm(theory, obligation, values, failed, [integers[0] ?? 0, Math.min(integers.at(-1) ?? 0, 20)]);
+      const [exact, bounded] = solver.deadline.run(() => {
+        shrinkModel(model, smallModel.terms);
+        const values = valuesIn(background, obligation, model);
+        const failed =
+          obligation.conditions?.filter(
+            ({ term, span }) => !isOperatorDomain(theory, span) && interpret(term, model) === false,
+          ) ?? [];
+        const integers = model.domains('Int') as readonly number[];
+        const overAll = confirm(theory, obligation, values, failed, undefined);
+        // The evaluator cannot enumerate Nat. In that case it checks a finite range of integers, and the solver checks that
+        // the integers outside the range do not affect the result.
+        const overRange =
+          overAll === 'cannot evaluate' &&
+          confirm(theory, obligation, values, failed, [integers[0] ?? 0, Math.min(integers.at(-1) ?? 0, 20)]);
+        return [overAll, overRange] as const;
+      });
       if (typeof exact === 'object') return exact;
       if (typeof bounded === 'object' && (await holdsForAllIntegers(model, terms, solver))) return bounded;
     } catch (error) {

@@ -145,12 +145,17 @@ class GoalProver {
     return open;
   }
 
+  #queryText(obligation: Obligation, goal: Term, strategy: Strategy): string {
+    const { encoding } = this.#problem.background.evaluator;
+    return this.#options.solver.deadline.run(() => queryText(encoding, obligation, goal, strategy));
+  }
+
   async #isProved(
     obligation: Obligation,
     goal: Term,
     strategy: Strategy = { name: 'easy', keeps: 'none' },
   ): Promise<boolean> {
-    const text = queryText(this.#problem.background.evaluator.encoding, obligation, goal, strategy);
+    const text = this.#queryText(obligation, goal, strategy);
     return (
       (await this.#options.solver.check({ text, rlimitMillions: resourceLimitOf(0) })).status === 'unsat'
     );
@@ -170,7 +175,7 @@ class GoalProver {
 
   async attempt(goal: Goal, strategy: Strategy, round: number): Promise<boolean> {
     if (strategy.lemma !== undefined && !(await this.#isUsable(strategy.lemma))) return false;
-    const text = queryText(this.#problem.background.evaluator.encoding, goal.obligation, goal.term, strategy);
+    const text = this.#queryText(goal.obligation, goal.term, strategy);
     if (goal.satisfiableQueries.has(text)) return false;
     const { status } = await this.#options.solver.check({
       text,

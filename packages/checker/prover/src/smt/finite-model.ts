@@ -136,7 +136,7 @@ export async function findModel(
 ): Promise<Model | undefined> {
   try {
     const cells = cellsOf(terms, domains);
-    const grounded = terms.map((term) => ground(term, domains));
+    const grounded = solver.deadline.run(() => terms.map((term) => ground(term, domains)));
     if (grounded.includes(false)) return undefined;
     const integers = domains('Int');
     const bounds = cells
@@ -195,8 +195,10 @@ export async function holdsForAllIntegers(
   try {
     const values = [...cells.values()].map(({ term, value }) => equals(term, value));
     const script = new Script();
-    for (const term of [...values, ...falseOutsideDomain, ...terms])
-      script.assert(ground(term, finiteDomain));
+    solver.deadline.run(() => {
+      for (const term of [...values, ...falseOutsideDomain, ...terms])
+        script.assert(ground(term, finiteDomain));
+    });
     const text = finiteText(script, [...terms, ...values], domains);
     return (await solver.check({ text, rlimitMillions: 8 })).status === 'sat';
   } catch (error) {

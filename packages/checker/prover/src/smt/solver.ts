@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { InputError, SynodError } from '@synod/tla';
+import type { Deadline } from '../deadline.js';
 import type { SolverRequest } from './solver-process.js';
 
 export interface Query {
@@ -21,6 +22,8 @@ export interface SolverResult {
 }
 
 export interface Solver {
+  /** Also limits the work of building a query, and of evaluating its answer. */
+  readonly deadline: Deadline;
   /** @throws the abort reason if the signal has been aborted, and SynodError `solver` if Z3 rejects the query */
   check(query: Query): Promise<SolverResult>;
   /** Ends the solver process, and waits for it. */
@@ -52,7 +55,8 @@ function findZ3(): string {
 }
 
 /** Runs queries one at a time in a child process, which starts on demand and is replaced if it dies. */
-export function createSolver(signal: AbortSignal): Solver {
+export function createSolver(deadline: Deadline): Solver {
+  const { signal } = deadline;
   const z3 = findZ3();
   let child: ChildProcess | undefined;
   let exited: Promise<unknown> = Promise.resolve();
@@ -86,6 +90,7 @@ export function createSolver(signal: AbortSignal): Solver {
     });
 
   return {
+    deadline,
     async check(query) {
       signal.throwIfAborted();
       const running = child ?? (await start());

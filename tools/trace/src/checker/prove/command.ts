@@ -1,11 +1,11 @@
 import { InvalidArgumentError, type Option } from 'commander';
-import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCheckingCommand } from '../../terminal/define-command.js';
 import type { ProveFlags } from './flags.js';
 
 const repeatable = (option: Option): Option =>
   option.argParser<readonly string[] | undefined>((name, previous = []) => [...previous, name]);
 
-export const addProve: CommandDefinition = defineCommand(
+export const addProve: CommandDefinition = defineCheckingCommand(
   `
 Prove the safety theorems of a TLA+ specification for all values of its constants, with the Z3 solver. Liveness theorems are not attempted. Exit codes: 0 proved, 1 a proof fails (a counterexample is printed), 2 unknown or error.
 [file]               a TLA+ module (NAME.tla) (default: the bundled Consensus, Voting and Paxos modules and their variants)
@@ -13,7 +13,7 @@ Prove the safety theorems of a TLA+ specification for all values of its constant
 --spec <name>        with --invariant: the definition of the specification (default: Spec)
 --theorem <name>     prove only this theorem; can be repeated
 --infer              search for conjuncts that make an invariant inductive, and print them
---cfg <file>         with --infer: cfg file of a small model (default: NAME.cfg next to NAME.tla)
+--cfg <file>         cfg file of a small model, for cross-checking the theorems and for --infer (default: NAME.cfg next to NAME.tla)
 --library <path>     additional directory or jar to search for modules; can be repeated
 --rounds <n>         rounds of solver strategies, from 1 to 5; each has four times the resource limit of the previous one (default: 2)
 --record             write the successful strategies to NAME.proof.json, so that later runs try them first

@@ -29,8 +29,6 @@ export function toOptions(file: string | undefined, flags: ProveFlags): ProveOpt
   if (invariant !== undefined && theorem !== undefined)
     reject('use either --invariant or --theorem, not both');
   if (spec !== undefined && invariant === undefined) reject('--spec requires --invariant');
-  if (cfg !== undefined && infer !== true)
-    reject('--cfg requires --infer; a proof covers all values of the constants, so it needs no cfg file');
   for (const name of invariant ?? []) requireName('--invariant', name);
   if (spec !== undefined) requireName('--spec', spec);
   return {

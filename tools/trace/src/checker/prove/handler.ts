@@ -1,7 +1,9 @@
 import { basename, join } from 'node:path';
+import { Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import type { Project } from '@synod/models/internal';
-import { type ProveOptions, prove } from '@synod/prover';
-import { colours, terminalProgress } from '../../terminal/display.js';
+import type { ProveOptions } from '@synod/prover';
+import { proveModule, theoremCheck } from '@synod/prover/internal';
+import { colours, terminalProgress, wrapToTerminal } from '../../terminal/display.js';
 import { onceSigint, prestartSigintWatcher } from '../explore/sigint.js';
 import { bundledModules, type UnprovedTheorem } from './bundled.js';
 import { type ProveFlags, toOptions } from './flags.js';
@@ -19,12 +21,12 @@ interface Target {
 /** The longest delay that a timer accepts. */
 const maxTimeoutMs = 2 ** 31 - 1;
 
-/** Runs `synod prove [FILE.tla]` and returns its exit code. Ctrl-C stops the solver, and a second Ctrl-C terminates the process. */
+/** Runs `synod prove [FILE.tla]`. Ctrl-C stops the solver, and a second Ctrl-C terminates the process. */
 export async function proveCommand(
   openProject: () => Promise<Project>,
   file: string | undefined,
   flags: ProveFlags,
-): Promise<number> {
+): Promise<Conclusion> {
   prestartSigintWatcher();
   const options = toOptions(file, flags);
   const targets =
@@ -37,7 +39,7 @@ export async function proveCommand(
   try {
     for (const target of targets) {
       const timeoutMs = deadline && Math.min(Math.max(1, deadline - performance.now()), maxTimeoutMs);
-      modules.push(await proveModule(target, { ...options, signal, timeoutMs }, flags));
+      modules.push(await proveTarget(target, { ...options, signal, timeoutMs }, flags));
     }
   } finally {
     removeHandler();
@@ -45,7 +47,7 @@ export async function proveCommand(
   const report = toReport(modules, signal.aborted);
   console.log(flags.json === true ? reportJson(report) : countsText(modules));
   if (report.verdict === 'unknown') console.error(`synod: ${report.message}`);
-  return report.exitCode;
+  return report.conclusion;
 }
 
 function bundledTargets({ specs }: Project): readonly Target[] {
@@ -56,7 +58,7 @@ function bundledTargets({ specs }: Project): readonly Target[] {
 }
 
 /** Proves one module, and prints each theorem's result as soon as it is known. */
-async function proveModule(
+async function proveTarget(
   { file, theorems, open = [] }: Target,
   options: ProveOptions,
   flags: ProveFlags,
@@ -74,12 +76,24 @@ async function proveModule(
   };
   const onProgress: ProveOptions['onProgress'] = ({ theorem, done, total }) =>
     progress(`${module}, ${theorem}${total === 0 ? ' …' : `: ${done} of ${total} goals proved`}`);
-  const result = await prove(file, { ...options, theorems, onProgress, onResult }).finally(() =>
+  const proof = await proveModule(file, { ...options, theorems, onProgress, onResult }).finally(() =>
     progress.done(),
   );
-  for (const theorem of open) onResult(unprovedTheoremRow(theorem));
+  const { result } = proof;
+  const checklist = new Checklist(open.map(({ name }) => theoremCheck(module, name)));
+  checklist.include(proof.conclusion, module);
+  for (const theorem of open) {
+    checklist.waive(theoremCheck(module, theorem.name), 'open-theorem');
+    onResult(unprovedTheoremRow(theorem));
+  }
+  const conclusion = checklist.conclude();
+  // The rows already explain the theorems that are undecided.
+  const unchecked = conclusion.unchecked.filter(
+    ({ kind, status }) => kind !== 'theorem' || status === 'waived',
+  );
+  for (const line of uncheckedLines(unchecked)) print(wrapToTerminal(`  ${line}`));
   for (const warning of result.warnings) print(`  ${paint.yellow('warning:')} ${warning}`);
   for (const text of findingsText(rows, paint)) print(`\n${text}`);
   if (rows.length > 0) print('');
-  return { ...result, file, theorems: rows };
+  return { ...result, file, theorems: rows, conclusion };
 }

@@ -1,11 +1,11 @@
 import type { Counterexample, ProofResult } from '@synod/prover';
+import { conclusionJson } from '../../terminal/conclusion.js';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { resultJson } from '../../terminal/json-result.js';
 import type { Report } from './report.js';
 
 /** The output of `--json`. TLA+ values appear as canonical text. */
-export function reportJson({ exitCode, verdict, message, modules }: Report): string {
-  return resultJson(exitCode, {
+export function reportJson({ conclusion, verdict, message, modules }: Report): string {
+  return conclusionJson(conclusion, {
     verdict: verdictJson(verdict),
     message,
     modules: modules.map((report) => ({

@@ -1,4 +1,6 @@
+import { Checklist, type Conclusion } from '@synod/checklist/internal';
 import type { ProofResult, TheoremResult } from '@synod/prover';
+import { verdictOf } from '@synod/prover/internal';
 import { counted } from '@synod/tla';
 import type { UnprovedTheorem } from './bundled.js';
 
@@ -8,25 +10,36 @@ export type TheoremRow = Omit<TheoremResult, 'place'> & Partial<Pick<TheoremResu
 export interface ModuleReport extends Omit<ProofResult, 'theorems'> {
   readonly file: string;
   readonly theorems: readonly TheoremRow[];
+  readonly conclusion: Conclusion;
 }
 
 export interface Report extends Pick<ProofResult, 'verdict' | 'message'> {
-  readonly exitCode: number;
+  readonly conclusion: Conclusion;
   readonly modules: readonly ModuleReport[];
 }
 
 export function unprovedTheoremRow(theorem: UnprovedTheorem): TheoremRow {
-  return { ...theorem, outcome: 'not attempted', hasLiveness: false, using: [], assuming: [], seconds: 0 };
+  return {
+    ...theorem,
+    outcome: 'not attempted',
+    hasLiveness: false,
+    skipped: [],
+    using: [],
+    assuming: [],
+    seconds: 0,
+  };
 }
 
 export function toReport(modules: readonly ModuleReport[], isInterrupted: boolean): Report {
-  const worst =
-    modules.find(({ verdict }) => verdict === 'failed') ??
-    modules.find(({ verdict }) => verdict !== 'proved');
-  const verdict = worst?.verdict ?? 'proved';
-  const exitCode = { proved: 0, failed: 1, unknown: isInterrupted ? 130 : 2 }[verdict];
-  const message = (worst === undefined ? modules : [worst]).map((module) => module.message).join(' ');
-  return { verdict, message, exitCode, modules };
+  const checklist = new Checklist();
+  for (const { conclusion, module } of modules) checklist.include(conclusion, module);
+  const conclusion = checklist.conclude({ isInterrupted });
+  const verdict = verdictOf(conclusion);
+  const causes = modules.filter((module) => module.verdict === verdict);
+  const message = (verdict === 'proved' ? causes : causes.slice(0, 1))
+    .map((module) => module.message)
+    .join(' ');
+  return { verdict, message, conclusion, modules };
 }
 
 /** Counts the outcomes: `12 theorems proved, 1 failed, 2 not attempted`. */

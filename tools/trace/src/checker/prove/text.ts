@@ -10,7 +10,7 @@ const timeWidth = 7;
 
 /** Formats a theorem's result, followed by the dependencies of its proof or the reason why it was not proved. */
 export function theoremRowText(row: TheoremRow, paint: Colours): string {
-  const { outcome, name, statement, using, assuming } = row;
+  const { outcome, name, statement, using, assuming, skipped = [] } = row;
   const label = outcome === 'proved' && row.hasLiveness ? partlyProved : outcome;
   const colour = {
     proved: paint.green,
@@ -27,6 +27,7 @@ export function theoremRowText(row: TheoremRow, paint: Colours): string {
   const details = [
     ...(using.length === 0 ? [] : [`using ${using.join(', ')}`]),
     ...(assuming.length === 0 ? [] : [`assuming ${assuming.join(', ')}`]),
+    ...skipped.map(({ formula, place }) => `skipped ${formula} at ${placeText(place)}`),
     ...(outcome === 'failed'
       ? []
       : [...sentences(row.reason), ...(row.at ? [`at ${placeText(row.at)}`] : [])]),

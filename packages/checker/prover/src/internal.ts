@@ -1,0 +1,8 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ *
+ * @packageDocumentation
+ */
+
+export { provePolicy, theoremCheck } from './checklist.js';
+export { type ModuleProof, proveModule, verdictOf } from './module.js';

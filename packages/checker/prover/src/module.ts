@@ -1,0 +1,146 @@
+import { existsSync } from 'node:fs';
+import { type Checklist, type Conclusion, describeCheck } from '@synod/checklist/internal';
+import { checklistFor, lowerTheory } from '@synod/compiler/internal';
+import { loadConfig, loadSpecification } from '@synod/compiler/node/internal';
+import { type Config, counted, InputError } from '@synod/tla';
+import { provePolicy, theoremCheck } from './checklist.js';
+import { CrossChecker, type CrossCheckResult, type ProvableClaim } from './cross-check.js';
+import { createDeadline } from './deadline.js';
+import type { Source } from './diagnose.js';
+import { loadHints, saveHints } from './files.js';
+import { type ProveOptions, validateOptions } from './options.js';
+import { splitTheorem } from './proof/claim.js';
+import type { Hints } from './proof/discharge.js';
+import type { ProofResult, TheoremResult } from './result.js';
+import { selectTasks, type Task, taskOf } from './select.js';
+import { Session } from './session.js';
+import { createSolver } from './smt/solver.js';
+import { claimsOf, proveTheorem, type TheoremContext } from './theorem.js';
+
+export interface ModuleProof {
+  readonly result: ProofResult;
+  readonly conclusion: Conclusion;
+}
+
+export function verdictOf({ verdict }: Conclusion): ProofResult['verdict'] {
+  return ({ passed: 'proved', violated: 'failed', inconclusive: 'unknown' } as const)[verdict];
+}
+
+/** Implements `prove`, and also returns the conclusion from which its verdict follows. */
+export async function proveModule(spec: string | URL, options: ProveOptions): Promise<ModuleProof> {
+  validateOptions(options);
+  const deadline = createDeadline(options);
+  const limits = { signal: options.signal, deadline: deadline.at };
+  const { file, root, modules } = await loadSpecification(spec, { libraries: options.libraries, ...limits });
+  const source = { modules, root, theory: lowerTheory(modules, root) };
+  const tasks = await selectTasks(source, options);
+  const model = await findConfig(file, options);
+  const config = model instanceof InputError ? undefined : model;
+  // The ASSUMEs are premises of every theorem, so they are not checks.
+  const checklist = checklistFor({ modules, config, assumptions: [] }, provePolicy);
+  for (const { name } of tasks) checklist.add(theoremCheck(root, name));
+  const crossCheck = model && (await createCrossCheck(source, model, options));
+  const [hints, recorded]: [Hints, Hints] = [await loadHints(file), new Map()];
+  const solver = createSolver(deadline);
+  let theorem = '';
+  const onProgress = (done: number, total: number): void => options.onProgress?.({ theorem, done, total });
+  const session = new Session(source, { solver, rounds: options.rounds ?? 2, hints, recorded, onProgress });
+  const inferenceConfig = options.infer === true ? config : undefined;
+  const theorems: TheoremResult[] = [];
+  const checkedInstances = new Set<number>();
+  const run = async (task: Task, checkClaim?: TheoremContext['crossCheck']): Promise<void> => {
+    const claims = claimsOf(source.theory, task);
+    // The abstract module's theorems carry over through a refinement only if that module's assumptions hold.
+    for (const claim of 'outcome' in claims ? [] : claims) {
+      for (const instance of claim.kind === 'safety' ? claim.refinedInstances : []) {
+        if (checkedInstances.has(instance)) continue;
+        checkedInstances.add(instance);
+        for (const assumption of source.theory.assumptionsOf(instance)) await run(taskOf(assumption));
+      }
+    }
+    theorem = task.name;
+    onProgress(0, 0);
+    const result = await proveTheorem(
+      { session, checklist, inferenceConfig, crossCheck: checkClaim },
+      task,
+      claims,
+    );
+    theorems.push(result);
+    options.onResult?.(result);
+  };
+  try {
+    for (const [index, task] of tasks.entries())
+      await run(task, crossCheck && ((claim) => crossCheck(index, claim)));
+  } finally {
+    await solver.close();
+  }
+  const isPartial =
+    tasks.length !== source.theory.theorems.length ||
+    options.invariants !== undefined ||
+    deadline.signal.aborted;
+  if (options.record === true) await saveHints(file, isPartial ? new Map([...hints, ...recorded]) : recorded);
+  return conclude(checklist, { module: root, theorems, warnings: [...session.warnings] });
+}
+
+/** The module's cfg file, if it has one. A proof does not need it, so its error is thrown only if an option asks for the file. */
+async function findConfig(
+  file: string,
+  { cfg, infer }: ProveOptions,
+): Promise<Config | InputError | undefined> {
+  const isRequired = infer === true || cfg !== undefined;
+  if (!isRequired && !existsSync(file.replace(/\.tla$/, '.cfg'))) return undefined;
+  const description = `the cfg file${infer === true ? ', which invariant inference needs to build a small model' : ''}`;
+  try {
+    return (await loadConfig(file, cfg, description)).config;
+  } catch (error) {
+    if (isRequired || !(error instanceof InputError)) throw error;
+    return error;
+  }
+}
+
+/** Returns a function that cross-checks a claim, given the index of its task and its own index in that task. */
+async function createCrossCheck(
+  { modules, root }: Source,
+  config: Config | InputError,
+  options: ProveOptions,
+): Promise<(task: number, claim: number) => CrossCheckResult> {
+  if (config instanceof InputError)
+    return () => ({ kind: 'skipped', reason: `the cfg file is invalid: ${config.message}` });
+  const copy = { modules, root, theory: lowerTheory(modules, root) };
+  const tasks = await selectTasks(copy, options);
+  const checker = new CrossChecker(copy, config);
+  return (task, claim) =>
+    checker.check(() => splitTheorem(copy.theory, (tasks[task] as Task).lower())[claim] as ProvableClaim);
+}
+
+function conclude(
+  checklist: Checklist,
+  report: Pick<ProofResult, 'module' | 'theorems' | 'warnings'>,
+): ModuleProof {
+  const { module, theorems } = report;
+  const attempted = theorems.filter(({ outcome }) => outcome !== 'not attempted');
+  const noTheorem = `${module} has no safety theorem. Add a THEOREM, or name an invariant to prove.`;
+  // Waivers alone must not add up to a proof.
+  if (attempted.length === 0) {
+    const check = { kind: 'theorem', name: `the safety of ${module}` } as const;
+    checklist.add(check);
+    checklist.leaveUndecided(check, 'there is no safety theorem');
+  }
+  const conclusion = checklist.conclude();
+  const message = attempted.length === 0 ? noTheorem : summarize(module, attempted, conclusion);
+  const result = { verdict: verdictOf(conclusion), message, ...report, unchecked: conclusion.unchecked };
+  return { result, conclusion };
+}
+
+function summarize(module: string, attempted: readonly TheoremResult[], conclusion: Conclusion): string {
+  const theorem =
+    attempted.find(({ outcome }) => outcome === 'failed') ??
+    attempted.find(({ outcome }) => outcome === 'unknown');
+  if (theorem !== undefined) return `${module}, ${theorem.name}: ${theorem.reason}`;
+  const [violated] = conclusion.violated;
+  if (violated !== undefined) return `${module}: the check of ${describeCheck(violated)} failed.`;
+  const undecided = conclusion.unchecked.find(({ status }) => status === 'undecided');
+  if (undecided !== undefined) return `${module}, ${describeCheck(undecided)}: ${undecided.reason}`;
+  const assumed = [...new Set(attempted.flatMap(({ assuming }) => assuming))].join(' and ');
+  return `Proved ${counted(attempted.length, 'theorem')} of ${module}${assumed && `, assuming ${assumed}`}.`;
+}
