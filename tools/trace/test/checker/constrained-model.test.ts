@@ -67,6 +67,7 @@ describe.each([
     expect(status).toBe(0);
     expect(stdout).toContain('not checked: invariant Zero, deadlock');
     expect(stdout).toContain('not checked: the steps beyond CONSTRAINT Bound');
+    expect(stdout).not.toContain('disabled steps');
   });
 
   it('drive rejects a program that takes a disabled step', async () => {

@@ -60,7 +60,8 @@ export function waiveUntested(
     const isProbed = (state: number): boolean => probed.has(state);
     if (!space.initial.every(isProbed) || !everyTransition(space, (_, { to }) => isProbed(to)))
       waive('transitions', 'the disabled steps of some states', cause);
-    const requested = new Set(labels.map(({ action }) => action));
+    // A TLC dump lists the next-state relation among its actions, because TLC may label a transition with it.
+    const requested = new Set([...labels.map(({ action }) => action), space.checks?.config?.next ?? 'Next']);
     for (const action of space.actions.keys())
       if (!requested.has(action)) waive('transitions', `the disabled steps of ${action}`, ['no-transition']);
   }

@@ -9,7 +9,7 @@ import { mutateTrace } from './mutate.js';
 import { randomTrace } from './random-trace.js';
 
 const spec = jobs();
-const space = graphSpace(spec.graph, { parameters: true, ...spec });
+const space = graphSpace(spec.graph, { parameters: true, formals: spec.formals, operators: spec.operators });
 
 interface TestCase {
   readonly order: Draft['order'];

@@ -34,6 +34,7 @@ shortest path to an uncovered transition of each action
   On → Break → Mend
 
 3 traces: 3 conform; 2 conforming traces add no coverage
+not checked: the assumptions, invariants and properties: requires the TLA+ module and its cfg file (--spec, --cfg)
 `);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   });

@@ -21,7 +21,8 @@ describe('coverage of MCPaxosTiny by the recorded executions', () => {
   }, 60_000);
 
   async function measureCoverage(name: string): Promise<TraceCoverage> {
-    const space = graphSpace(paxos.graph, { parameters: true, ...paxos.sampled });
+    const { formals, operators } = paxos.sampled;
+    const space = graphSpace(paxos.graph, { parameters: true, formals, operators });
     const trace = await readExecution({
       chunks: createReadStream(join(executions, `${name}.ndjson`)),
       file: name,

@@ -84,12 +84,14 @@ describe.each([
   });
 
   it('get the brute-force result from the graph engine', () => {
-    const space = graphSpace(spec.graph, { parameters: true, ...spec.sampled });
+    const { formals, operators } = spec.sampled;
+    const space = graphSpace(spec.graph, { parameters: true, formals, operators });
     expectAgreement(oracleCases, ({ trace }) => searchResult(trace, space, spec.graph));
   });
 
   it('get the same result with partial-order reduction', () => {
-    const space = graphSpace(spec.graph, { parameters: true, ...spec.sampled });
+    const { formals, operators } = spec.sampled;
+    const space = graphSpace(spec.graph, { parameters: true, formals, operators });
     const partial = oracleCases.filter(({ trace }) => trace.header.order !== 'total');
     const sample = smallCases(partial, Math.ceil((slowEngineCases / 2) * share));
     expectAgreement(sample, ({ trace }) => searchResult(trace, space, spec.graph, { patience: 0 }));
