@@ -19,7 +19,6 @@ const Count: Specification<unknown, { readonly n: number }> = {
   constants: () => ({}),
   Init: () => [{ n: 0 }],
   Next: (_, { n }) => (n < 3 ? [{ action: 'Up', parameters: [], state: { n: n + 1 } }] : []),
-  decode: ({ n }) => [n],
   actions: { Up: { formals: {}, next: (_, { n }) => (n < 3 ? [{ n: n + 1 }] : []) } },
   operators: {},
   invariants: [],
