@@ -18,6 +18,7 @@ describe('a PlusCal translation', () => {
   it.each([
     [mail, '', ''],
     [recursion, '', ''],
+    ['Twice.tla', '', ''],
     [mail, '{ a: while', '{ a: (* 3 times *) while'],
     [mail, 'BEGIN TRANSLATION (chksum', 'BEGIN TRANSLATION (sum'],
   ])('is up to date in %s: %s', async (file, from = '', to = '') => {

@@ -194,9 +194,19 @@ function isInconsistent(algorithm: string, translation: string): boolean {
   const body = plain.replaceAll(macroPattern, ' ');
   // Macros are expanded once for each use, so an unused macro does not appear in the translation.
   const repeatable = countTokens(
-    [...macros, ...body.matchAll(repeatablePattern)].map(([part]) => part).join(';'),
+    [
+      ...macros,
+      ...body.matchAll(repeatablePattern),
+      ...macros.flatMap((macro) => repeatingCalls(macro, body)),
+    ]
+      .map(([part]) => part)
+      .join(';'),
   );
-  const [inAlgorithm, inTranslation] = [countTokens(body), countTokens(translation)];
+  // Spec is left out, because the fairness of a label with `:-` is written with `#`.
+  const [inAlgorithm, inTranslation] = [
+    countTokens(body),
+    countTokens(translation.replace(/\nSpec ==[^]*/, '')),
+  ];
   const macroNames = new Set(macros.map(([, name]) => name));
   // Skip labels, which the translation may drop.
   const identifiers = body.match(/\b[A-Za-z]\w*\b(?!\s*:(?!=))/g) ?? [];
@@ -214,6 +224,14 @@ function isInconsistent(algorithm: string, translation: string): boolean {
         !new RegExp(`\\b${identifier}`).test(translation),
     )
   );
+}
+
+/** The calls of a macro that uses a parameter more than once, and so repeats its arguments. */
+function repeatingCalls([macro, name]: RegExpExecArray, body: string): readonly RegExpExecArray[] {
+  const parameters = /\(([^)]*)\)/.exec(macro)?.[1]?.match(/\w+/g) ?? [];
+  const words = macro.match(/\w+/g) ?? [];
+  const repeats = parameters.some((parameter) => words.filter((word) => word === parameter).length > 2);
+  return repeats ? [...body.matchAll(new RegExp(String.raw`\b${name}\s*\([^;]*`, 'g'))] : [];
 }
 
 function countTokens(text: string): ReadonlyMap<string, number> {
