@@ -76,9 +76,10 @@ function isInModule(code: readonly string[], line: number): boolean {
 
 function findTranslation(lines: readonly string[]): Translation | undefined {
   // Prefer a marker that starts its line to one in the middle of a sentence.
-  const [end = -1] = [/^\W*END\s+TRANSLATION/, /END\s+TRANSLATION/]
-    .map((marker) => lines.findIndex((line) => marker.test(line)))
-    .filter((index) => index >= 0);
+  const end =
+    [/^\W*END\s+TRANSLATION/, /END\s+TRANSLATION/]
+      .map((marker) => lines.findIndex((line) => marker.test(line)))
+      .find((index) => index >= 0) ?? -1;
   // The last such line, because an earlier comment may mention the marker.
   const begin = lines.findLastIndex((line, index) => index < end && /BEGIN\s+TRANSLATION/.test(line));
   if (begin < 0) return undefined;
