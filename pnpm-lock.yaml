@@ -566,6 +566,9 @@ importers:
       '@synod/conformance':
         specifier: workspace:*
         version: link:../../packages/checker/conformance
+      '@synod/explorer':
+        specifier: workspace:*
+        version: link:../../packages/checker/explorer
       '@synod/replica':
         specifier: workspace:*
         version: link:../../packages/cluster/replica

@@ -17,11 +17,19 @@ const readSpecs = (dir) =>
       .map((file) => [file, readFileSync(join(workspace, dir, file), 'utf8')]),
   );
 
-const { outputFiles } = await build({
+/** The internal entry points also export code for Node. The page uses none of it, so it is dropped with its imports. */
+const dropNodeImports = {
+  name: 'drop-node-imports',
+  setup: ({ onResolve }) => onResolve({ filter: /^node:/ }, () => ({ external: true, sideEffects: false })),
+};
+
+const { outputFiles, metafile } = await build({
   absWorkingDir: packageDir,
   entryPoints: { page: 'src/main.tsx', worker: 'src/worker/main.ts', style: 'src/style.css' },
   outdir: 'dist',
   write: false,
+  metafile: true,
+  plugins: [dropNodeImports],
   bundle: true,
   minify: true,
   format: 'iife',
@@ -33,6 +41,10 @@ const { outputFiles } = await build({
   // Only the code for Node's worker threads uses `import.meta`.
   logOverride: { 'empty-import-meta': 'silent' },
 });
+
+const nodeImports = Object.values(metafile.outputs).flatMap(({ imports }) => imports.map(({ path }) => path));
+if (nodeImports.length > 0)
+  throw new Error(`the page must not need Node, but it imports ${nodeImports.join(', ')}`);
 
 const outputText = (name) => outputFiles.find(({ path }) => path.endsWith(name)).text;
 /** Escapes an output file so that it cannot close the script element that contains it. */
@@ -78,6 +90,7 @@ async function bundledFiles() {
   const source = { root: 'MCPaxosTiny', files: specs, cfg: specs['MCPaxosTiny.cfg'] };
   return {
     specs,
+    studyModels: Object.keys(readSpecs('specs/study')).flatMap((file) => /^(.*)\.cfg$/.exec(file)?.[1] ?? []),
     actions: await actionTexts(workspace),
     exampleTrace: { name, text },
     // Validated at build time, so that the initial render does not wait for the worker.

@@ -17,6 +17,8 @@ export interface ModelGroup {
 export interface BundledFiles {
   /** The .tla and .cfg files, keyed by file name. */
   readonly specs: { readonly [file: string]: string };
+  /** The models of `synod study`. Each solves consensus, so it must always be able to give an answer. */
+  readonly studyModels: readonly string[];
   readonly modelGroups: readonly ModelGroup[];
   readonly actions: readonly ActionTexts[];
   readonly exampleTrace: OpenedFile;
@@ -43,8 +45,9 @@ export class BundledContent {
   }
 
   source(root: string): ModelSource {
-    const { specs } = this.#files;
-    return { root, files: specs, cfg: specs[`${root}.cfg`] ?? '' };
+    const { specs, studyModels } = this.#files;
+    const goal = studyModels.includes(root) && { alwaysPossible: 'Answers' };
+    return { root, files: specs, cfg: specs[`${root}.cfg`] ?? '', ...goal };
   }
 
   get actions(): readonly ActionTexts[] {

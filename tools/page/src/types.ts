@@ -1,3 +1,4 @@
+import type { Unchecked } from '@synod/checklist/internal';
 import type { Conjunct, CoverageReport, TraceReport } from '@synod/conformance/internal';
 
 /** The value of each variable of a state, formatted as TLA+. */
@@ -15,6 +16,8 @@ export interface ModelSource {
    * They are skipped when the model's constants are checked against the header.
    */
   readonly quotedConstants?: readonly string[];
+  /** A definition that the search for a counterexample requires to stay reachable, as `--always-possible` does. */
+  readonly alwaysPossible?: string;
 }
 
 /** An enabled step and the state that it leads to. */
@@ -25,6 +28,8 @@ export interface EnabledStep {
   readonly description?: string;
   /** The index of this step among the enabled steps with the same label. Omitted for the first. */
   readonly occurrence?: number;
+  /** The constraint that excludes this step from the model, such as `CONSTRAINT Bound`. */
+  readonly excludedBy?: string;
   /** The id of the successor state. */
   readonly to: number;
   readonly state: StateText;
@@ -41,8 +46,14 @@ export interface FalseFormula {
 export interface OpenedModel {
   readonly name: string;
   readonly variables: readonly string[];
+  /** The first few initial states. */
   readonly initial: readonly EnabledStep[];
+  /** The number of initial states, or a lower bound if `hasMoreInitial` is set. */
+  readonly initialCount: number;
+  readonly hasMoreInitial: boolean;
   readonly warnings: readonly string[];
+  /** A false ASSUME, or an error in an ASSUME or in the initial predicate. */
+  readonly problem: Problem | undefined;
 }
 
 /** An error, usually in a user's file, with its location. */
@@ -55,20 +66,40 @@ export interface Problem {
 
 /** The enabled steps and the violated invariants of a state. */
 export interface StateInfo {
+  /** The first few steps that change the state. */
   readonly next: readonly EnabledStep[];
+  /** The numbers of steps that change the state, and that do not. */
+  readonly total: number;
+  readonly stuttering: number;
+  /** The constraints that exclude further steps. */
+  readonly excludedBy: readonly string[];
   readonly violated: readonly FalseFormula[];
+  /** The error that stopped the evaluation of the invariants or the steps. */
+  readonly problem: Problem | undefined;
+}
+
+/** The verdict of a check. */
+export type Verdict = 'passed' | 'violated' | 'inconclusive';
+
+/** A behaviour that the model checker found. */
+export interface Behaviour {
+  /** The action that leads to each state, or an empty string if there is none or it is unknown. */
+  readonly path: readonly string[];
+  readonly states: readonly StateText[];
+  /** Set if the behaviour is a counterexample. */
+  readonly violation?: Violation;
 }
 
 /** The result of a search for a counterexample. */
-export interface SearchResult {
-  /** The number of states explored. */
-  readonly states: number;
-  readonly isComplete: boolean;
-  /** What is wrong in the last state of the counterexample, such as `TypeOK is violated`. */
-  readonly outcome?: string;
-  /** The id of the initial state, followed by the labels of the steps. */
-  readonly labels?: readonly string[];
+export interface SearchResult extends Behaviour {
+  readonly verdict: Verdict;
+  readonly summary: string;
+  readonly unchecked: readonly Unchecked[];
+  readonly warnings: readonly string[];
 }
+
+/** The id of an initial state followed by step labels, and optionally the states that they lead to. */
+export type Path = Pick<SpecificationViewState, 'path' | 'states'>;
 
 /** A state in the valence graph. Its valence is the set of values that can still be decided from it. */
 export interface ValenceNode {
@@ -97,6 +128,8 @@ export interface SpecificationViewState {
   readonly find?: boolean;
   /** A caption, such as the model checker's result line. */
   readonly says?: string;
+  /** The verdict that the caption states. */
+  readonly verdict?: Verdict;
   /** Set if the path is a counterexample. `states` then has all of its states. */
   readonly violation?: Violation;
 }

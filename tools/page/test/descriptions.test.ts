@@ -11,6 +11,7 @@ import { explainDivergence, stateAfter, traceFolds, traceRows, verdictText } fro
 import { appendMove, simulate } from '../src/simulation/paxos.js';
 import { storyBranches, storyItems } from '../src/simulation/story.js';
 import { toBallotState } from '../src/state/ballot-state.js';
+import { findCounterexample } from '../src/worker/find-counterexample.js';
 import { ModelSession } from '../src/worker/model-session.js';
 import { validateTraceFiles } from '../src/worker/validate-trace.js';
 import { doors, longForgottenPromise } from './long-traces.js';
@@ -108,10 +109,7 @@ it('explains a proposal of an unsafe value', async () => {
   );
 });
 
-it('finds a shortest counterexample, and lists enabled and disabled steps', async () => {
-  const session = await ModelSession.open(source('Majority'));
-  const { outcome, labels = [], isComplete } = session.findCounterexample();
-  expect([outcome, labels.length, isComplete]).toEqual(['No value can ever be decided', 4, true]);
+it('lists enabled and disabled steps', async () => {
   const paxos = await ModelSession.open(source('MCPaxosTiny'));
   const [start] = paxos.info.initial;
   const { next } = paxos.inspect(start?.to ?? 0);
@@ -135,12 +133,8 @@ it('finds a counterexample in a model that can return to its initial state', asy
     '====',
   ];
   const cfg = 'INIT Init NEXT Next INVARIANT Inv';
-  const session = await ModelSession.open({ root: 'M', files: { 'M.tla': module.join('\n') }, cfg });
-  const start = String(session.info.initial[0]?.to);
-  expect(session.findCounterexample()).toMatchObject({
-    outcome: 'Inv is violated',
-    labels: [start, 'Next', 'Next'],
-  });
+  const { path } = await findCounterexample({ root: 'M', files: { 'M.tla': module.join('\n') }, cfg });
+  expect(path).toEqual(['', 'Next', 'Next']);
 });
 
 it('replays a schedule in a simulated cluster', () => {

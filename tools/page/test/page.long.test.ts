@@ -9,6 +9,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } 
 import { browsers, drop, expectText, file, launch, open, press } from './browsers.js';
 import { bundleProgram, expected } from './bundled-packages.js';
 import { doors, longForgottenPromise } from './long-traces.js';
+import { modelFiles, models } from './models.js';
 
 const root = join(import.meta.dirname, '../../..');
 
@@ -64,6 +65,40 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     // A state in which only one value can still be decided has a text label as well as a colour.
     await press(page, 'Reset');
     await page.waitForSelector('.valence-graph text');
+  });
+
+  it.each([
+    ['manySteps', ['Inv is violated.', 'Set(201)', '1 of 1']],
+    ['manyInitialStates', ['The counterexample is an initial state.', '201 in total', 'Violation of Inv']],
+    ['beyondConstraint', ['Violation of Inv', 'CONSTRAINT Small excludes this step']],
+    ['actionProperty', ['WriteOnce is violated.', '2 of 2']],
+    ['liveness', ['Settles is violated.', 'Next, back to state 1']],
+    ['evaluationError', ['Inconclusive: evaluation failed after 2 steps', '2 of 2']],
+    ['quiz', ['No violation found in the whole model (4 states).']],
+  ] as const)('shows the result of searching the model %s', async (name, texts) => {
+    const { page, errors } = await open(browser, '');
+    await drop(page, models[name]);
+    await expectText(page, 'Enabled steps');
+    await press(page, 'Find counterexample');
+    for (const text of texts) await expectText(page, text);
+    expect(await page.$$('.passed')).toHaveLength(name === 'quiz' ? 1 : 0);
+    expect(errors).toEqual([]);
+  });
+
+  it('reports a false assumption when the model is opened', async () => {
+    const { page } = await open(browser, '');
+    await drop(page, models.falseAssumption);
+    await expectText(page, 'M.tla:5 An assumption is false');
+  });
+
+  it('stops a search in the middle of an evaluation', async () => {
+    const { page } = await open(browser, '');
+    const slow = 'Slow == \\E a, b, c \\in 1..99999 : a + b + c + TLCGet("distinct") = 0';
+    await drop(page, modelFiles(`Init == x = 0\nNext == x' = x\n${slow}`, 'POSTCONDITION Slow'));
+    await expectText(page, 'Enabled steps');
+    await press(page, 'Find counterexample');
+    await press(page, 'Stop search');
+    await expectText(page, 'Inconclusive: the search was stopped');
   });
 
   it('reports an error in a user specification with its line', async () => {

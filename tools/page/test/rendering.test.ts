@@ -5,7 +5,6 @@ import fc from 'fast-check';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
-import { BundledContent, type BundledFiles } from '../src/bundled-files.js';
 import { traceRows } from '../src/describe/trace.js';
 import { groupFiles } from '../src/opened-files.js';
 import type {
@@ -21,11 +20,8 @@ import { StoriesView } from '../src/views/stories.js';
 import { TracesView } from '../src/views/traces.js';
 import { ModelSession } from '../src/worker/model-session.js';
 import { validateTraceFiles } from '../src/worker/validate-trace.js';
+import { bundled } from './models.js';
 
-const page = readFileSync(join(import.meta.dirname, '../dist/page.html'), 'utf8');
-const bundled = new BundledContent(
-  JSON.parse(/id="files">(.*?)<\/script>/s.exec(page)?.[1] ?? '') as BundledFiles,
-);
 const ignore = (): void => {};
 
 const filesOf = (texts: { readonly [name: string]: string }): OpenedFile[] =>
@@ -133,8 +129,9 @@ Next == \\E n \\in Node : ${action}(n)
         const run = [...openedModel.initial, ...session.inspect(0).next.slice(0, 1)];
         const state = run[1] as EnabledStep;
         const details = { ...session.inspect(state.to), disabled: session.disabledSteps(state.to) };
-        const controls = { goTo: ignore, takeStep: ignore, replay: ignore, search: ignore };
-        const idle = { problem: undefined, searchResult: undefined, activity: undefined };
+        const controls = { goTo: ignore, takeStep: ignore, replay: ignore };
+        const search = { progress: undefined, result: undefined, start: ignore, stop: ignore, clear: ignore };
+        const idle = { problem: undefined, search, resultDisplay: undefined, activity: undefined };
         const explorerHtml = render(
           h(ExplorerView, {
             state,

@@ -10,5 +10,6 @@ export { builtin, type FormulaBound, splitBounds } from './ir/formula.js';
 export { isPureLiveness } from './lower/liveness.js';
 export { describeFormula, splitImplication } from './lower/specification.js';
 export { isUniverse, lowerTheory, type Theorem, type Theory } from './lower/theory.js';
+export { checkAssumptions } from './search/failure.js';
 export { type Exclusion, exclusionOf, forEachSuccessor } from './search/successors.js';
 export { type EngineStates, engineStates, traverseStateSpace } from './search/traverse.js';

@@ -8,7 +8,7 @@ export { type CheckRun, runCheck } from './check-model.js';
 export { findAction, toFalseConditions } from './counterexample.js';
 export type { Host, OptionName } from './options.js';
 export { explorePolicy } from './policy.js';
-export { checkLoadedModel, type LoadedRun } from './run.js';
+export { checkLoadedModel, type LoadedRun, strictVerdict } from './run.js';
 export { analyzeValence, type ValenceOutcome, type ValenceReport } from './valence/analyze.js';
 export type { BallotBound } from './valence/ballot-bound.js';
 export type { CriticalState } from './valence/critical-state.js';

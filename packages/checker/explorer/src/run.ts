@@ -17,6 +17,11 @@ export interface LoadedRun {
     | undefined;
 }
 
+/** The verdict for a display: a run that passes only by a waiver such as `no-states` is shown as inconclusive. */
+export function strictVerdict({ conclusion, result }: LoadedRun): Conclusion['verdict'] {
+  return conclusion.verdict === 'passed' && result.verdict !== 'holds' ? 'inconclusive' : conclusion.verdict;
+}
+
 /** @throws InputError if the model is invalid or unsupported, or an option names a definition that it lacks */
 export async function checkLoadedModel(request: Request): Promise<LoadedRun> {
   const job = compile(request);

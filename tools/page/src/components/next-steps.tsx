@@ -1,28 +1,27 @@
+import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { describeStep, explainDisabledStep } from '../describe/step.js';
+import { maxDisabledSteps } from '../limits.js';
 import type { EnabledStep, StateText } from '../types.js';
 import type { StateDetails } from '../views/use-specification.js';
 import { ValueMark } from './ballot-diagram.js';
-import { ConditionLine, Panel, Progress } from './common.js';
+import { ConditionLine, ErrorMessage, Panel, Progress } from './common.js';
 
 interface NextStepsProps {
-  readonly current: EnabledStep;
   readonly details: StateDetails;
   readonly values: readonly string[];
   readonly takeStep: (step: EnabledStep) => void;
 }
 
 /** Lists the enabled steps. If a step narrows the valence (the set of decidable values), shows the remaining values. */
-export function NextSteps({ current, details, values, takeStep }: NextStepsProps): JSX.Element {
-  const { next, valences } = details;
-  const changingSteps = next?.filter(({ to }) => to !== current.to) ?? [];
-  const stutteringCount = (next?.length ?? 0) - changingSteps.length;
+export function NextSteps({ details, values, takeStep }: NextStepsProps): JSX.Element {
+  const { next, total = 0, stuttering: stutteringCount = 0, excludedBy = [], problem, valences } = details;
   const valence = valences?.[0] ?? [];
   return (
     <Panel title="Enabled steps">
       <ul class="choices">
-        {changingSteps.map((step) => {
-          const valenceAfter = valences?.[(next?.indexOf(step) ?? 0) + 1];
+        {next?.map((step, index) => {
+          const valenceAfter = valences?.[index + 1];
           return (
             <li key={`${step.label} ${step.to}`}>
               <StepButton
@@ -37,8 +36,17 @@ export function NextSteps({ current, details, values, takeStep }: NextStepsProps
           );
         })}
       </ul>
-      {next !== undefined && changingSteps.length === 0 && (
+      {problem !== undefined && <ErrorMessage problem={problem} />}
+      {next?.length === 0 && problem === undefined && excludedBy.length === 0 && (
         <p class="muted">No enabled step changes the state.</p>
+      )}
+      {next !== undefined && total > next.length && (
+        <p class="muted small">
+          Only {next.length} of {thousands(total)} steps are listed.
+        </p>
+      )}
+      {excludedBy.length > 0 && (
+        <p class="muted small">Steps excluded by {excludedBy.join(' or ')} are not shown.</p>
       )}
       {stutteringCount > 0 && (
         <p class="muted small">
@@ -78,7 +86,10 @@ function StepButton({ step, takeStep, remaining, values }: StepProps): JSX.Eleme
 /** Lists the steps that are disabled in this state. Each expands to show its false conjuncts. */
 export function DisabledSteps({ state, details }: { state: StateText; details: StateDetails }): JSX.Element {
   return (
-    <Panel title="Disabled steps">
+    <Panel
+      title="Disabled steps"
+      aside={details.disabled?.length === maxDisabledSteps && `at most ${maxDisabledSteps} are listed`}
+    >
       <div class="disabled-steps">
         {details.disabled === undefined && <Progress>Evaluating guards…</Progress>}
         {details.disabled?.map(({ label, description, conditions }) => {

@@ -4,6 +4,7 @@ import { filesText } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { Panel, ViewHeader } from '../components/common.js';
+import { Warnings } from '../components/verdict.js';
 import { verdictLabel } from '../describe/trace.js';
 
 /** Limits the rows of the trace table, to keep the page usable. */
@@ -36,11 +37,7 @@ export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.El
         headline={`${percentText(steps)}% of the transitions of ${spec} are covered.`}
         description={`${thousands(traces.length)} ${traces.length === 1 ? 'trace' : 'traces'}, measured against ${modelName}.`}
       />
-      {[...warnings, ...uncheckedLines(unchecked)].map((warning) => (
-        <p class="muted" key={warning}>
-          {warning}
-        </p>
-      ))}
+      <Warnings warnings={[...warnings, ...uncheckedLines(unchecked)]} />
       <div class="columns">
         <Panel title="Total">
           <CountTable rows={Object.entries({ actions, transitions: steps, states })} />

@@ -10,9 +10,11 @@ import { RunList, type RunRow } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
 import { TextEditor } from '../components/text-editor.js';
 import { ValenceGraph } from '../components/valence-graph.js';
+import { VerdictMessage, Warnings } from '../components/verdict.js';
 import { describeStep, messageSources } from '../describe/step.js';
 import { diagramExtent, toBallotState } from '../state/ballot-state.js';
-import type { EnabledStep, ModelSource, Problem, SearchResult, SpecificationViewState } from '../types.js';
+import type { EnabledStep, ModelSource, Problem, SpecificationViewState, Violation } from '../types.js';
+import { CounterexamplePanels, ViolationReasons } from './counterexample.js';
 import { type SpecificationExplorer, toPath, useSpecification } from './use-specification.js';
 
 interface SpecificationProps {
@@ -26,10 +28,11 @@ interface SpecificationProps {
 /** Steps through any specification: shows the path so far, the current state, and the enabled and disabled steps. */
 export function SpecificationView(props: SpecificationProps): JSX.Element {
   const { viewState, onPathChange, setViewState } = props;
-  const { source, says: caption } = viewState;
+  const { source, says: caption, verdict = 'inconclusive' } = viewState;
   const explorer = useSpecification(viewState, onPathChange);
   const [isEditing, setEditing] = useState(false);
-  const { run, position, problem, searchResult } = explorer;
+  const { run, position, problem, search, resultDisplay } = explorer;
+  const { result } = search;
   const edit = (file: string, text: string): void => {
     const changed = file.endsWith('.cfg') ? { cfg: text } : { files: { ...source.files, [file]: text } };
     setViewState({ source: { ...source, ...changed }, path: toPath(run.slice(0, position + 1)) });
@@ -41,24 +44,44 @@ export function SpecificationView(props: SpecificationProps): JSX.Element {
         {...{ explorer, isEditing }}
         toggleEditing={() => setEditing(!isEditing)}
       />
-      {problem !== undefined && <ErrorMessage problem={problem} />}
-      {explorer.activity !== undefined && !isEditing && <Progress>{explorer.activity}</Progress>}
-      {caption !== undefined && <p class="notice">{caption}</p>}
-      {searchResult !== undefined && (
-        <p class={searchResult.outcome === undefined ? 'notice' : 'error'} role="status">
-          {searchResultText(searchResult)}
-        </p>
+      {problem !== undefined && result?.summary.includes(problem.message) !== true && (
+        <ErrorMessage problem={problem} />
       )}
-      {isEditing && <Editors {...{ source, problem, edit }} />}
-      {run[position] !== undefined && <ExplorerView {...{ explorer }} state={run[position]} />}
+      {explorer.activity !== undefined && !isEditing && <Progress>{explorer.activity}</Progress>}
+      {search.progress !== undefined && <Progress>{search.progress}</Progress>}
+      {result !== undefined && <VerdictMessage {...result} />}
+      {result === undefined && caption !== undefined && (
+        <VerdictMessage verdict={verdict} summary={caption} unchecked={[]} />
+      )}
+      <Warnings
+        warnings={result?.warnings.length ? result.warnings : (explorer.openedModel?.warnings ?? [])}
+      />
+      {result?.violation !== undefined && result.states.length === 0 && (
+        <ViolationReasons violation={result.violation} />
+      )}
+      {isEditing && <Editors key={source.root} {...{ source, problem, edit }} />}
+      {result !== undefined && resultDisplay === 'listed' ? (
+        <CounterexamplePanels
+          behaviour={result}
+          violation={result.violation ?? { conditions: [], reasons: [] }}
+          exploreFrom={explorer.replay}
+        />
+      ) : (
+        run[position] !== undefined && <ExplorerView {...{ explorer }} state={run[position]} />
+      )}
     </>
   );
 }
 
-function searchResultText({ outcome, states, isComplete }: SearchResult): string {
-  if (outcome !== undefined) return `${outcome} after these steps. This is a shortest counterexample.`;
-  const scope = `${isComplete ? 'any of the' : 'the first'} ${thousands(states)} states`;
-  return `No violation found in ${scope}.${isComplete ? '' : ' Run "synod explore" to check the full state space.'}`;
+/** The violation that the search found, while the end of its counterexample is shown. */
+function shownViolation({
+  search,
+  resultDisplay,
+  run,
+  position,
+}: SpecificationExplorer): Violation | undefined {
+  const isShown = resultDisplay === 'listed' || (resultDisplay === 'replayed' && position === run.length - 1);
+  return isShown ? search.result?.violation : undefined;
 }
 
 interface HeaderProps extends SpecificationProps {
@@ -77,11 +100,14 @@ function SpecificationHeader({
 }: HeaderProps): JSX.Element {
   const { root } = viewState.source;
   const { title, description } = bundled.modelInfo(root);
-  const [first] = explorer.details.violated ?? [];
+  const { search, details } = explorer;
+  const [invariant] = details.violated ?? [];
+  const violation = shownViolation(explorer)?.headline ?? (invariant && `${invariant.label} is violated.`);
+  const isSearching = search.progress !== undefined;
   return (
     <ViewHeader
-      headline={first === undefined ? `${title}, step by step.` : `${first.label} is violated.`}
-      isViolation={first !== undefined}
+      headline={violation ?? `${title}, step by step.`}
+      isViolation={violation !== undefined}
       description={description}
     >
       <GroupedMenu
@@ -96,8 +122,12 @@ function SpecificationHeader({
       <button type="button" class="btn" aria-pressed={isEditing} onClick={toggleEditing}>
         Edit
       </button>
-      <button type="button" class="btn" onClick={explorer.search}>
-        Find counterexample
+      <button
+        type="button"
+        class="btn"
+        onClick={() => (isSearching ? search.stop() : search.start(viewState.source))}
+      >
+        {isSearching ? 'Stop search' : 'Find counterexample'}
       </button>
       <button type="button" class="btn" onClick={() => explorer.goTo(0)}>
         Reset
@@ -110,8 +140,9 @@ function SpecificationHeader({
 export function ExplorerView(props: { explorer: SpecificationExplorer; state: EnabledStep }): JSX.Element {
   const { explorer, state } = props;
   const { run, position, details, openedModel, goTo, takeStep, replay } = explorer;
-  const { violated = [], valences, valenceLevels } = details;
-  const isViolated = violated.length > 0;
+  const { violated = [], valences, valenceLevels, decisions } = details;
+  const violation = shownViolation(explorer);
+  const isViolated = violated.length > 0 || violation !== undefined;
   const rows = useMemo(
     () =>
       toRows(run).map(
@@ -134,6 +165,13 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
         <RunList {...{ rows, position, values, goTo }} />
       </Panel>
       <div class="current">
+        {violation !== undefined && violated.length === 0 && <ViolationReasons violation={violation} />}
+        {state.excludedBy !== undefined && (
+          <p class="notice">
+            {state.excludedBy} excludes this {position === 0 ? 'state' : 'step'}. A search checks it, but does
+            not continue from here.
+          </p>
+        )}
         {violated.map(({ label, conditions }) => (
           <Panel key={label} title={`Violation of ${label}`}>
             {conditions.map((condition, index) => (
@@ -151,7 +189,9 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
           <StateTables state={state.state} before={position > 0 ? run[position - 1]?.state : undefined} />
           {valence !== undefined && (
             <p class="valence">
-              {valence.length === 0 ? 'No value can be decided from this state.' : 'Can still be decided: '}
+              {valence.length === 0
+                ? `No value can be decided from this state: ${decisions} stays empty.`
+                : 'Can still be decided: '}
               {valence.map((value) => (
                 <ValueMark key={value} value={value} values={colours} />
               ))}
@@ -163,13 +203,13 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
             <ValenceGraph
               levels={valenceLevels}
               values={colours}
-              onSelect={({ labels }) => replay([...toPath(run.slice(0, position + 1)), ...labels])}
+              onSelect={({ labels }) => replay({ path: [...toPath(run.slice(0, position + 1)), ...labels] })}
             />
           </Panel>
         )}
       </div>
       <div class="next-column">
-        <NextSteps current={state} values={colours} {...{ details, takeStep }} />
+        <NextSteps values={colours} {...{ details, takeStep }} />
         {position === 0 && <InitialStates {...{ explorer }} />}
         <DisabledSteps state={state.state} details={details} />
       </div>
@@ -185,7 +225,7 @@ function InitialStates({
 }: {
   explorer: SpecificationExplorer;
 }): JSX.Element | null {
-  const initial = openedModel?.initial ?? [];
+  const { initial = [], initialCount = 0, hasMoreInitial = false } = openedModel ?? {};
   const current = run[0]?.state;
   if (initial.length < 2 || current === undefined) return null;
   const differences = ({ state }: EnabledStep): string =>
@@ -194,19 +234,23 @@ function InitialStates({
       .map(([name, value]) => `${name} = ${value}`)
       .join(', ');
   return (
-    <Panel title="Other initial states" aside={`${initial.length} in total`}>
+    <Panel
+      title="Other initial states"
+      aside={`${hasMoreInitial ? 'more than ' : ''}${thousands(initialCount)} in total`}
+    >
       <ul class="choices">
         {initial
           .filter(({ to }) => to !== run[0]?.to)
           .slice(0, maxInitialStates)
           .map((start) => (
             <li key={start.to}>
-              <button type="button" onClick={() => replay([String(start.to)])}>
+              <button type="button" onClick={() => replay({ path: [String(start.to)] })}>
                 <code>{differences(start)}</code>
               </button>
             </li>
           ))}
       </ul>
+      {initialCount > maxInitialStates + 1 && <p class="muted small">Only {maxInitialStates} are listed.</p>}
     </Panel>
   );
 }

@@ -8,6 +8,7 @@ import { ConditionLine, ErrorMessage, Panel, Progress, Stepper, ViewHeader } fro
 import { DivergencePanels } from '../components/divergence.js';
 import { maxUnscrolledRows, RunList, type RunRow } from '../components/run-list.js';
 import { StateTables } from '../components/state-tables.js';
+import { Warnings } from '../components/verdict.js';
 import {
   causeIndexes,
   type DivergenceExplanation,
@@ -191,16 +192,12 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
         description={<TraceSummary report={report} consequence={explanation?.consequence} />}
       >
         {start !== undefined && continueFrom !== undefined && (
-          <button type="button" class="btn" onClick={() => continueFrom(['0', ...path()])}>
+          <button type="button" class="btn" onClick={() => continueFrom(['', ...path()])}>
             Explore from here
           </button>
         )}
       </ViewHeader>
-      {warnings.map((warning) => (
-        <p class="muted" key={warning}>
-          {warning}
-        </p>
-      ))}
+      <Warnings warnings={warnings} />
       <div class={divergence === undefined ? 'two-columns' : 'three-columns'}>
         <Panel
           title="Trace"

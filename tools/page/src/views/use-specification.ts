@@ -3,6 +3,7 @@ import type {
   EnabledStep,
   FalseFormula,
   OpenedModel,
+  Path,
   Problem,
   SearchResult,
   SpecificationViewState,
@@ -10,12 +11,15 @@ import type {
   ValenceNode,
 } from '../types.js';
 import { problemOf, WorkerClient } from '../worker/client.js';
+import { type Search, useSearch } from './use-search.js';
 
 /** What the worker has computed about the current state. The fields arrive one at a time. */
 export interface StateDetails extends Partial<StateInfo> {
   readonly disabled?: readonly FalseFormula[];
   /** The valence of the current state (the values that can still be decided), followed by the valence after each enabled step. */
   readonly valences?: readonly (readonly string[])[] | undefined;
+  /** The name of the set of decided values. */
+  readonly decisions?: string | undefined;
   readonly valenceLevels?: readonly (readonly ValenceNode[])[] | undefined;
 }
 
@@ -27,16 +31,26 @@ export interface SpecificationExplorer {
   readonly run: readonly EnabledStep[];
   readonly position: number;
   readonly details: StateDetails;
-  /** The result of the last search for a counterexample. */
-  readonly searchResult: SearchResult | undefined;
+  readonly search: Search;
+  /** How the behaviour that the search found is shown: replayed as `run`, or listed instead of it. Undefined if it is not shown. */
+  readonly resultDisplay: 'replayed' | 'listed' | undefined;
   /** What the worker is doing, while the user has to wait for it. */
   readonly activity: string | undefined;
   readonly goTo: (position: number) => void;
   readonly takeStep: (step: EnabledStep) => void;
-  /** Replays a sequence of action labels from an initial state. */
-  readonly replay: (path: readonly string[]) => void;
-  readonly search: () => void;
+  readonly replay: (target: Path) => void;
 }
+
+/** The run, and the search result that it was last set for. */
+interface RunState {
+  readonly run: readonly EnabledStep[];
+  readonly position: number;
+  readonly result?: SearchResult;
+  readonly display?: SpecificationExplorer['resultDisplay'];
+}
+
+/** A longer counterexample is listed, because the URL holds every step of a run. */
+const maxReplayedStates = 1000;
 
 /** Opens a specification in the worker, and queries the worker about the current state. */
 export function useSpecification(
@@ -46,31 +60,24 @@ export function useSpecification(
   const worker = useRef(new WorkerClient());
   const [openedModel, setOpened] = useState<OpenedModel>();
   const [problem, setProblem] = useState<Problem>();
-  const [{ run, position }, setRun] = useState<{ run: readonly EnabledStep[]; position: number }>({
-    run: [],
-    position: 0,
-  });
-  const [searchResult, setSearchResult] = useState<SearchResult>();
+  const [runState, setRun] = useState<RunState>({ run: [], position: 0 });
+  const { run, position } = runState;
+  const search = useSearch();
   const [activity, setActivity] = useState<string>();
   const { call, runTask } = useWorkerCalls(worker.current, (error) => {
     setActivity(undefined);
     setProblem(error);
   });
   const replay = async (model: OpenedModel, target: Path): Promise<void> => {
-    const steps = await replayPath(worker.current, model, target);
+    const steps = await call('replay', target);
     setRun({ run: steps, position: steps.length - 1 });
     setActivity(undefined);
-    setProblem(replayProblem(steps.length, target));
+    setProblem(model.problem ?? replayProblem(steps.length, target));
   };
-  const search = async (model: OpenedModel): Promise<void> => {
-    setActivity('Searching for a counterexample…');
-    const result = await call('findCounterexample');
-    setSearchResult(result);
-    setActivity(undefined);
-    if (result.labels !== undefined) await replay(model, { path: result.labels });
-  };
-  useEffect(() => {
-    setSearchResult(undefined);
+  // A layout effect, so that the verdict on the previous source is never shown beside the new one.
+  useLayoutEffect(() => {
+    if (viewState.find === true) search.start(viewState.source);
+    else search.clear();
     setActivity(`Compiling ${viewState.source.root}…`);
     // Restart a busy worker, because evaluation of the previous model may never finish.
     const { isBusy } = worker.current;
@@ -81,10 +88,22 @@ export function useSpecification(
         throw error;
       });
       setOpened(model);
-      setProblem(undefined);
-      await (viewState.find === true ? search(model) : replay(model, viewState));
+      await replay(model, viewState);
     });
   }, [viewState]);
+  // Wait until the model is open, or its initial run would replace the counterexample.
+  const result = activity === undefined ? search.result : undefined;
+  useEffect(() => {
+    if (result === undefined || result.states.length === 0) return;
+    runTask(async () => {
+      const { violation, states } = result;
+      const isReplayable = violation?.loop === undefined && states.length <= maxReplayedStates;
+      const steps = isReplayable ? await call('replay', result).catch(() => []) : [];
+      // Stepping cannot evaluate everything that a search can, such as TLCGet("level").
+      if (steps.length < states.length) setRun((current) => ({ ...current, result, display: 'listed' }));
+      else setRun({ run: steps, position: steps.length - 1, result, display: 'replayed' });
+    });
+  }, [result]);
   useEffect(() => () => worker.current.stop(), []);
   const state = run[position];
   const details = useStateDetails(state, { call, runTask });
@@ -98,12 +117,13 @@ export function useSpecification(
     run,
     position,
     details,
-    searchResult,
+    search,
+    resultDisplay: runState.result === search.result ? runState.display : undefined,
     activity,
-    goTo: (next) => setRun({ run, position: next }),
+    goTo: (next) =>
+      setRun({ ...runState, position: next, ...(runState.display === 'listed' && { display: undefined }) }),
     takeStep: (step) => setRun({ run: [...run.slice(0, position + 1), step], position: position + 1 }),
-    replay: (path) => openedModel && runTask(() => replay(openedModel, { path })),
-    search: () => openedModel && runTask(() => search(openedModel)),
+    replay: (target) => openedModel && runTask(() => replay(openedModel, target)),
   };
 }
 
@@ -122,7 +142,8 @@ function useStateDetails(state: EnabledStep | undefined, { call, runTask }: Work
       const info = await call('inspect', state.to);
       if (!add(info) || !add({ disabled: await call('disabledSteps', state.to) })) return;
       const valences = await call('valences', [state.to, ...info.next.map(({ to }) => to)]);
-      if (add({ valences })) add({ valenceLevels: await call('valenceLevels', state.to) });
+      if (add({ valences: valences?.values, decisions: valences?.name }))
+        add({ valenceLevels: await call('valenceLevels', state.to) });
     });
     return () => {
       isStale = true;
@@ -154,44 +175,17 @@ export function toPath(run: readonly EnabledStep[]): readonly string[] {
   });
 }
 
-type Path = Pick<SpecificationViewState, 'path' | 'states'>;
-
 /** Explains why a replay reached fewer states than its path has. */
-function replayProblem(reached: number, { path }: Path): Problem | undefined {
-  if (reached === 0) return { message: 'The specification has no initial state.' };
+function replayProblem(reached: number, { path, states }: Path): Problem | undefined {
+  if (reached === 0)
+    return {
+      message:
+        states?.[0] === undefined
+          ? 'The specification has no initial state.'
+          : 'The behaviour does not start in an initial state.',
+    };
   const label = path[reached];
   return label === undefined
     ? undefined
     : { message: `Step ${reached}, ${label}, is not enabled, so the behaviour stops before it.` };
-}
-
-/** A trace does not distinguish strings from model values, so its labels have no quotes. */
-const unquoted = (label: string): string => label.replaceAll('"', '');
-
-/**
- * Replays a path for as long as its steps are enabled. Starts from the initial state that the path names, or by
- * default from the first initial state.
- */
-async function replayPath(
-  worker: WorkerClient,
-  { initial }: OpenedModel,
-  { path: [first, ...labels], states }: Path,
-): Promise<readonly EnabledStep[]> {
-  const matchesState = ({ state }: EnabledStep, index: number): boolean =>
-    Object.entries(states?.[index] ?? {}).every(([name, value]) => state[name] === value);
-  const start = initial.find((candidate) =>
-    states === undefined ? String(candidate.to) === first : matchesState(candidate, 0),
-  );
-  const run = [start ?? initial[0]].filter((step) => step !== undefined);
-  for (const [index, label] of labels.entries()) {
-    const last = run.at(-1);
-    const [name = '', occurrence = '0'] = label.split(/~(?=\d+$)/);
-    const { next } = last === undefined ? { next: [] } : await worker.call('inspect', last.to);
-    const step = next.filter(
-      (candidate) => unquoted(candidate.label) === unquoted(name) && matchesState(candidate, index + 1),
-    )[Number(occurrence)];
-    if (step === undefined) break;
-    run.push(step);
-  }
-  return run;
 }

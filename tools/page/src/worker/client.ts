@@ -1,5 +1,5 @@
 import type { Problem } from '../types.js';
-import type { WorkerApi, WorkerRequest, WorkerResponse } from './main.js';
+import type { WorkerApi, WorkerProgress, WorkerRequest, WorkerResponse } from './main.js';
 
 /** An error that the worker reported, usually in the user's input. */
 class WorkerError extends Error {
@@ -20,6 +20,8 @@ export function problemOf(error: unknown): Problem {
   return { message: error instanceof Error ? error.message : String(error) };
 }
 
+let workerUrl: string | undefined;
+
 type PendingRequest = {
   readonly resolve: (result: unknown) => void;
   readonly reject: (error: Error) => void;
@@ -34,6 +36,11 @@ export class WorkerClient {
   #nextId = 0;
   #watchdog: ReturnType<typeof setTimeout> | undefined;
   readonly #pending = new Map<number, PendingRequest>();
+  readonly #onProgress: ((states: number) => void) | undefined;
+
+  constructor(onProgress?: (states: number) => void) {
+    this.#onProgress = onProgress;
+  }
 
   /**
    * Sends a request to the worker. Responses arrive in request order.
@@ -80,10 +87,18 @@ export class WorkerClient {
   }
 
   #start(): Worker {
-    const text = document.getElementById('worker')?.textContent ?? '';
-    const url = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
-    const worker = new Worker(url);
-    worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) => {
+    workerUrl ??= URL.createObjectURL(
+      new Blob([document.getElementById('worker')?.textContent ?? ''], { type: 'text/javascript' }),
+    );
+    const worker = new Worker(workerUrl);
+    worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse | WorkerProgress>) => {
+      // A message may already have been on its way when the worker was stopped.
+      if (worker !== this.#worker) return;
+      if ('states' in data) {
+        this.#restartWatchdog();
+        this.#onProgress?.(data.states);
+        return;
+      }
       const pending = this.#pending.get(data.id);
       this.#pending.delete(data.id);
       this.#restartWatchdog();

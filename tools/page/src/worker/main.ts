@@ -1,28 +1,33 @@
-import { EvaluationError, InputError } from '@synod/tla';
 import type {
+  EnabledStep,
   FalseFormula,
   ModelSource,
   OpenedModel,
+  Path,
   Problem,
   SearchResult,
   StateInfo,
   ValenceNode,
   ValidatedTrace,
 } from '../types.js';
+import { findCounterexample } from './find-counterexample.js';
 import { ModelSession } from './model-session.js';
+import { toProblem } from './problem.js';
 import { type TraceFile, type ValidationOptions, validateTraceFiles } from './validate-trace.js';
 
 /** The methods that the page can call on its worker. */
 export interface WorkerApi {
   open(source: ModelSource): OpenedModel;
   inspect(state: number): StateInfo;
+  /** The states along a path, as far as its steps are enabled. */
+  replay(path: Path): readonly EnabledStep[];
   /** The false guards of the steps that are disabled in this state. */
   disabledSteps(state: number): readonly FalseFormula[];
   /** For each state, its valence: the values that can still be decided from it. */
-  valences(states: readonly number[]): readonly (readonly string[])[] | undefined;
+  valences(states: readonly number[]): ReturnType<ModelSession['valences']>;
   /** A state and its successors up to three steps ahead, grouped by depth, each with its valence. */
   valenceLevels(state: number): readonly (readonly ValenceNode[])[] | undefined;
-  findCounterexample(): SearchResult;
+  findCounterexample(source: ModelSource): SearchResult;
   validate(files: readonly TraceFile[], source: ModelSource, options: ValidationOptions): ValidatedTrace;
 }
 
@@ -39,6 +44,21 @@ export interface WorkerResponse {
   readonly problem?: Problem;
 }
 
+/** The number of states that a running search has found. */
+export interface WorkerProgress {
+  readonly states: number;
+}
+
+const progressIntervalMs = 200;
+
+let lastProgressTime = 0;
+
+function postProgress({ states }: WorkerProgress): void {
+  if (performance.now() - lastProgressTime < progressIntervalMs) return;
+  lastProgressTime = performance.now();
+  postMessage({ states });
+}
+
 let session: ModelSession | undefined;
 
 function currentSession(): ModelSession {
@@ -52,9 +72,10 @@ const handlers: { readonly [Name in keyof WorkerApi]: (...args: Parameters<Worke
     return session.info;
   },
   inspect: (state) => currentSession().inspect(state),
+  replay: (path) => currentSession().replay(path),
   valences: (states) => currentSession().valences(states),
   valenceLevels: (state) => currentSession().valenceLevels(state),
-  findCounterexample: () => currentSession().findCounterexample(),
+  findCounterexample: (source) => findCounterexample(source, postProgress),
   disabledSteps: (state) => currentSession().disabledSteps(state),
   validate: validateTraceFiles,
 };
@@ -67,15 +88,3 @@ addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
     .catch((error: unknown): WorkerResponse => ({ id, problem: toProblem(error) }))
     .then((message) => postMessage(message));
 });
-
-function toProblem(error: unknown): Problem {
-  const hasLocation = error instanceof InputError || error instanceof EvaluationError;
-  if (!hasLocation) return { message: error instanceof Error ? error.message : String(error) };
-  const { file, line, column } = error.place;
-  return {
-    message: error.message,
-    ...(file === undefined ? {} : { file }),
-    ...(line === undefined ? {} : { line }),
-    ...(column === undefined ? {} : { column }),
-  };
-}

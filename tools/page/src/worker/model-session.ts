@@ -1,121 +1,139 @@
+import { type CompiledModel, compileModel, type Evaluator, evaluator, type Modules } from '@synod/compiler';
 import {
-  type CompiledModel,
-  compileModel,
-  type Evaluator,
-  evaluator,
-  loadModules,
-  type Modules,
-} from '@synod/compiler';
+  checkAssumptions,
+  type EngineStates,
+  engineStates,
+  forEachSuccessor,
+  traverseStateSpace,
+} from '@synod/compiler/internal';
 import { shownConjuncts } from '@synod/conformance/browser';
 import type { Label } from '@synod/spec';
-import { type Config, key, SynodError, TlaSet, type TlaValue } from '@synod/tla';
+import { key, SynodError, type TlaValue } from '@synod/tla';
 import { actionSentence } from '../describe/action.js';
+import { falseAssumptionText } from '../describe/check-result.js';
+import { maxDisabledSteps, maxEnabledSteps } from '../limits.js';
 import type {
   EnabledStep,
   FalseFormula,
   ModelSource,
   OpenedModel,
-  SearchResult,
+  Path,
+  Problem,
   StateInfo,
   StateText,
   ValenceNode,
 } from '../types.js';
-import { withConfig } from './config.js';
+import { type LoadedModel, withModel } from './load.js';
+import { toProblem } from './problem.js';
+import { computeValence, type Valence } from './valence.js';
 
-/**
- * State limits for two searches: one that collects the action labels of the model, and one that computes valence (the
- * values that can still be decided) and looks for counterexamples.
- */
-const [maxLabelSearchStates, maxSearchStates] = [2000, 20_000];
+/** The state limit of the traversal that collects the action labels of the model. */
+const maxLabelSearchStates = 2000;
 
-/** The maximum numbers of disabled and enabled steps that are listed for a state. */
-const [maxDisabledSteps, maxEnabledSteps] = [60, 200];
+/** The initial states are counted up to this number. */
+const maxCountedInitialStates = 100_000;
 
 /** The maximum number of states per level of the valence graph. */
 const maxStatesPerLevel = 30;
 
-/** The states that a breadth-first search has found, in discovery order. */
-interface StateGraph {
-  /** The incoming transitions of each state. Unless the state is initial, the first lies on a shortest path to it. */
-  readonly incoming: ReadonlyMap<number, readonly { readonly from: number; readonly label: Label }[]>;
-  readonly isComplete: boolean;
+/** A step, or an initial state if it has no label. */
+interface Step {
+  readonly label: Label | undefined;
+  readonly to: number;
+  /** The index of this step among those from the same state with the same label. */
+  readonly occurrence: number;
+  readonly excludedBy: string | undefined;
 }
 
-/** A compiled model whose states are computed on demand as the user steps through it. */
+/** Ends the generation of successors early. */
+const enough = new Error('enough successors');
+
+/** A compiled model whose states are computed on demand as the user steps through it. It gives no verdict. */
 export class ModelSession {
+  readonly info: OpenedModel;
   readonly #modules: Modules;
   readonly #model: CompiledModel;
   readonly #evaluator: Evaluator;
-  readonly #states: Int32Array[] = [];
-  readonly #ids = new Map<string, number>();
-  readonly #graphs = new Map<number, StateGraph>();
-  #valence: ReadonlyMap<number, ReadonlySet<string>> | undefined;
+  readonly #states: EngineStates;
+  #labels: readonly Label[] | undefined;
+  #valence: Valence | 'none' | undefined;
 
-  private constructor(modules: Modules, root: string, config: Config) {
+  private constructor({ modules, root, config }: LoadedModel) {
     this.#modules = modules;
     this.#model = compileModel({ modules, root, config, labels: true });
     this.#evaluator = evaluator(modules, root, config.constants, config);
+    this.#states = engineStates(this.#model.engine);
+    this.info = this.#describe();
   }
 
   /** @throws InputError if the model does not compile */
-  static async open({ root, files, cfg }: ModelSource): Promise<ModelSession> {
-    const modules = await loadModules(root, (name) => {
-      const file = `${name}.tla`;
-      const text = files[file];
-      return Promise.resolve(text === undefined ? undefined : { text, file });
-    });
-    return withConfig(root, cfg, (config) => new ModelSession(modules, root, config));
-  }
-
-  get info(): OpenedModel {
-    const { engine, warnings } = this.#model;
-    const initial = new Set<number>();
-    engine.init(() => {
-      if (this.#satisfiesConstraints() && initial.size < maxEnabledSteps)
-        initial.add(this.#internSuccessor());
-    });
-    const choices = Array.from(initial, (to): EnabledStep => ({ label: '', to, state: this.stateText(to) }));
-    return { name: engine.name, variables: engine.variables, initial: choices, warnings };
+  static open(source: ModelSource): Promise<ModelSession> {
+    return withModel(source, (model) => new ModelSession(model));
   }
 
   /** Returns the enabled steps of a state and the invariants that it violates. */
   inspect(stateId: number): StateInfo {
-    const steps = this.#stepsFrom(stateId).slice(0, maxEnabledSteps);
-    const next = steps.map(({ label, to }, index): EnabledStep => {
-      const occurrence = steps.slice(0, index).filter((step) => step.label.key === label.key).length;
-      const description = actionSentence(this.#modules, label);
-      const described = description === undefined ? {} : { description };
-      return {
-        label: label.key,
-        to,
-        state: this.stateText(to),
-        ...described,
-        ...(occurrence === 0 ? {} : { occurrence }),
-      };
+    const steps: Step[] = [];
+    // A violation is still shown if the successors cannot be computed.
+    const error = attempt(() => this.#stepsFrom(stateId, (step) => void steps.push(step)));
+    const allowed = steps.filter(({ excludedBy }) => excludedBy === undefined);
+    const changing = allowed.filter(({ to }) => to !== stateId);
+    const violated: FalseFormula[] = [];
+    const invariantError = attempt(() => {
+      for (const { name, holds } of this.#model.engine.invariants)
+        if (!holds(this.#words(stateId), 0))
+          violated.push({ label: name, conditions: this.#falseConjuncts(name, stateId) });
     });
-    const words = this.#words(stateId);
-    const violated = this.#model.engine.invariants.filter(({ holds }) => !holds(words, 0));
     return {
-      next,
-      violated: violated.map(({ name }) => {
-        const { conjuncts } = this.#evaluator.explainValue(name, this.#valuesOf(stateId));
-        return { label: name, conditions: shownConjuncts(conjuncts) };
-      }),
+      next: changing.slice(0, maxEnabledSteps).map((step) => this.#toEnabledStep(step)),
+      total: changing.length,
+      stuttering: allowed.length - changing.length,
+      excludedBy: [...new Set(steps.flatMap(({ excludedBy }) => excludedBy ?? []))],
+      violated,
+      problem: invariantError ?? error,
     };
   }
 
   /**
+   * Follows a path for as long as the specification allows its steps, whether or not they are listed or within the
+   * constraints. By default it starts from the first initial state.
+   */
+  replay({ path, states }: Path): readonly EnabledStep[] {
+    const run: Step[] = [];
+    for (const [index, segment] of (path.length === 0 ? [''] : path).entries()) {
+      const [name = '', occurrence = '0'] = segment.split(/~(?=\d+$)/);
+      const [from, state] = [run.at(-1)?.to, states?.[index]];
+      const isWanted = (step: Step): boolean => {
+        const label = unquoted(step.label?.key ?? '');
+        if (state !== undefined)
+          return (
+            (from === undefined || name === '' || label === unquoted(name)) && this.#hasValues(step.to, state)
+          );
+        if (from === undefined) return String(step.to) === segment;
+        return label === unquoted(name) && step.occurrence === Number(occurrence);
+      };
+      const found =
+        from === undefined && state === undefined && !/^\d+$/.test(segment)
+          ? undefined
+          : this.#findStep(from, isWanted);
+      if (found !== undefined) run.push(found);
+      else if (from !== undefined || state !== undefined || this.info.initial[0] === undefined) break;
+      else run.push({ label: undefined, to: this.info.initial[0].to, occurrence: 0, excludedBy: undefined });
+    }
+    return run.map((step) => this.#toEnabledStep(step));
+  }
+
+  /**
    * Returns up to `maxDisabledSteps` steps that are disabled in this state, each with its false guards. The candidates
-   * are the steps found by a search of up to `maxLabelSearchStates` states.
+   * are the steps found by a traversal of up to `maxLabelSearchStates` states.
    */
   disabledSteps(from: number): readonly FalseFormula[] {
-    const enabled = new Set(this.#stepsFrom(from).map(({ label }) => label.key));
-    const labels = new Map<string, Label>();
-    for (const steps of this.#explore(maxLabelSearchStates).incoming.values())
-      for (const { label } of steps) labels.set(label.key, label);
-    const disabledSteps = [...labels.values()].filter((label) => !enabled.has(label.key));
-    return disabledSteps
-      .toSorted((a, b) => a.key.localeCompare(b.key, 'en', { numeric: true }))
+    const enabled = new Set<string | undefined>();
+    if (attempt(() => this.#stepsFrom(from, ({ label }) => void enabled.add(label?.key))) !== undefined)
+      return [];
+    this.#labels ??= this.#collectLabels();
+    return this.#labels
+      .filter((label) => !enabled.has(label.key))
       .slice(0, maxDisabledSteps)
       .map((label): FalseFormula => {
         const description = actionSentence(this.#modules, label);
@@ -128,13 +146,17 @@ export class ModelSession {
    * Returns the valence of each state: the values that are decided in the states reachable from it. Returns
    * undefined if the specification has too many states or no set of decided values (`answers` or `chosen`).
    */
-  valences(states: readonly number[]): readonly (readonly string[])[] | undefined {
-    const { isComplete, incoming } = this.#explore();
-    const decided =
-      this.#decidedIn(0) === undefined || !isComplete
-        ? undefined
-        : (this.#valence ??= this.#propagateValence(incoming));
-    return decided && states.map((state) => [...(decided.get(state) ?? [])].toSorted());
+  valences(states: readonly number[]): { name: string; values: readonly (readonly string[])[] } | undefined {
+    if (this.#valence === undefined) {
+      this.#valence = 'none';
+      attempt(() => {
+        this.#valence = computeValence(this.#model.engine) ?? 'none';
+      });
+    }
+    const valence = this.#valence;
+    if (valence === 'none') return undefined;
+    const values = states.map((state) => valence.of(this.#words(state)));
+    return values.every((value) => value !== undefined) ? { name: valence.name, values } : undefined;
   }
 
   /**
@@ -142,22 +164,21 @@ export class ModelSession {
    * the same cases as `valences`.
    */
   valenceLevels(start: number): readonly (readonly ValenceNode[])[] | undefined {
-    const valence = (state: number): readonly string[] => this.valences([state])?.[0] ?? [];
+    const valence = (state: number): readonly string[] => this.valences([state])?.values[0] ?? [];
     if (this.valences([start]) === undefined) return undefined;
     const levels: ValenceNode[][] = [[{ id: start, predecessors: [], labels: [], valence: valence(start) }]];
     const seen = new Set([start]);
     for (let depth = 0; depth < 3; depth++) {
       const level = new Map<number, { predecessors: number[]; labels: readonly string[] }>();
       for (const node of levels.at(-1) ?? []) {
-        for (const { label, to } of this.#stepsFrom(node.id)) {
+        this.#stepsFrom(node.id, ({ label, to, occurrence, excludedBy }) => {
+          if (excludedBy !== undefined) return;
           const existing = level.get(to);
+          const segment = `${label?.key}${occurrence === 0 ? '' : `~${occurrence}`}`;
           if (existing !== undefined) existing.predecessors.push(node.id);
           else if (!seen.has(to) && level.size < maxStatesPerLevel)
-            level.set(to, {
-              predecessors: [node.id],
-              labels: [...node.labels, this.#pathSegment(node.id, label, to)],
-            });
-        }
+            level.set(to, { predecessors: [node.id], labels: [...node.labels, segment] });
+        });
       }
       if (level.size === 0) break;
       for (const to of level.keys()) seen.add(to);
@@ -166,26 +187,92 @@ export class ModelSession {
     return levels;
   }
 
-  /** Searches for a shortest path to a state that violates an invariant, or from which no value can be decided. */
-  findCounterexample(): SearchResult {
-    const { incoming, isComplete } = this.#explore();
-    const { invariants } = this.#model.engine;
-    const searchStats = { states: incoming.size, isComplete };
-    for (const state of incoming.keys()) {
-      const violated = invariants.find(({ holds }) => !holds(this.#words(state), 0));
-      if (violated !== undefined)
-        return { ...searchStats, outcome: `${violated.name} is violated`, labels: this.#labelsTo(state) };
-    }
-    const stuck = [...incoming.keys()].find((state) => this.valences([state])?.[0]?.length === 0);
-    const outcome = 'No value can ever be decided';
-    return stuck === undefined ? searchStats : { ...searchStats, outcome, labels: this.#labelsTo(stuck) };
+  #describe(): OpenedModel {
+    const { engine, warnings } = this.#model;
+    const assumptionProblem = this.#assumptionProblem();
+    const initial: Step[] = [];
+    const initProblem = attempt(() =>
+      this.#stepsFrom(undefined, (step) => {
+        if (step.excludedBy === undefined && initial.push(step) > maxCountedInitialStates) throw enough;
+      }),
+    );
+    return {
+      name: engine.name,
+      variables: engine.variables,
+      initial: initial.slice(0, maxEnabledSteps).map((step) => this.#toEnabledStep(step)),
+      initialCount: Math.min(initial.length, maxCountedInitialStates),
+      hasMoreInitial: initial.length > maxCountedInitialStates,
+      warnings,
+      problem: assumptionProblem ?? initProblem,
+    };
   }
 
-  /** Formats the values of a state as TLA+. */
-  stateText(stateId: number): StateText {
-    return Object.fromEntries(
-      Object.entries(this.#valuesOf(stateId)).map(([name, value]) => [name, key(value)]),
+  #assumptionProblem(): Problem | undefined {
+    const ending = checkAssumptions(this.#model.engine);
+    if (ending?.type === 'error') return toProblem(ending.error);
+    if (ending?.type !== 'assumption') return ending && { message: 'The assumptions cannot be evaluated.' };
+    const span = this.#model.lowered.assumptions.find(({ name }) => name === ending.name)?.span;
+    return { message: falseAssumptionText(ending.name), ...(span && { file: span.file, line: span.line }) };
+  }
+
+  /** Visits the distinct steps from a state, or the initial states. The visitor can throw `enough`, but may not evaluate. */
+  #stepsFrom(from: number | undefined, visit: (step: Step) => void): void {
+    const { engine } = this.#model;
+    const targets = new Map<string | undefined, Set<number>>();
+    try {
+      forEachSuccessor(engine, from === undefined ? undefined : this.#words(from), (labelId, excludedBy) => {
+        const [label, to] = [from === undefined ? undefined : engine.label(labelId), this.#states.add()];
+        const known = targets.get(label?.key) ?? new Set();
+        if (known.has(to)) return;
+        targets.set(label?.key, known.add(to));
+        visit({ label, to, occurrence: from === undefined ? 0 : known.size - 1, excludedBy });
+      });
+    } catch (error) {
+      if (error !== enough) throw error;
+    }
+  }
+
+  #findStep(from: number | undefined, isWanted: (step: Step) => boolean): Step | undefined {
+    let found: Step | undefined;
+    // `inspect` reports the error, in the state in which the replay stops.
+    attempt(() =>
+      this.#stepsFrom(from, (step) => {
+        if (!isWanted(step)) return;
+        found = step;
+        throw enough;
+      }),
     );
+    return found;
+  }
+
+  #toEnabledStep({ label, to, occurrence, excludedBy }: Step): EnabledStep {
+    const description = label && actionSentence(this.#modules, label);
+    return {
+      label: label?.key ?? '',
+      to,
+      state: this.#stateText(to),
+      ...(description === undefined ? {} : { description }),
+      ...(occurrence === 0 ? {} : { occurrence }),
+      ...(excludedBy === undefined ? {} : { excludedBy }),
+    };
+  }
+
+  /** The labels of the model's steps, sorted. An evaluation error ends the traversal, and keeps those found so far. */
+  #collectLabels(): readonly Label[] {
+    const { engine } = this.#model;
+    const ids = new Set<number>();
+    const visitor = { from: (): void => {}, step: (_: number, id: number): void => void ids.add(id) };
+    attempt(() => traverseStateSpace(engine, { limit: maxLabelSearchStates }, visitor));
+    const labels = new Map(Array.from(ids, (id) => [engine.label(id).key, engine.label(id)]));
+    return [...labels.values()].toSorted((a, b) => a.key.localeCompare(b.key, 'en', { numeric: true }));
+  }
+
+  #falseConjuncts(invariant: string, stateId: number): FalseFormula['conditions'] {
+    let conditions: FalseFormula['conditions'] = [];
+    attempt(() => {
+      conditions = shownConjuncts(this.#evaluator.explainValue(invariant, this.#valuesOf(stateId)).conjuncts);
+    });
+    return conditions;
   }
 
   #falseGuards({ action, parameters }: Label, from: number): FalseFormula['conditions'] {
@@ -198,109 +285,21 @@ export class ModelSession {
     }
   }
 
-  /** Explores the state space breadth-first, up to `maxStates` states. */
-  #explore(maxStates: number = maxSearchStates): StateGraph {
-    const existing = this.#graphs.get(maxStates);
-    if (existing !== undefined) return existing;
-    const steps = new Map<number, { from: number; label: Label }[]>(
-      this.info.initial.map(({ to }) => [to, []]),
-    );
-    for (const state of steps.keys()) {
-      for (const { label, to } of this.#stepsFrom(state)) {
-        const edges = steps.get(to);
-        if (edges !== undefined) edges.push({ from: state, label });
-        else if (steps.size < maxStates) steps.set(to, [{ from: state, label }]);
-      }
-    }
-    const graph = { incoming: steps, isComplete: steps.size < maxStates };
-    this.#graphs.set(maxStates, graph);
-    return graph;
+  #hasValues(stateId: number, expected: StateText): boolean {
+    const state = this.#stateText(stateId);
+    return Object.entries(expected).every(([name, value]) => state[name] === value);
   }
 
-  /** A shortest path to a state: the id of an initial state, followed by the label of each step. */
-  #labelsTo(state: number): readonly string[] {
-    const initial = new Set(this.info.initial.map(({ to }) => to));
-    const labels: string[] = [];
-    for (let current = state; ; ) {
-      const [first] = this.#explore().incoming.get(current) ?? [];
-      if (first === undefined || initial.has(current)) return [String(current), ...labels];
-      labels.unshift(this.#pathSegment(first.from, first.label, current));
-      current = first.from;
-    }
-  }
-
-  /** A step's label, with a `~n` suffix if it is not the first step from that state with that label. */
-  #pathSegment(from: number, { key: name }: Label, to: number): string {
-    const occurrence = this.#stepsFrom(from)
-      .filter(({ label }) => label.key === name)
-      .findIndex((step) => step.to === to);
-    return occurrence === 0 ? name : `${name}~${occurrence}`;
-  }
-
-  /** The values that are decided in a state, or undefined if the specification has no set `answers` or `chosen`. */
-  #decidedIn(state: number): readonly string[] | undefined {
-    const { engine } = this.#model;
-    const values = this.#valuesOf(state);
-    const operator = engine.operator('chosen') ?? engine.operator('V!chosen');
-    const value = values['answers'] ?? values['chosen'] ?? operator?.value(this.#words(state), 0, []);
-    return value instanceof TlaSet ? value.elements.map((element) => key(element)) : undefined;
-  }
-
-  /** Computes the valence of every state by propagating decided values backwards to a fixed point. */
-  #propagateValence(steps: StateGraph['incoming']): ReadonlyMap<number, ReadonlySet<string>> {
-    const valences = new Map(Array.from(steps.keys(), (state) => [state, new Set(this.#decidedIn(state))]));
-    const worklist = new Set([...valences.keys()].toReversed());
-    for (const state of worklist) {
-      worklist.delete(state);
-      const values = valences.get(state) as ReadonlySet<string>;
-      for (const { from } of steps.get(state) ?? []) {
-        const before = valences.get(from) as Set<string>;
-        const { size } = before;
-        for (const value of values) before.add(value);
-        if (before.size > size) worklist.add(from);
-      }
-    }
-    return valences;
-  }
-
-  /** The distinct transitions from a state, with stuttering steps last. */
-  #stepsFrom(from: number): readonly { readonly label: Label; readonly to: number }[] {
-    const { engine } = this.#model;
-    const steps = new Map<string, { readonly label: Label; readonly to: number }>();
-    const words = this.#words(from);
-    engine.next(words, 0, (labelId) => {
-      const { successor, actionConstraints } = engine;
-      if (
-        !actionConstraints.every(({ holds }) => holds(words, 0, successor, 0)) ||
-        !this.#satisfiesConstraints()
-      )
-        return;
-      const [label, to] = [engine.label(labelId), this.#internSuccessor()];
-      steps.set(`${label.key} ${to}`, { label, to });
-    });
-    return [...steps.values()].toSorted((a, b) => Number(a.to === from) - Number(b.to === from));
-  }
-
-  #satisfiesConstraints(): boolean {
-    const { constraints, successor } = this.#model.engine;
-    return constraints.every(({ holds }) => holds(successor, 0));
-  }
-
-  /** Interns the successor that the engine has just computed, and returns its id. */
-  #internSuccessor(): number {
-    const { successor, width } = this.#model.engine;
-    const words = successor.slice(0, width);
-    const name = words.join();
-    const existing = this.#ids.get(name) ?? this.#states.push(words) - 1;
-    this.#ids.set(name, existing);
-    return existing;
-  }
-
-  /** The encoded form of a state. */
+  /** A copy of the encoded form of a state. */
   #words(stateId: number): Int32Array {
-    const words = this.#states[stateId];
-    if (words === undefined) throw new RangeError(`unknown state ${stateId}`);
-    return words;
+    if (!(stateId < this.#states.size)) throw new RangeError(`unknown state ${stateId}`);
+    return this.#states.words(stateId).slice();
+  }
+
+  #stateText(stateId: number): StateText {
+    return Object.fromEntries(
+      Object.entries(this.#valuesOf(stateId)).map(([name, value]) => [name, key(value)]),
+    );
   }
 
   #valuesOf(stateId: number): { readonly [variable: string]: TlaValue } {
@@ -309,3 +308,17 @@ export class ModelSession {
     return Object.fromEntries(engine.variables.map((name, index) => [name, values[index] as TlaValue]));
   }
 }
+
+/** Returns the error in the specification that stopped `work`, if any. A RangeError is a recursion that is too deep. */
+function attempt(work: () => unknown): Problem | undefined {
+  try {
+    work();
+    return undefined;
+  } catch (error) {
+    if (error instanceof SynodError || error instanceof RangeError) return toProblem(error);
+    throw error;
+  }
+}
+
+/** A trace does not distinguish strings from model values, so its labels have no quotes. */
+const unquoted = (label: string): string => label.replaceAll('"', '');

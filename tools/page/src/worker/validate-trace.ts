@@ -1,4 +1,3 @@
-import { loadModules } from '@synod/compiler';
 import {
   type BehaviourStep,
   type EventReport,
@@ -19,7 +18,7 @@ import { InputError, type TlaValue } from '@synod/tla';
 import { valueText } from '../state/values.js';
 import type { ModelSource, OpenedFile, StateText, TraceStep, ValidatedTrace } from '../types.js';
 import { findCauses } from './causes.js';
-import { withConfig } from './config.js';
+import { withModel } from './load.js';
 
 /** A trace file as bytes, because traces can be large. */
 export interface TraceFile {
@@ -51,15 +50,11 @@ const retainedStates = 500;
  */
 export async function validateTraceFiles(
   files: readonly TraceFile[],
-  { root, files: texts, cfg, quotedConstants = [] }: ModelSource,
+  source: ModelSource,
   { mapping, suggestTimeoutMs }: ValidationOptions = {},
 ): Promise<ValidatedTrace> {
-  const modules = await loadModules(root, (name) => {
-    const [file, text] = [`${name}.tla`, texts[`${name}.tla`]];
-    return Promise.resolve(text === undefined ? undefined : { text, file });
-  });
-  const model = withConfig(root, cfg, (config) => modulesModel(modules, root, config));
-  const trace = withoutConstants(await readTraceFiles(files, mapping), quotedConstants);
+  const model = await withModel(source, ({ modules, root, config }) => modulesModel(modules, root, config));
+  const trace = withoutConstants(await readTraceFiles(files, mapping), source.quotedConstants ?? []);
   const names = files.map(({ name }) => name);
   let validationResult: ModelValidation | undefined;
   const deadline = performance.now() + (suggestTimeoutMs ?? 0);

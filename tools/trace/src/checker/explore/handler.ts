@@ -68,7 +68,7 @@ async function print(report: Report): Promise<void> {
   }
   if (flags.html !== undefined) {
     const { writeExplorationReport } = await import('../page/exploration.js');
-    writeExplorationReport(flags.html, report.source, result, trace, summaryText(report));
+    writeExplorationReport(flags.html, report, summaryText(report));
   }
   if (result.verdict === 'inconclusive' && result.error !== undefined)
     console.error(`synod: ${formatError(result.error)}`);

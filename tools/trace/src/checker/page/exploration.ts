@@ -1,64 +1,26 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Modules } from '@synod/compiler';
-import type { CheckResult, Trace } from '@synod/explorer';
-import type { CheckRun } from '@synod/explorer/internal';
-import { type ModelSource, pageText, type Violation } from '@synod/page';
-import { decodeText, key } from '@synod/tla';
+import { type CheckRun, strictVerdict } from '@synod/explorer/internal';
+import { type ModelSource, pageText, toBehaviour } from '@synod/page';
+import { decodeText, formatError } from '@synod/tla';
 
 /**
  * Writes an HTML report with a specification and its counterexample.
  *
  * @param checkerOutput the model checker's text output
  */
-export function writeExplorationReport(
-  file: string,
-  { modules, root, cfg }: CheckRun['source'],
-  result: CheckResult,
-  trace: Trace | undefined,
-  checkerOutput: string,
-): void {
-  const violation = violationOf(result);
-  const { steps = [] } = result.counterexample ?? trace ?? {};
-  const states = steps.map(({ state }) =>
-    Object.fromEntries(Object.entries(state).map(([name, value]) => [name, key(value)])),
-  );
-  const path = steps.map(({ action = '' }) => action);
+export function writeExplorationReport(file: string, run: CheckRun, checkerOutput: string): void {
+  const { source, result } = run;
+  const { modules, root, cfg } = source;
+  const error =
+    result.verdict === 'inconclusive' && result.error !== undefined ? [formatError(result.error)] : [];
   const specification = {
     source: modelSource(modules, root, cfg),
-    path,
-    states,
-    says: checkerOutput,
-    ...(violation && { violation }),
+    ...toBehaviour(result),
+    says: [checkerOutput, ...error].join('\n'),
+    verdict: strictVerdict(run),
   };
   writeFileSync(file, pageText({ specification }));
-}
-
-function violationOf({ violation, counterexample }: CheckResult): Violation | undefined {
-  if (violation === undefined) return undefined;
-  const { falseConditions, loop } = counterexample;
-  return {
-    headline: headlineOf(violation),
-    conditions: falseConditions,
-    reasons: violation.kind === 'assertion' ? [violation.message] : (loop?.reasons ?? []),
-    ...(loop && { loop }),
-  };
-}
-
-function headlineOf({ kind, name }: NonNullable<CheckResult['violation']>): string {
-  switch (kind) {
-    case 'deadlock':
-      return 'Deadlock: no step is enabled.';
-    case 'assertion':
-      return 'An assertion failed.';
-    case 'assumption':
-      return `An assumption is false: ${name}.`;
-    case 'dead-end':
-      return `${name} can become unreachable.`;
-    case 'unreachable':
-      return `${name} is false in every reachable state.`;
-    default:
-      return `${name} is violated.`;
-  }
 }
 
 /** Returns the source of a specification and its cfg file, except for the standard modules, which the page already has. */

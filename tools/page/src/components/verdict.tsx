@@ -1,0 +1,34 @@
+import { type Unchecked, uncheckedLines } from '@synod/checklist/internal';
+import type { JSX } from 'preact';
+import type { Verdict } from '../types.js';
+
+interface VerdictProps {
+  readonly verdict: Verdict;
+  readonly summary: string;
+  readonly unchecked: readonly Unchecked[];
+}
+
+/** Shows a verdict together with what was not checked. This is the page's only green message. */
+export function VerdictMessage({ verdict, summary, unchecked }: VerdictProps): JSX.Element {
+  return (
+    <p class={verdict === 'violated' ? 'error' : `notice ${verdict}`} role="status">
+      {summary}
+      {uncheckedLines(unchecked).map((line) => (
+        <small key={line}>{line}</small>
+      ))}
+    </p>
+  );
+}
+
+/** Lists the warnings of a report. */
+export function Warnings({ warnings }: { warnings: readonly string[] }): JSX.Element {
+  return (
+    <>
+      {warnings.map((warning) => (
+        <p class="muted warning" key={warning}>
+          {warning}
+        </p>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,84 @@
+import { describeCheck } from '@synod/checklist/internal';
+import type { Progress } from '@synod/explorer';
+import { checkLoadedModel, type Host, type LoadedRun, strictVerdict } from '@synod/explorer/internal';
+import { formatError, thousands } from '@synod/tla';
+import { toBehaviour } from '../describe/check-result.js';
+import { maxSearchStates } from '../limits.js';
+import type { Behaviour, ModelSource, SearchResult } from '../types.js';
+import { withModel } from './load.js';
+
+const host: Host = { optionName: (option) => option, aroundSearch: (search) => search() };
+
+/**
+ * Runs the checker of `synod explore`, in this thread.
+ *
+ * @throws InputError if the model does not compile
+ */
+export async function findCounterexample(
+  model: ModelSource,
+  onProgress?: (progress: Progress) => void,
+  maxStates: number = maxSearchStates,
+): Promise<SearchResult> {
+  const goal = model.alwaysPossible;
+  const options = { maxStates, onProgress, alwaysPossible: goal === undefined ? undefined : { name: goal } };
+  const run = await withModel(model, (source) =>
+    checkLoadedModel({
+      source,
+      options,
+      host,
+      processors: 1,
+      startTime: performance.now(),
+      deadline: undefined,
+    }),
+  );
+  const { conclusion, result } = run;
+  const behaviour = toBehaviour(result);
+  const verdict = strictVerdict(run);
+  return {
+    ...behaviour,
+    verdict,
+    summary: verdict === 'passed' ? passedText(run) : failureText(run, behaviour, maxStates),
+    unchecked: conclusion.unchecked,
+    warnings: result.warnings,
+  };
+}
+
+function passedText({ conclusion, result: { stats, symmetry }, search }: LoadedRun): string {
+  const checks = conclusion.passed.filter(({ kind }) => kind !== 'search' && kind !== 'assumption');
+  const assumptions = conclusion.passed.filter(({ kind }) => kind === 'assumption').length;
+  const names = [
+    ...(assumptions === 0 ? [] : [counted(assumptions, 'assumption')]),
+    ...checks.map((check) =>
+      check.kind === 'always-possible' ? `that ${check.name} stays reachable` : describeCheck(check),
+    ),
+  ];
+  const checked =
+    names.length === 0 ? 'The cfg file lists nothing to check.' : `Checked: ${names.join(', ')}.`;
+  if (search?.hasVariables === false)
+    return `No violation found. The specification has no variables. ${checked}`;
+  const reduction = symmetry === undefined ? '' : `, up to the symmetry ${symmetry}`;
+  return `No violation found in the whole model (${counted(stats.states, 'state')}${reduction}). ${checked}`;
+}
+
+function failureText({ result }: LoadedRun, { violation, states }: Behaviour, maxStates: number): string {
+  if (violation !== undefined) {
+    const { headline, loop } = violation;
+    if (loop !== undefined) return `${headline} The counterexample is an infinite behaviour.`;
+    if (states.length === 0) return headline;
+    return states.length === 1
+      ? `${headline} The counterexample is an initial state.`
+      : `${headline} A shortest counterexample has ${counted(states.length - 1, 'step')}.`;
+  }
+  if (result.verdict === 'inconclusive' && result.error !== undefined) {
+    const where = states.length === 0 ? '' : ` after ${counted(states.length - 1, 'step')}`;
+    return `Inconclusive: evaluation failed${where}: ${formatError(result.error)}`;
+  }
+  if (result.reason === 'max-states')
+    return `Inconclusive: the search stopped at its limit of ${thousands(maxStates)} states. "synod explore" has no such limit.`;
+  if (result.reason === 'undecided') return 'Inconclusive: some checks could not be decided.';
+  return `Inconclusive: ${result.message.replace(`${result.model}: `, '')}.`;
+}
+
+function counted(count: number, noun: string): string {
+  return `${thousands(count)} ${noun}${count === 1 ? '' : 's'}`;
+}
