@@ -22,9 +22,9 @@ export { toValidatedTrace, withLoggedLine } from './worker/validate-trace.js';
 export function pageText(content?: PageContent): string {
   const page = readFileSync(new URL('./page.html', import.meta.url), 'utf8');
   if (content === undefined) return page;
-  const { judged: results, coverage, ...rest } = content;
+  const { judged: results, coverage, problems, ...rest } = content;
   // Escape invisible characters in data that comes from traces. File contents stay unchanged.
-  const escaped = escapeInvisible({ judged: results, coverage });
+  const escaped = escapeInvisible({ judged: results, coverage, problems });
   // Escape `<`, so that the data cannot close the script element.
   const data = JSON.stringify({ ...rest, ...escaped }).replaceAll('<', '\\u003c');
   return page.replace(

@@ -158,6 +158,8 @@ function Page(): JSX.Element {
       <NavigationBar view={view} open={open} />
       <main class="frame">
         {openError !== undefined && <ErrorMessage problem={{ message: openError }} />}
+        {(view === 'coverage' || (view === 'logs' && traces === initialTraces)) &&
+          content.problems?.map((message) => <ErrorMessage key={message} problem={{ message }} />)}
         <ErrorBoundary key={`${view} ${openCount}`}>
           {view === 'start' && <StartView result={bundled.exampleResult} />}
           {view === 'stories' && (

@@ -183,6 +183,8 @@ export interface PageContent {
   /** Traces that the command has already validated. The page shows these results without validating again. */
   readonly judged?: readonly ValidatedTrace[];
   readonly coverage?: CoverageReport;
+  /** Failures and omissions of the whole command, such as a missed threshold. They are shown above its report. */
+  readonly problems?: readonly string[];
   /** Files to open as if the user had dropped them on the page. */
   readonly files?: readonly OpenedFile[];
   /** A specification and a behaviour of it. */

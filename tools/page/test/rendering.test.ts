@@ -177,6 +177,16 @@ describe('a trace', () => {
     expect([headingOf(html), redRows(html)]).toEqual(['Empty is violated at line 2.', [2]]);
   });
 
+  it('that conforms is shown with what was not checked', async () => {
+    const files = {
+      'Desk.tla': desk.replace('Empty ==', 'Used == <>(seated # {})\nEmpty =='),
+      'Desk.cfg': `${deskCfg} PROPERTY Used`,
+    };
+    const { html } = await open({ ...files, 'run.ndjson': deskTrace(sit('node-1')) });
+    expect(headingOf(html)).toContain('conforms');
+    expect(html).toContain('not checked: property Used');
+  });
+
   it('has its divergence explained with the message that matches the logged state', async () => {
     const { html } = await open({
       'Relay.tla': `---- MODULE Relay ----

@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { ModelSource } from '../src/types.js';
 import { findCounterexample } from '../src/worker/find-counterexample.js';
@@ -91,19 +89,14 @@ describe('the search for a counterexample', () => {
     });
   });
 
-  it('finds the safety violation or the dead end of each algorithm of the study', async () => {
-    const file = join(import.meta.dirname, '../../../specs/study/study.json');
-    const { algorithms } = JSON.parse(readFileSync(file, 'utf8')) as {
-      algorithms: { model: string; fails: Record<string, unknown> }[];
-    };
-    for (const { model, fails } of algorithms.filter(({ model: name }) => !name.includes('Paxos'))) {
-      const invariant = ['Agreement', 'Validity'].find((name) => name in fails);
-      const deadEnd = 'AlwaysPossible' in fails ? 'Answers can become unreachable.' : undefined;
-      const { violation } = await findCounterexample(bundled.source(model));
-      expect(violation?.headline, model).toBe(
-        invariant === undefined ? deadEnd : `${invariant} is violated.`,
-      );
-    }
+  it.each([
+    ['Majority', 'Answers can become unreachable.'],
+    ['OneLeader', 'Answers can become unreachable.'],
+    ['FixedRule', 'Agreement is violated.'],
+    ['HardCoded', 'Validity is violated.'],
+    ['ViewServerSure', undefined],
+  ])('also looks for a dead end in the bundled study model %s', async (model, headline) => {
+    expect((await findCounterexample(bundled.source(model))).violation?.headline).toBe(headline);
   });
 
   it.each([

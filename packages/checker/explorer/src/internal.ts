@@ -15,3 +15,4 @@ export type { CriticalState } from './valence/critical-state.js';
 export { findValence, type ValenceGraph, type ValenceOptions } from './valence/graph.js';
 export type { Path } from './valence/paths.js';
 export { replayWithSlowProcess, type SlowProcessRun } from './valence/slow-process.js';
+export { otherWarnings } from './verdict.js';

@@ -15,7 +15,7 @@ import type { CheckResult, InconclusiveReason, ResultDetails, UnfairLoop, Violat
 import type { Trace } from './trace.js';
 
 /** The conclusion of a check, and the result that presents it. */
-interface Concluded {
+export interface Concluded {
   readonly conclusion: Conclusion;
   readonly result: CheckResult;
 }
@@ -75,18 +75,23 @@ async function resultOf(
 
 /** The library is stricter than the command: it accepts only the waivers that leave every state checked as requested. */
 function holds({ options }: Job, { verdict, unchecked }: Conclusion): boolean {
-  const isAccepted = ({ waiver }: Unchecked): boolean =>
-    waiver === 'no-translator' ||
+  const isAccepted = ({ kind, waiver }: Unchecked): boolean =>
+    kind === 'translation' ||
     waiver === 'not-applied' ||
     (waiver === 'option' && options.until !== undefined);
   return verdict === 'passed' && unchecked.every(isAccepted);
+}
+
+/** The warnings that do not merely repeat why something was not checked. */
+export function otherWarnings({ result, conclusion }: Concluded): readonly string[] {
+  return result.warnings.filter((warning) => !conclusion.unchecked.some(({ reason }) => reason === warning));
 }
 
 /** Reports a PlusCal translation that was not checked, for which `unchecked` has no kind, in `warnings` and `message`. */
 export function withUnlistedChecks({ result, conclusion }: Concluded): CheckResult {
   const lines = uncheckedLines(conclusion.unchecked.filter(({ kind }) => kind === 'translation'));
   const message = [result.message, ...(result.verdict === 'holds' ? lines : [])].join('; ');
-  return { ...result, message, warnings: [...result.warnings, ...lines] };
+  return { ...result, message, warnings: [...otherWarnings({ result, conclusion }), ...lines] };
 }
 
 /** The result when the deadline passed before the search could start. */

@@ -41,7 +41,7 @@ function headlineOf({ kind, name }: NonNullable<CheckResult['violation']>): stri
     case 'assertion':
       return 'An assertion failed.';
     case 'assumption':
-      return falseAssumptionText(name ?? '');
+      return falseAssumptionText(name);
     case 'dead-end':
       return `${name} can become unreachable.`;
     case 'unreachable':

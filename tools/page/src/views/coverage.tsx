@@ -34,7 +34,11 @@ export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.El
   return (
     <>
       <ViewHeader
-        headline={`${percentText(steps)}% of the transitions of ${spec} are covered.`}
+        headline={
+          steps.total === 0
+            ? `${spec} has no transitions to cover.`
+            : `${percentText(steps)}% of the transitions of ${spec} are covered.`
+        }
         description={`${thousands(traces.length)} ${traces.length === 1 ? 'trace' : 'traces'}, measured against ${modelName}.`}
       />
       <Warnings warnings={[...warnings, ...uncheckedLines(unchecked)]} />
@@ -55,7 +59,7 @@ export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.El
         </Panel>
       </div>
       <Panel title="Shortest paths to uncovered transitions" aside="one per action">
-        {missing.length === 0 && <p>Every transition is covered.</p>}
+        {steps.total > 0 && steps.taken === steps.total && <p>Every transition is covered.</p>}
         <ul class="behaviours">
           {missing.map(({ behaviour, perhaps: possiblyCovered }) => (
             <li key={behaviour.join()}>

@@ -13,7 +13,14 @@ import { ValenceGraph } from '../components/valence-graph.js';
 import { VerdictMessage, Warnings } from '../components/verdict.js';
 import { describeStep, messageSources } from '../describe/step.js';
 import { diagramExtent, toBallotState } from '../state/ballot-state.js';
-import type { EnabledStep, ModelSource, Problem, SpecificationViewState, Violation } from '../types.js';
+import type {
+  EnabledStep,
+  FalseFormula,
+  ModelSource,
+  Problem,
+  SpecificationViewState,
+  Violation,
+} from '../types.js';
 import { CounterexamplePanels, ViolationReasons } from './counterexample.js';
 import { type SpecificationExplorer, toPath, useSpecification } from './use-specification.js';
 
@@ -53,9 +60,7 @@ export function SpecificationView(props: SpecificationProps): JSX.Element {
       {result === undefined && caption !== undefined && (
         <VerdictMessage verdict={verdict} summary={caption} unchecked={[]} />
       )}
-      <Warnings
-        warnings={result?.warnings.length ? result.warnings : (explorer.openedModel?.warnings ?? [])}
-      />
+      <Warnings warnings={result?.warnings ?? explorer.openedModel?.warnings ?? []} />
       {result?.violation !== undefined && result.states.length === 0 && (
         <ViolationReasons violation={result.violation} />
       )}
@@ -165,20 +170,7 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
         <RunList {...{ rows, position, values, goTo }} />
       </Panel>
       <div class="current">
-        {violation !== undefined && violated.length === 0 && <ViolationReasons violation={violation} />}
-        {state.excludedBy !== undefined && (
-          <p class="notice">
-            {state.excludedBy} excludes this {position === 0 ? 'state' : 'step'}. A search checks it, but does
-            not continue from here.
-          </p>
-        )}
-        {violated.map(({ label, conditions }) => (
-          <Panel key={label} title={`Violation of ${label}`}>
-            {conditions.map((condition, index) => (
-              <ConditionLine key={index} condition={condition} />
-            ))}
-          </Panel>
-        ))}
+        <StateProblems {...{ state, violated, violation }} />
         {ballotState !== undefined && (
           <Panel title="Current state">
             <BallotDiagram {...{ ballotState, values, ballots }} />
@@ -214,6 +206,34 @@ export function ExplorerView(props: { explorer: SpecificationExplorer; state: En
         <DisabledSteps state={state.state} details={details} />
       </div>
     </div>
+  );
+}
+
+interface ProblemsProps {
+  readonly state: EnabledStep;
+  readonly violated: readonly FalseFormula[];
+  readonly violation: Violation | undefined;
+}
+
+/** Explains what is wrong with the current state, or with the step to it. */
+function StateProblems({ state: { label, excludedBy }, violated, violation }: ProblemsProps): JSX.Element {
+  return (
+    <>
+      {violation !== undefined && violated.length === 0 && <ViolationReasons violation={violation} />}
+      {excludedBy !== undefined && (
+        <p class="notice">
+          {excludedBy} excludes this {label === '' ? 'state' : 'step'}. A search checks it, but does not
+          continue from here.
+        </p>
+      )}
+      {violated.map(({ label: name, conditions }) => (
+        <Panel key={name} title={`Violation of ${name}`}>
+          {conditions.map((condition, index) => (
+            <ConditionLine key={index} condition={condition} />
+          ))}
+        </Panel>
+      ))}
+    </>
   );
 }
 

@@ -1,3 +1,4 @@
+import { uncheckedLines } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance/internal';
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
@@ -100,8 +101,9 @@ export function TracesView({ bundled, selection, openSpecification }: TracesProp
       </>
     );
   }
-  const firstDiverging = results.findIndex(({ report }) => report.verdict === 'diverges');
-  const position = selected ?? Math.max(firstDiverging, 0);
+  const firstFailing = results.findIndex(({ report }) => isViolation(report));
+  const firstOpen = results.findIndex(({ report }) => report.verdict !== 'conforms');
+  const position = selected ?? (firstFailing >= 0 ? firstFailing : Math.max(firstOpen, 0));
   const result = results[position];
   // A report does not include its specification, so "Explore from here" works only if the model is bundled.
   const source: ModelSource =
@@ -120,6 +122,11 @@ export function TracesView({ bundled, selection, openSpecification }: TracesProp
   );
 }
 
+/** A violated invariant counts even if the command did not enforce it. */
+function isViolation(report: TraceReport): boolean {
+  return report.verdict === 'diverges' || violatedInvariant(report) !== undefined;
+}
+
 /** Lists all traces with their verdicts. */
 function VerdictTable(props: {
   results: readonly ValidatedTrace[];
@@ -129,16 +136,19 @@ function VerdictTable(props: {
   return (
     <table class="verdicts">
       <tbody>
-        {props.results.map(({ report: { files, verdict, matched, events } }, index) => (
+        {props.results.map(({ report }, index) => (
           <tr key={index} aria-current={index === props.position ? 'true' : undefined}>
             <th scope="row">
               <button type="button" onClick={() => props.select(index)}>
-                {files.join(', ')}
+                {report.files.join(', ')}
               </button>
             </th>
-            <td class={verdict === 'diverges' ? 'violation' : ''}>{verdictLabel(verdict)}</td>
+            <td class={isViolation(report) ? 'violation' : ''}>
+              {verdictLabel(report.verdict)}
+              {violatedInvariant(report) !== undefined && `: ${verdictText(report)}`}
+            </td>
             <td>
-              {thousands(matched)} of {thousands(events)} events match
+              {thousands(report.matched)} of {thousands(report.events)} events match
             </td>
           </tr>
         ))}
@@ -166,7 +176,9 @@ interface TracePosition {
 
 function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
   const { report, start, steps, allowed } = result;
-  const { divergence, warnings } = report;
+  const { divergence, warnings, unchecked = [] } = report;
+  // The headline already gives the reason why the trace itself is undecided.
+  const notChecked = uncheckedLines(unchecked.filter(({ kind }) => kind !== 'trace'));
   const end = divergence === undefined ? steps.length : allowed + 1;
   const [position, setPosition] = useState(divergence === undefined ? violatingStep(result) + 1 || end : end);
   const derived = useMemo(() => {
@@ -188,7 +200,7 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
     <>
       <ViewHeader
         headline={explanation?.text ?? verdictText(report)}
-        isViolation={report.verdict === 'diverges' || violatedInvariant(report) !== undefined}
+        isViolation={isViolation(report)}
         description={<TraceSummary report={report} consequence={explanation?.consequence} />}
       >
         {start !== undefined && continueFrom !== undefined && (
@@ -197,7 +209,7 @@ function TraceView({ result, continueFrom }: TraceProps): JSX.Element {
           </button>
         )}
       </ViewHeader>
-      <Warnings warnings={warnings} />
+      <Warnings warnings={[...warnings, ...notChecked]} />
       <div class={divergence === undefined ? 'two-columns' : 'three-columns'}>
         <Panel
           title="Trace"

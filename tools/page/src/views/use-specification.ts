@@ -96,11 +96,8 @@ export function useSpecification(
   useEffect(() => {
     if (result === undefined || result.states.length === 0) return;
     runTask(async () => {
-      const { violation, states } = result;
-      const isReplayable = violation?.loop === undefined && states.length <= maxReplayedStates;
-      const steps = isReplayable ? await call('replay', result).catch(() => []) : [];
-      // Stepping cannot evaluate everything that a search can, such as TLCGet("level").
-      if (steps.length < states.length) setRun((current) => ({ ...current, result, display: 'listed' }));
+      const steps = await replayResult(result, call);
+      if (steps === undefined) setRun((current) => ({ ...current, result, display: 'listed' }));
       else setRun({ run: steps, position: steps.length - 1, result, display: 'replayed' });
     });
   }, [result]);
@@ -125,6 +122,17 @@ export function useSpecification(
     takeStep: (step) => setRun({ run: [...run.slice(0, position + 1), step], position: position + 1 }),
     replay: (target) => openedModel && runTask(() => replay(openedModel, target)),
   };
+}
+
+/** Returns undefined for a lasso, a long behaviour, or one with a step that only a search can evaluate, as with TLCGet. */
+async function replayResult(
+  result: SearchResult,
+  call: WorkerCalls['call'],
+): Promise<readonly EnabledStep[] | undefined> {
+  const { violation, states } = result;
+  if (violation?.loop !== undefined || states.length > maxReplayedStates) return undefined;
+  const steps = await call('replay', result).catch(() => []);
+  return steps.length < states.length ? undefined : steps;
 }
 
 /** Queries the worker about a state. Late responses about a previous state are discarded. */

@@ -1,6 +1,12 @@
 import { describeCheck } from '@synod/checklist/internal';
 import type { Progress } from '@synod/explorer';
-import { checkLoadedModel, type Host, type LoadedRun, strictVerdict } from '@synod/explorer/internal';
+import {
+  checkLoadedModel,
+  type Host,
+  type LoadedRun,
+  otherWarnings,
+  strictVerdict,
+} from '@synod/explorer/internal';
 import { formatError, thousands } from '@synod/tla';
 import { toBehaviour } from '../describe/check-result.js';
 import { maxSearchStates } from '../limits.js';
@@ -39,7 +45,7 @@ export async function findCounterexample(
     verdict,
     summary: verdict === 'passed' ? passedText(run) : failureText(run, behaviour, maxStates),
     unchecked: conclusion.unchecked,
-    warnings: result.warnings,
+    warnings: otherWarnings(run),
   };
 }
 

@@ -33,6 +33,10 @@ for (const [name, text] of Object.entries(files)) writeFileSync(join(dir, name),
 async function reportOf(...args: string[]): Promise<PageContent> {
   const { status, stderr } = await synod([...args, '--html', 'report.html'], { cwd: dir });
   expect(status, stderr).toBe(1);
+  return readReport();
+}
+
+function readReport(): PageContent {
   const html = readFileSync(join(dir, 'report.html'), 'utf8');
   return JSON.parse(/id="content">(.*)<\/script>/.exec(html)?.[1] ?? '') as PageContent;
 }
@@ -46,6 +50,29 @@ it('the report of a liveness violation has the property, the loop and the reason
       reasons: [expect.stringContaining('served')],
     },
   });
+});
+
+it('the report of a simulation is not shown as a pass, and says what was not checked', async () => {
+  writeFileSync(join(dir, 'Plain.cfg'), 'SPECIFICATION Spec');
+  const verdictOf = async (...flags: string[]): Promise<PageContent['specification']> => {
+    await synod(['explore', 'Wait.tla', '--cfg', 'Plain.cfg', '--html', 'report.html', ...flags], {
+      cwd: dir,
+    });
+    return readReport().specification;
+  };
+  expect(await verdictOf()).toMatchObject({ verdict: 'passed' });
+  expect(await verdictOf('--simulate', '--walks', '1')).toMatchObject({
+    verdict: 'inconclusive',
+    says: expect.stringContaining('not checked: deadlock'),
+  });
+});
+
+it('no page is written for a module that has a Java override', async () => {
+  const other = mkdtempSync(join(dir, 'override-'));
+  for (const name of ['Wait.tla', 'Wait.cfg'] as const) writeFileSync(join(other, name), files[name]);
+  writeFileSync(join(other, 'Wait.class'), '');
+  const { status, stderr } = await synod(['page', 'Wait.tla', '--out', 'page.html'], { cwd: other });
+  expect([status, stderr]).toEqual([2, expect.stringContaining('Wait.class')]);
 });
 
 it('the report of a log validated with --map has the diverging line as it was logged', async () => {

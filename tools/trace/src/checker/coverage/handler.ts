@@ -1,4 +1,4 @@
-import type { Conclusion } from '@synod/checklist/internal';
+import { type Conclusion, describeCheck } from '@synod/checklist/internal';
 import type { CoverageReport } from '@synod/conformance';
 import {
   type CoverageSuite,
@@ -90,7 +90,8 @@ async function writeReport(
   if (options.out !== undefined) await writeToFile(options.out, [json]);
   if (options.html !== undefined) {
     const { pageText } = await import('@synod/page');
-    await writeToFile(options.html, [pageText({ coverage: report })]);
+    const problems = violated.length === 0 ? [] : [`Failed: ${violated.map(describeCheck).join(', ')}`];
+    await writeToFile(options.html, [pageText({ coverage: report, problems })]);
   }
 }
 

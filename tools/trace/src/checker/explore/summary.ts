@@ -1,4 +1,5 @@
 import { type Check, describeCheck, uncheckedLines } from '@synod/checklist/internal';
+import { otherWarnings } from '@synod/explorer/internal';
 import { thousands } from '@synod/tla';
 import { alternatives } from './alternatives.js';
 import { countMismatch, decidedChecks, mainTrace, namesBySection, type Report } from './report.js';
@@ -41,7 +42,7 @@ export function summaryText(report: Report): string {
     ['engine', workers === 1 ? '1 thread' : `${workers} threads`],
     ['memory', `${size}${thousands(Math.round(peakBytes / 1e6))} MB total`],
     ...result.ignored.map((text) => ['ignored', text] as const),
-    ...result.warnings.map((text) => ['warning', text] as const),
+    ...otherWarnings(report).map((text) => ['warning', text] as const),
   ];
   const suggestions = alternatives(report).flatMap(({ command, does: description }) => [
     `  ${command}`,

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
+import { loadSpecification } from '@synod/compiler/node/internal';
 import { didYouMean } from '@synod/conformance/internal';
 import { type PageContent, pageModels, pageText } from '@synod/page';
 import { logStories, stories } from '@synod/simulator';
@@ -16,10 +17,11 @@ export interface PageOptions {
  * `synod page`: writes the web UI as an HTML file and opens it.
  *
  * @param args files, or the name of a story or a model
- * @throws InputError if a file cannot be read
+ * @throws InputError if a file cannot be read, or a module has a Java override
  */
-export function pageCommand(args: readonly string[], { out }: PageOptions): 0 {
+export async function pageCommand(args: readonly string[], { out }: PageOptions): Promise<0> {
   const text = pageText(contentOf(args));
+  for (const file of expandFolders(args)) if (file.endsWith('.tla')) await rejectJavaOverrides(file);
   const file = out ?? join(mkdtempSync(join(tmpdir(), 'synod-')), 'synod.html');
   writeFileSync(file, text);
   console.log(`${file}${out === undefined ? ': open this file if no browser starts' : ''}`);
@@ -39,9 +41,7 @@ export function contentOf(args: readonly string[]): PageContent {
     const message = `no file, story or model named ${first}${didYouMean(first, [...storyNames, ...models])}`;
     throw new InputError('missing-file', message);
   }
-  const files = args.flatMap((name) =>
-    isFolder(name) ? readdirSync(name).map((file) => join(name, file)) : [name],
-  );
+  const files = expandFolders(args);
   const texts = new Map<string, string>();
   for (const file of files) texts.set(file, readTextFile(file));
   const hasCfg = files.some((file) => file.endsWith('.cfg'));
@@ -53,6 +53,22 @@ export function contentOf(args: readonly string[]): PageContent {
     if (!hasCfg && files.includes(file) && existsSync(cfg)) texts.set(cfg, readTextFile(cfg));
   }
   return { files: Array.from(texts, ([file, text]) => ({ name: basename(file), text })) };
+}
+
+function expandFolders(args: readonly string[]): readonly string[] {
+  return args.flatMap((name) =>
+    isFolder(name) ? readdirSync(name).map((file) => join(name, file)) : [name],
+  );
+}
+
+/** The page cannot see class files, so it would check the definitions that they replace. It shows any other error itself. */
+async function rejectJavaOverrides(file: string): Promise<void> {
+  try {
+    // The deadline skips the PlusCal translator, whose result the page does not receive.
+    await loadSpecification(file, { deadline: 0 });
+  } catch (error) {
+    if (!(error instanceof InputError) || error.code === 'java-override') throw error;
+  }
 }
 
 /** Finds the sibling modules that a module mentions. They must be embedded, because the page cannot read files. */

@@ -65,7 +65,8 @@ export async function printReports(
     );
     const { withOriginalLogLines } = await import('../page/logged-lines.js');
     const pageResults = options.map === undefined ? results : withOriginalLogLines(results);
-    await writeReportFile(options.html, pageText({ judged: pageResults }));
+    const problems = skippedText === undefined ? [] : [skippedText];
+    await writeReportFile(options.html, pageText({ judged: pageResults, problems }));
   }
   return concludeReports(reports, skipped, strict);
 }
