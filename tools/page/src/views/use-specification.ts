@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { type Dispatch, type StateUpdater, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type {
   EnabledStep,
   FalseFormula,
@@ -92,15 +92,7 @@ export function useSpecification(
     });
   }, [viewState]);
   // Wait until the model is open, or its initial run would replace the counterexample.
-  const result = activity === undefined ? search.result : undefined;
-  useEffect(() => {
-    if (result === undefined || result.states.length === 0) return;
-    runTask(async () => {
-      const steps = await replayResult(result, call);
-      if (steps === undefined) setRun((current) => ({ ...current, result, display: 'listed' }));
-      else setRun({ run: steps, position: steps.length - 1, result, display: 'replayed' });
-    });
-  }, [result]);
+  useShownResult(activity === undefined ? search.result : undefined, worker.current, [runState, setRun]);
   useEffect(() => () => worker.current.stop(), []);
   const state = run[position];
   const details = useStateDetails(state, { call, runTask });
@@ -124,15 +116,33 @@ export function useSpecification(
   };
 }
 
+/** Shows the behaviour that a search has found. */
+function useShownResult(
+  result: SearchResult | undefined,
+  worker: WorkerClient,
+  [runState, setRun]: readonly [RunState, Dispatch<StateUpdater<RunState>>],
+): void {
+  useLayoutEffect(() => {
+    if (result === undefined || result.states.length === 0) return;
+    const listed: RunState = { ...runState, result, display: 'listed' };
+    // A busy worker may take long to replay the behaviour, so it is listed meanwhile.
+    const waiting = worker.isBusy ? listed : runState;
+    setRun(waiting);
+    void replayResult(result, worker).then((replayed) =>
+      // The user may have moved on.
+      setRun((current) => (current === waiting ? (replayed ?? listed) : current)),
+    );
+  }, [result]);
+}
+
 /** Returns undefined for a lasso, a long behaviour, or one with a step that only a search can evaluate, as with TLCGet. */
-async function replayResult(
-  result: SearchResult,
-  call: WorkerCalls['call'],
-): Promise<readonly EnabledStep[] | undefined> {
+async function replayResult(result: SearchResult, worker: WorkerClient): Promise<RunState | undefined> {
   const { violation, states } = result;
   if (violation?.loop !== undefined || states.length > maxReplayedStates) return undefined;
-  const steps = await call('replay', result).catch(() => []);
-  return steps.length < states.length ? undefined : steps;
+  const steps = await worker.call('replay', result).catch(() => []);
+  return steps.length < states.length
+    ? undefined
+    : { run: steps, position: steps.length - 1, result, display: 'replayed' };
 }
 
 /** Queries the worker about a state. Late responses about a previous state are discarded. */
