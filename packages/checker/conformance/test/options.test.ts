@@ -40,6 +40,9 @@ const spec = new URL('lock/Lock.tla', import.meta.url);
 const model = await openSpecification({ spec });
 const ask = [{ action: 'Ask', params: { c: 'alice' } }];
 
+// oxlint-disable-next-line vitest/valid-expect -- the test chooses the matcher
+const matchers = (): Record<string, unknown> => expect(ask) as unknown as Record<string, unknown>;
+
 afterEach(() => void vi.restoreAllMocks());
 
 // The API reports are checked against the exports, so a new function with options is tested without being listed here.
@@ -52,7 +55,7 @@ describe.each(entryPoints)('entry point %s', async (name, entry) => {
   it('has functions with options', () => expect(functions.length > 0).toBe(name !== './text'));
 
   it.each(functions)('%s rejects an unknown option', async (functionName, position) => {
-    const owner = functionName in module ? module : (expect(ask) as unknown as Record<string, unknown>);
+    const owner = functionName in module ? module : matchers();
     const call = owner[functionName] as (...args: unknown[]) => unknown;
     const args = [...Array.from({ length: position }, () => model), { misspelt: true }];
     await expect((async () => call.apply(owner, args))()).rejects.toMatchObject({ code: 'unknown-option' });
@@ -68,6 +71,14 @@ it.each<readonly [string, () => unknown]>([
   ['library', () => openSpecification({ spec, library: 'modules' as never })],
 ])('rejects %s of the wrong kind', async (_, call) => {
   await expect((async () => void (await call()))()).rejects.toMatchObject({ code: 'options' });
+});
+
+it.each<readonly [string, () => unknown]>([
+  ['a threshold named as in the report', () => expect([ask]).toCover(model, { transitions: 100 } as never)],
+  ['a cfg file', () => openSpecification({ spec, cfgFile: 'Missing.cfg' } as never)],
+  ['an option of another function', () => assertConforms(spec, adapter(), { cfg: 'Missing.cfg' } as never)],
+])('rejects %s under an unknown name', async (_, call) => {
+  await expect((async () => void (await call()))()).rejects.toMatchObject({ code: 'unknown-option' });
 });
 
 it('rejects constants that a TLA+ module would not use', async () => {

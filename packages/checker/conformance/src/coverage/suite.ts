@@ -90,7 +90,7 @@ export function coverageSuite(options: CoverageSuiteOptions): CoverageSuite {
   let paths: Paths | undefined;
   return {
     add(files, outcome) {
-      const trace = countTrace(files, outcome);
+      const trace = countTrace(files, outcome, options, tally, warnings);
       traces.push(trace);
       addTraceCheck(checklist, trace);
       if (outcome.type === 'judged') listUnchecked(outcome.validation);
@@ -133,32 +133,38 @@ export function coverageSuite(options: CoverageSuiteOptions): CoverageSuite {
     listedSpace = space;
     if (uncompared.length > 0 || (trace.leftOut ?? []).length > 0) addUnchecked(checklist, [skipped]);
   }
+}
 
-  function countTrace(files: readonly string[], outcome: TraceOutcome): CoveredTrace {
-    if (outcome.type === 'could not tell') {
-      const { events, reason } = outcome;
-      return { files, events, verdict: 'could not tell', reason, steps: 0, fresh: 0, exact: true };
-    }
-    for (const warning of outcome.validation.warnings) warnings.add(warning);
-    const coverage = traceCoverage(outcome.validation, graph, limits);
-    const { conforms, events, exact } = coverage;
-    if (!exact) {
-      const reason =
-        limits?.expired?.() === true
-          ? 'timed out before all matching behaviours were explored'
-          : 'too many matching behaviours to explore';
-      warnings.add(`${files.join(', ')}: ${reason}; only the actions named in the trace are counted.`);
-    }
-    return {
-      files,
-      events,
-      verdict: conforms ? 'conforms' : 'diverges',
-      ...(outcome.reason !== undefined && { reason: outcome.reason }),
-      steps: coverage.steps.taken.length,
-      fresh: addTrace(tally, coverage),
-      exact,
-    };
+function countTrace(
+  files: readonly string[],
+  outcome: TraceOutcome,
+  { graph, limits }: CoverageSuiteOptions,
+  tally: Tally,
+  warnings: Set<string>,
+): CoveredTrace {
+  if (outcome.type === 'could not tell') {
+    const { events, reason } = outcome;
+    return { files, events, verdict: 'could not tell', reason, steps: 0, fresh: 0, exact: true };
   }
+  for (const warning of outcome.validation.warnings) warnings.add(warning);
+  const coverage = traceCoverage(outcome.validation, graph, limits);
+  const { conforms, events, exact } = coverage;
+  if (!exact) {
+    const reason =
+      limits?.expired?.() === true
+        ? 'timed out before all matching behaviours were explored'
+        : 'too many matching behaviours to explore';
+    warnings.add(`${files.join(', ')}: ${reason}; only the actions named in the trace are counted.`);
+  }
+  return {
+    files,
+    events,
+    verdict: conforms ? 'conforms' : 'diverges',
+    ...(outcome.reason !== undefined && { reason: outcome.reason }),
+    steps: coverage.steps.taken.length,
+    fresh: addTrace(tally, coverage),
+    exact,
+  };
 }
 
 function encodeSets(tally: Tally): CoverageSets {

@@ -50,6 +50,7 @@ export function startLineProtocol(
     ...(cwd === undefined ? {} : { cwd }),
   });
   const removeHandlers = killOnExit(child);
+  const timeoutMs = Math.min(timeoutSeconds * 1000, maxDelayMs);
   let pending: PendingRequest | undefined;
   let closeError: Error | undefined;
   let hasResponded = false;
@@ -95,10 +96,7 @@ export function startLineProtocol(
       if (closeError !== undefined) return Promise.reject(closeError);
       const text = JSON.stringify(message);
       const timeoutMessage = `${command} did not reply to ${truncate(text)} within ${timeoutSeconds} s.`;
-      const timer = setTimeout(
-        () => stop(failure(timeoutMessage)),
-        Math.min(timeoutSeconds * 1000, maxDelayMs),
-      );
+      const timer = setTimeout(() => stop(failure(timeoutMessage)), timeoutMs);
       const response = new Promise<Json>((resolve, reject) => {
         pending = { resolve, reject };
       });

@@ -47,12 +47,8 @@ export async function assertDriven<V extends Vocabulary = AnyVocabulary>(
   const property = driverProperty(opened, options, (behaviour) => driver.run(behaviour, new Set()));
   const parameters = options as fc.Parameters<[ModelBehaviour<V>]>;
   // oxlint-disable-next-line typescript/no-deprecated -- needed for versions of fast-check without plugins
-  const {
-    reporter,
-    asyncReporter,
-    examples = [],
-    path = '',
-  } = { ...fc.readConfigureGlobal(), ...parameters };
+  const { reporter, asyncReporter } = { ...fc.readConfigureGlobal(), ...parameters };
+  const { examples = [], path = '' } = options;
   // A custom reporter takes precedence over our message.
   const hasReporter = reporter !== undefined || asyncReporter !== undefined;
   await (hasReporter ? fc.assert(property, parameters) : runProperty(property, parameters, throwIfFailed));

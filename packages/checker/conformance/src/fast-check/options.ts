@@ -7,6 +7,7 @@ const sizes = 'xsmall small medium large xlarge max -4 -3 -2 -1 = +1 +2 +3 +4'.s
 /** The range has its own error code. */
 const length = ['a number of steps', (value: unknown) => typeof value === 'number'] as const;
 
+/* oxlint-disable typescript/no-deprecated -- fast-check still accepts these */
 const runnerKinds: OptionKinds<fc.Parameters> = {
   seed: ['a number', (value) => typeof value === 'number'],
   path: 'string',
@@ -29,6 +30,7 @@ const runnerKinds: OptionKinds<fc.Parameters> = {
   includeErrorInReport: 'boolean',
   plugins: 'array',
 };
+/* oxlint-enable typescript/no-deprecated */
 
 const kinds = {
   minLength: length,

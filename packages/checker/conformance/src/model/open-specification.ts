@@ -37,9 +37,9 @@ export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
     return modelOf(source.model, source.constants, { limit: source.limit });
   }
   checkFileOptions(source, 'openSpecification');
-  if (source.graph === undefined && source.spec === undefined)
-    throw new InputError('options', 'openSpecification needs "spec", "graph" or "model".');
   if (source.graph !== undefined) return (await import('./from-graph.js')).openModel<V>(source);
+  if ((source as Partial<EngineFiles>).spec === undefined)
+    throw new InputError('options', 'openSpecification needs "spec", "graph" or "model".');
   return specModel<V>(source);
 }
 

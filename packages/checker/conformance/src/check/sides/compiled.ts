@@ -45,6 +45,7 @@ export function exploreCompiled(engine: Engine, options: ExploreCompiledOptions)
       asked: 'array',
       domain: 'function',
       find: 'function',
+      // oxlint-disable-next-line typescript/no-deprecated -- still accepted
       mentions: 'function',
       limit: 'number',
       onProgress: 'function',

@@ -9,7 +9,7 @@ import {
 import { type EngineStates, engineStates, forEachSuccessor } from '@synod/compiler/internal';
 import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, mapping, product, type TlaValue } from '@synod/tla';
-import { checkOptions } from '@synod/tla/internal';
+import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import type { Conjunct } from '../../conjunct.js';
 import { getOrCreate } from '../../memoize.js';
 import { interpretations } from '../pattern/empty-objects.js';
@@ -35,22 +35,20 @@ export interface EngineSpaceOptions {
   readonly onExcluded?: ((by: string) => void) | undefined;
 }
 
+const optionKinds: OptionKinds<EngineSpaceOptions> = {
+  operators: 'strings',
+  modelValue: 'function',
+  asked: 'boolean',
+  lowered: 'function',
+  onExcluded: 'function',
+};
+
 /**
  * The state space of a compiled specification, explored on demand, so a trace can be validated against a model that is
  * too large to enumerate. As in TLC's graph, states that violate a CONSTRAINT are omitted.
  */
 export function engineSpace(engine: Engine, options: EngineSpaceOptions): StateSpace {
-  checkOptions(
-    options,
-    {
-      operators: 'strings',
-      modelValue: 'function',
-      asked: 'boolean',
-      lowered: 'function',
-      onExcluded: 'function',
-    },
-    'engineSpace',
-  );
+  checkOptions(options, optionKinds, 'engineSpace');
   const { operators, modelValue, asked: isGoalDirected = false, lowered, onExcluded } = options;
   const states = engineStates(engine);
   const initial = initialStates(engine, states, onExcluded);
