@@ -35,12 +35,16 @@ interface SourceFile {
   readonly nodes: () => readonly ts.Node[];
 }
 
+const codeInObject = /[{,]\s+code\s*[:,}]/;
+
 /** Follows each code back from its constructor, through variables, tables and the parameters of helpers, to string literals. */
 export function readErrorCodes(root: string): Names {
   const files = sourceFiles(root);
   const nodesWith = (pattern: RegExp): readonly ts.Node[] =>
     files.flatMap(({ text, nodes }) => (pattern.test(text) ? nodes() : []));
-  const origins: Origin[] = nodesWith(/[{,]\s+code\s*[:,}]/).flatMap(codeProperty);
+  const origins: Origin[] = nodesWith(codeInObject).flatMap((node) =>
+    codeProperty(node, ['message', 'detail', 'type']),
+  );
   const followCalls = (group: string, callee: string, index: number, scope?: ts.Node): void => {
     for (const node of scope ? callsAndObjectLiterals(scope) : nodesWith(callerFilePattern(callee))) {
       const isCall = (ts.isCallExpression(node) || ts.isNewExpression(node)) && calleeOf(node) === callee;
@@ -62,6 +66,15 @@ export function readErrorCodes(root: string): Names {
     for (const value of valuesOf(node, element)) origins.push([group, value, element]);
     const declaration = ts.isIdentifier(node) ? declarationOf(node) : undefined;
     if (declaration === undefined) continue;
+    if (ts.isObjectBindingPattern(declaration.name)) {
+      // A function that finds the cause of an error returns its `code` and `reason`, and the caller throws it.
+      const causes =
+        node.getText() === 'code'
+          ? nodesWith(codeInObject).flatMap((object) => codeProperty(object, ['reason']))
+          : [];
+      for (const [, expression] of causes) origins.push([group, expression]);
+      continue;
+    }
     const position = bindings(declaration).indexOf(node.getText());
     const isTuple = ts.isArrayBindingPattern(declaration.name);
     if (declaration.initializer) origins.push([group, declaration.initializer, isTuple ? position : element]);
@@ -106,14 +119,11 @@ function callsAndObjectLiterals(node: ts.Node, nodes: ts.Node[] = []): readonly 
   return nodes;
 }
 
-/** A `code` property is an error code if the same object has a `message`, `detail` or `type`. Otherwise it may hold source code. */
-function codeProperty(node: ts.Node): readonly Origin[] {
+/** A `code` property is an error code if the same object has one of these `siblings`. Otherwise it may hold source code. */
+function codeProperty(node: ts.Node, siblings: readonly string[]): readonly Origin[] {
   if (!ts.isObjectLiteralExpression(node)) return [];
   const code = node.properties.find((member) => nameOf(member) === 'code');
-  if (
-    code?.name === undefined ||
-    !node.properties.some((member) => ['message', 'detail', 'type'].includes(nameOf(member)))
-  )
+  if (code?.name === undefined || !node.properties.some((member) => siblings.includes(nameOf(member))))
     return [];
   return [[propertyGroup, ts.isPropertyAssignment(code) ? code.initializer : code.name]];
 }
@@ -168,7 +178,7 @@ function valuesOf(node: ts.Node, element: Origin[2]): readonly ts.Node[] {
 type Declaration = ts.ParameterDeclaration | ts.VariableDeclaration;
 
 const bindings = ({ name }: Declaration): readonly string[] =>
-  ts.isArrayBindingPattern(name) ? name.elements.map(nameOf) : [name.getText()];
+  ts.isIdentifier(name) ? [name.text] : name.elements.map(nameOf);
 
 /** The nearest enclosing parameter or variable with this name. */
 function declarationOf(identifier: ts.Identifier): Declaration | undefined {
