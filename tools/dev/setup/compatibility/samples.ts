@@ -79,12 +79,12 @@ export interface ScheduleSample {
 
 /** Any prefix of a schedule is a schedule. */
 const maxMoves = 120;
+const prefix = (text: string): string => text.split('\n', maxMoves + 1).join('\n');
 
 export async function writeScheduleSamples(root: string): Promise<Record<string, ScheduleSample>> {
   const simulator = await importPackage(root, 'simulator');
   const cluster = (await importPackage(root, 'roles')).clusterOf(['n1', 'n2', 'n3']);
   const options = { cluster, faults: simulator.allFaults };
-  const prefix = (text: string): string => text.split('\n', maxMoves + 1).join('\n');
   const samples: Record<string, ScheduleSample> = {};
   const { schedule } = simulator.simulate(8, { ...options, values: ['A', 'B'] });
   const text = prefix(simulator.scheduleText(schedule));

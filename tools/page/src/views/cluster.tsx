@@ -73,13 +73,7 @@ export function ClusterView(props: ClusterProps): JSX.Element {
     <>
       <ViewHeader
         headline={scenario.kind === 'paxos' ? paxosHeadline(scenario) : logHeadline(scenario)}
-        description={
-          skipped > 0 ? (
-            `The saved run was not reproduced: ${skipped} of its moves could not be applied.`
-          ) : (
-            <Instructions {...{ hasSeededBug, showCounterexample }} />
-          )
-        }
+        description={<Instructions {...{ skipped, hasSeededBug, showCounterexample }} />}
       >
         <div class="tabs">
           <button
@@ -138,8 +132,10 @@ export function ClusterView(props: ClusterProps): JSX.Element {
 }
 
 function Instructions(
-  props: Pick<ClusterProps, 'showCounterexample'> & { hasSeededBug: boolean },
+  props: Pick<ClusterProps, 'showCounterexample'> & { skipped: number; hasSeededBug: boolean },
 ): JSX.Element {
+  if (props.skipped > 0)
+    return <>The saved run was not reproduced: {props.skipped} of its moves could not be applied.</>;
   return (
     <>
       Click a message to deliver it, ×2 to duplicate it, or × to drop it. Paxos never chooses two values, but{' '}

@@ -28,6 +28,8 @@ export const checkPolicy: Policy = {
   periodic: { waive: 'not-applied' },
 };
 
+const names = (list: readonly { readonly name: string }[]): readonly string[] => list.map(({ name }) => name);
+
 export type EvaluatedResult = CompiledResult & { readonly evaluated: EvaluatedChecks };
 
 /**
@@ -44,8 +46,6 @@ export function evaluateChecks(
   explore: () => CompiledResult,
 ): EvaluatedResult {
   const assumptions = engineAssumptions(engine, spec);
-  const names = (list: readonly { readonly name: string }[]): readonly string[] =>
-    list.map(({ name }) => name);
   const evaluated = {
     assumptions,
     invariants: names(engine.invariants),

@@ -33,7 +33,7 @@ type EncodedValues<V extends Vocabulary> = {
  * Json for a variable without a generated type, and otherwise `any`. Programs both assign any Json to such a value and
  * read it as its generated type, and only `any` allows both. The intersection keeps it assignable for a generic `T`.
  */
-// biome-ignore lint/suspicious/noExplicitAny: see above
+// oxlint-disable-next-line typescript/no-explicit-any -- see above
 type Unchecked<T> = Encoded<T> & (unknown extends T ? Encoded<T> : any);
 
 /**

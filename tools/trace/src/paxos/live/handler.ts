@@ -8,8 +8,8 @@ import {
 } from '@synod/models/internal';
 import { thousands } from '@synod/tla';
 import { findTlc, type Tlc } from '@synod/tlc';
+import { bundledChecklist } from '../../checker/open/bundled-checklist.js';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import { bundledChecklist } from '../bundled-checklist.js';
 import { liveJson, liveText } from './report.js';
 import { concludeRows, type LiveResult, type LiveRow, livePolicy } from './result.js';
 import { tlcVerdict } from './tlc.js';

@@ -3,7 +3,7 @@ import type { Policy } from '@synod/compiler/internal';
 import type { LivenessRow } from '@synod/liveness';
 import type { LivenessModel } from '@synod/models/internal';
 import type { StateGraph } from '@synod/spec';
-import { graphOnlyPolicy } from '../bundled-checklist.js';
+import { graphOnlyPolicy } from '../../checker/open/bundled-checklist.js';
 import type { TlcVerdict } from './tlc.js';
 
 /** The result of one liveness check of a model: the built-in model checker's verdict, and TLC's verdict if TLC was run. */

@@ -1,6 +1,6 @@
 import { Checklist, type Conclusion } from '@synod/checklist/internal';
 import { counted, thousands } from '@synod/tla';
-import { bundledChecklist, graphOnlyPolicy } from '../bundled-checklist.js';
+import { bundledChecklist, graphOnlyPolicy } from '../../checker/open/bundled-checklist.js';
 import type { SimulationPlan } from './options.js';
 import type { TimedOutcome } from './seeds.js';
 

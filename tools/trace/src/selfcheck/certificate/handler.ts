@@ -20,9 +20,9 @@ import { explore } from '@synod/spec';
 import { InputError, thousands } from '@synod/tla';
 import { specFile } from '@synod/tla/node';
 import { sourcesOf } from '@synod/tlc';
+import { bundledChecklist, graphOnlyPolicy } from '../../checker/open/bundled-checklist.js';
 import { chooseModels } from '../../checker/open/specification.js';
 import { certifyWithTlc } from '../../checker/open/tlc-export.js';
-import { bundledChecklist, graphOnlyPolicy } from '../../paxos/bundled-checklist.js';
 import { type Progress, terminalProgress, wrapToTerminal } from '../../terminal/display.js';
 
 export interface CertificateOptions {

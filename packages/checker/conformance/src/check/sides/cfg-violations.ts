@@ -35,6 +35,7 @@ export function violationsBeyondConstraints(
   paths: Paths,
 ): readonly Violation[] {
   const { invariants, properties, successor } = engine;
+  const target = () => namedValues(graph.variables, engine.decode(successor, 0));
   const found = new Map<string, Violation>();
   const record = (name: string, violation: () => Violation): void => {
     const first = found.get(name) ?? violation();
@@ -44,7 +45,6 @@ export function violationsBeyondConstraints(
     const from = state === undefined ? undefined : states.words(state).slice();
     forEachSuccessor(engine, from, (labelId, excludedBy) => {
       if (excludedBy === undefined) return;
-      const target = () => namedValues(graph.variables, engine.decode(successor, 0));
       const path = (): Path => {
         if (state === undefined) return { initial: target(), steps: [] };
         const { initial, steps } = pathTo(graph, paths, state);

@@ -55,7 +55,7 @@ export async function checkTranscription(
   options: TranscriptionOptions = {},
 ): Promise<TranscriptionReport> {
   checkOptions(options, transcriptionOptionKinds, 'checkTranscription');
-  return (await concludeTranscription(specification, module, options ?? {})).report;
+  return (await concludeTranscription(specification, module, options)).report;
 }
 
 /** Like `checkTranscription`, and also returns the conclusion from which the report's verdict follows. */
