@@ -1,5 +1,5 @@
 import { structuralTerm } from '../encode/abstraction.js';
-import { type Condition, UnsupportedError } from '../encode/encoding.js';
+import { type Condition, type Encoding, UnsupportedError } from '../encode/encoding.js';
 import { type State, scopeOf } from '../encode/evaluate.js';
 import { generalize, shapeKey, shapesOf } from '../encode/shape.js';
 import { representationInvariant, symbolic } from '../encode/symbolic.js';
@@ -59,16 +59,8 @@ export function encodeSystem(
     if (observed.some((shape) => shape.kind === 'scalar' && shape.sort === opaqueSort)) return opaqueShapes;
     return generalize(encoding, [...shapes, ...observed], (set) => isConstant(background, set));
   };
-  let shapes = new Map(
-    untyped.map((index) => [
-      index,
-      widen(
-        index,
-        [],
-        init.paths.map(({ now }) => now),
-      ),
-    ]),
-  );
+  const initialStates = init.paths.map(({ now }) => now);
+  let shapes = new Map(untyped.map((index) => [index, widen(index, [], initialStates)]));
   for (let round = 1; ; round++) {
     const current = shapes;
     // Each round declares fresh symbols, because the axioms for the old ones assume narrower shapes.
@@ -88,13 +80,9 @@ export function encodeSystem(
     );
     if (growing === undefined) {
       const inferred = new Map([...current].filter(([, old]) => old !== opaqueShapes));
-      const shapeHypotheses = [...inferred].map(([index, list]) => {
-        const [term, conditions] = encoding.collect(() =>
-          representationInvariant(encoding, list, prefixes.get(index) as string),
-        );
-        // No obligation covers these conditions, and the term is meaningless where one fails.
-        return implies(allOf(conditions.map((condition) => condition.term)), term);
-      });
+      const shapeHypotheses = [...inferred].map(([index, list]) =>
+        shapeHypothesis(encoding, list, prefixes.get(index) as string),
+      );
       return { now, inferred, shapeHypotheses, init, next };
     }
     if (round === maxInferenceRounds) {
@@ -105,6 +93,12 @@ export function encodeSystem(
       );
     }
   }
+}
+
+function shapeHypothesis(encoding: Encoding, shapes: readonly Shape[], prefix: string): Term {
+  const [term, conditions] = encoding.collect(() => representationInvariant(encoding, shapes, prefix));
+  // No obligation covers these conditions, and the term is meaningless where one fails.
+  return implies(allOf(conditions.map((condition) => condition.term)), term);
 }
 
 function branchesOf({ evaluator }: Background, find: (finder: PathFinder) => readonly Path[]): Branches {
