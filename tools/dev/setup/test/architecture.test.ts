@@ -231,3 +231,34 @@ it('the CLI loads the self-check packages only on demand', () => {
     'tools/trace/src/cluster/local/fault-injection.ts',
   ]);
 });
+
+describe('verdicts', () => {
+  const sources = repositoryFiles(/^(?:packages|tools)\/(?!dev\/).*\/src\/.*(?<!\.test)\.tsx?$/);
+  const filesWith = (pattern: RegExp) => sources.filter((file) => pattern.test(read(file)));
+
+  it.each('explore validate coverage drive prove history check live certificate simulate'.split(' '))(
+    'the exit code of %s follows from a conclusion',
+    (name) => {
+      const [command = ''] = repositoryFiles(new RegExp(`^tools/trace/src/\\w+/${name}/command\\.ts$`));
+      expect(read(command)).toMatch(/defineCheckingCommand\(|exitCodeOf\(\s*await/);
+    },
+  );
+
+  it('only the checklist creates a conclusion', () => {
+    expect(filesWith(/as (?:unknown as )?Conclusion\b/)).toEqual([
+      'packages/shared/checklist/src/checklist.ts',
+    ]);
+  });
+
+  it('only the successor function and the tuned search apply constraints', () => {
+    expect(filesWith(/[cC]onstraints\]?\)?(?:\.(?:every|some|find)\(|\s*if \(!holds)/)).toEqual([
+      'packages/checker/compiler/src/search/insert.ts',
+      'packages/checker/compiler/src/search/successors.ts',
+    ]);
+  });
+
+  it('only the loader finds modules on disk', () => {
+    const callers = filesWith(/(?<!function )\bfindModules\(/);
+    expect(callers.filter((file) => !file.startsWith('packages/checker/compiler/src/node/'))).toEqual([]);
+  });
+});

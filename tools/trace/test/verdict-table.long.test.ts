@@ -1,0 +1,272 @@
+// One small module, one planted fault per row, and every front end. A cell may pass only if it names what it did not check.
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Specification } from '@synod/spec';
+import { describe, expect, it, vi } from 'vitest';
+import { checkTranscription } from '../../../packages/checker/conformance/src/check/transcription/check.js';
+import { assertConforms } from '../../../packages/checker/conformance/src/drive/assert-conforms.js';
+import { openSpecification } from '../../../packages/checker/conformance/src/model/open-specification.js';
+import { toCover } from '../../../packages/checker/conformance/src/vitest/to-cover.js';
+import { toConformTo } from '../../../packages/checker/conformance/src/vitest/trace-matchers.js';
+import { findCounterexample } from '../../page/src/worker/find-counterexample.js';
+import { runAction } from './docs/workflow.js';
+import { main, root, synod, withFolder } from './synod.js';
+
+const dialModule = String.raw`---- MODULE Dial ----
+EXTENDS Naturals, TLC
+CONSTANTS Start, Wraps, Knobs
+ASSUME Sane == Start \in 0..1
+VARIABLE n
+Init == n = Start
+Up == n < 3 /\ n' = n + 1
+Wrap == Wraps /\ n = 3 /\ n' = 0
+Next == Up \/ Wrap
+Spec == Init /\ [][Next]_n
+TypeOK == n \in 0..3
+Small == n < 3
+AlwaysSmall == []Small
+NeverFull == [][n' < 3]_n
+Rests == <>[](n = 0)
+Gentle == n' # 3
+Done == TLCGet("distinct") = 99
+Perms == Permutations(Knobs)
+Parity == n % 2
+THEOREM Safe == Spec => []TypeOK
+====
+`;
+
+const program = `import { createInterface } from 'node:readline';
+let n = 0;
+for await (const line of createInterface({ input: process.stdin })) {
+  const { reset, step, observe } = JSON.parse(line);
+  const isEnabled = step === undefined || (step === 'Up' ? n < 3 : n === 3 && process.argv[2] === 'true');
+  if (isEnabled) n = reset?.n ?? (step === undefined ? n : (n + 1) % 4);
+  console.log(JSON.stringify(observe === undefined ? { ok: isEnabled } : { state: { n } }));
+}`;
+
+function* successors(action: string, n: number, wraps: boolean) {
+  if (action === 'Up' ? n < 3 : wraps && n === 3) yield { n: (n + 1) % 4 };
+}
+
+type Constants = { readonly Start: number; readonly Wraps: boolean };
+
+const transcription: Specification<Constants, { readonly n: number }> = {
+  name: 'Dial',
+  constantNames: ['Start', 'Wraps', 'Knobs'],
+  variables: ['n'],
+  constants: (assignment) => assignment as unknown as Constants,
+  Init: (k) => [{ n: k.Start }],
+  Next: (k, { n }) =>
+    ['Up', 'Wrap'].flatMap((action) =>
+      Array.from(successors(action, n, k.Wraps), (state) => ({ action, parameters: [], state })),
+    ),
+  actions: {
+    Up: { formals: {}, next: (k, { n }) => successors('Up', n, k.Wraps) },
+    Wrap: { formals: {}, next: (k, { n }) => successors('Wrap', n, k.Wraps) },
+  },
+  operators: {
+    TypeOK: { formals: {}, value: (_, { n }) => n <= 3 },
+    Small: { formals: {}, value: (_, { n }) => n < 3 },
+    Parity: { formals: {}, value: (_, { n }) => n % 2 },
+  },
+  invariants: ['TypeOK'],
+  refinements: [],
+};
+
+interface Fault {
+  readonly cfg?: string;
+  readonly start?: number;
+  readonly wraps?: boolean;
+  readonly file?: string;
+  readonly hasLimit?: boolean;
+  readonly hasUnknownOption?: boolean;
+  /** The model has no states, the trace no events, and the module no theorem. */
+  readonly isEmpty?: boolean;
+}
+
+interface Cell {
+  readonly passed: boolean;
+  readonly text: string;
+}
+
+function writeFiles(dir: string, { cfg = '', start = 0, wraps = true, file, isEmpty }: Fault): void {
+  const events = isEmpty ? [] : Array.from({ length: 3 - start }, () => ({ action: 'Up' }));
+  const files = {
+    'Dial.tla': isEmpty
+      ? dialModule.replace('n = Start', String.raw`n \in {}`).replace(/THEOREM.*/, '')
+      : dialModule,
+    'Dial.cfg': `CONSTANTS Start = ${start} Wraps = ${String(wraps).toUpperCase()} Knobs = {a, b} SPECIFICATION Spec INVARIANT TypeOK ${cfg}`,
+    'run.ndjson': [{ trace: 1, spec: 'Dial' }, ...events].map((line) => `${JSON.stringify(line)}\n`).join(''),
+    'dial.mjs': program,
+    'runner/synod/node_modules/.bin/synod': `#!/bin/sh\nexec '${process.execPath}' '${main}' "$@"\n`,
+    ...(file === undefined ? {} : { [file]: '' }),
+  };
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(dir, name)), { recursive: true });
+    writeFileSync(join(dir, name), text, { mode: 0o755 });
+  }
+}
+
+/** Runs a command for its text, and again for its JSON, which must agree on what was not checked. */
+async function command(
+  dir: string,
+  fault: Fault,
+  [name = '', ...args]: string[],
+  limit: string[],
+): Promise<Cell> {
+  const options = [...(fault.hasLimit ? limit : []), ...(fault.hasUnknownOption ? ['--invariantz'] : [])];
+  const { status, stdout, stderr } = await synod([name, ...options, ...args], { cwd: dir });
+  const json = JSON.parse((await synod([name, '--json', ...options, ...args], { cwd: dir })).stdout);
+  expect(json.exitCode).toBe(status);
+  if (status === 0) {
+    for (const check of json.unchecked)
+      expect([check.status, stdout.replaceAll(/\s+/g, ' ')]).toEqual([
+        'waived',
+        expect.stringContaining(check.name),
+      ]);
+  }
+  return { passed: status === 0, text: stdout + stderr };
+}
+
+/** Runs an assertion, and collects what it throws or prints. */
+async function assertion(run: () => Promise<{ pass: boolean; message: () => string } | void>): Promise<Cell> {
+  const lines: string[] = [];
+  const spies = (['warn', 'info'] as const).map((level) =>
+    vi.spyOn(console, level).mockImplementation((line) => lines.push(line)),
+  );
+  try {
+    const result = await run();
+    return {
+      passed: result?.pass ?? true,
+      text: [...lines, result?.pass === false ? result.message() : ''].join('\n'),
+    };
+  } catch (error) {
+    return { passed: false, text: (error as Error).message };
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+  }
+}
+
+const open = (dir: string, { hasLimit }: Fault) =>
+  openSpecification({ spec: join(dir, 'Dial.tla'), limit: hasLimit ? 1 : undefined });
+const unknown = ({ hasUnknownOption }: Fault): object => (hasUnknownOption ? { invariantz: true } : {});
+const spec = ['--spec', 'Dial.tla'];
+
+const frontEnds = {
+  explore: (dir, fault) => command(dir, fault, ['explore', 'Dial.tla'], ['--limit', '1']),
+  validate: (dir, fault) => command(dir, fault, ['validate', 'run.ndjson', ...spec], ['--max-frontier', '0']),
+  enforcing: (dir, fault) =>
+    command(dir, fault, ['validate', 'run.ndjson', ...spec, '--invariants'], ['--max-frontier', '0']),
+  async action(dir) {
+    const inputs = { traces: '**/*.ndjson', spec: 'Dial.tla' };
+    const job = { dir, env: { RUNNER_TEMP: join(dir, 'runner') }, inputs, skippedStep: 'Install synod' };
+    const { status, output } = runAction(join(root, 'action.yml'), job);
+    return { passed: status === 0, text: output };
+  },
+  coverage: (dir, fault) => command(dir, fault, ['coverage', 'run.ndjson', ...spec], ['--max-frontier', '0']),
+  drive: (dir, fault) =>
+    command(
+      dir,
+      fault,
+      ['drive', ...spec, '--', process.execPath, 'dial.mjs', String(fault.wraps ?? true)],
+      ['--max-length', '1'],
+    ),
+  toConformTo: (dir, fault) =>
+    assertion(async () =>
+      toConformTo(join(dir, 'run.ndjson'), await open(dir, fault), {
+        ...unknown(fault),
+        ...(fault.hasLimit ? { maxFrontier: 0 } : {}),
+      }),
+    ),
+  toCover: (dir, fault) =>
+    assertion(async () =>
+      toCover([join(dir, 'run.ndjson')], await open(dir, fault), { states: 100, ...unknown(fault) }),
+    ),
+  assertConforms: (dir, fault) =>
+    assertion(async () => {
+      let n = 0;
+      const adapter = {
+        reset: () => void (n = 0),
+        step(action: string) {
+          const [next] = successors(action, n, fault.wraps ?? true);
+          n = next?.n ?? n;
+          return next !== undefined;
+        },
+        observe: () => ({ n }),
+      };
+      await assertConforms(await open(dir, fault), adapter, unknown(fault));
+    }),
+  async page(dir, { hasLimit }) {
+    const [tla, cfg] = ['Dial.tla', 'Dial.cfg'].map((name) => readFileSync(join(dir, name), 'utf8')) as [
+      string,
+      string,
+    ];
+    const result = await findCounterexample(
+      { root: 'Dial', files: { 'Dial.tla': tla }, cfg },
+      undefined,
+      hasLimit ? 1 : undefined,
+    );
+    return { passed: result.verdict === 'passed', text: JSON.stringify([result.summary, result.unchecked]) };
+  },
+  check: (dir, fault) =>
+    assertion(async () => {
+      const options = { ...unknown(fault), limit: fault.hasLimit ? 1 : undefined };
+      const { verdict, text } = await checkTranscription(
+        transcription as never,
+        join(dir, 'Dial.tla'),
+        options,
+      );
+      console.info(text);
+      return { pass: verdict === 'conforms', message: () => '' };
+    }),
+  prove: (dir, fault) => command(dir, fault, ['prove', 'Dial.tla'], ['--timeout', '0.000001']),
+} satisfies Record<string, (dir: string, fault: Fault) => Promise<Cell>>;
+
+// One letter per front end, in the order above:
+//   F  does not pass, and names the cause
+//   W  passes, and names what it did not check
+//   P  passes: it applies the entry as TLC does, or there is no fault
+//   -  does not apply: the front end has no such option, or reads no files
+const table: readonly [string, string, Fault, RegExp][] = [
+  ['P P P P P P P P P P P P', 'no fault', {}, /./],
+  ['F F F F F F F F F F F W', 'a false ASSUME', { start: 2 }, /Sane/],
+  ['F W F F W W W W W F F W', 'a violated INVARIANT', { cfg: 'INVARIANT Small' }, /Small/],
+  ['F W F F W W W W W F F W', 'a violated []P', { cfg: 'PROPERTY AlwaysSmall' }, /AlwaysSmall/],
+  ['F W F F W W W W W F F W', 'a violated [][A]_v', { cfg: 'PROPERTY NeverFull' }, /NeverFull/],
+  ['F W W W W W W W W F F W', 'violated liveness', { cfg: 'PROPERTY Rests' }, /Rests/],
+  ['P F F F F W F F W P P P', 'a step beyond a CONSTRAINT', { cfg: 'CONSTRAINT Small' }, /CONSTRAINT Small/],
+  [
+    'P F F F F W F F W P P P',
+    'a step beyond an ACTION_CONSTRAINT',
+    { cfg: 'ACTION_CONSTRAINT Gentle' },
+    /ACTION_CONSTRAINT Gentle/,
+  ],
+  ['F W W W W W W W W F W W', 'a deadlock', { wraps: false }, /deadlock/i],
+  ['F W W W W W W W W F W W', 'a false POSTCONDITION', { cfg: 'POSTCONDITION Done' }, /Done/],
+  ['P W W W F F W F F P F W', 'a SYMMETRY', { cfg: 'SYMMETRY Perms' }, /SYMMETRY/],
+  ['P W W W F F W F F P F W', 'a VIEW', { cfg: 'VIEW Parity' }, /VIEW/],
+  ['F F F F F F F F F - F F', 'a Java override', { file: 'Dial.class' }, /Dial\.class/],
+  ['F F F - F W F F F F F F', 'a limit', { hasLimit: true }, /limit|more than|max-length|timed out/],
+  ['F F F - F F F F F - F F', 'an unknown option', { hasUnknownOption: true }, /invariantz/],
+  [
+    'W F F F F F F F F F F F',
+    'nothing to check',
+    { isEmpty: true },
+    /no (?:initial state|states|events|transitions|safety theorem)/,
+  ],
+];
+
+describe.each(table)('%s: %s', (letters, _, fault, cause) => {
+  const cells = Object.entries(frontEnds).map(
+    ([name, run], i) => [name, letters.split(' ')[i], run] as const,
+  );
+  it.each(cells.filter(([, letter]) => letter !== '-'))('%s: %s', (__, letter, run) =>
+    withFolder(async (dir) => {
+      writeFiles(dir, fault);
+      const { passed, text } = await run(dir, fault);
+      expect(passed, text).toBe(letter !== 'F');
+      if (letter === 'F') expect(text).toMatch(cause);
+      if (letter === 'W') expect(text.slice(text.search(/not checked|"waived"/i))).toMatch(cause);
+    }),
+  );
+});
