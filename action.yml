@@ -64,6 +64,8 @@ runs:
           echo "::warning::Invariants and properties were not checked: a state graph has none. Set the inputs spec and cfg to check them."
           invariants=false
         fi
+        # Without these inputs, the traces are of a bundled specification. Its invariants hold, and the engine for the replicated log rejects the option.
+        if [ "$invariants" = true ] && [ -z "$spec$graph$model" ]; then invariants=false; fi
         for name in together strict invariants; do
           case ${!name} in
             true) options+=("--$name") ;;

@@ -91,6 +91,17 @@ NeverNegative == n >= 0
     expect(outcome).toMatchObject({ status, output: expect.stringContaining('NeverNegative') });
   });
 
+  it('does not fail the traces of the replicated log', () => {
+    const synod = `'${process.execPath}' '${main}'`;
+    const record = `${synod} simulate --log --seeds 1 --workers 1 --record runs`;
+    const outcome = run(
+      { 'runs/.keep': '' },
+      { traces: 'runs', strict: 'false' },
+      `${record} && exec ${synod} "$@"`,
+    );
+    expect(outcome).toMatchObject({ status: 0, output: expect.stringContaining('window') });
+  });
+
   it('must be true or false', () => {
     expect(run(files, { traces, invariants: 'no' }, printArguments).status).toBe(2);
   });

@@ -19,11 +19,14 @@ export async function validateRotatingTraces(
   paths: readonly string[],
   options: ValidateOptions,
 ): Promise<readonly TraceReport[]> {
-  // `--invariants` is accepted, because the invariants of these specifications are always enforced.
-  const { model, graph, spec, map, ballots, engine = 'window', follow, timeout } = options;
-  if ((model ?? graph ?? spec ?? map ?? ballots) !== undefined || engine !== 'window') {
+  const { model, graph, spec, map, ballots, invariants, engine = 'window', follow, timeout } = options;
+  if (
+    (model ?? graph ?? spec ?? map ?? ballots) !== undefined ||
+    engine !== 'window' ||
+    invariants === true
+  ) {
     const message =
-      'the traces of "synod serve" have their own specifications: omit --model, --graph, --spec, --map, --ballots and --engine';
+      'the traces of "synod serve" have their own specifications: omit --model, --graph, --spec, --map, --ballots, --engine and --invariants';
     throw new InputError('options', message);
   }
   // Loaded on demand, because it imports the transcribed specifications.
