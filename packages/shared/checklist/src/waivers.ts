@@ -24,7 +24,8 @@ export const waivers = {
   exit: 'TLCSet("exit", TRUE) left states unexplored',
   'no-states': 'the model has no states',
   'no-translator': 'the PlusCal algorithm was not compared with its translation',
-  'translation-differs': "the PlusCal translation differs from the translator's output, possibly on purpose",
+  'translation-differs':
+    "the PlusCal translation differs from the translator's output only as its options can",
 } as const;
 
 export type Waiver = keyof typeof waivers;

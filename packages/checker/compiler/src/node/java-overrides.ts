@@ -1,7 +1,7 @@
 // TLC replaces TLA+ definitions with Java methods that it finds on its class path. Synod cannot run them, and would
 // check the definitions instead, which are often placeholders.
 import { readFileSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { InputError } from '@synod/tla';
 import { readArchive } from '@synod/tla/node/internal';
 import { isImplementedModule } from '../resolve/load-modules.js';
@@ -34,7 +34,7 @@ export async function rejectJavaOverrides(
   for (const module of files.keys()) {
     const file = (await namedOverride(module, classPath)) ?? annotated.get(module);
     if (file === undefined) continue;
-    const message = `TLC overrides operators of module ${module} with this Java class, which Synod cannot run. Check the model with "synod tlc", or remove the class to check the TLA+ definitions`;
+    const message = `TLC overrides operators of module ${module} with the Java class ${basename(file)}, which Synod cannot run. Check the model with "synod tlc", or remove the class to check the TLA+ definitions`;
     throw new InputError('java-override', message, { file });
   }
 }

@@ -59,7 +59,14 @@ describe.skipIf(tlc === undefined)('with the translator', () => {
       'undecided',
       [/ {11}(\/\\ UNCHANGED << box, read, m >>)/, `${' '.repeat(22)}$1`],
     ],
-    ['an edited translation without checksums', 'translation-differs', editTranslation, dropChecksums],
+    ['an edited translation without checksums', 'undecided', editTranslation, dropChecksums],
+    ['an edited algorithm without checksums', 'undecided', swapNames, dropChecksums],
+    [
+      'an edited translation without its marker',
+      'no-translator',
+      editTranslation,
+      [/.*BEGIN TRANSLATION.*/, ''],
+    ],
     ['fairness that an option may have added', 'translation-differs', ['fair process (w', 'process (w']],
     [
       'fairness that a recorded option adds',

@@ -147,9 +147,11 @@ export function staleStatus(
   const reason =
     edited === 'algorithm'
       ? `the PlusCal algorithm in ${name} has changed since it was last translated${detail}. The translation is stale: translate it again`
-      : `the TLA+ translation of the PlusCal algorithm in ${name} was edited after it was generated${detail}. Translate it again or, to keep the edit, delete the checksums after BEGIN TRANSLATION`;
+      : `the TLA+ translation of the PlusCal algorithm in ${name} was edited after it was generated${detail}. Translate it again. ${keepEditAdvice}`;
   return { type: 'stale', reason };
 }
+
+export const keepEditAdvice = 'To keep a translation that you edited, delete the line with BEGIN TRANSLATION';
 
 /** A warning for the callers of `compileModel`, which have no checklist. */
 export function staleTranslationWarning(module: Module): string | undefined {
