@@ -175,7 +175,7 @@ const frontEnds = {
     assertion(async () =>
       toConformTo(join(dir, 'run.ndjson'), await open(dir, fault), {
         ...unknown(fault),
-        ...(fault.hasLimit ? { maxFrontier: 0 } : {}),
+        ...(fault.hasLimit ? { strict: false, maxFrontier: 0 } : {}),
       }),
     ),
   toCover: (dir, fault) =>
@@ -265,8 +265,8 @@ describe.each(table)('%s: %s', (letters, _, fault, cause) => {
       writeFiles(dir, fault);
       const { passed, text } = await run(dir, fault);
       expect(passed, text).toBe(letter !== 'F');
-      if (letter === 'F') expect(text).toMatch(cause);
-      if (letter === 'W') expect(text.slice(text.search(/not checked|"waived"/i))).toMatch(cause);
+      const reported = letter === 'W' ? text.slice(text.search(/not checked|"waived"/i)) : text;
+      expect(reported).toMatch(letter === 'P' ? /^/ : cause);
     }),
   );
 });

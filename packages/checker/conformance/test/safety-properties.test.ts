@@ -95,7 +95,7 @@ describe('an enforced property', () => {
     const amounts = fc.array(fc.constantFrom(undefined, 1, 1, -1, 2), { minLength: 1, maxLength: 4 });
     fc.assert(
       fc.property(fc.constantFrom([0], [0], [0, 1]), amounts, (starts, logged) => {
-        let paths = starts.map((n) => [n]);
+        let paths: number[][] = starts.map((n) => [n]);
         for (const k of logged) {
           const steps = k === undefined ? [-1, 1, 2] : [k];
           paths = paths.flatMap((path) => steps.map((step) => [...path, (path.at(-1) as number) + step]));

@@ -48,8 +48,6 @@ export function inconclusiveCause(
   const { trace, outcome } = validation;
   if (outcome.conforms) return undefined;
   const attempt = attempter(search, warn);
-  const cause = (code: string, reason: string | undefined): ReturnType<typeof inconclusiveCause> =>
-    reason === undefined ? undefined : { reason, code };
   return (
     attempt(
       "comparing the trace with the model's bounds",
@@ -63,6 +61,10 @@ export function inconclusiveCause(
       attempt('searching beyond the constraints', () => beyondConstraints(validation, search)),
     )
   );
+}
+
+function cause(code: string, reason: string | undefined): ReturnType<typeof inconclusiveCause> {
+  return reason === undefined ? undefined : { reason, code };
 }
 
 /** Explains a divergence, with suggestions and a shrunk trace if requested. */

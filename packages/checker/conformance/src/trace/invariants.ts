@@ -140,9 +140,6 @@ function ambiguousProblems(
   const events = linearization(validation);
   if (events === undefined)
     return [possibleViolation([...evaluator.failedNames], filePlace, evaluator.propertyNames)];
-  type Violation = { readonly failures: readonly Failure[]; readonly position: number } | undefined;
-  const violationAt = (failures: readonly Failure[], position: number): Violation =>
-    failures.length > 0 ? { failures, position } : undefined;
   // As for conformance, it is enough that one choice of the hidden steps before an event satisfies the properties.
   const stepFailures = (kind: number, from: number, to: number): readonly Failure[] => {
     if (!evaluator.hasStepFailures) return evaluator.failuresIn(to);
@@ -171,6 +168,13 @@ function ambiguousProblems(
   return [undecidedReport(violation.failures, (event ?? trace.header).place, evaluator)];
 }
 
+/** The failures at one position of a trace, if there are any. */
+type Violation = { readonly failures: readonly Failure[]; readonly position: number } | undefined;
+
+function violationAt(failures: readonly Failure[], position: number): Violation {
+  return failures.length > 0 ? { failures, position } : undefined;
+}
+
 function undecidedReport(
   failures: readonly Failure[],
   place: Place,
@@ -192,9 +196,12 @@ export function withoutViolations(space: StateSpace, options: InvariantOptions =
     enforcedProperties(space, options, {}).properties,
   );
   if (evaluator.isEmpty) return undefined;
-  const isFalse = ({ error }: Failure): boolean => error === undefined;
   const initial = space.initial.filter((state) => !evaluator.failuresAtStart(state).some(isFalse));
   return { ...evaluator.restrict(space, isFalse), initial };
+}
+
+function isFalse({ error }: Failure): boolean {
+  return error === undefined;
 }
 
 interface ViolationPlace {

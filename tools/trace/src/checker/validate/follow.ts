@@ -1,4 +1,4 @@
-import type { Conclusion } from '@synod/checklist/internal';
+import { type Conclusion, waivers } from '@synod/checklist/internal';
 import {
   type Deadline,
   deadlineAt,
@@ -94,15 +94,9 @@ async function follow(
   if (target === undefined)
     throw new InputError('options', '--follow requires a state graph or a model: specify one');
   const validateEvent = createEventValidator(header, target, search);
-  const reportNow = (): Report =>
-    reportTrace(trace(), target, [file], {
-      ...reportOptions(options, withGrace(search)),
-      engine: choice.engine,
-    });
-  let satisfiesInvariants =
-    options.invariants === false
-      ? undefined
-      : createInvariantValidator(header, target, reportOptions(options, search));
+  const finalOptions = { ...reportOptions(options, withGrace(search)), engine: choice.engine };
+  const reportNow = (): Report => reportTrace(trace(), target, [file], finalOptions);
+  let satisfiesInvariants = createInvariantValidator(header, target, reportOptions(options, search));
   let validatedEvents = 0;
   hooks.onIdle = () => {
     // In a partial order, events from a lagging process may still enable a step that is disabled now.
@@ -129,10 +123,13 @@ async function follow(
     if (stop.signal.reason === 'timeout') break;
   }
   progress.done();
-  const dataLoss = options.strict === true ? [...dataLossWarnings][0] : undefined;
-  if (stop.signal.reason !== 'timeout') return inconclusiveIfIncomplete(reportNow(), dataLoss);
-  const timeoutReason = `${name}: timed out after ${counted(received.length, 'event')}; increase --timeout`;
-  return inconclusiveIfIncomplete(reportNow(), timeoutReason);
+  const timeout = `${name}: timed out after ${counted(received.length, 'event')}; increase --timeout`;
+  return withUnreadLines(
+    reportNow(),
+    stop.signal.reason === 'timeout' ? timeout : undefined,
+    [...dataLossWarnings],
+    options,
+  );
 }
 
 /** Extends the deadline, so that the events read before it can still be validated. */
@@ -140,11 +137,24 @@ function withGrace(search: SearchOptions & { readonly expired: Deadline }): Sear
   return { ...search, expired: deadlineAt(search.expired.at + 2000) };
 }
 
-/** Makes a conforming result inconclusive if part of the trace was not read. */
-function inconclusiveIfIncomplete(report: Report, reason: string | undefined): Report {
-  return reason !== undefined && report.verdict === 'conforms'
-    ? { ...report, verdict: 'could not tell', reason }
-    : report;
+/** Accounts for the part of a conforming trace that was not read, because of the timeout or a log rotation. */
+function withUnreadLines(
+  report: Report,
+  timeout: string | undefined,
+  [loss]: readonly string[],
+  { strict }: ValidateOptions,
+): Report {
+  const reason = timeout ?? loss;
+  if (reason === undefined || report.verdict !== 'conforms') return report;
+  if (timeout !== undefined || strict === true) return { ...report, verdict: 'could not tell', reason };
+  const lost = {
+    kind: 'comparison',
+    name: 'the lines lost in a rotation',
+    status: 'waived',
+    waiver: 'not-strict',
+    reason: waivers['not-strict'],
+  } as const;
+  return { ...report, unchecked: [...(report.unchecked ?? []), lost] };
 }
 
 /**
@@ -188,7 +198,7 @@ function createInvariantValidator(
   target: Target,
   options: ReportOptions,
 ): ((event: TraceEvent) => boolean) | undefined {
-  if (header.order !== 'total' || 'judge' in target) return undefined;
+  if (options.invariants === false || header.order !== 'total' || 'judge' in target) return undefined;
   const { expired } = options;
   const space = interruptible(expired, () => withoutViolations((target.searched ?? target).space, options));
   if (space === undefined) return undefined;
