@@ -23,6 +23,11 @@ Broken == [][6 \div n' > 0]_n
   VARIABLE c
   Counts == c = 0 /\ [][c' = c + 1]_c
   ====
+NonNegative == n >= 0
+NotTwo == n # 2
+Defined == 6 \div (n + 1) >= 0
+NeverTwo == Spec /\ ~<>(n = 2)
+Fair == Spec /\ WF_n(Reset) /\ \A k \in {1, 2} : SF_n(Add(k)) /\ []<>(n = 0)
 Refines == LET C == INSTANCE Counter WITH c <- n IN C!Counts
 ====`;
 
@@ -110,5 +115,75 @@ describe('an enforced property', () => {
       { numRuns: 300 },
     );
     expect(seen.size).toBe(3);
+  });
+});
+
+describe('after the first failure along a trace', () => {
+  const trace = traceOf([add(-1), add(1), add(2)]);
+
+  it('a later violation of another invariant is reported too', async () => {
+    const report = reportTrace(trace, await open('INVARIANT NonNegative NotTwo'), ['run']);
+    expect(report.invariants).toMatchObject([
+      { status: 'violated', names: ['NonNegative'], line: 2 },
+      { status: 'violated', names: ['NotTwo'], line: 4 },
+    ]);
+    expect(report.unchecked).toMatchObject([{ name: 'NonNegative' }, { name: 'NotTwo' }]);
+  });
+
+  it('an evaluation error does not hide a later violation', async () => {
+    const report = reportTrace(trace, await open('INVARIANT Defined NotTwo'), ['run'], { invariants: true });
+    expect(report).toMatchObject({
+      verdict: 'diverges',
+      reason: 'run:4: invariant NotTwo is violated at this event',
+    });
+  });
+
+  it('a timeout keeps the violation, and leaves the other invariants undecided', async () => {
+    const model = await open('INVARIANT NonNegative NotTwo');
+    let isLate = false;
+    const invariants = [
+      { name: 'NonNegative', holds: (state: number) => model.space.values(state)[0] !== -1 },
+      {
+        name: 'NotTwo',
+        holds: (state: number) => {
+          isLate ||= model.space.values(state)[0] === -2;
+          return true;
+        },
+      },
+    ];
+    const late = { ...model, space: { ...model.space, invariants } };
+    const options = { invariants: true, expired: () => isLate };
+    expect(checkTrace(traceOf([add(-1), add(-1), add(2)]), late, ['run'], options).report).toMatchObject({
+      verdict: 'diverges',
+      unchecked: [{ name: 'NotTwo', status: 'undecided' }],
+    });
+  });
+
+  it('a name that is also a property is reported as the invariant', async () => {
+    const model = await open('INVARIANT NotTwo PROPERTY NotTwo');
+    expect(reportTrace(trace, model, ['run'], { invariants: true }).reason).toContain('invariant NotTwo');
+    expect(reportTrace(trace, model, ['run']).unchecked).toMatchObject([
+      { kind: 'invariant', reason: expect.stringContaining('violated') },
+      { kind: 'property', reason: expect.not.stringContaining('violated') },
+    ]);
+  });
+});
+
+describe('a further conjunct of the specification', () => {
+  const report = async (name: string, invariants?: true) => {
+    const model = await modelOfText(stock, `SPECIFICATION ${name} CHECK_DEADLOCK FALSE`);
+    return reportTrace(traceOf([add(2)]), model, ['run'], { invariants });
+  };
+
+  it('is listed if it may be a safety property, and cannot be enforced', async () => {
+    expect(await report('NeverTwo')).toMatchObject({
+      verdict: 'conforms',
+      unchecked: [{ name: expect.stringContaining('`~<>(n = 2)`'), waiver: 'not-applied' }],
+    });
+    expect(await report('NeverTwo', true)).toMatchObject({ verdict: 'could not tell' });
+  });
+
+  it('does not matter if it is pure liveness', async () => {
+    expect(await report('Fair', true)).toMatchObject({ verdict: 'conforms', unchecked: [] });
   });
 });

@@ -14,8 +14,9 @@ import { inlineCall } from '../ir/substitute.js';
 import { checkLevels } from '../level/check.js';
 import { createLowering, type Environment, type Lowering, moduleEnvironment } from '../lower/environment.js';
 import { lowerDefinition, lowerExpression } from '../lower/expression.js';
+import { isPureLiveness } from '../lower/liveness.js';
 import { definitionNamed } from '../lower/model.js';
-import { nextStateRelation, splitProperty } from '../lower/specification.js';
+import { describeFormula, nextStateRelation, splitProperty } from '../lower/specification.js';
 import { type Expression, startOf } from '../parse/syntax.js';
 import { type Linked, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
@@ -59,6 +60,11 @@ export interface StepFormulas {
    */
   readonly operators: readonly string[];
   /**
+   * The conjuncts of the specification, besides Init and Next, that may exclude a finite behaviour, each with its
+   * location. As in TLC, they do not affect which steps are generated.
+   */
+  readonly ignoredConjuncts?: readonly string[];
+  /**
    * The occurrences of an action in Next. Undefined if it is not one of `actions`.
    *
    * @throws InputError `tla-unsupported` if the action cannot be extracted from Next
@@ -79,7 +85,7 @@ export function stepFormulas(
   names: SpecificationNames = {},
   reserved: Iterable<string> = [],
 ): StepFormulas {
-  const { linked, printScope, init, next, nextName, nextBody, actions } = splitActions(
+  const { linked, printScope, init, next, nextName, nextBody, actions, rest } = splitActions(
     modules,
     root,
     names,
@@ -109,6 +115,7 @@ export function stepFormulas(
     get operators() {
       return operators();
     },
+    ignoredConjuncts: rest.filter((part) => !isPureLiveness(part, lowering)).map(describeFormula),
     occurrences: (action) => {
       if (nextName === action) return [{ arguments: [], step: nextText }];
       if (!actions.has(action)) return undefined;
@@ -124,7 +131,7 @@ function splitActions(modules: Modules, root: string, names: SpecificationNames,
   checkLevels(linked);
   const printScope = rootPrintScope(linked, reserved);
   const { lowering } = printScope;
-  const { init, next } = initAndNext(names, linked, printScope);
+  const { init, next, rest } = initAndNext(names, linked, printScope);
   const isNamed = next.op === 'call' && next.arguments.length === 0;
   const nextName = isNamed ? next.definition.action : undefined;
   const nextBody = isNamed ? next.definition.body : next;
@@ -132,7 +139,7 @@ function splitActions(modules: Modules, root: string, names: SpecificationNames,
   for (const { action, call: use } of actionPaths(nextBody, lowering, new Set()))
     getOrCompute(actions, action, () => use.definition.parameters.map(({ name }) => name));
   if (nextName !== undefined) actions.set(nextName, []);
-  return { linked, printScope, init, next, nextName, nextBody, actions };
+  return { linked, printScope, init, next, nextName, nextBody, actions, rest };
 }
 
 /**
@@ -215,7 +222,7 @@ function initAndNext(
   { specification, init, next, places }: SpecificationNames,
   { scope }: Linked,
   { lowering }: PrintScope,
-): { readonly init: readonly Formula[]; readonly next: Formula } {
+): { readonly init: readonly Formula[]; readonly next: Formula; readonly rest: readonly Formula[] } {
   const { names, module } = scope;
   const span = startOf(module.file);
   const top = moduleEnvironment(lowering, scope);
@@ -228,9 +235,10 @@ function initAndNext(
   const hasNoNames = specification === undefined && init === undefined && next === undefined;
   const specName =
     specification ?? (hasNoNames && !names.has('Next') && names.has('Spec') ? 'Spec' : undefined);
-  if (specName === undefined) return { init: [use(init ?? 'Init')], next: use(next ?? 'Next') };
+  if (specName === undefined) return { init: [use(init ?? 'Init')], next: use(next ?? 'Next'), rest: [] };
   const property = splitProperty({ name: specName, body: use(specName) }, lowering);
-  return { init: property.initial, next: nextStateRelation(property).action };
+  const rest = [...property.always, ...property.temporal];
+  return { init: property.initial, next: nextStateRelation(property).action, rest };
 }
 
 /** A path from a formula to one of its actions, through disjunctions, `\E`, guards and definitions. */

@@ -124,8 +124,9 @@ async function cachedModule(
 ): Promise<OpenedModule> {
   const analysed = once(() => openedModule(root, modules, config));
   const { values, ...names } = await cache(['names', cacheKey({ root, modules, config })], () => {
-    const { variables, constants, nextName, actions, operators } = analysed().formulas;
-    return { variables, constants, nextName, actions, operators, values: constantTexts(analysed()) };
+    const { variables, constants, nextName, actions, operators, ignoredConjuncts = [] } = analysed().formulas;
+    const texts = constantTexts(analysed());
+    return { variables, constants, nextName, actions, operators, ignoredConjuncts, values: texts };
   });
   return {
     root,

@@ -5,7 +5,7 @@ import type { SafetyResult } from '../trace/invariants.js';
 import type { TraceReport } from '../trace/report.js';
 import type { StateSpace } from '../trace/space/state-space.js';
 import type { Trace } from '../trace/trace.js';
-import { modelChecklist } from './checklist.js';
+import { conjunctChecks, ignoredConjunctReason, modelChecklist } from './checklist.js';
 
 /** What trace validation does with each section of a cfg file. */
 export const validatePolicy: Policy = {
@@ -60,6 +60,8 @@ export function concludeTrace(
     else checklist.waive(check, 'not-strict');
   }
   recordSafety(checklist, isMatched, safety, enforce);
+  if (enforce === true)
+    for (const check of conjunctChecks(space ?? {})) checklist.leaveUndecided(check, ignoredConjunctReason);
   const { verdict, unchecked } = checklist.conclude();
   const problems = safety?.problems ?? [];
   const messages = problems.map(({ message }) => message);
@@ -110,7 +112,8 @@ function recordSafety(
 ): void {
   const listed = checklist.pending('invariant', 'property');
   for (const { status, names, message } of safety?.problems ?? []) {
-    const named = listed.filter(({ name }) => names.includes(name));
+    // A name that is both an INVARIANT and a PROPERTY is a state predicate, and as a property it constrains only the initial state.
+    const named = names.flatMap((name) => listed.find((check) => check.name === name) ?? []);
     const unlisted: Check = { kind: 'invariant', name: names.join(', ') || 'the invariants' };
     for (const check of named.length > 0 ? named : [unlisted]) {
       checklist.add(check);

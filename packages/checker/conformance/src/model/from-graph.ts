@@ -14,6 +14,7 @@ import { engineProperties } from '../trace/space/properties.js';
 import type { StateSpace } from '../trace/space/state-space.js';
 import type { Trace } from '../trace/trace.js';
 import { exportAssumptions } from './assumptions.js';
+import { spaceChecks } from './checklist.js';
 import { constraintNames, isConstrained } from './config.js';
 import type { FileReference } from './files.js';
 import { pathOf, readConfig } from './files.js';
@@ -246,7 +247,7 @@ function moduleChecks(
 ): Pick<StateSpace, 'checks' | 'invariants' | 'properties' | 'unconstrained'> {
   const compiled = once(() => compiledEngine(spec, file, true));
   return {
-    checks: { modules: spec.modules, config: spec.config, assumptions: exportAssumptions(spec) },
+    checks: spaceChecks(spec, exportAssumptions(spec)),
     invariants: invariantsOf(spec, graph),
     properties() {
       const { engine, lowered } = compiled();

@@ -12,6 +12,7 @@ import { engineProperties } from '../trace/space/properties.js';
 import type { ExcludedStep, StateSpace } from '../trace/space/state-space.js';
 import { operatorNames, operatorOf, systemChecks, systemInvariants } from '../trace/space/typescript.js';
 import { engineAssumptions } from './assumptions.js';
+import { spaceChecks } from './checklist.js';
 import { assertConstantsMatch, modelValuesOf } from './config.js';
 import type { Model } from './model.js';
 import { checkHeader, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './module.js';
@@ -41,8 +42,8 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
   opened: OpenedEngine,
   { limit = 1_000_000, name }: ModelOfOptions & { readonly name?: string | undefined } = {},
 ): Model<V> {
-  const { engine, spec, config, file } = opened;
-  const checks = { modules: spec.modules, config, assumptions: engineAssumptions(engine, spec) };
+  const { engine, spec, file } = opened;
+  const checks = spaceChecks(spec, engineAssumptions(engine, spec));
   const displayName = name ?? file;
   const explored = once(() => {
     const { graph, states, expanded } = exploreGraph(opened, limit);

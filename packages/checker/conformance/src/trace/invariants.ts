@@ -58,9 +58,11 @@ export function checkSafety(validation: Validation, options: InvariantOptions): 
   const evaluator = new SafetyEvaluator(invariants, properties);
   const lacksProperties = space.properties === undefined;
   try {
-    const problems = evaluator.isEmpty
+    const first = evaluator.isEmpty
       ? []
       : interruptible(options.expired, () => findProblems(validation, evaluator, options, place));
+    const problems = first.length === 0 ? first : withLaterViolations(first, validation, evaluator, options);
+    if (problems === undefined) return { problems: [...first, ...unsupported], held: [], lacksProperties };
     const evaluated = [
       ...heldInvariants(invariants.map(({ name }) => name)),
       ...properties.map(({ name, initial, always, step, hasLiveness }): HeldCheck => {
@@ -124,6 +126,34 @@ function findProblems(
   const violated = violations([...evaluator.failedNames], locate, evaluator.propertyNames);
   if (violated.length > 0) return violated;
   return [undecidedReport(evaluator.errors.slice(-1), placeOf(failure), evaluator)];
+}
+
+/**
+ * `findProblems` follows a behaviour only until one check fails. This evaluates the others beyond that point.
+ *
+ * @returns undefined if it reaches a limit, which must not cost the problems that are already known
+ */
+function withLaterViolations(
+  known: readonly InvariantReport[],
+  validation: Validation,
+  evaluator: SafetyEvaluator,
+  options: SearchOptions,
+): readonly InvariantReport[] | undefined {
+  const { space, search } = validation;
+  const isKnown = (name: string): boolean => known.some(({ names }) => names.includes(name));
+  if (evaluator.names.every(isKnown)) return known;
+  try {
+    return interruptible(options.expired, () => {
+      const matcher = search.matcher.restricted(evaluator.restrict(space, () => false));
+      rematch(validation, matcher, search.starts, options);
+      if ([...evaluator.failedNames].every(isKnown)) return known;
+      const problems = findProblems(validation, evaluator, options, {});
+      return problems.some(({ status }) => status === 'violated') ? problems : known;
+    });
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
 }
 
 /**

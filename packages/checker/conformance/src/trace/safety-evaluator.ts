@@ -35,7 +35,9 @@ export class SafetyEvaluator {
       ...properties.flatMap(({ name, always: holds }) => (holds ? [{ name, holds }] : [])),
     ];
     this.#steps = properties.flatMap(({ name, step: holds }) => (holds ? [{ name, holds }] : []));
-    this.propertyNames = properties.map(({ name }) => name);
+    this.propertyNames = properties
+      .map(({ name }) => name)
+      .filter((name) => !invariants.some((invariant) => invariant.name === name));
     this.names = [...new Set([...this.#always, ...this.#initial, ...this.#steps].map(({ name }) => name))];
   }
 

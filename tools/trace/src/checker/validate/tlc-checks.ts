@@ -38,7 +38,7 @@ export async function openTlcChecks(
   search: SearchOptions,
 ): Promise<TlcChecks> {
   const spec = join(dir, `${module}.tla`);
-  const { modules, config } = await openModule(spec, cfg, library, undefined, search.expired);
+  const { modules, config, formulas } = await openModule(spec, cfg, library, undefined, search.expired);
   const { invariants = [], properties = [], constraints = [], actionConstraints = [] } = config ?? {};
   const compiled = once(() => openSpecification({ spec, cfg, library, expired: search.expired }));
   /** Returns the result of the compiled specification, or why there is none. */
@@ -52,7 +52,7 @@ export async function openTlcChecks(
   };
   return {
     // TLC evaluates the ASSUMEs before any trace, and fails if one is false.
-    checks: { modules, config, assumptions: [] },
+    checks: { modules, config, assumptions: [], ignoredConjuncts: formulas.ignoredConjuncts },
     async constraintCause(trace) {
       const names = [...constraints, ...actionConstraints];
       if (names.length === 0) return {};

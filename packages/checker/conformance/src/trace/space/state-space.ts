@@ -114,6 +114,8 @@ export interface SpaceChecks extends ModelChecks {
     /** Whether TLC evaluated it, when it exported the state graph. */
     readonly isExported?: boolean;
   }[];
+  /** The conjuncts of the specification that may exclude a finite behaviour, but do not affect the state space. */
+  readonly ignoredConjuncts?: readonly string[] | undefined;
 }
 
 /** A PROPERTY, split into the parts that a finite behaviour can violate. Each throws if it cannot be evaluated. */
