@@ -16,6 +16,7 @@ import {
   inconclusiveCause,
 } from './divergence.js';
 import type { Model } from './model.js';
+import { onDemandOf } from './on-demand.js';
 import type { Vocabulary } from './vocabulary.js';
 
 /** The result of validating a trace against a model. */
@@ -78,7 +79,7 @@ export function checkTrace(
 ): CheckedTrace {
   checkOptions<object>(options, reportOptionKinds, 'checkTrace');
   // Callers compute coverage from the result, so it must have the graph's state IDs.
-  return decideTrace(trace, { ...model, searched: undefined }, files, { ...options, engine: 'graph' });
+  return decideTrace(trace, model, files, options, true);
 }
 
 /** Like `reportTrace`, but throws an InputError if the result is inconclusive. */
@@ -87,8 +88,9 @@ export function decideTrace(
   model: Model<Vocabulary>,
   files: readonly string[],
   options: ReportOptions,
+  needsGraph = false,
 ): CheckedTrace {
-  const { report, result } = validateAndReport(trace, model, files, options);
+  const { report, result } = validateAndReport(trace, model, files, options, needsGraph);
   if (result instanceof InputError) throw result;
   const { validation, reason, code = 'left-out' } = result;
   if (report.verdict !== 'could not tell') return { validation, report };
@@ -140,14 +142,18 @@ function validateAndReport(
   model: Model<Vocabulary> | TraceValidator,
   files: readonly string[],
   options: ReportOptions,
+  needsGraph = false,
 ): { readonly report: TraceReport; readonly result: ModelValidation | InputError } {
   const started = performance.now();
-  const { engine = 'searched' in model ? 'spec' : 'graph' } = options;
+  const engine = needsGraph ? 'graph' : (options.engine ?? ('searched' in model ? 'spec' : 'graph'));
   const warnings = [...trace.warnings];
   const common = { ...traceReportFields(files, trace), against: model.name, engine, warnings };
   const seconds = (): number => (performance.now() - started) / 1000;
   try {
-    const result = validateAgainstModel(model, trace, options);
+    const result =
+      needsGraph && !('judge' in model)
+        ? validateAgainstSpace(trace, model, options)
+        : validateAgainstModel(model, trace, options);
     options.onJudged?.(result);
     const { validation, ballots, reason } = result;
     const { space, outcome } = validation;
@@ -195,8 +201,12 @@ export function validateAgainstModel(
 ): ModelValidation {
   if ('judge' in model) return model.judge(trace, options);
   // The first use of that space generates the initial states.
-  const target = interruptible(options.expired, () => ({ ...model, ...model.searched }));
-  return validateAgainstSpace(trace, target, options);
+  const { space, guards } = interruptible(options.expired, () => {
+    const target = onDemandOf(model) ?? model;
+    return { space: target.space, guards: target.guards };
+  });
+  const { admit, constants } = model;
+  return validateAgainstSpace(trace, { space, guards, constants, ...(admit && { admit }) }, options);
 }
 
 /** The fields of a report that describe the trace itself. */

@@ -16,6 +16,7 @@ import { spaceChecks } from './checklist.js';
 import { assertConstantsMatch, modelValuesOf } from './config.js';
 import type { Model } from './model.js';
 import { checkHeader, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './module.js';
+import { equivalentTo } from './on-demand.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
 /**
@@ -81,14 +82,14 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     space,
     graph: () => explored().graph,
     guards: moduleGuards(spec, space),
-    searched: {
+    searched: equivalentTo(space, {
       get space() {
         return onDemandModel().space;
       },
       get guards() {
         return onDemandModel().guards;
       },
-    },
+    }),
     constants: spec.constants,
     warnings: [],
     admit: (trace) => checkHeader(trace, spec, displayName),
