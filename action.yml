@@ -96,6 +96,8 @@ runs:
           case $2 in
             '' | '**') if [ -n "$recursive" ]; then descendants "$1" f add; else add "$1"; fi ;;
             '**/'*) descendants "$1" d expand_in "$rest" ;;
+            # As in the path filters of a workflow, **.json means **/*.json.
+            '**'[!*]*) expand "$1" "**/${2#?}" ;;
             /*) expand "$1/" "$rest" ;;
             */*) for path in "$1"${2%%/*}; do if [ -d "$path" ]; then expand "$path/" "$rest"; fi; done ;;
             *) for path in "$1"$2; do
@@ -105,17 +107,18 @@ runs:
         }
         expand_in() { if [ "$1" = . ]; then expand '' "$2"; else expand "${1%/}/" "$2"; fi; }
 
-        # Calls the function $3 for each path of the type $2 in the directory $1, at any depth.
+        # Calls the function $3 for each path of the type $2 in the directory $1, at any depth. A link to a file counts as a file.
         descendants() {
-          local path start=${1%/}
+          local path start=${1%/} filter=(-type "$2")
+          if [ "$2" = f ]; then filter+=(-o -type l -exec test -f {} \;); fi
           case $1 in '') start=. ;; /) start=/ ;; -*) start=./$start ;; esac
           [ -d "$start" ] || return 0
-          while read -r -d '' path; do "$3" "${path#./}" "$4"; done < <(find -H "$start" -type "$2" -print0 | sort -z)
+          while read -r -d '' path; do "$3" "${path#./}" "$4"; done < <(find -H "$start" \( "${filter[@]}" \) -print0 | sort -z)
         }
 
         for pattern in "${patterns[@]}"; do
           matched=
-          case /$pattern/ in */'**'/*) recursive=true ;; *) recursive= ;; esac
+          case /$pattern/ in */'**'*) recursive=true ;; *) recursive= ;; esac
           if [ -e "$pattern" ]; then add "$pattern"; else expand '' "$pattern"; fi
           if [ -z "$matched" ]; then echo "synod: no file matches $pattern" >&2; exit 2; fi
         done

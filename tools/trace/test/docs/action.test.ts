@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -10,7 +10,7 @@ const root = resolve(import.meta.dirname, '../../../..');
 type Texts = Readonly<Record<string, string>>;
 
 /** Runs the action in a new repository with these files. `synod` is the shell command that stands in for the installed one. */
-function run(files: Texts, inputs: Texts, synod: string): Outcome {
+function run(files: Texts, inputs: Texts, synod: string, links: Texts = {}): Outcome {
   const dir = mkdtempSync(join(tmpdir(), 'synod-action-'));
   onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
   const texts = { ...files, '../runner/synod/node_modules/.bin/synod': `#!/bin/sh\n${synod}\n` };
@@ -19,6 +19,7 @@ function run(files: Texts, inputs: Texts, synod: string): Outcome {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, text, { mode: 0o755 });
   }
+  for (const [name, target] of Object.entries(links)) symlinkSync(target, join(dir, 'repository', name));
   const job = { dir: join(dir, 'repository'), env: { RUNNER_TEMP: join(dir, 'runner') }, inputs };
   return runAction(join(root, 'action.yml'), { ...job, skippedStep: 'Install synod' });
 }
@@ -42,11 +43,18 @@ describe('the traces input', () => {
     ['./*/**/deep/*.json', ['t/x y/deep/c d.json']],
     ['t/u*/**/*', ['t/unit/b.json', 't/unit/f.log']],
     ['t/*.json t/a.json\n  t/x*/*/*.json\n', ['t/a.json', 't/x y/deep/c d.json']],
+    ['t/**.json', names.slice(0, 4)],
     ['t t/un*', ['t', 't/unit']],
     ['-g[1].json', ['-g[1].json']],
   ])('expands %j', (traces, expected) => {
     const { output } = run(files, { traces }, printArguments);
     expect(output.split('\n--\n')[1]?.trimEnd().split('\n').toSorted()).toEqual(expected.toSorted());
+  });
+
+  it('includes links to files, but does not enter links to directories', () => {
+    const links = { 't/unit/link.json': '../a.json', 't/unit/up': '..' };
+    const { output } = run(files, { traces: 't/unit/**' }, printArguments, links);
+    expect(output.split('\n--\n')[1]).toBe('t/unit/b.json\nt/unit/f.log\nt/unit/link.json\n');
   });
 
   it.each([
