@@ -29,6 +29,9 @@ export const instantiated: Readonly<Record<string, string>> = {
 
 export const accepted: readonly string[] = [
   'D == [][Act]_x',
+  'S(A) == x = 0 /\\ [][A]_x\nD == S(Act)',
+  'S(A) == WF_x(A) /\\ []<><<A>>_x\nD == S(Act)',
+  'S(A) == \\A i \\in {1} : x = i => SF_x(A)\nD == S(Act)',
   'D == <>(x = 1)',
   'D == <><<Act>>_x',
   'D == (x = 1) ~> (x = 2)',

@@ -94,7 +94,8 @@ export function rejectActionInTemporal(items: readonly LevelInfo[], span: Span, 
   const isTemporal = items.some(({ level }) => level === 3);
   const action = items.find(({ level }) => level === 2);
   if (isTemporal && action !== undefined) throw levelError(description, placeOf(span), action);
-  for (const parameter of items.flatMap(({ dependsOn }) => [...dependsOn])) {
+  // A temporal formula stays temporal whatever its parameters are, as in `Spec(A) == Init /\ [][A]_v`.
+  for (const parameter of items.flatMap(({ level, dependsOn }) => (level === 3 ? [] : [...dependsOn]))) {
     if (isTemporal) parameter.excludesActions = true;
     if (action !== undefined) parameter.maxLevel = Math.min(parameter.maxLevel, 2) as Level;
   }
