@@ -34,6 +34,7 @@ async function outcome(edits: readonly Edit[], options?: LoadOptions): Promise<s
 
 const swapNames: Edit = ['m.from * 10 + m.nr', 'm.nr * 10 + m.from'];
 const dropChecksums: Edit = [/ \(chksum.*/, ''];
+const mentionEnd: Edit = ['EXTENDS', '\\* END TRANSLATION closes the generated code.\nEXTENDS'];
 const editTranslation: Edit = ['IF i[self] < 2', 'IF i[self] < 3'];
 
 afterEach(() => void vi.unstubAllEnvs());
@@ -52,6 +53,8 @@ describe.skipIf(tlc === undefined)('with the translator', () => {
       [/\n/g, '\r\n'],
     ],
     ['swapped names in the algorithm', 'undecided', swapNames],
+    ['an earlier mention of the end marker', 'passed', mentionEnd],
+    ['swapped names after a mention of the end marker', 'undecided', swapNames, mentionEnd],
     ['a syntax error in the algorithm', 'undecided', ['await box', 'await await; ) box']],
     ['an edited translation', 'undecided', editTranslation],
     [

@@ -75,10 +75,12 @@ function isInModule(code: readonly string[], line: number): boolean {
 }
 
 function findTranslation(lines: readonly string[]): Translation | undefined {
+  // A comment may mention the end marker before the translation starts.
+  const earliest = lines.findIndex((line) => /BEGIN\s+TRANSLATION/.test(line));
   // Prefer a marker that starts its line to one in the middle of a sentence.
   const end =
     [/^\W*END\s+TRANSLATION/, /END\s+TRANSLATION/]
-      .map((marker) => lines.findIndex((line) => marker.test(line)))
+      .map((marker) => lines.findIndex((line, index) => index > earliest && marker.test(line)))
       .find((index) => index >= 0) ?? -1;
   // The last such line, because an earlier comment may mention the marker.
   const begin = lines.findLastIndex((line, index) => index < end && /BEGIN\s+TRANSLATION/.test(line));
