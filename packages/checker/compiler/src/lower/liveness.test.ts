@@ -13,6 +13,8 @@ Next == x' = x + 1 /\ s' = s
 Spec == Init /\ [][Next]_<<x, s>>
 Reaches(P) == <>P
 Never(P) == ~<>P
+IsEnabled == FALSE
+Goal(n) == IsEnabled /\ x = n
 Property == ${formula}
 ====`;
   const modules = await loadModules('M', async () => text);
@@ -30,6 +32,8 @@ test.for(
 <>[](x = 1)
 x = 0 ~> x = 1
 x = 0 ~> [](x = 1)
+Goal(0) ~> Goal(1)
+x = 0 ~> Goal(1) \/ x = 2
 [](x = 0 => <>(x = 1))
 [](x = 0 \/ <>(x = 1))
 []<><<Next>>_x
@@ -45,7 +49,7 @@ Spec => Reaches(x = 1)
 \A n \in {1, 2} : \E m \in 1..n : x = n ~> x = m
 \A n \in s : <>(x = n)
 IF x = 0 THEN <>(x = 1) ELSE TRUE
-x = 0 => LET Goal == x = 1 IN Reaches(Goal)`.split('\n'),
+x = 0 => LET Done == x = 1 IN Reaches(Done)`.split('\n'),
 )('%s is pure liveness', async (formula) => {
   expect(await isLiveness(formula)).toBe(true);
 });
@@ -66,6 +70,13 @@ Spec => x = 1
 ~(<>(x = 1) \/ [](x = 0))
 Never(x = 2)
 x = 2 ~> FALSE
+x = 2 ~> Goal(x)
+x = 2 ~> x # x
+x = 2 ~> x \in {}
+[](x = 2 => <><<FALSE>>_x)
+[](x = 2 => ~[](IsEnabled => x = 1))
+[](x = 2 => \E n \in {} : <>(x = n))
+<>(FALSE /\ [](x = 1))
 \A n \in {1, 2} : x = n ~> n = 1
 <>(x = 2) => x = 1
 WF_x(Next) => [](x < 2)

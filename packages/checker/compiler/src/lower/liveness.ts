@@ -1,3 +1,4 @@
+import { evidentTruth } from '../ir/evident-truth.js';
 import type { Formula } from '../ir/formula.js';
 import { inlineCall } from '../ir/substitute.js';
 import type { Lowering } from './environment.js';
@@ -8,7 +9,8 @@ import { isRigid } from './specification.js';
  * are `<>F`, `~[]P`, `WF` and `SF`, and what these build from them: `[]`, `/\`, `\A`, `\E` over a constant set, IF,
  * a disjunction with state predicates, and the right-hand side of `=>`. They include `[]<>P`, `<>[]P` and `P ~> Q`.
  *
- * False means only that the form is not known. The test is syntactic: it assumes that an awaited predicate is satisfiable.
+ * False means only that the form is not known. The test is syntactic: it assumes that an awaited predicate is
+ * satisfiable, unless it is evidently false.
  *
  * @param variableCount the index from which a `variable` node is a constant, as it is in a `Theory`
  */
@@ -18,6 +20,9 @@ export function isPureLiveness(root: Formula, lowering: Lowering, variableCount?
   /** Tests the formula if `isPositive`, and otherwise its negation. */
   const visit = (formula: Formula, isPositive: boolean): boolean => {
     if (!analysis.isTemporal(formula)) return false;
+    // No finite behaviour violates TRUE, and every one violates FALSE.
+    const truth = evidentTruth(formula);
+    if (truth !== undefined) return truth === isPositive;
     const isLive = (part: Formula): boolean => visit(part, isPositive);
     switch (formula.op) {
       case 'fair':
