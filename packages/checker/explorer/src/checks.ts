@@ -6,7 +6,7 @@ import {
   type Waiver,
   waivers,
 } from '@synod/checklist/internal';
-import { checklistFor } from '@synod/compiler/internal';
+import { checklistFor, isPureLiveness } from '@synod/compiler/internal';
 import { enabledConfig, type Job, type Request } from './job.js';
 import { noStatesReason, type PhaseResults } from './phases.js';
 import { explorePolicy } from './policy.js';
@@ -56,8 +56,30 @@ export function decideChecks(
     checklist.add(stateSpace);
     checklist.fail(stateSpace);
   }
+  if (results.liveness?.isConstrained === true) waiveUnfairPrefixes(checklist, job);
   const isInterrupted = results.outcome.type === 'cancelled' && job.options.signal?.aborted === true;
   return record(checklist, job, (check) => outcomeOf(check, job, results), isInterrupted);
+}
+
+/**
+ * As in TLC, a nested safety formula such as `P => []Q` is checked only on fair behaviours. A constraint can cut all of
+ * those off after a violation, and so hide one that lies within it.
+ */
+function waiveUnfairPrefixes(checklist: Checklist, { model: { lowered } }: Job): void {
+  if (lowered.fairness.length === 0) return;
+  for (const { name, temporal } of lowered.properties) {
+    if (temporal.every((part) => isPureLiveness(part, lowered.lowering))) continue;
+    const check = {
+      kind: 'transitions',
+      name: `the behaviours that leave the constraints, for property ${name}`,
+    } as const;
+    checklist.add(check);
+    checklist.waive(
+      check,
+      'constraint',
+      'only fair behaviours within the constraints are checked; write the property as []P or [][A]_v, or remove the fairness',
+    );
+  }
 }
 
 /** Decides the checks when the search never started. */
