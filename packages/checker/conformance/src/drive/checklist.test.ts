@@ -73,8 +73,9 @@ it.each([assertConforms, assertDriven])('$name names what it did not check, once
 
 it('is inconclusive without a step', async () => {
   const inconclusive = { code: 'inconclusive' };
-  await expect(driveBehaviours(model, stairs(), [{ start: 0, steps: [] }])).rejects.toMatchObject(
-    inconclusive,
+  const { unchecked } = await driveBehaviours(model, stairs(), [{ start: 0, steps: [] }]);
+  expect(unchecked).toContainEqual(
+    expect.objectContaining({ name: 'the transitions that were not covered' }),
   );
   await expect(assertDriven(model, stairs(), { numRuns: 0 })).rejects.toMatchObject(inconclusive);
   await expect(assertDriven(model, stairs(), { maxLength: 0 })).rejects.toMatchObject(inconclusive);

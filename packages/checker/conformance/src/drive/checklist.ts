@@ -11,7 +11,7 @@ type Reason = readonly [waiver: Waiver, reason?: string];
 export interface BehaviourChoice {
   /** Why they may omit transitions. Undefined if they cover all. */
   readonly limit?: Reason | undefined;
-  /** Whether they reproduce an earlier failure, which may need no step at all. */
+  /** Whether the user chose them, for example to reproduce a failure. One without a step then tests its initial state. */
   readonly isReplay?: boolean;
 }
 

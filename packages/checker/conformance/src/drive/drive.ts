@@ -21,7 +21,7 @@ export const driveOptionKinds: OptionKinds<DriveOptions> = {
  * choose any transition with the requested label. On the first visit to a state, every disabled step is attempted and
  * must be rejected, unless only a constraint excludes it. The run stops at the first failure, which is reproduced and shrunk.
  *
- * @throws InputError if `observe` returns an invalid value, or the result is inconclusive, as it is without a step to run
+ * @throws InputError if `observe` returns an invalid value, or the result is inconclusive, as it is without a behaviour
  */
 export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
   model: Model<V>,
@@ -31,7 +31,12 @@ export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
 ): Promise<DriveReport> {
   checkOptions(options, driveOptionKinds, 'driveBehaviours');
   const limit = ['option', 'the given behaviours did not reach them'] as const;
-  const { conclusion, report } = await driveAll(model, adapter, { behaviours, limit }, options);
+  const { conclusion, report } = await driveAll(
+    model,
+    adapter,
+    { behaviours, limit, isReplay: true },
+    options,
+  );
   if (conclusion.verdict !== 'violated') assertDecided(conclusion);
   return report;
 }
