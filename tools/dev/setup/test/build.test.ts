@@ -82,8 +82,8 @@ describe('in a copy of the repository', () => {
 
   it('stale outputs are removed, and so is build info that would hide a change', () => {
     const [src, dist] = [
-      join(copy, 'packages/shared/options/src'),
-      join(copy, 'packages/shared/options/dist'),
+      join(copy, 'packages/shared/signals/src'),
+      join(copy, 'packages/shared/signals/dist'),
     ];
     const buildInfo = join(dist, '.tsbuildinfo');
     mkdirSync(dist);

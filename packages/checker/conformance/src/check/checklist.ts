@@ -6,9 +6,10 @@ import { engineAssumptions } from '../model/assumptions.js';
 import { modelChecklist } from '../model/checklist.js';
 import type { OpenedModule } from '../model/module.js';
 import type { Verdict } from './compare-with-tlc.js';
-import { type Divergence, deadlockFreedom } from './divergence.js';
+import type { Divergence } from './divergence.js';
 import type { CompiledResult, EvaluatedChecks } from './sides/result.js';
 import type { TlcExport } from './sides/tlc-export.js';
+import { deadlockFreedom } from './violation-names.js';
 
 /** The policy of `synod check`, `checkTranscription` and `toTranscribe`. */
 export const checkPolicy: Policy = {

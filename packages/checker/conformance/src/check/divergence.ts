@@ -66,13 +66,6 @@ export interface OperatorDivergence {
   readonly count: number;
 }
 
-/** A deadlock is reported as a violation of this invariant. No cfg file can list it, because it is not a name. */
-export const deadlockFreedom = 'ENABLED Next';
-
-export function violatedName(violation: InvariantDivergence | PropertyDivergence): string {
-  return violation.type === 'invariant' ? violation.invariant : violation.property;
-}
-
 /** An invariant violation. */
 export interface InvariantDivergence {
   readonly type: 'invariant';

@@ -19,7 +19,7 @@ type VariableType<V, Name> = V extends { readonly state: infer State }
  * (docs/trace-format.md).
  */
 export type Observed<V extends Vocabulary> = {
-  readonly [Name in V['variables']]?: Unchecked<VariableType<V, Name>>;
+  readonly [Name in V['variables']]?: Lenient<VariableType<V, Name>>;
 };
 
 /** The values of all variables in a state of the specification, in the trace format and with their generated types. */
@@ -34,7 +34,7 @@ type EncodedValues<V extends Vocabulary> = {
  * read it as its generated type, and only `any` allows both. The intersection keeps it assignable for a generic `T`.
  */
 // oxlint-disable-next-line typescript/no-explicit-any -- see above
-type Unchecked<T> = Encoded<T> & (unknown extends T ? Encoded<T> : any);
+type Lenient<T> = Encoded<T> & (unknown extends T ? Encoded<T> : any);
 
 /**
  * The values of all or some variables, as a program stores them: with Sets, Maps and bigints, or in the trace format.

@@ -4,7 +4,7 @@ import type { StateValues } from '../../state-values.js';
 import type { Colours } from '../../trace/text/values.js';
 import { changesText, conjunctText, stateText } from '../../trace/text/values.js';
 import type { Divergence, Path, Side, Sides } from '../divergence.js';
-import { deadlockFreedom } from '../divergence.js';
+import { deadlockFreedom } from '../violation-names.js';
 
 /** A divergence, and the conjuncts that cause it, where they could be found. */
 export interface ExplainedDivergence {

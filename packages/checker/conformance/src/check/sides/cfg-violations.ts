@@ -4,13 +4,8 @@ import { forEachSuccessor } from '@synod/compiler/internal';
 import type { Label, Paths } from '@synod/spec';
 import type { StepGraph } from '../../engine/state-graph.js';
 import { namedValues, stateValues } from '../../state-values.js';
-import {
-  deadlockFreedom,
-  type InvariantDivergence,
-  type Path,
-  type PropertyDivergence,
-  pathTo,
-} from '../divergence.js';
+import { type InvariantDivergence, type Path, type PropertyDivergence, pathTo } from '../divergence.js';
+import { deadlockFreedom } from '../violation-names.js';
 
 type Violation = InvariantDivergence | PropertyDivergence;
 

@@ -9,10 +9,10 @@ import { shortestPaths } from '@synod/spec';
 import { InputError, product, type TlaValue } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import { stepGraphOf } from '../../engine/state-graph.js';
-import { violatedName } from '../divergence.js';
 import { resolveAppliedOperator } from '../operators/applied-name.js';
 import { compiledColumns, type OperatorRequest, packStates } from '../operators/evaluate-compiled.js';
 import { operatorTable, type Signature } from '../operators/table.js';
+import { violatedName } from '../violation-names.js';
 import { deadlocks, propertyViolations, violationsBeyondConstraints } from './cfg-violations.js';
 import { type CompiledResult, invariantViolations, maxStates } from './result.js';
 
