@@ -47,7 +47,12 @@ export function readApi(root: string): Api {
 function exportsOf(reader: Reader, module: ts.Symbol): readonly (readonly [string, Shape])[] {
   const { checker } = reader;
   // The module's type has only the exports that exist at run time, so it excludes a class exported with `export type`.
-  const values = checker.getPropertiesOfType(checker.getTypeOfSymbol(module)).map((symbol) => {
+  // Only a lookup by name also excludes a function that `export type *` re-exports.
+  const moduleType = checker.getTypeOfSymbol(module);
+  const existing = checker
+    .getPropertiesOfType(moduleType)
+    .filter(({ name }) => checker.getPropertyOfType(moduleType, name) !== undefined);
+  const values = existing.map((symbol) => {
     const type = checker.getTypeOfSymbol(symbol);
     // The value of a string constant, such as a help text, may change.
     return [symbol.name, type.isStringLiteral() ? 'string' : describe(reader, type)] as const;

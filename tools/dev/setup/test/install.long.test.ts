@@ -222,7 +222,11 @@ describe('from the tarball, with npm,', () => {
     );
     expect(pages).toContain(join('docs', 'trace-format.md'));
     const broken = pages.flatMap((page) =>
-      Array.from(readFileSync(join(installed, page), 'utf8').matchAll(/\]\((?![a-z]+:|#)([^)\s#]+)/g))
+      Array.from(
+        readFileSync(join(installed, page), 'utf8')
+          .replaceAll(/`[^`\n]*`/g, '')
+          .matchAll(/\]\((?![a-z]+:|#)([^)\s#]+)/g),
+      )
         .filter(([, link = '']) => !existsSync(join(installed, dirname(page), link)))
         .map(([, link]) => `${page}: ${link}`),
     );
