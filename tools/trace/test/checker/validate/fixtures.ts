@@ -55,5 +55,8 @@ export function rows(stdout: string): readonly string[] {
     .slice(stdout.lastIndexOf('\n\n') + 1)
     .trim()
     .split('\n');
-  return table.slice(1).map((line) => line.replace(/ +\d+\.\d s/, '').replaceAll(/ {2,}/g, ' '));
+  return table
+    .slice(1)
+    .filter((line) => !line.startsWith('not checked: '))
+    .map((line) => line.replace(/ +\d+\.\d s/, '').replaceAll(/ {2,}/g, ' '));
 }
