@@ -210,12 +210,9 @@ const frontEnds = {
   },
   check: (dir, fault) =>
     assertion(async () => {
+      const code = fault.isEmpty ? { ...transcription, Init: () => [] } : transcription;
       const options = { ...unknown(fault), limit: fault.hasLimit ? 1 : undefined };
-      const { verdict, text } = await checkTranscription(
-        transcription as never,
-        join(dir, 'Dial.tla'),
-        options,
-      );
+      const { verdict, text } = await checkTranscription(code as never, join(dir, 'Dial.tla'), options);
       console.info(text);
       return { pass: verdict === 'conforms', message: () => '' };
     }),
@@ -252,7 +249,7 @@ const table: readonly [string, string, Fault, RegExp][] = [
     'W F F F F F F F F F F F',
     'nothing to check',
     { isEmpty: true },
-    /no (?:initial state|states|events|transitions|safety theorem)/,
+    /no (?:initial state|states|events|transitions|safety theorem)|nothing was examined/,
   ],
 ];
 
