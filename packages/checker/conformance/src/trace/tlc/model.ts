@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { type Modules, stepFormulas } from '@synod/compiler';
 import { loadSpecification } from '@synod/compiler/node/internal';
+import { InputError } from '@synod/tla';
 import { readConfig } from '../../model/files.js';
 import type { TraceModel } from './generate-module.js';
 
@@ -46,6 +47,10 @@ export async function readTlcModel({
     libraries: library,
     searchForRoot: true,
     deadline: timeout && performance.now() + timeout * 1000,
+  }).catch((error: unknown) => {
+    // The model names its root module, not a file, so that is reported like any other missing module.
+    if (!(error instanceof InputError) || error.code !== 'no-module') throw error;
+    throw new InputError('tla-unknown-module', `cannot find module ${module}`, {}, { cause: error });
   });
   const files = new Map(Array.from(texts, ([name, text]) => [`${name}.tla`, text]));
   const identifiers = identifiersOf(modules);
