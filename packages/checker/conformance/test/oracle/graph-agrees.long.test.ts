@@ -36,7 +36,8 @@ it.each<TestCase>([
     const lines = linesOfDraft(draft);
     const text = textOf(lines);
     const trace = await readTrace({ chunks: [Buffer.from(text)], file: 'trace' });
-    const { outcome, order } = validateTrace(trace, space, testCase);
+    const { patience } = testCase;
+    const { outcome, order } = validateTrace(trace, space, patience === undefined ? {} : { patience });
     const { visited: _, ...expected } = bruteForce([lines], spec);
     const actual = {
       conforms: outcome.conforms,
