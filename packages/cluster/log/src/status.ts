@@ -32,7 +32,7 @@ export interface MemberStatus {
   readonly short?: true;
   /**
    * The highest WAL record version that all members are known to support: 2 enables membership changes, 3 service
-   * upgrades, and 4 the key-value store's settings.
+   * upgrades, 4 the key-value store's settings, and 5 quarantine and the quota on leases and sessions.
    */
   readonly ledger?: number;
   /**

@@ -5,8 +5,9 @@ import type { PeerMessage, Versions } from './wire.js';
  * The versions that this release supports: `wire` for peer messages, `ledger` for WAL records. Version 2 of both adds
  * membership changes and leadership transfer. Record version 3 adds service commands that earlier releases reject.
  * Record version 4 adds history management and configurable limits to the key-value store.
+ * Record version 5 adds the quarantine of a diverged member, and counts leases and sessions against the store's quota.
  */
-const ownVersions: Versions = { wire: 2, ledger: 4 };
+const ownVersions: Versions = { wire: 2, ledger: 5 };
 
 /** Periodically exchanges supported versions and disk status with the peers. */
 export interface VersionTracker {
