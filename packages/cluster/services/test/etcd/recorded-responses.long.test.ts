@@ -10,7 +10,7 @@ import { servedMembers } from './served-members.js';
 
 /**
  * The name of each edge case, with the responses of etcd 3.6.17. To record them again, start an empty etcd and run:
- * `ETCD=http://127.0.0.1:2379 npx vitest run packages/cluster/services/test/etcd/recorded-responses.test.ts`
+ * `ETCD=http://127.0.0.1:2379 npx vitest run packages/cluster/services/test/etcd/recorded-responses.long.test.ts`
  */
 const file = new URL('../../fixtures/etcd-3.6-edges.jsonl', import.meta.url);
 const etcd = process.env['ETCD'];
