@@ -19,6 +19,7 @@ import {
 import { handleRequest } from './server/request-handler.js';
 import { createService, type Service } from './server/service.js';
 import { traceDigests } from './server/trace-digests.js';
+import { createTraceRecords, type TraceRecords } from './server/trace-records.js';
 import { createApplication, type StateMachine } from './state/application.js';
 import { withShadowInstance } from './state/determinism-check.js';
 import { createStateMachine } from './state/machine.js';
@@ -80,15 +81,18 @@ export interface OpenedMember<Command, Result, Query, Reply> {
  * Implements `replicate`.
  *
  * @param extend starts the application's background work, and returns the service that is exposed to clients
+ * @param applicationTrace the member's trace, if the application writes its own classes of record
  */
 export async function openMember<Command, Result, Query, Reply>(
   create: () => StateMachine<Command, Result, Query, Reply>,
   rawOptions: ReplicateOptions,
   extend: (service: Service, stopped: Promise<void>) => Service = (base) => base,
   metrics?: AdditionalMetrics,
+  applicationTrace?: TraceRecords,
 ): Promise<OpenedMember<Command, Result, Query, Reply>> {
   const logOptions = toLogOptions(rawOptions);
   const options = withCurrentOptionNames(rawOptions);
+  const trace = applicationTrace ?? createTraceRecords(options);
   const events = new EventEmitter<ServiceEvents>();
   const reporter = createEventReporter(options, events);
   const state = createStateMachine(await prepareApplication(create, options, reporter), reporter);
@@ -96,7 +100,7 @@ export async function openMember<Command, Result, Query, Reply>(
   const healthServer = await maybeStartHealthServer(options, metrics);
   const monitor = monitorHealth(options);
   const clients = trackClients();
-  const tracing = traceDigests(options, state);
+  const tracing = traceDigests(options, state, trace);
   const log = await openLog({
     log: warnIfJoining,
     ...logOptions,
@@ -120,9 +124,22 @@ export async function openMember<Command, Result, Query, Reply>(
   });
   monitor.start(log);
   const currentDivergence = (): EventReporter['divergence'] => reporter.divergence;
-  const baseService = createService(state, log, { ...options, currentDivergence, health: monitor.health });
+  const baseService = createService(state, log, {
+    ...options,
+    currentDivergence,
+    health: monitor.health,
+    trace,
+  });
   // The apply loop's own log entries bypass the metrics. They have no result, and would count as failed requests.
-  const applyLoop = startApplyLoop({ state, log, reporter, send: baseService.send, options, ...tracing });
+  const applyLoop = startApplyLoop({
+    state,
+    log,
+    reporter,
+    send: baseService.send,
+    options,
+    trace,
+    ...tracing,
+  });
   const extended = extend(baseService, applyLoop.stopped);
   const instrumented = healthServer?.instrument(extended) ?? extended;
   service = instrumented;

@@ -6,6 +6,7 @@ import { limitConnections } from './server/client-limits.js';
 import { electionOptions } from './server/election-timing.js';
 import type { Gauges } from './server/metrics.js';
 import type { ReplicateOptions } from './server/options.js';
+import { createTraceRecords } from './server/trace-records.js';
 import type { StoreCommand, StoreQuery, StoreReply, StoreResult } from './store/commands.js';
 import { reportAlarms } from './store/server/alarms.js';
 import { splitSettings } from './store/server/configured-settings.js';
@@ -89,6 +90,7 @@ async function startStore(
     check: false,
     maxCommandBytes: maxStoreCommandBytes,
   } as ReplicateOptions;
+  const trace = createTraceRecords(options, []);
   // When the state format changes, take a snapshot. Earlier versions reject that snapshot, so they cannot replay the
   // later commands and get different results.
   const create = (): unknown => storeV2(() => setImmediate(() => member?.takeSnapshot()));
@@ -97,6 +99,7 @@ async function startStore(
     options,
     (service, stopped) => reportAlarms(maintainStore(service, settings, log, stopped), log, stopped),
     server?.metrics,
+    trace,
   ).catch(async (error: unknown) => {
     await server?.close();
     throw error;

@@ -60,10 +60,30 @@ export interface CoveredRange {
     readonly stateDigests: number;
     readonly snapshotInstalls: number;
   };
+  /** What was checked of each class of record that links the log to the clients and to the disk. */
+  readonly records?: readonly RecordCoverage[];
   /** The number of events that were checked only in part, because they depend on steps missing from the files. */
   readonly assumedEvents: number;
   /** A message for each gap and each missing member. */
   readonly gaps: readonly string[];
+}
+
+/** What was checked of one class of record in a store's traces. */
+export interface RecordCoverage {
+  /** The class, as the segment headers name it. */
+  readonly name: string;
+  /** The property that the class is about. It is the `name` of the check in `unchecked`. */
+  readonly subject: string;
+  /** What `examined` and `skipped` count. */
+  readonly unit: string;
+  /** `unknown`: the traces list a class that this version cannot check. */
+  readonly status: 'checked' | 'nothing-to-check' | 'not-recorded' | 'unknown';
+  /** The number of cases that were checked. It can be positive even if some members did not record the class. */
+  readonly examined: number;
+  /** The number of cases that could not be checked, because they depend on unrecorded steps. */
+  readonly skipped: number;
+  /** The members that did not record the class in some or all of their segments. */
+  readonly notRecordedBy: readonly string[];
 }
 
 /** Invariants or safety properties that a trace violates, or that could not be checked along it. */

@@ -4,6 +4,7 @@ import type { Batch, LogAction, LogEffect, LogInput, LogRecord } from '@synod/re
 import type { Cluster, NodeId } from '@synod/roles';
 import type { NodeLog } from '@synod/runtime';
 import type { RotatingTraceOptions } from '../options.js';
+import { applicationRecordsOf } from './application-records.js';
 import { ReadTracker } from './read-tracker.js';
 import { type SegmentFiles, segmentFiles } from './segment-files.js';
 import { type SegmentCause, SegmentWriter } from './segment-writer.js';
@@ -64,6 +65,8 @@ export class RotatingTrace implements MemberTrace {
   readonly #untraced = new Set<NodeId>();
   readonly #reads: ReadTracker;
   readonly #digests: RotatingTraceOptions['digests'];
+  /** The classes of record that this member writes in addition to the log's events. */
+  readonly #classes: readonly string[];
   #hasStarted = false;
   /** The member's own clock entry in the last message that it sent. */
   #lastSentClockValue = 0;
@@ -71,10 +74,8 @@ export class RotatingTrace implements MemberTrace {
   #appliedSlot = -1;
   #stateIndex = -1;
 
-  constructor(
-    { directory, maxBytes = defaultMaxBytes, digests }: RotatingTraceOptions,
-    context: RotatingTraceContext,
-  ) {
+  constructor(options: RotatingTraceOptions, context: RotatingTraceContext) {
+    const { directory, maxBytes = defaultMaxBytes, digests } = options;
     const { id, cluster, configuration, maxBal, base, records, log } = context;
     const files = segmentFiles(directory, id, configuration, maxBytes);
     // The records hold the whole recovered log, so they must not be retained.
@@ -85,6 +86,12 @@ export class RotatingTrace implements MemberTrace {
     this.#clock = this.#members.map((member) => (member === id ? this.#initialClockValue : 0));
     this.#summary = new TraceSummary(maxBal, base, records);
     this.#digests = digests;
+    const application = applicationRecordsOf(options);
+    this.#classes = application?.classes ?? [];
+    application?.attach((action, fields) => {
+      this.#record(action, fields);
+      if (this.#writer.pendingLength > maxPendingLength) this.#writer.flush();
+    });
     this.#reads = new ReadTracker(id, {
       record: (action, fields) => this.#record(action, fields),
       freshClockValue: () => this.#freshClockValue(),
@@ -210,6 +217,7 @@ export class RotatingTrace implements MemberTrace {
       recovered: Math.max(executed, 0),
       started: this.#initialClockValue,
       untraced: [...this.#untraced],
+      records: this.#classes,
       checkpoint: this.#summary.checkpoint(),
     };
     return `${JSON.stringify(header)}\n`;

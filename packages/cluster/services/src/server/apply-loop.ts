@@ -11,6 +11,7 @@ import { restoreMachine, type SessionStateMachine } from '../state/machine.js';
 import type { EventReporter } from './event-reporter.js';
 import type { ReplicateOptions } from './options.js';
 import type { Service } from './service.js';
+import type { TraceRecords } from './trace-records.js';
 
 export interface ApplyLoopOptions {
   readonly state: SessionStateMachine;
@@ -18,6 +19,8 @@ export interface ApplyLoopOptions {
   readonly reporter: EventReporter;
   readonly send: Service['send'];
   readonly options: ReplicateOptions;
+  /** Undefined if tracing is off. */
+  readonly trace?: TraceRecords | undefined;
   readonly onStateDigest?: (index: number, digest: number) => void;
 }
 

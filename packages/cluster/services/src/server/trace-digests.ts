@@ -1,5 +1,7 @@
 import type { LogOptions } from '@synod/log';
+import { withApplicationRecords } from '@synod/log/internal';
 import type { SessionStateMachine } from '../state/machine.js';
+import type { TraceRecords } from './trace-records.js';
 
 export interface TraceDigests {
   readonly logOptions: Pick<LogOptions, 'rotatingTrace'>;
@@ -11,12 +13,12 @@ export interface TraceDigests {
 export function traceDigests(
   { rotatingTrace }: Pick<LogOptions, 'rotatingTrace'>,
   machine: Pick<SessionStateMachine, 'digest'>,
+  trace: TraceRecords | undefined,
 ): TraceDigests {
   let state: { readonly index: number; readonly digest: number } | undefined;
+  const options = rotatingTrace && { ...rotatingTrace, digests: () => ({ results: machine.digest, state }) };
   return {
-    logOptions: rotatingTrace
-      ? { rotatingTrace: { ...rotatingTrace, digests: () => ({ results: machine.digest, state }) } }
-      : {},
+    logOptions: options && trace ? { rotatingTrace: withApplicationRecords(options, trace) } : {},
     onStateDigest(index, digest) {
       state = { index, digest };
     },

@@ -49,6 +49,9 @@ export interface Observer {
   onSessionEnded?(session: number, index: number): void;
 }
 
+/** Called before a session's command is executed, and when it is dropped as the retry of an executed one. */
+export type CommandListener = (index: number, session: number, sequence: number, isExecuted: boolean) => void;
+
 /**
  * Limits on the cached results of one session. Once either is reached, the client must acknowledge some results, and
  * until then its next command is not executed (the outcome is `early`).
@@ -56,7 +59,11 @@ export interface Observer {
 const maxCachedResults = 1024;
 const maxCachedResultBytes = 16_777_216;
 
-export function createStateMachine(application: StateMachine, observer: Observer = {}): SessionStateMachine {
+export function createStateMachine(
+  application: StateMachine,
+  observer: Observer = {},
+  onCommand?: CommandListener,
+): SessionStateMachine {
   const subscribers = createSubscribers(application);
   const state: SessionStateMachine = {
     sessions: new Map(),
@@ -89,7 +96,7 @@ export function createStateMachine(application: StateMachine, observer: Observer
       subscribers.end();
     },
   };
-  const applyEntry = createApplier(state, application, observer);
+  const applyEntry = createApplier(state, application, observer, onCommand);
   return state;
 }
 
@@ -108,6 +115,7 @@ function createApplier(
   state: SessionState,
   application: StateMachine,
   observer: Observer,
+  onCommand: CommandListener | undefined,
 ): SessionStateMachine['apply'] {
   const { sessions, ended } = state;
   const isOpen = (session: number): boolean => sessions.has(session);
@@ -126,10 +134,12 @@ function createApplier(
     if (record === undefined) return;
     record.activity = index;
     discardResults(record, ackedSequence);
+    if (sequence <= record.lastSequence) onCommand?.(index, session, sequence, false);
     const isCacheFull = record.results.size >= maxCachedResults || record.resultBytes >= maxCachedResultBytes;
     if (sequence !== record.lastSequence + 1 || isCacheFull) return;
     const { isUpgraded, isLowDisk } = state;
     const context = { index, session, isOpen, isOld: !isUpgraded, sessions: isUpgraded ? table : undefined };
+    onCommand?.(index, session, sequence, true);
     const result = executeCommand(application, command, { context, isLowDisk }, observer);
     record.lastSequence = sequence;
     record.results.set(sequence, result);

@@ -1,5 +1,7 @@
 import { basename } from 'node:path';
 import type { AcceptorCheckpoint } from '@synod/multipaxos';
+import { type Fields, isCount, isNonEmptyString, isObject, isStringArray } from './fields.js';
+import { recordClasses } from './records/classes.js';
 
 /** The parsed name of a segment file: `ID.cCONFIGURATION.NUMBER.ndjson`. */
 export interface SegmentName {
@@ -49,10 +51,15 @@ export interface SegmentHeader {
   readonly started?: number;
   /** The peers that are known to run without recording a trace. */
   readonly untraced: readonly string[];
+  /** The classes of record that the member writes in addition to the log's events. */
+  readonly records?: readonly string[];
   readonly checkpoint: Omit<AcceptorCheckpoint, 'votes'> & { readonly votes: readonly VoteRun[] };
 }
 
-/** A line after the header. `Ask`, `Confirm` and `Answer` are the request, leadership confirmation and response of a read. */
+/**
+ * A line after the header. `Ask`, `Confirm` and `Answer` are the request, leadership confirmation and response of a read.
+ * A line may also be a record of one of the `recordClasses`, which only the check of its class interprets.
+ */
 export type SegmentEvent = { readonly clock: Clock } & (
   | { readonly action: 'Phase1a' | 'Phase1b'; readonly b: number }
   | { readonly action: 'Phase2a' | 'Phase2b'; readonly b: number; readonly s: number; readonly v: string }
@@ -80,20 +87,14 @@ export type SegmentEvent = { readonly clock: Clock } & (
   | { readonly action: 'Untraced'; readonly member: string }
 );
 
-type Fields = Readonly<Record<string, unknown>>;
-
-const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
-const isNonEmptyString = (value: unknown): boolean => typeof value === 'string' && value !== '';
-const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
-const isStringArray = (value: unknown): value is string[] =>
-  Array.isArray(value) && value.every(isNonEmptyString);
 const isClock = (value: unknown, size: number): boolean =>
   Array.isArray(value) && value.length === size && value.every(isCount);
 
 const isProposal = ({ b, s, v }: Fields): boolean => isCount(b) && isCount(s) && isNonEmptyString(v);
 
-const eventChecks: ReadonlyMap<unknown, (fields: Fields) => boolean> = new Map(
-  Object.entries({
+const eventChecks: ReadonlyMap<unknown, (fields: Fields) => boolean> = new Map([
+  ...recordClasses.flatMap(({ actions }) => Object.entries(actions)),
+  ...Object.entries({
     Phase1a: ({ b }) => isCount(b),
     Phase1b: ({ b }) => isCount(b),
     Phase2a: isProposal,
@@ -111,7 +112,7 @@ const eventChecks: ReadonlyMap<unknown, (fields: Fields) => boolean> = new Map(
     State: ({ index, digest }) => isCount(index) && isCount(digest),
     Untraced: ({ member }) => isNonEmptyString(member),
   } satisfies Record<SegmentEvent['action'], (fields: Fields) => boolean>),
-);
+]);
 
 function parseObject(text: string): Fields | undefined {
   try {
@@ -136,7 +137,7 @@ const [maxMembers, maxVotes] = [15, 10_000_000];
 export function parseHeader(text: string, name: SegmentName): SegmentHeader | undefined {
   const fields = parseObject(text.trimStart()) ?? {};
   const { segment, clock, members, member, configuration, cluster, disk, time, cause, untraced } = fields;
-  const { before = 0, identity = '', started = 0, recovered, checkpoint } = fields;
+  const { before = 0, identity = '', started = 0, records = [], recovered, checkpoint } = fields;
   const isValid =
     segment === 1 &&
     member === name.member &&
@@ -149,6 +150,7 @@ export function parseHeader(text: string, name: SegmentName): SegmentHeader | un
     (cause === 'start' || cause === 'rotation' || cause === 'gap') &&
     [before, started, recovered].every(isCount) &&
     isStringArray(untraced) &&
+    isStringArray(records) &&
     isCheckpoint(checkpoint);
   return isValid ? (fields as unknown as SegmentHeader) : undefined;
 }

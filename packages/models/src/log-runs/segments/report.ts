@@ -1,3 +1,4 @@
+import { describeCheck } from '@synod/checklist/internal';
 import type {
   CoveredRange,
   DivergenceReport,
@@ -8,6 +9,7 @@ import type {
 import { guardLine, guardsOf, type ModuleText } from '../report.js';
 import type { MemberCursor, Violation } from './member-cursor.js';
 import type { Entry } from './reader.js';
+import { uncheckedProperties } from './records/unchecked.js';
 import type { ConfigurationValidator } from './run.js';
 
 /** The number of recent events that a divergence report shows for each member. */
@@ -50,10 +52,16 @@ export function configurationReport(
       divergence: divergenceOf(validator, divergedCursor, module),
     };
   const covered = coveredRange(validator, gaps);
-  if (gaps.length === 0) return { ...report, covered, verdict: 'conforms' };
+  const unchecked = uncheckedProperties(covered.records ?? [], covered.configuration);
+  if (gaps.length === 0) {
+    const undecided = unchecked.find(({ status }) => status === 'undecided');
+    if (undecided === undefined) return { ...report, covered, unchecked, verdict: 'conforms' };
+    const reason = `${describeCheck(undecided)} could not be checked: ${undecided.reason}.`;
+    return { ...report, covered, unchecked, verdict: 'could not tell', reason };
+  }
   const problemCount = validator.gapCount + incompleteReasons.length;
   const more = problemCount === 1 ? '' : ` ${moreText(problemCount - 1, 'problem')} of this kind.`;
-  return { ...report, covered, verdict: 'could not tell', reason: `${gaps[0]}${more}` };
+  return { ...report, covered, unchecked, verdict: 'could not tell', reason: `${gaps[0]}${more}` };
 }
 
 function moreText(count: number, noun: string): string {
@@ -82,6 +90,7 @@ function coveredRange(validator: ConfigurationValidator, gaps: readonly string[]
       stateDigests: validator.executions.comparedCounts.states,
       snapshotInstalls: validator.installCount,
     },
+    records: validator.records.coverage(),
     assumedEvents: window.assumedCount + validator.uncheckedCount + validator.reads.assumedCount,
     gaps,
   };
@@ -176,6 +185,8 @@ function eventReport({ member }: MemberCursor, entry: Entry, index: number): Eve
     return { ...common, action, text: `${action}(${member})` };
   }
   const { clock: _, action, ...params } = entry.event;
-  const values = Object.entries(params).map(([name, value]) => `${name} = ${String(value)}`);
+  const values = Object.entries(params).map(
+    ([name, value]) => `${name} = ${typeof value === 'object' ? JSON.stringify(value) : String(value)}`,
+  );
   return { ...common, action, params, text: `${action}(${[member, ...values].join(', ')})` };
 }

@@ -13,6 +13,7 @@ import type { SegmentEvent, SegmentHeader, SegmentName } from './format.js';
 import { formatPosition, MemberCursor, type Violation } from './member-cursor.js';
 import type { Entry } from './reader.js';
 import { ReadCheck } from './reads.js';
+import { RecordChecks } from './records/dispatch.js';
 import type { ClusterCheck } from './same-cluster.js';
 
 type EventEntry = Entry & { readonly type: 'event' };
@@ -35,6 +36,7 @@ export class ConfigurationValidator {
   readonly window: CheckpointWindow;
   readonly reads: ReadCheck;
   readonly executions: ExecutionCheck;
+  readonly records: RecordChecks;
   readonly gaps: string[] = [];
   readonly starts: LogStart[] = [];
   readonly ends: LogEnd[] = [];
@@ -69,6 +71,7 @@ export class ConfigurationValidator {
     this.window = newCheckpointWindow({ acceptors: members, quorums, leaderOf }, limits);
     this.reads = new ReadCheck(this.cursors, this.window);
     this.executions = new ExecutionCheck(this.window);
+    this.records = new RecordChecks(members);
     this.#onGap = (message) => {
       this.gapCount += 1;
       if (this.gaps.length < maxGaps) this.gaps.push(message);
@@ -166,7 +169,7 @@ export class ConfigurationValidator {
       cursor.head,
       'its recovered state includes more unrecorded steps than a crash can explain',
     );
-    if (problem === undefined) cursor.advance();
+    if (problem === undefined) this.#acceptHeader(cursor, cursor.head.header);
     else cursor.violation = { module: 'ReplicatedLog', problem };
     return true;
   }
@@ -224,6 +227,11 @@ export class ConfigurationValidator {
       this.starts.push({ number, members, ...(before !== undefined && { before }) });
       for (const member of untraced) this.#recordUntraced(cursor, member, clock, entry);
     }
+    return this.#acceptHeader(cursor, entry.header);
+  }
+
+  #acceptHeader(cursor: MemberCursor, header: SegmentHeader): true {
+    this.records.onHeader(cursor, header);
     cursor.advance();
     return true;
   }
@@ -253,7 +261,10 @@ export class ConfigurationValidator {
     const { event } = entry;
     if (event.action === 'Untraced') this.#recordUntraced(cursor, event.member, event.clock, entry);
     if (event.action === 'Stop' && this.ends.length < 100) this.ends.push(event);
-    const violation = this.reads.check(cursor, event) ?? this.executions.check(cursor, event);
+    const violation =
+      this.reads.check(cursor, event) ??
+      this.executions.check(cursor, event) ??
+      this.records.check(cursor, entry);
     const step = toLogEvent(cursor.member, event);
     if (violation !== undefined || step === undefined) return violation;
     const { assumedCount } = this.window;

@@ -3,7 +3,7 @@ import { counted, thousands } from '@synod/tla';
 
 /** Formats the slot range covered by the traces of one membership configuration, and what the validation had to assume. */
 export function coveredRangeText(covered: CoveredRange): string {
-  const { configuration, members, slots, trusted, checked, assumedEvents, gaps } = covered;
+  const { configuration, members, slots, trusted, checked, records = [], assumedEvents, gaps } = covered;
   const range = slots === undefined ? 'no slot' : `slots ${thousands(slots.from)} to ${thousands(slots.to)}`;
   const checkpoints = trusted.map(
     ({ member, file, time, ballot, slot }) =>
@@ -16,9 +16,15 @@ export function coveredRangeText(covered: CoveredRange): string {
     counted(checked.stateDigests, 'state digest'),
     counted(checked.snapshotInstalls, 'snapshot installation'),
   ];
+  const recordCounts = records.flatMap(({ unit, examined }) => (examined > 0 ? counted(examined, unit) : []));
+  const skippedCounts = records.flatMap(({ unit, skipped }) => (skipped > 0 ? counted(skipped, unit) : []));
   const rows = [
     ['covered', range],
     ['checked', counts.join(', ')],
+    ...(recordCounts.length > 0 ? [['checked', recordCounts.join(', ')]] : []),
+    ...(skippedCounts.length > 0
+      ? [['skipped', `${skippedCounts.join(', ')}, which the files cannot decide`]]
+      : []),
     ...[...checkpoints, ...(assumedEvents > 0 ? [assumed] : [])].map((text) => ['trusted', text]),
     ...gaps.map((text) => ['gap', text]),
   ];

@@ -1,0 +1,45 @@
+import type { RotatingTraceOptions } from '../options.js';
+
+type WriteRecord = (action: string, fields: string) => void;
+
+/** Lets the application add its own records to its member's rotating trace, in order with the log's events. */
+export class ApplicationRecords {
+  /** The classes of record that the application writes. Each segment header lists them. */
+  readonly classes: readonly string[];
+  #write: WriteRecord | undefined;
+
+  constructor(classes: readonly string[]) {
+    this.classes = classes;
+  }
+
+  /**
+   * Adds a record to the trace of the latest configuration. It is dropped if the node is not a member yet.
+   *
+   * @param fields JSON members without the braces, such as `"index":7`. They must not contain keys or values
+   */
+  write(action: string, fields: string): void {
+    this.#write?.(action, fields);
+  }
+
+  /** Called by the trace of each configuration when it starts. */
+  attach(write: WriteRecord): void {
+    this.#write = write;
+  }
+}
+
+/** A symbol keeps the option out of the public API, and survives a copy of the options. */
+const key = Symbol('application records');
+
+type Options = RotatingTraceOptions & { readonly [key]?: ApplicationRecords };
+
+export function withApplicationRecords(
+  options: RotatingTraceOptions,
+  records: ApplicationRecords,
+): RotatingTraceOptions {
+  const extended: Options = { ...options, [key]: records };
+  return extended;
+}
+
+export function applicationRecordsOf(options: RotatingTraceOptions): ApplicationRecords | undefined {
+  return (options as Options)[key];
+}

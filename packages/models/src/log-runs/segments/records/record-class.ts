@@ -1,0 +1,57 @@
+import type { Fields } from '../fields.js';
+
+/** A line of a trace after its header. */
+export interface TraceRecord {
+  readonly action: string;
+}
+
+/** A condition that a record violates. The report adds the member, the file and the line. */
+export interface RecordViolation {
+  /** The name of the condition, such as an invariant of a specification. */
+  readonly condition: string;
+  readonly because: string;
+}
+
+/**
+ * Why a member's next record may not follow its previous one. In both cases, records may be missing: a crash loses
+ * those that were not written yet. After a `gap`, the member may also have restarted.
+ */
+export type Interruption = 'restart' | 'gap';
+
+/**
+ * Checks one member's records in one configuration, in order. The first record may come from the middle of a run,
+ * because old segments are deleted, and because each configuration has its own trace.
+ */
+export interface MemberCheck<R extends TraceRecord> {
+  /** The number of cases that were checked. */
+  readonly examined: number;
+  /** The number of cases that could not be checked, because they depend on unrecorded steps. */
+  readonly skipped?: number;
+  /**
+   * Called once for each record of the class, and for each event that the class `observes`.
+   *
+   * @param position the record's file and line, for the message of a later violation
+   */
+  check(record: R, position: { readonly file: string; readonly line: number }): RecordViolation | undefined;
+  interrupt(cause: Interruption): void;
+}
+
+/** A class of records, and the property that they let the validator check. */
+export interface RecordClass<R extends TraceRecord = TraceRecord> {
+  /** The name in the `records` of a segment header, such as `leases`. */
+  readonly name: string;
+  /** The property, as a noun phrase that starts with "the", such as `the expiry of leases`. */
+  readonly subject: string;
+  /** What `examined` counts, as a singular noun whose plural ends in "s", such as `expired lease`. */
+  readonly unit: string;
+  /** Validates the fields of each action of the class. A line that fails is corrupt. */
+  readonly actions: Readonly<Record<string, (fields: Fields) => boolean>>;
+  /** The log's own events that the check needs too, such as `Phase2b`. */
+  readonly observes?: readonly string[];
+  /**
+   * Starts the check of one configuration. State that the members' checks share belongs in this call.
+   *
+   * @returns a function that creates the check of one member
+   */
+  start(): (member: string) => MemberCheck<R>;
+}

@@ -1,0 +1,31 @@
+import { Checklist, type Unchecked } from '@synod/checklist/internal';
+import type { RecordCoverage } from '@synod/conformance';
+import { counted } from '@synod/tla';
+import { outOfReach } from './classes.js';
+
+/** The properties that a configuration's verdict does not cover. An `undecided` one makes it inconclusive. */
+export function uncheckedProperties(
+  coverage: readonly RecordCoverage[],
+  configuration: number,
+): readonly Unchecked[] {
+  const checklist = new Checklist();
+  const where = `in configuration ${configuration}`;
+  for (const { subject, status, examined, skipped, notRecordedBy } of coverage) {
+    const check = { kind: 'property', name: subject } as const;
+    checklist.add(check);
+    if (status === 'checked') checklist.pass(check, examined);
+    else if (status === 'not-recorded')
+      checklist.waive(check, 'not-recorded', `not recorded by ${notRecordedBy.join(', ')} ${where}`);
+    else if (status === 'nothing-to-check') {
+      const reason =
+        skipped === 0 ? 'nothing to check' : `only ${counted(skipped, 'case')} that the files cannot decide`;
+      checklist.waive(check, 'nothing-to-check', `${reason} ${where}`);
+    } else checklist.leaveUndecided(check, 'this version of Synod does not know the class: use a later one');
+  }
+  for (const { subject, reason } of outOfReach) {
+    const check = { kind: 'property', name: subject } as const;
+    checklist.add(check);
+    checklist.waive(check, 'out-of-reach', reason);
+  }
+  return checklist.conclude().unchecked;
+}
