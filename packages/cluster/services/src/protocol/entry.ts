@@ -23,6 +23,7 @@ export type Entry =
   | { readonly type: 'expire'; readonly sessions: readonly ExpiryCandidate[] }
   /** Garbage-collects these ended sessions, whose last sequence numbers were retained for deduplication. */
   | { readonly type: 'forget'; readonly sessions: readonly number[] }
+  | LeaseCheckpoint
   /** Starts a consistency check: each member reports the digest of all results so far, and optionally of its state. */
   | { readonly type: 'compare'; readonly state: boolean }
   /** A member's digests after the entry at index `checkpoint`. `member` is a hash of the member's id (see `memberNumber`). */
@@ -51,6 +52,15 @@ export interface ExpiryCandidate {
   readonly activity: number;
 }
 
+/** Lower bounds on elapsed times, as measured by one member. They do not change the replicated state. */
+export interface LeaseCheckpoint {
+  readonly type: 'lease-checkpoint';
+  /** The entries up to this index were applied at least this long ago. */
+  readonly idle: readonly (readonly [index: number, ms: number])[];
+  /** This session, and those that ended before it, ended at least this long ago. */
+  readonly ended: readonly (readonly [session: number, ms: number])[];
+}
+
 type EntryOf<Type> = Entry & { readonly type: Type };
 type NumericEntryType = Exclude<Entry['type'], 'run'>;
 
@@ -72,7 +82,7 @@ const codecs: { readonly [Type in NumericEntryType]: Codec<Type> } = {
     0,
     Infinity,
     ({ sessions }) => sessions.flatMap(({ session, activity }) => [session, activity]),
-    (numbers) => ({ sessions: toExpiryCandidates(numbers) }),
+    (numbers) => ({ sessions: toPairs(numbers).map(([session, activity]) => ({ session, activity })) }),
   ],
   forget: [6, 0, Infinity, ({ sessions }) => sessions, (sessions) => ({ sessions })],
   compare: [7, 1, 1, ({ state }) => [Number(state)], ([state]) => ({ state: state === 1 })],
@@ -103,6 +113,16 @@ const codecs: { readonly [Type in NumericEntryType]: Codec<Type> } = {
     ([isLowDisk]) => ({ isLowDisk: isLowDisk === 1 }),
   ],
   upgrade: [11, 0, 0, () => [], () => ({})],
+  'lease-checkpoint': [
+    16,
+    1,
+    Infinity,
+    ({ idle, ended }) => [idle.length, ...idle.flat(), ...ended.flat()],
+    ([count = 0, ...numbers]) => ({
+      idle: toPairs(numbers.slice(0, 2 * count)),
+      ended: toPairs(numbers.slice(2 * count)),
+    }),
+  ],
 };
 
 /** The kind of a `run` entry, whose numbers are followed by the bytes of the command. */
@@ -130,6 +150,14 @@ export function decodeCheckEntry(bytes: Uint8Array): Entry | undefined {
   return (bytes[0] ?? 0) < codecs.compare[0] ? undefined : decodeEntry(bytes);
 }
 
+/** Decodes an entry only if it has this type, which costs one comparison for all others. */
+export function decodeEntryOf<Type extends NumericEntryType>(
+  type: Type,
+  bytes: Uint8Array,
+): EntryOf<Type> | undefined {
+  return bytes[0] === codecs[type][0] ? (decodeEntry(bytes) as EntryOf<Type> | undefined) : undefined;
+}
+
 /** @returns undefined for malformed bytes, and for a kind that only later versions know */
 export function decodeEntry(input: Uint8Array): Entry | undefined {
   const bytes = Buffer.from(input.buffer, input.byteOffset, input.length);
@@ -152,9 +180,9 @@ export function decodeEntry(input: Uint8Array): Entry | undefined {
   return { type, ...read(numbers) } as Entry;
 }
 
-function toExpiryCandidates(numbers: readonly number[]): readonly ExpiryCandidate[] {
-  const pairs: ExpiryCandidate[] = [];
-  for (let i = 0; i < numbers.length; i += 2)
-    pairs.push({ session: numbers[i] as number, activity: numbers[i + 1] as number });
+function toPairs(numbers: readonly number[]): readonly (readonly [number, number])[] {
+  const pairs: [number, number][] = [];
+  for (let i = 0; i + 1 < numbers.length; i += 2)
+    pairs.push([numbers[i] as number, numbers[i + 1] as number]);
   return pairs;
 }

@@ -1,13 +1,14 @@
 import { crc32 } from 'node:zlib';
 import { type LogStatus, type ReplicatedLog, throttleChunks } from '@synod/log';
-import { type Entry, encodeEntry } from '../protocol/entry.js';
+import { decodeEntryOf, type Entry, encodeEntry } from '../protocol/entry.js';
 import {
   type ConsistencyCheck,
   createConsistencyCheck,
   maxEntriesBetweenChecks,
 } from '../state/consistency-check.js';
-import { createLeaseExpiry } from '../state/lease-expiry.js';
+import { createLeaseExpiry, type LeaseExpiry } from '../state/lease-expiry.js';
 import { restoreMachine, type SessionStateMachine } from '../state/machine.js';
+import { deriveTimeouts } from './election-timing.js';
 import type { EventReporter } from './event-reporter.js';
 import type { ReplicateOptions } from './options.js';
 import type { Service } from './service.js';
@@ -52,7 +53,10 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
     sessions: state.sessions,
     ended: state.ended,
     isLeading: () => status.role === 'leading',
-    election: () => `${status.configuration} ${status.ballot}`,
+    hasLeader: () => status.leader !== undefined,
+    election: () => `${status.configuration} ${status.ballot} ${status.leader}`,
+    snapshot: () => status.snapshot,
+    graceMs: () => deriveTimeouts(status).leaseGraceMs,
     propose,
     tickMs,
     ...(sessionRetentionMs !== undefined && { endedRetentionMs: sessionRetentionMs }),
@@ -78,7 +82,7 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
   }, tickMs).unref();
 
   let failure: { readonly error: unknown } | undefined;
-  const applying = applyAll(context, check).catch((error: unknown) => {
+  const applying = applyAll(context, check, leases).catch((error: unknown) => {
     failure = { error };
     return log.stop().catch(() => {});
   });
@@ -102,7 +106,11 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
   };
 }
 
-async function applyAll({ state, log }: ApplyLoopOptions, check: ConsistencyCheck): Promise<void> {
+async function applyAll(
+  { state, log }: ApplyLoopOptions,
+  check: ConsistencyCheck,
+  leases: LeaseExpiry,
+): Promise<void> {
   for await (const entry of log.entries({ skipped: (count) => skip(state, check, count) })) {
     if (entry.type === 'command') {
       const { isUpgraded } = state;
@@ -110,6 +118,8 @@ async function applyAll({ state, log }: ApplyLoopOptions, check: ConsistencyChec
       // Take a snapshot right after an upgrade entry. Earlier versions reject that snapshot, which stops them from
       // replaying later commands with different results.
       if (state.isUpgraded !== isUpgraded) log.takeSnapshot();
+      const checkpoint = decodeEntryOf('lease-checkpoint', entry.command);
+      if (checkpoint !== undefined) leases.onCheckpoint(checkpoint);
       check.onApplied(entry.index, state.digest, entry.command);
     } else {
       await restoreMachine(state, entry.chunks, entry.index);

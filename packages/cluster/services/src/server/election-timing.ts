@@ -65,6 +65,8 @@ export interface Timeouts {
   /** A member that has just started waits this long for a leader before it serves its local state. */
   readonly startupMs: number;
   readonly minLeaseTtlMs: number;
+  /** The grace period of leases after an election. It covers the detection of a failed leader, and a reconnection. */
+  readonly leaseGraceMs: number;
 }
 
 /** Derives a member's timeouts, using etcd's formulas where they exist. Each timeout has a fixed minimum. */
@@ -78,5 +80,6 @@ export function deriveTimeouts({
     leaderlessMs: Math.max(1000, 3 * electionTimeoutMs),
     startupMs: Math.max(1000, Math.min(3 * electionTimeoutMs, 20 * heartbeatIntervalMs)),
     minLeaseTtlMs: Math.max(2000, 1.5 * electionTimeoutMs),
+    leaseGraceMs: Math.max(3000, 2000 + 2 * electionTimeoutMs),
   };
 }

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import type { Entry } from '../protocol/entry.js';
 import { createLeaseExpiry } from './lease-expiry.js';
 
-test('a session expires after its TTL without a keep-alive, and each election restarts the TTL', () => {
+test('a session expires after its TTL without a keep-alive, and a new leader grants at most one more TTL', () => {
   const sessions = new Map([[1, { ttl: 300, activity: 1 }]]);
   const proposed: Entry[] = [];
   let ballot = 1;
@@ -11,6 +11,7 @@ test('a session expires after its TTL without a keep-alive, and each election re
     isLeading: () => true,
     election: () => `${ballot}`,
     tickMs: 100,
+    graceMs: () => 3000,
     propose: async (entry) => proposed.push(entry),
   });
   const advance = (ticks: number): void => {
@@ -22,7 +23,7 @@ test('a session expires after its TTL without a keep-alive, and each election re
   advance(2);
   expect(leases.remainingMs(1)).toBe(200);
   ballot = 2;
-  advance(4);
+  advance(3);
   expect(proposed).toEqual([]);
   advance(1);
   expect(proposed).toEqual([{ type: 'expire', sessions: [{ session: 1, activity: 7 }] }]);
@@ -37,8 +38,10 @@ test('only the leader expires sessions, and it proposes one entry at a time', as
     sessions,
     isLeading: () => isLeading,
     tickMs: 100,
+    graceMs: () => 3000,
     propose: (entry) =>
       new Promise<void>((resolve) => {
+        if (entry.type !== 'expire') return;
         proposed.push(entry);
         apply = resolve;
       }),
@@ -61,6 +64,7 @@ test('expires many sessions in batches, so that commands can run in between', as
     sessions,
     isLeading: () => true,
     tickMs: 100,
+    graceMs: () => 3000,
     async propose(entry) {
       if (entry.type === 'expire') log.push(entry.sessions.length);
     },
@@ -82,6 +86,7 @@ test('retains the last sequence numbers of ended sessions for exactly the config
     ended,
     isLeading: () => true,
     tickMs: 100,
+    graceMs: () => 3000,
     endedRetentionMs: 6000,
     async propose(entry) {
       if (entry.type !== 'forget') return;

@@ -175,7 +175,8 @@ function createApplier(
       case 'upgrade':
         state.isUpgraded = true;
         return;
-      // These entries do not change the state. They belong to the consistency check, which compares members' checksums.
+      // These entries do not change the state. They belong to lease expiry and to the consistency check.
+      case 'lease-checkpoint':
       case 'compare':
       case 'digest':
       case 'digests':

@@ -49,16 +49,17 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     verify((await client.get('late')) === undefined, 'a command from an expired session was executed');
   },
 
-  /** Only the leader tracks session TTLs, and a new leader must reset the timers. */
+  /** Only the leader expires sessions, and a new leader must first wait for a grace period. */
   'times of sessions'({ createLeaseExpiry }) {
     const member = { isLeading: true, expiries: 0 };
     const leaseExpiry = createLeaseExpiry({
       sessions: new Map([[7, { ttl: 1000, activity: 3 }]]),
       isLeading: () => member.isLeading,
-      propose: async () => {
-        member.expiries += 1;
+      propose: async ({ type }) => {
+        if (type === 'expire') member.expiries += 1;
       },
       tickMs: 100,
+      graceMs: () => 3000,
     });
     /**
      * Advances the clock.
@@ -73,7 +74,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     member.isLeading = false;
     verify(expiriesAfter(20) === 0, 'a member that is not the leader expired a session');
     member.isLeading = true;
-    verify(expiriesAfter(8) === 0, 'a new leader expired a session before its full TTL had elapsed');
+    verify(expiriesAfter(8) === 0, 'a new leader expired a session before its grace period had elapsed');
     verify(expiriesAfter(8) > 0, 'a session without keep-alives did not expire');
   },
 

@@ -23,8 +23,9 @@ export interface ServiceInternals {
   readonly createLeaseExpiry: (options: {
     readonly sessions: ReadonlyMap<number, { readonly ttl: number; readonly activity: number }>;
     readonly isLeading: () => boolean;
-    readonly propose: (entry: object) => Promise<unknown>;
+    readonly propose: (entry: { readonly type: string }) => Promise<unknown>;
     readonly tickMs: number;
+    readonly graceMs: () => number;
   }) => { tick(): void };
   readonly createService: (
     machine: undefined,

@@ -40,9 +40,10 @@ lease/ends-without-condition (ended sessions): Expires a session although a keep
 - sessions.get(session)?.activity === activity
 + sessions.has(session)
 
-lease/time-of-the-last-leader (times of sessions): A re-elected leader keeps the session timers from its previous leadership instead of resetting them.
+lease/time-of-the-last-leader (times of sessions): A new leader expires sessions without giving their clients a grace period.
 @ state/lease-expiry.js
-- lastActivity.clear();
+- !isInGrace(candidate)
++ true
 
 lease/own-clock (leases on all members): Each member expires leases by its local clock.
 @ server/apply-loop.js
