@@ -70,28 +70,24 @@ importers:
       '@synod/checklist':
         specifier: workspace:*
         version: link:../../shared/checklist
-      '@synod/compiler':
+      '@synod/model-testing':
         specifier: workspace:*
-        version: link:../compiler
+        version: link:../model-testing
       '@synod/spec':
         specifier: workspace:*
         version: link:../spec
+      '@synod/state-space':
+        specifier: workspace:*
+        version: link:../state-space
       '@synod/tla':
         specifier: workspace:*
         version: link:../tla
-      fastest-levenshtein:
-        specifier: 1.0.16
-        version: 1.0.16
-      picocolors:
-        specifier: 1.1.1
-        version: 1.1.1
-      zod:
-        specifier: 4.6.7
-        version: 4.6.7
-    devDependencies:
-      '@synod/tlc':
+      '@synod/tlc-comparison':
         specifier: workspace:*
-        version: link:../tlc
+        version: link:../tlc-comparison
+      '@synod/trace-validation':
+        specifier: workspace:*
+        version: link:../trace-validation
 
   packages/checker/explorer:
     dependencies:
@@ -101,9 +97,6 @@ importers:
       '@synod/compiler':
         specifier: workspace:*
         version: link:../compiler
-      '@synod/conformance':
-        specifier: workspace:*
-        version: link:../conformance
       '@synod/liveness':
         specifier: workspace:*
         version: link:../liveness
@@ -113,6 +106,9 @@ importers:
       '@synod/spec':
         specifier: workspace:*
         version: link:../spec
+      '@synod/state-space':
+        specifier: workspace:*
+        version: link:../state-space
       '@synod/tla':
         specifier: workspace:*
         version: link:../tla
@@ -139,6 +135,30 @@ importers:
         specifier: workspace:*
         version: link:../../paxos
 
+  packages/checker/model-testing:
+    dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../../shared/checklist
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../compiler
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../spec
+      '@synod/state-space':
+        specifier: workspace:*
+        version: link:../state-space
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../tla
+      '@synod/trace-validation':
+        specifier: workspace:*
+        version: link:../trace-validation
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
+
   packages/checker/prover:
     dependencies:
       '@synod/checklist':
@@ -160,6 +180,27 @@ importers:
         specifier: workspace:*
         version: link:../tla
 
+  packages/checker/state-space:
+    dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../../shared/checklist
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../compiler
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../spec
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../tla
+      fastest-levenshtein:
+        specifier: 1.0.16
+        version: 1.0.16
+      picocolors:
+        specifier: 1.1.1
+        version: 1.1.1
+
   packages/checker/tla:
     dependencies:
       '@synod/options':
@@ -174,6 +215,49 @@ importers:
       '@synod/tla':
         specifier: workspace:*
         version: link:../tla
+
+  packages/checker/tlc-comparison:
+    dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../../shared/checklist
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../compiler
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../spec
+      '@synod/state-space':
+        specifier: workspace:*
+        version: link:../state-space
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../tla
+
+  packages/checker/trace-validation:
+    dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../../shared/checklist
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../compiler
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../spec
+      '@synod/state-space':
+        specifier: workspace:*
+        version: link:../state-space
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../tla
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
+    devDependencies:
+      '@synod/tlc':
+        specifier: workspace:*
+        version: link:../tlc
 
   packages/cluster/log:
     dependencies:
@@ -775,12 +859,21 @@ importers:
       '@synod/specrefs':
         specifier: workspace:*
         version: link:../selfcheck/specrefs
+      '@synod/state-space':
+        specifier: workspace:*
+        version: link:../../packages/checker/state-space
       '@synod/tla':
         specifier: workspace:*
         version: link:../../packages/checker/tla
       '@synod/tlc':
         specifier: workspace:*
         version: link:../../packages/checker/tlc
+      '@synod/tlc-comparison':
+        specifier: workspace:*
+        version: link:../../packages/checker/tlc-comparison
+      '@synod/trace-validation':
+        specifier: workspace:*
+        version: link:../../packages/checker/trace-validation
       '@synod/trials':
         specifier: workspace:*
         version: link:../selfcheck/trials

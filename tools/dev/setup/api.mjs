@@ -22,6 +22,7 @@ import {
 import { entryPoints, publishedPackages, rootManifest } from './packages.mjs';
 
 const root = resolve(import.meta.dirname, '../../..');
+const conformancePackages = ['@synod/{state-space,tlc-comparison,trace-validation,model-testing}'];
 let cachedCompilerState;
 
 process.exitCode = process.argv.includes('--check') ? check() : write();
@@ -124,6 +125,8 @@ function configuration({ dir, declarations, report }, outputDir) {
       projectFolder: projectDir,
       mainEntryPointFilePath: declarations,
       newlineKind: 'lf',
+      // The public types of `synod/conformance` are declared in internal packages, and its reports must show them.
+      bundledPackages: /^conformance(?!-internal)/.test(report) ? conformancePackages : [],
       // API Extractor bundles TypeScript 6, which may not support every option in tsconfig.base.json.
       compiler: { overrideTsconfig: { compilerOptions: options } },
       apiReport: {

@@ -155,9 +155,15 @@ export async function synodWith(
       }
     };
     // Copy the dependent packages too, or they would resolve the unpatched one.
-    const checkerPackages = ['compiler', 'conformance'].includes(change.package)
-      ? ['compiler', 'conformance']
-      : [];
+    const checker = [
+      'compiler',
+      'state-space',
+      'tlc-comparison',
+      'trace-validation',
+      'model-testing',
+      'conformance',
+    ];
+    const checkerPackages = checker.includes(change.package) ? checker : [];
     const copied = ['consensus', 'voting', 'paxos', 'models', ...checkerPackages];
     copy('tools/trace');
     for (const name of copied) copy(packageDir(root, name));

@@ -6,40 +6,55 @@
  */
 
 // Selects the failing conjuncts to show in a report.
-export { shownConjuncts } from './conjunct.js';
 export {
+  type Model,
+  type ModelOfOptions,
+  modelOf,
+  modulesModel,
+  type Observation,
+  shownConjuncts,
+  type TraceHeader,
+  type TraceOrder,
+} from '@synod/state-space/internal';
+export {
+  type BehaviourStep,
   type CheckedTrace,
   /** @deprecated Renamed to `CheckedTrace`. */
   type CheckedTrace as JudgedTrace,
+  type CoveredRange,
   checkTrace,
   /** @deprecated Renamed to `checkTrace`. */
   checkTrace as judgeTrace,
+  type DivergenceReport,
+  type EventLog,
+  type EventParameters,
+  // The payload of an event: its action, parameters and observed values.
+  type EventPayload as Said,
+  type EventReport,
+  type ExactTimes,
+  eventCount,
+  eventReport,
+  type InvariantReport,
+  joinTraces,
+  type LaneReport,
+  type MismatchReport,
   type ModelValidation,
   /** @deprecated Renamed to `ModelValidation`. */
   type ModelValidation as Judgement,
+  type NearestReport,
+  type PrefixReport,
+  type RecordCoverage,
   type ReportOptions,
+  readExecution,
+  readMappedLog,
   reportTrace,
-} from './model/check-trace.js';
-export { type ModelOfOptions, modelOf, modulesModel } from './model/from-spec.js';
-export type { Model } from './model/model.js';
-export { eventCount } from './trace/events.js';
-export { eventReport } from './trace/explain/explain.js';
-export { type Mapping, readMapping } from './trace/mapping/compile.js';
-export { readMappedLog } from './trace/mapping/read-log.js';
-export { readExecution } from './trace/read/any-format.js';
-export { joinTraces } from './trace/read/join.js';
-export type * from './trace/report.js';
-export type {
-  EventLog,
-  EventParameters,
-  // The payload of an event: its action, parameters and observed values.
-  EventPayload as Said,
-  ExactTimes,
-  Observation,
+  type ShrunkReport,
   // Input lines that were skipped, but may have been meant as events.
-  SkippedLines as LeftOut,
-  Trace,
-  TraceEvent,
-  TraceHeader,
-  TraceOrder,
-} from './trace/trace.js';
+  type SkippedLines as LeftOut,
+  type StateReport,
+  type SuggestionReport,
+  type Trace,
+  type TraceEvent,
+  type TraceReport,
+} from '@synod/trace-validation/internal';
+export { type Mapping, readMapping } from '@synod/trace-validation/schemas/internal';

@@ -5,21 +5,26 @@
  * @packageDocumentation
  */
 
-export { closestMatch as nearest } from './did-you-mean.js';
-export { type PackedGraph, packGraph, unpackGraph } from './graph/pack.js';
-export { assertConstantsMatch as refuseOtherConstants, headerConstants } from './model/config.js';
-export { graphBytes, standardInput } from './model/files.js';
-export { openGraph } from './model/open-graph.js';
-export { eventCount, observesOperators as asksForOperators } from './trace/events.js';
-export { explainTrace } from './trace/explain/explain.js';
+export {
+  assertConstantsMatch as refuseOtherConstants,
+  closestMatch as nearest,
+  graphSpace,
+  headerConstants,
+  type PackedGraph,
+  packGraph,
+  unpackGraph,
+} from '@synod/state-space/internal';
+export { graphBytes, openGraph, standardInput } from '@synod/state-space/node/internal';
 export {
   boundHint as nearBound,
   corruptLineReason as damagedBefore,
+  eventCount,
+  explainTrace,
+  joinTraces,
+  observesOperators as asksForOperators,
   outOfBoundsReason as beyondModel,
-} from './trace/explain/inconclusive.js';
-export { shrinkTrace } from './trace/explain/shrink.js';
-export { suggestHidden } from './trace/explain/suggest.js';
-export { readExecution } from './trace/read/any-format.js';
-export { joinTraces } from './trace/read/join.js';
-export { graphSpace } from './trace/space/graph.js';
-export { validateTrace } from './trace/validate.js';
+  readExecution,
+  shrinkTrace,
+  suggestHidden,
+  validateTrace,
+} from '@synod/trace-validation/internal';

@@ -2,10 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { generateTypes, stateJson } from '@synod/model-testing/internal';
 import { afterAll, expect, it } from 'vitest';
-import { stateJson } from '../src/behaviour/to-trace.js';
-import { generateTypes } from '../src/model/generate-types.js';
-import { modelOfText } from './text-model.js';
+import { modelOfText } from '../../trace-validation/test/text-model.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-generated-types-'));
 afterAll(() => rmSync(dir, { recursive: true }));

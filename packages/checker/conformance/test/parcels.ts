@@ -1,7 +1,6 @@
 import { explore, type TransitionSystem } from '@synod/spec';
+import { type Model, modelSpace } from '@synod/state-space/internal';
 import { set, type TlaSet, type TlaValue } from '@synod/tla';
-import type { Model } from '../src/model/model.js';
-import { modelSpace } from '../src/trace/space/typescript.js';
 
 type Name = 'a' | 'b' | 'c' | 'd' | 'e' | 'f';
 const names: readonly Name[] = ['a', 'b', 'c', 'd', 'e', 'f'];

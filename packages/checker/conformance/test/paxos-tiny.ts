@@ -1,9 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { graphSpace, type Model, readGraph } from '@synod/state-space/internal';
 import { parseValue } from '@synod/tla';
-import { readGraph } from '../src/graph/read/any-format.js';
-import type { Model } from '../src/model/model.js';
-import { graphSpace } from '../src/trace/space/graph.js';
 
 interface Manifest {
   readonly variables: readonly string[];

@@ -1,8 +1,8 @@
+import type { Model } from '@synod/state-space/internal';
+import { checkTrace, reportTrace } from '@synod/trace-validation/internal';
 import { expect, it } from 'vitest';
-import { checkTrace, reportTrace } from '../src/model/check-trace.js';
-import type { Model } from '../src/model/model.js';
+import { modelOfText, traceOfLines } from '../../trace-validation/test/text-model.js';
 import { toConformTo } from '../src/vitest/trace-matchers.js';
-import { modelOfText, traceOfLines } from './text-model.js';
 
 const model = await modelOfText(
   String.raw`---- MODULE Bit ----

@@ -1,7 +1,7 @@
 import { type CompiledModel, compileModel, type Ending, withTimeLimit } from '@synod/compiler/explore';
-import { namedValues, operatorColumn, stepGraphOf } from '@synod/conformance/internal';
 import { findDeadEnd } from '@synod/liveness';
 import type { Label } from '@synod/spec';
+import { namedValues, operatorColumn, stepGraphOf } from '@synod/state-space/internal';
 import { EvaluationError, formatError, InputError } from '@synod/tla';
 import type { Job } from './job.js';
 import type { CheckModelOptions } from './options.js';

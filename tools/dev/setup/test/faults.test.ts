@@ -34,7 +34,7 @@ it('the test of each fault is in the same package as the fault', () => {
 it('there are at least 20 faults, and one in every shipped package', () => {
   expect(faults.length).toBeGreaterThanOrEqual(20);
   const packagesWithoutFault = packageDirs(root).filter(
-    (dir) => !faults.some(({ file }) => file.startsWith(dir)),
+    (dir) => !faults.some(({ file }) => file.startsWith(`${dir}/`)),
   );
   expect(packagesWithoutFault).toEqual(['tools/dev/bench', 'tools/dev/setup']);
 });

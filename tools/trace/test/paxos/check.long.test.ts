@@ -180,8 +180,8 @@ describe('when TLC and the TypeScript code agree, but the compiled specification
     {
       title: 'a compiler that mistranslates a comparison',
       change: {
-        package: 'conformance',
-        file: 'check/transcription/open-sides.js',
+        package: 'tlc-comparison',
+        file: 'transcription/open-sides.js',
         from: 'compileModel({ modules,',
         to: `compileModel({ modules: new Map([...modules].map(([name, one]) => [name, name === 'Paxos' ? JSON.parse(JSON.stringify(one).replace('"name":">"', '"name":">="')) : one])),`,
       },
@@ -196,8 +196,8 @@ describe('when TLC and the TypeScript code agree, but the compiled specification
     {
       title: 'incorrectly compiled operators',
       change: {
-        package: 'conformance',
-        file: 'check/operators/evaluate-compiled.js',
+        package: 'state-space',
+        file: 'operators/evaluate-compiled.js',
         from: 'decode(rows.at(row, i)) === true ? 1 : 0',
         to: 'decode(rows.at(row, i)) === true ? 0 : 1',
       },

@@ -1,20 +1,26 @@
+import {
+  type Adapter,
+  assertDecided,
+  createDriver,
+  type DriveFailure,
+  drivePolicy,
+  formatDriveFailure,
+  type NativeAdapter,
+  printUnchecked,
+  type SpaceBehaviour,
+  uncoveredTransitions,
+  waiveExcludedSteps,
+} from '@synod/model-testing/internal';
+import {
+  type AnyVocabulary,
+  type Model,
+  modelChecklist,
+  once,
+  type Vocabulary,
+} from '@synod/state-space/internal';
+import { type FileReference, specModel } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
 import * as fc from 'fast-check';
-import { assertDecided } from '../assert-decided.js';
-import type { SpaceBehaviour } from '../behaviour/behaviour.js';
-import type { Adapter, NativeAdapter } from '../drive/adapter.js';
-import { uncoveredTransitions } from '../drive/checklist.js';
-import { createDriver } from '../drive/driver.js';
-import { formatDriveFailure } from '../drive/failure.js';
-import type { DriveFailure } from '../drive/report.js';
-import { once } from '../memoize.js';
-import { modelChecklist } from '../model/checklist.js';
-import type { FileReference } from '../model/files.js';
-import { drivePolicy, waiveExcludedSteps } from '../model/graph-policy.js';
-import type { Model } from '../model/model.js';
-import { specModel } from '../model/open-specification.js';
-import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
-import { printUnchecked } from '../print-once.js';
 import { type BehaviourConstraints, behaviours } from './behaviours.js';
 import { type ModelBehaviour, resolveBehaviour } from './model-behaviour.js';
 import { checkPropertyOptions } from './options.js';

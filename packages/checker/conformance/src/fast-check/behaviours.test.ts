@@ -1,11 +1,10 @@
 import { explore, type TransitionSystem } from '@synod/spec';
+import { type Model, modelSpace } from '@synod/state-space/internal';
 import { toJson } from '@synod/tla';
 import fc from 'fast-check';
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { parcelsModel } from '../../test/parcels.js';
 import { type Paxos, paxosTiny } from '../../test/paxos-tiny.js';
-import type { Model } from '../model/model.js';
-import { modelSpace } from '../trace/space/typescript.js';
 import { behaviours, type ModelBehaviour } from './index.js';
 
 const paxos = await paxosTiny();

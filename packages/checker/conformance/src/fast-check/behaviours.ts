@@ -1,11 +1,8 @@
+import { endOf, type SpaceBehaviour, shrinkCandidates } from '@synod/model-testing/internal';
+import type { AnyVocabulary, Model, SpaceStep, StateSpace, Vocabulary } from '@synod/state-space/internal';
 import { InputError } from '@synod/tla';
+import { anyStep } from '@synod/trace-validation/internal';
 import * as fc from 'fast-check';
-import { endOf, type SpaceBehaviour } from '../behaviour/behaviour.js';
-import { shrinkCandidates } from '../behaviour/shrink.js';
-import type { Model } from '../model/model.js';
-import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
-import { anyStep } from '../trace/search/matcher.js';
-import type { SpaceStep, StateSpace } from '../trace/space/state-space.js';
 import { type ModelBehaviour, modelBehaviour, resolveBehaviour } from './model-behaviour.js';
 import { checkPropertyOptions } from './options.js';
 import { toShrinkStream } from './versions.js';

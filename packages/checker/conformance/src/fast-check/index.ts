@@ -4,8 +4,8 @@
  * @packageDocumentation
  */
 
-export type { Adapter, Awaitable, NativeAdapter, StepCall } from '../drive/adapter.js';
-export * from '../model/index.js';
+export type { Adapter, Awaitable, NativeAdapter, StepCall } from '@synod/model-testing/internal';
+export * from '../models.js';
 // Model-based testing: `driven` is the property that an implementation conforms, and `assertDriven` checks it.
 export { type AssertDrivenOptions, assertDriven, type DrivenOptions, driven } from './assert-driven.js';
 export { type BehaviourConstraints, behaviours } from './behaviours.js';

@@ -1,11 +1,21 @@
+import {
+  behaviourOf,
+  endOf,
+  paramsJson,
+  type SpaceBehaviour,
+  stateJson,
+} from '@synod/model-testing/internal';
+import type {
+  ActionName,
+  AnyVocabulary,
+  EncodedState,
+  SpaceStep,
+  StateSpace,
+  Vocabulary,
+} from '@synod/state-space/internal';
 import type { Json } from '@synod/tla';
+import { anyStep } from '@synod/trace-validation/internal';
 import * as fc from 'fast-check';
-import { endOf, type SpaceBehaviour } from '../behaviour/behaviour.js';
-import { behaviourOf } from '../behaviour/by-labels.js';
-import { paramsJson, stateJson } from '../behaviour/to-trace.js';
-import type { ActionName, AnyVocabulary, EncodedState, Vocabulary } from '../model/vocabulary.js';
-import { anyStep } from '../trace/search/matcher.js';
-import type { SpaceStep, StateSpace } from '../trace/space/state-space.js';
 
 /** A behaviour of a specification as plain values, encoded as in traces (docs/trace-format.md). */
 export interface ModelBehaviour<V extends Vocabulary = AnyVocabulary> {

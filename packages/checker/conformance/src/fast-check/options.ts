@@ -1,6 +1,6 @@
+import { oneOf } from '@synod/state-space/internal';
 import { checkOptions, type OptionKinds } from '@synod/tla/internal';
 import type * as fc from 'fast-check';
-import { oneOf } from '../one-of.js';
 
 const sizes = 'xsmall small medium large xlarge max -4 -3 -2 -1 = +1 +2 +3 +4'.split(' ');
 

@@ -1,9 +1,8 @@
+import type { Model, StateSpace } from '@synod/state-space/internal';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parcelsModel } from '../../test/parcels.js';
 import { paxosTiny } from '../../test/paxos-tiny.js';
-import type { Model } from '../model/model.js';
-import type { StateSpace } from '../trace/space/state-space.js';
 import { type BehaviourConstraints, behaviours, type ModelBehaviour } from './index.js';
 
 const paxos = (await paxosTiny()) as unknown as Model;

@@ -4,22 +4,21 @@
  * @packageDocumentation
  */
 
+import type { Thresholds } from '@synod/model-testing/internal';
 import type { Specification } from '@synod/spec';
+import type { Model, Vocabulary } from '@synod/state-space/internal';
+import type { FileReference } from '@synod/state-space/node/internal';
+import type { TranscriptionOptions } from '@synod/tlc-comparison/internal';
 import { expect } from 'vitest';
-import type { TranscriptionOptions } from '../check/transcription/report.js';
-import type { Thresholds } from '../coverage/thresholds.js';
-import type { FileReference } from '../model/files.js';
-import type { Model } from '../model/model.js';
-import type { Vocabulary } from '../model/vocabulary.js';
 import { toCover } from './to-cover.js';
 import { toTranscribe } from './to-transcribe.js';
 import { type ConformOptions, toConformTo } from './trace-matchers.js';
 
+export type { Thresholds } from '@synod/model-testing/internal';
+export type { TraceValue } from '@synod/state-space/internal';
 export type { Json } from '@synod/tla';
-export type { TranscriptionOptions } from '../check/transcription/report.js';
-export type { Thresholds } from '../coverage/thresholds.js';
-export * from '../model/index.js';
-export type { TraceValue } from '../trace/native-values.js';
+export type { TranscriptionOptions } from '@synod/tlc-comparison/internal';
+export * from '../models.js';
 export type { ConformOptions, TraceInput, TraceLine } from './trace-matchers.js';
 
 /** The matchers that importing this module adds to `expect`. */

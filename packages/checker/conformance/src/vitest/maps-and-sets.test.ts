@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { shelfConfig, shelfModule } from '../../test/shelf.js';
-import { modelOfText } from '../../test/text-model.js';
+import { shelfConfig, shelfModule } from '../../../model-testing/test/shelf.js';
+import { modelOfText } from '../../../trace-validation/test/text-model.js';
 import './index.js';
 
 const model = await modelOfText(shelfModule, shelfConfig);

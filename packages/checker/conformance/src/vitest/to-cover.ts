@@ -1,16 +1,20 @@
 import { uncheckedLines } from '@synod/checklist/internal';
+import {
+  assertDecided,
+  type CoverageCount,
+  type CoverageReport,
+  concludeCoverage,
+  coverageSuite,
+  type MissingStep,
+  printUnchecked,
+  rateText,
+  type Thresholds,
+  thresholdKinds,
+} from '@synod/model-testing/internal';
+import type { Model, Vocabulary } from '@synod/state-space/internal';
 import { InputError, thousands } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
-import { assertDecided } from '../assert-decided.js';
-import { concludeCoverage } from '../coverage/conclusion.js';
-import type { CoverageCount, CoverageReport, MissingStep } from '../coverage/report.js';
-import { coverageSuite } from '../coverage/suite.js';
-import { rateText, type Thresholds, thresholdKinds } from '../coverage/thresholds.js';
-import type { Model } from '../model/model.js';
-import type { Vocabulary } from '../model/vocabulary.js';
-import { printUnchecked } from '../print-once.js';
-import { divergenceText } from '../trace/text/divergence.js';
-import { shorten } from '../trace/text/layout.js';
+import { divergenceText, shorten } from '@synod/trace-validation/internal';
 import {
   assertModel,
   type MatcherResult,

@@ -1,12 +1,15 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
+import { printUnchecked } from '@synod/model-testing/internal';
 import type { Specification, Vocabulary } from '@synod/spec';
+import type { FileReference } from '@synod/state-space/node/internal';
 import { InputError } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
-import { concludeTranscription } from '../check/transcription/check.js';
-import { type TranscriptionOptions, transcriptionOptionKinds } from '../check/transcription/report.js';
-import type { FileReference } from '../model/files.js';
-import { printUnchecked } from '../print-once.js';
+import {
+  concludeTranscription,
+  type TranscriptionOptions,
+  transcriptionOptionKinds,
+} from '@synod/tlc-comparison/internal';
 import type { MatcherResult } from './trace-matchers.js';
 
 /** The promises that vitest awaits before a test ends, in addition to those that the test awaits. */

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
+import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
 import { afterAll, describe, expect, it } from 'vitest';
-import { constants, counter } from '../../test/counter.js';
-import { readExecutionSync } from '../trace/read/any-format-sync.js';
+import { constants, counter } from '../../../state-space/test/counter.js';
 import { type Model, openSpecification, type TraceInput } from './index.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-vitest-'));

@@ -1,23 +1,22 @@
+import { printOnce, printUnchecked } from '@synod/model-testing/internal';
+import type { Model, TraceValue, Vocabulary } from '@synod/state-space/internal';
+import { type FileReference, pathOf } from '@synod/state-space/node/internal';
 import { formatError, InputError, thousands } from '@synod/tla';
 import { checkOptions } from '@synod/tla/internal';
 import { readBytesSync } from '@synod/tla/node';
-import { type CheckedTrace, checkTrace, decideTrace } from '../model/check-trace.js';
-import type { FileReference } from '../model/files.js';
-import { pathOf } from '../model/files.js';
-import type { Model } from '../model/model.js';
-import type { Vocabulary } from '../model/vocabulary.js';
-import { printOnce, printUnchecked } from '../print-once.js';
 import {
+  type CheckedTrace,
+  checkTrace,
+  decideTrace,
+  divergenceText,
   encodeNative,
   observationWithExactMaps,
-  type TraceValue,
+  searchOptionKinds,
+  type Trace,
+  type TraceReport,
   withExactMaps,
-} from '../trace/native-values.js';
-import { readExecutionSync } from '../trace/read/any-format-sync.js';
-import type { TraceReport } from '../trace/report.js';
-import { searchOptionKinds } from '../trace/search/options.js';
-import { divergenceText } from '../trace/text/divergence.js';
-import type { Trace } from '../trace/trace.js';
+} from '@synod/trace-validation/internal';
+import { readExecutionSync } from '@synod/trace-validation/schemas/internal';
 
 /** The options of `toConformTo`. */
 export interface ConformOptions {

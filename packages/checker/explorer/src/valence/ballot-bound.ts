@@ -1,6 +1,6 @@
 import { compileModel } from '@synod/compiler';
-import { operatorColumn, stepGraphOf } from '@synod/conformance/internal';
 import { valenceOf } from '@synod/liveness';
+import { operatorColumn, stepGraphOf } from '@synod/state-space/internal';
 import { EvaluationError, InputError, set, TlaSet } from '@synod/tla';
 import { decidingSteps } from './critical-state.js';
 import { encodeDecisions } from './decisions.js';

@@ -1,12 +1,7 @@
-import {
-  type OpenedEngine,
-  openEngine,
-  operatorColumn,
-  type StepGraph,
-  stepGraphOf,
-} from '@synod/conformance/internal';
 import { type Valence, valenceOf } from '@synod/liveness';
 import type { Label, StateGraph } from '@synod/spec';
+import { type OpenedEngine, operatorColumn, type StepGraph, stepGraphOf } from '@synod/state-space/internal';
+import { openEngine } from '@synod/state-space/node/internal';
 import { InputError, key, TlaSet } from '@synod/tla';
 import { encodeDecisions } from './decisions.js';
 import { transitionsFrom } from './paths.js';

@@ -1,5 +1,5 @@
-import { stateValues } from '@synod/conformance/internal';
 import type { Label } from '@synod/spec';
+import { stateValues } from '@synod/state-space/internal';
 import { key } from '@synod/tla';
 import type { CriticalState } from './critical-state.js';
 import { isConflicting } from './decisions.js';

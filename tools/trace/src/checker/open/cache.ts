@@ -85,7 +85,7 @@ function entryPath(name: string, inputs: Hash): string | undefined {
 }
 
 /** The packages that read exports, compile specifications and serialize the results. */
-const packages = ['tla', 'spec', 'conformance', 'compiler', 'models', 'trace'];
+const packages = ['tla', 'spec', 'compiler', 'state-space', 'tlc-comparison', 'models', 'trace'];
 
 let cachedProgramDigest: string | undefined;
 

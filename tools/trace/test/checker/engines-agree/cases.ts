@@ -1,9 +1,12 @@
-import { linesOfDraft, split } from '../../../../../packages/checker/conformance/test/oracle/draft.js';
-import { type TraceLines, textOf } from '../../../../../packages/checker/conformance/test/oracle/lines.js';
-import { mutateTrace } from '../../../../../packages/checker/conformance/test/oracle/mutate.js';
-import { randomTrace } from '../../../../../packages/checker/conformance/test/oracle/random-trace.js';
-import type { SampledSpec } from '../../../../../packages/checker/conformance/test/oracle/sampled-spec.js';
 import { random } from '../../../../../packages/checker/tla/fuzz/random.js';
+import { linesOfDraft, split } from '../../../../../packages/checker/trace-validation/test/oracle/draft.js';
+import {
+  type TraceLines,
+  textOf,
+} from '../../../../../packages/checker/trace-validation/test/oracle/lines.js';
+import { mutateTrace } from '../../../../../packages/checker/trace-validation/test/oracle/mutate.js';
+import { randomTrace } from '../../../../../packages/checker/trace-validation/test/oracle/random-trace.js';
+import type { SampledSpec } from '../../../../../packages/checker/trace-validation/test/oracle/sampled-spec.js';
 
 /** An execution on which all engines must agree. */
 export interface Case {

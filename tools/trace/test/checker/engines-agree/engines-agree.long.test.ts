@@ -12,7 +12,7 @@ import { InputError } from '@synod/tla';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { tlcRunner } from '@synod/tlc/internal';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { bruteForce } from '../../../../../packages/checker/conformance/test/oracle/brute-force.js';
+import { bruteForce } from '../../../../../packages/checker/trace-validation/test/oracle/brute-force.js';
 import { type Case, cases, caseText } from './cases.js';
 import { type EngineResult, oracleResult, parseTrace, searchResult, tlcResult } from './results.js';
 import { openSubject, type Subject } from './subjects.js';

@@ -12,8 +12,11 @@ import {
 } from '@synod/conformance/internal';
 import type { StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
-import type { OracleVerdict } from '../../../../../packages/checker/conformance/test/oracle/brute-force.js';
-import { type TraceLines, textOf } from '../../../../../packages/checker/conformance/test/oracle/lines.js';
+import type { OracleVerdict } from '../../../../../packages/checker/trace-validation/test/oracle/brute-force.js';
+import {
+  type TraceLines,
+  textOf,
+} from '../../../../../packages/checker/trace-validation/test/oracle/lines.js';
 
 /** The part of a result on which all engines must agree. Events are numbered from 0 in line order. */
 export interface EngineResult {

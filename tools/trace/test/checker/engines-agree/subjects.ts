@@ -2,11 +2,11 @@ import type { TlcExport } from '@synod/conformance/internal';
 import { openModel, openProject } from '@synod/models/internal';
 import type { StateGraph, TransitionSystem } from '@synod/spec';
 import { parseValue, type TlaValue, toJson } from '@synod/tla';
-import { jobs } from '../../../../../packages/checker/conformance/test/oracle/jobs.js';
+import { jobs } from '../../../../../packages/checker/trace-validation/test/oracle/jobs.js';
 import {
   type SampledSpec,
   sampleSpec,
-} from '../../../../../packages/checker/conformance/test/oracle/sampled-spec.js';
+} from '../../../../../packages/checker/trace-validation/test/oracle/sampled-spec.js';
 import { committedExport } from '../../../src/checker/open/tlc-export.js';
 
 /** A specification with the inputs that each engine needs. */

@@ -1,14 +1,14 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import {
-  emptyObjectCases,
-  shelfConfig,
-  shelfModule,
-} from '../../../../../packages/checker/conformance/test/shelf.js';
-import {
   invariantCases,
   tillConfig,
   tillModule,
 } from '../../../../../packages/checker/conformance/test/till.js';
+import {
+  emptyObjectCases,
+  shelfConfig,
+  shelfModule,
+} from '../../../../../packages/checker/model-testing/test/shelf.js';
 import { spawnSynod } from '../../synod.js';
 import { reportsSchema } from '../validate-output/report-schema.js';
 import { createFixture, slow } from './fixtures.js';

@@ -1,0 +1,47 @@
+import { reportTrace } from '@synod/trace-validation/internal';
+import { describe, expect, it } from 'vitest';
+import { modelOfText, traceOfLines } from '../../trace-validation/test/text-model.js';
+import { invariantCases, tillConfig, tillModule } from './till.js';
+import '../src/vitest/index.js';
+
+const model = await modelOfText(tillModule, tillConfig);
+const header = { trace: 1, spec: 'Till', init: { cash: 2 } };
+const overdraw = { action: 'Pay', params: [3] };
+
+describe.each([
+  ['spec', model],
+  ['graph', { ...model, searched: undefined }],
+])('invariants with the engine %s', (_, target) => {
+  it.each(invariantCases)('$title', ({ header: headerFields, events, verdict, reason: message = '' }) => {
+    const trace = traceOfLines({ ...header, ...headerFields }, events);
+    const enforced = reportTrace(trace, target, ['run'], { invariants: true });
+    expect([enforced.verdict, enforced.reason ?? '']).toEqual([verdict, expect.stringContaining(message)]);
+    expect(reportTrace(trace, target, ['run'], { strict: true })).toMatchObject({
+      verdict: 'conforms',
+      warnings: message === '' ? [] : [enforced.reason],
+    });
+    expect(reportTrace(trace, target, ['run'], { invariants: false }).warnings).toEqual([]);
+  });
+});
+
+it('is inconclusive if an enforced invariant cannot be evaluated', async () => {
+  const partial = await modelOfText(tillModule, 'INIT Init NEXT Next INVARIANT Partial');
+  const trace = traceOfLines({ ...header, init: { cash: 10 } }, [{ action: 'Pay', params: [1] }]);
+  expect(reportTrace(trace, partial, ['run'], { invariants: true })).toMatchObject({
+    verdict: 'could not tell',
+    reason: expect.stringContaining('run:2: invariant Partial could not be checked'),
+  });
+});
+
+it('is inconclusive if invariants are enforced but the model does not provide them', () => {
+  const bare = { ...model, searched: undefined, space: { ...model.space, invariants: undefined } };
+  expect(reportTrace(traceOfLines(header, [overdraw]), bare, ['run'], { invariants: true }).verdict).toBe(
+    'could not tell',
+  );
+});
+
+it('fails toConformTo if invariants are enforced', () => {
+  expect(() => expect([header, overdraw]).toConformTo(model, { invariants: true })).toThrow(
+    'NeverNegative is violated',
+  );
+});

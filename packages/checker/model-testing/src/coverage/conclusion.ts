@@ -1,0 +1,73 @@
+import type { Checklist, Conclusion, Unchecked } from '@synod/checklist/internal';
+import { modelChecklist, type StateSpace } from '@synod/state-space/internal';
+import { coveragePolicy, waiveExcludedSteps } from '../graph-policy.js';
+import type { CoverageReport, CoveredTrace } from './report.js';
+import { missedThresholds, type Thresholds } from './thresholds.js';
+
+const noTraces: Unchecked = {
+  kind: 'trace',
+  name: 'the traces',
+  status: 'undecided',
+  reason: 'there are none',
+};
+
+/** Lists what measuring coverage leaves unchecked in a model. */
+export function coverageChecklist(space: StateSpace): Checklist {
+  const checklist = modelChecklist({ space }, coveragePolicy);
+  waiveExcludedSteps(checklist, space);
+  return checklist;
+}
+
+/** Adds checks that another run, or another part of this one, did not make. */
+export function addUnchecked(checklist: Checklist, unchecked: readonly Unchecked[]): void {
+  for (const check of unchecked) {
+    checklist.add(check);
+    if (check.status === 'waived' && check.waiver !== undefined)
+      checklist.waive(check, check.waiver, check.reason);
+    else checklist.leaveUndecided(check, check.reason);
+  }
+}
+
+export function addTraceCheck(
+  checklist: Checklist,
+  { files, events, verdict, reason, exact }: CoveredTrace,
+): void {
+  const check = { kind: 'trace', name: files.join(', ') } as const;
+  checklist.add(check);
+  if (verdict === 'diverges') checklist.fail(check);
+  else if (verdict === 'conforms') checklist.pass(check, events);
+  else checklist.leaveUndecided(check, reason ?? 'inconclusive');
+  if (exact) return;
+  const transitions = { kind: 'transitions', name: `the transitions of ${check.name}` } as const;
+  checklist.add(transitions);
+  checklist.waive(transitions, 'lower-bound');
+}
+
+/**
+ * Decides a coverage run: its traces must conform, and meet the thresholds.
+ *
+ * @returns also a message for each missed threshold
+ * @throws InputError if a threshold is invalid
+ */
+export function concludeCoverage(
+  space: StateSpace,
+  report: CoverageReport,
+  thresholds: Thresholds,
+): { readonly conclusion: Conclusion; readonly missed: readonly string[] } {
+  const checklist = coverageChecklist(space);
+  addUnchecked(checklist, report.unchecked ?? []);
+  for (const trace of report.traces) addTraceCheck(checklist, trace);
+  if (report.traces.length === 0) addUnchecked(checklist, [noTraces]);
+  const isMeasured = report.traces.some(({ verdict, events }) => verdict !== 'could not tell' && events > 0);
+  const missed = (['actions', 'steps', 'states'] as const).flatMap((name) => {
+    if (thresholds[name] === undefined) return [];
+    const check = { kind: 'threshold', name } as const;
+    const messages = missedThresholds(report, { [name]: thresholds[name] });
+    checklist.add(check);
+    if (!isMeasured) checklist.leaveUndecided(check, 'no trace was measured');
+    else if (messages.length > 0) checklist.fail(check);
+    else checklist.pass(check, report.traces.length);
+    return isMeasured ? messages : [];
+  });
+  return { conclusion: checklist.conclude(), missed };
+}

@@ -1,0 +1,47 @@
+import type { AnyVocabulary, Model, Vocabulary } from '@synod/state-space/internal';
+import { type FileReference, specModel } from '@synod/state-space/node/internal';
+import { checkOptions } from '@synod/tla/internal';
+import { assertDecided } from '../assert-decided.js';
+import { generateBehaviours } from '../generate/generate.js';
+import { printUnchecked } from '../print-once.js';
+import type { Adapter, NativeAdapter } from './adapter.js';
+import { driveOptionKinds } from './drive.js';
+import { driveAll } from './driver.js';
+import { formatDriveFailure } from './failure.js';
+import type { DriveOptions } from './report.js';
+
+/**
+ * Drives an implementation through every transition of a specification, and checks that it rejects the disabled actions
+ * in each state. It works with any test runner. It prints what it did not check.
+ *
+ * @param model a model, or the path of a TLA+ module that has a cfg file with the same name in its directory
+ * @throws Error for the first failure, with its cause and the shortest behaviour found that reproduces it
+ * @throws InputError if the model or the adapter is invalid, or the result is inconclusive
+ */
+export async function assertConforms<V extends Vocabulary = AnyVocabulary>(
+  model: Model<V> | FileReference,
+  adapter: Adapter<V> | NativeAdapter<V>,
+  options: DriveOptions = {},
+): Promise<void> {
+  checkOptions(options, driveOptionKinds, 'assertConforms');
+  const opened = typeof model === 'object' && 'space' in model ? model : await specModel<V>(model);
+  const { behaviours } = generateBehaviours(opened.graph(), { cover: 'steps' });
+  const { conclusion, report } = await driveAll(opened, adapter, { behaviours }, options);
+  const { failure, left: abandoned } = report;
+  if (conclusion.verdict === 'violated') {
+    const labels = failure?.labels.join(', ') || 'no steps';
+    throw new Error(`${failure && formatDriveFailure(failure)}\n\nbehaviour: ${labels}`);
+  }
+  assertDecided(conclusion);
+  for (const warning of report.warnings) console.warn(`synod: warning: ${warning}`);
+  if (abandoned > 0) {
+    console.warn(
+      `synod: warning: not every transition was tested: ${abandoned} of ${report.behaviours} behaviours ended early, because the implementation chose another allowed transition.`,
+    );
+  }
+  // Leave out what the warnings have said.
+  printUnchecked(
+    conclusion.unchecked.filter(({ kind, waiver }) => kind !== 'comparison' && waiver !== 'nondeterminism'),
+    opened.name,
+  );
+}

@@ -1,0 +1,41 @@
+import type { AnyVocabulary, Model, Vocabulary } from '@synod/state-space/internal';
+import { checkOptions, type OptionKinds } from '@synod/tla/internal';
+import { assertDecided } from '../assert-decided.js';
+import type { SpaceBehaviour } from '../behaviour/behaviour.js';
+import type { Adapter, NativeAdapter } from './adapter.js';
+import { driveAll } from './driver.js';
+import type { DriveOptions, DriveReport } from './report.js';
+
+export const driveOptionKinds: OptionKinds<DriveOptions> = {
+  refusals: 'boolean',
+  shrink: 'boolean',
+  onProgress: 'function',
+  onFailure: 'function',
+  onStep: 'function',
+};
+
+/**
+ * Drives an implementation through behaviours of a specification (model-based testing). After each step, the observed
+ * values are compared with the set of possible states, so the implementation need not expose every variable and may
+ * choose any transition with the requested label. On the first visit to a state, every disabled step is attempted and
+ * must be rejected, unless only a constraint excludes it. The run stops at the first failure, which is reproduced and shrunk.
+ *
+ * @throws InputError if `observe` returns an invalid value, or the result is inconclusive, as it is without a behaviour
+ */
+export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
+  model: Model<V>,
+  adapter: Adapter<V> | NativeAdapter<V>,
+  behaviours: Iterable<SpaceBehaviour>,
+  options: DriveOptions = {},
+): Promise<DriveReport> {
+  checkOptions(options, driveOptionKinds, 'driveBehaviours');
+  const limit = ['option', 'the given behaviours did not reach them'] as const;
+  const { conclusion, report } = await driveAll(
+    model,
+    adapter,
+    { behaviours, limit, isReplay: true },
+    options,
+  );
+  if (conclusion.verdict !== 'violated') assertDecided(conclusion);
+  return report;
+}

@@ -1,0 +1,155 @@
+import { differences, matches, type Pattern, type StateSpace } from '@synod/state-space/internal';
+import { InputError, type Json } from '@synod/tla';
+import {
+  Binder,
+  type Check,
+  encodeNative,
+  exactChecks,
+  hasWildcard,
+  isMap,
+  observationWithExactMaps,
+  readPattern,
+} from '@synod/trace-validation/internal';
+import type { JsonValues } from '../behaviour/to-trace.js';
+
+/** The state of the system under test, as returned by one call of the adapter's `observe`. */
+export interface Observation {
+  readonly json: JsonValues;
+  readonly checks: readonly Check[];
+  /** A canonical form, which is equal for equivalent observations. */
+  text(): string;
+}
+
+/** Parses an adapter's observations against the variables of a state space. */
+export interface Observer {
+  /** @throws InputError if the value is not valid as a trace's `state`, or names an unknown variable */
+  read(observed: unknown): Observation;
+  /** The variables observed so far. */
+  readonly variables: ReadonlySet<string>;
+  /** Updates `uncompared` after an observation has matched the given states. */
+  recordMatch(observation: Observation, states: readonly { readonly state: number }[]): void;
+  /** Variables that were not fully compared, because an observed `{}` (a wildcard) matched a non-empty function. */
+  readonly uncompared: ReadonlySet<string>;
+}
+
+/** The maximum number of cached observations. The cache avoids parsing frequent observations repeatedly. */
+const maxCacheSize = 10_000;
+
+export function createObserver(space: StateSpace): Observer {
+  const binder = new Binder(space, { format: 'synod' });
+  const variables = new Set<string>();
+  const cache = new Map<string, Observation>();
+  const uncompared = new Set<string>();
+  return {
+    variables,
+    uncompared,
+    recordMatch({ checks }, states) {
+      for (const check of exactChecks(checks.filter(({ pattern }) => hasWildcard(pattern)))) {
+        if (!states.some(({ state }) => matches(check.pattern, check.read(state))))
+          uncompared.add(check.name);
+      }
+    },
+    read(observed) {
+      const mapPaths: string[] = [];
+      const json = copyJson(observed, 'observe()', mapPaths);
+      if (typeof json !== 'object' || json === null || Array.isArray(json)) {
+        const message = 'observe() must return an object with the values of some or all variables.';
+        throw new InputError('observe', message);
+      }
+      // A Map has the same JSON as an object, but must match exactly, whereas an object may omit keys.
+      const cacheKey = JSON.stringify([json, mapPaths]);
+      const cached = cache.get(cacheKey);
+      if (cached !== undefined) return cached;
+      const observation = readObservation(binder, json as JsonValues, observed);
+      for (const variable of Object.keys(json)) variables.add(variable);
+      if (cache.size >= maxCacheSize) cache.clear();
+      cache.set(cacheKey, observation);
+      return observation;
+    },
+  };
+}
+
+function readObservation(binder: Binder, json: JsonValues, source: unknown): Observation {
+  const partial = Object.entries(json).map(
+    ([name, value]) => [name, readPattern(value, `observe().${name}`, {})] as const,
+  );
+  const patterns = observationWithExactMaps(new Map(partial), source);
+  const checks = binder.observation(patterns, {}, 'observe()');
+  const text = (): string =>
+    JSON.stringify(
+      Array.from(patterns, ([name, pattern]) => [name, canonicalize(pattern)]).toSorted(compareJson),
+    );
+  return { json, checks, text };
+}
+
+/** A canonical form of a pattern, independent of the order in which it was written. */
+function canonicalize(pattern: Pattern): Json {
+  if (pattern.type === 'whole') return pattern.key;
+  if (pattern.type === 'resembles') return pattern.json;
+  if (pattern.type === 'contains')
+    return pattern.elements.map((element) => JSON.stringify(canonicalize(element))).toSorted();
+  return pattern.entries.map((entry) => [entry.key, canonicalize(entry.pattern)]).toSorted(compareJson);
+}
+
+function compareJson(a: Json, b: Json): number {
+  const [left, right] = [JSON.stringify(a), JSON.stringify(b)];
+  return left < right ? -1 : left > right ? 1 : 0;
+}
+
+/** A value nested more deeply than this is probably cyclic. */
+const maxDepth = 500;
+
+/**
+ * Deep-copies an observation into the trace format, so that later mutation cannot affect it.
+ *
+ * @param field the path of `source`, for messages: `observe().votes`
+ * @param mapPaths receives the path of each Map
+ * @throws InputError for a value such as a Date, which would otherwise appear empty
+ */
+function copyJson(source: unknown, field: string, mapPaths: string[], depth = 0): Json {
+  if (isMap(source)) mapPaths.push(field);
+  const value = encodeNative(source);
+  if (typeof value === 'string' || typeof value === 'boolean' || value === null) return value;
+  if (typeof value === 'number') return value;
+  if (depth > maxDepth) throw invalidObservation(field, `is nested more than ${maxDepth} levels deep`);
+  if (Array.isArray(value))
+    return value.map((element, i) => copyJson(element, `${field}[${i}]`, mapPaths, depth + 1));
+  if (typeof value !== 'object')
+    throw invalidObservation(field, value === undefined ? 'is undefined' : `is a ${typeof value}`);
+  const prototype: unknown = Object.getPrototypeOf(value);
+  if (prototype !== null && Object.getPrototypeOf(prototype) !== null) {
+    throw invalidObservation(field, `is a ${value.constructor.name}`);
+  }
+  // An undefined field of an object counts as unobserved. A Map must match exactly, so none of its entries is dropped.
+  const fields = Object.entries(value).filter(([, inner]) => inner !== undefined || isMap(source));
+  return Object.fromEntries(
+    fields.map(([name, inner]) => [name, copyJson(inner, `${field}.${name}`, mapPaths, depth + 1)]),
+  );
+}
+
+function invalidObservation(field: string, problem: string): InputError {
+  const message = `${field} ${problem}: the adapter must return JSON values, Sets, Maps or bigints (docs/model-based-testing.md).`;
+  return new InputError('observe', message);
+}
+
+/** The maximum number of differences in a message, and the maximum length of each value. */
+const [maxDifferences, maxValueLength] = [3, 120];
+
+/** Describes how an observation differs from the closest of the candidate states. */
+export function differenceText(checks: readonly Check[], states: readonly number[]): string {
+  const [nearest = []] = states
+    .map((state) => checks.flatMap(({ name, pattern, read }) => differences(pattern, read(state), name)))
+    .toSorted((a, b) => a.length - b.length);
+  const texts = nearest
+    .slice(0, maxDifferences)
+    .map(
+      ({ path, trace, specification }) =>
+        `${path} is ${truncate(JSON.stringify(trace))}, expected ${truncate(specification ?? 'no value')}`,
+    );
+  const more = nearest.length - texts.length;
+  return [...texts, ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
+}
+
+function truncate(text: string): string {
+  return text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text;
+}

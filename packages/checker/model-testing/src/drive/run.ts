@@ -1,0 +1,350 @@
+import type { Label } from '@synod/spec';
+import type { Model, SpaceStep } from '@synod/state-space/internal';
+import { InputError, type Json } from '@synod/tla';
+import { satisfiesChecks } from '@synod/trace-validation/internal';
+import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from '../behaviour/behaviour.js';
+import type { StepLookup } from '../behaviour/by-labels.js';
+import { eventLine, headerLine, type JsonValues, paramsJson, stateJson } from '../behaviour/to-trace.js';
+import type { NativeAdapter } from './adapter.js';
+import { differenceText, type Observation, type Observer } from './observer.js';
+import type { DriveFailure } from './report.js';
+import type { UnconstrainedStates } from './unconstrained.js';
+
+/** The model, adapter and caches that all runs share. */
+export interface DriveContext {
+  readonly model: Model;
+  readonly adapter: NativeAdapter;
+  readonly labels: readonly Label[];
+  readonly stepsOf: StepLookup;
+  readonly observer: Observer;
+  /** The constraints that bound the model, for messages. Empty if it has none. */
+  readonly constraints: string;
+  /** Starts following a run without the constraints. Undefined if there are none, or the module is not available. */
+  readonly unconstrained: ((start: number) => UnconstrainedStates) | undefined;
+  /** Called with a step and its source state, if the observations identify both its source and its target uniquely. */
+  readonly onStep?: (from: number, step: SpaceStep) => void;
+}
+
+/** The steps to perform in a run (one execution of the implementation, from `reset`). */
+export interface Plan {
+  readonly behaviour: SpaceBehaviour;
+  /** A final step that is attempted if it is disabled at the end of the behaviour. */
+  readonly disabledStep?: Label;
+}
+
+export interface RunFailure {
+  readonly kind: DriveFailure['kind'];
+  readonly message: string;
+  /** The step that was attempted; undefined for `reset`. */
+  readonly label?: Label;
+  readonly thrown?: string;
+  /** The run up to the failure, for reproducing it. */
+  readonly plan: Plan;
+}
+
+export interface RunOutcome {
+  readonly failed?: RunFailure;
+  /** Why it is not known whether the last step was allowed. */
+  readonly undecided?: string;
+  /** Whether the run ended early because nondeterminism led it off the planned behaviour. This is not a failure. */
+  readonly abandoned: boolean;
+  readonly steps: number;
+  readonly rejections: number;
+  /** The events of the run, as lines of a trace. */
+  readonly trace: readonly string[];
+}
+
+/** The mutable state of a run in progress. */
+export interface RunState {
+  readonly context: DriveContext;
+  /** The states that are consistent with all observations so far. */
+  candidates: readonly Candidate[];
+  /** Likewise, without the model's constraints. The implementation may be in any of these. */
+  unconstrained: UnconstrainedStates | undefined;
+  observation: Observation;
+  init: JsonValues;
+  readonly lines: string[];
+  steps: number;
+  rejections: number;
+}
+
+/** The reason why a run stops, or undefined if it continues. */
+export type StopReason = RunFailure | { readonly undecided: string } | 'abandoned' | undefined;
+
+/** The number of states beyond the constraints that a run follows. Unobserved variables can make it grow without end. */
+const maxStatesBeyond = 1000;
+
+/** Without the module, a graph cannot tell a disabled step from one that a constraint excludes. */
+export function knowsDisabledSteps({ constraints, unconstrained }: DriveContext): boolean {
+  return constraints === '' || unconstrained !== undefined;
+}
+
+function isEnabled({ context }: RunState, state: number, label: Label): boolean {
+  return context.stepsOf(state, label).length > 0;
+}
+
+/** The return value of an adapter method, or the error that it threw. */
+export type Attempt<T> = { readonly value: T } | { readonly error: unknown };
+
+/** Asks the implementation to take a step. `expected` is the target state, or undefined for a disabled step. */
+function requestStep(
+  { context }: RunState,
+  label: Label,
+  expected: JsonValues | undefined,
+): Promise<Attempt<boolean | void>> {
+  const params = paramsJson(context.model.space, label) as JsonValues;
+  return attempt(() => context.adapter.step(label.action, params, expected));
+}
+
+async function observe({ context }: RunState): Promise<Attempt<Observation>> {
+  const result = await attempt(() => context.adapter.observe());
+  return 'error' in result ? result : { value: context.observer.read(result.value) };
+}
+
+/**
+ * Calls an adapter method and captures its error. An InputError means that the adapter is misused, not that the
+ * implementation diverges, so it propagates.
+ */
+async function attempt<T>(work: () => T | Promise<T>): Promise<Attempt<T>> {
+  try {
+    return { value: await work() };
+  } catch (error) {
+    if (error instanceof InputError) throw error;
+    return { error };
+  }
+}
+
+/** Builds the `message` and `thrown` fields of a failure from a thrown error. */
+function describeThrow(
+  operation: string,
+  error: unknown,
+): { readonly message: string; readonly thrown: string } {
+  const isError = error instanceof Error;
+  const [first = ''] = String(isError ? error.message : error).split('\n');
+  return {
+    message: `the implementation threw during ${operation}: ${first}`,
+    thrown: isError ? (error.stack ?? error.message) : String(error),
+  };
+}
+
+/**
+ * Drives an implementation through one behaviour.
+ *
+ * @param probed the states in which all disabled steps have been attempted. The run attempts them in each new state, and
+ * adds that state to the set. If undefined, no state is probed
+ * @throws InputError if the adapter violates its contract
+ */
+export async function runPlan(
+  context: DriveContext,
+  { behaviour, disabledStep }: Plan,
+  probed: Set<number> | undefined,
+): Promise<RunOutcome> {
+  const { space } = context.model;
+  const init = stateJson(space, behaviour.start);
+  const run: RunState = {
+    context,
+    candidates: [{ state: behaviour.start }],
+    unconstrained: context.unconstrained?.(behaviour.start),
+    observation: { json: {}, checks: [], text: () => '' },
+    init,
+    lines: [],
+    steps: 0,
+    rejections: 0,
+  };
+  const stop = await runSteps(run, behaviour, disabledStep, probed);
+  return {
+    ...(stop === undefined || stop === 'abandoned' ? {} : 'undecided' in stop ? stop : { failed: stop }),
+    abandoned: stop === 'abandoned',
+    steps: run.steps,
+    rejections: run.rejections,
+    trace: [headerLine(context.model, run.init), ...run.lines],
+  };
+}
+
+async function runSteps(
+  run: RunState,
+  behaviour: SpaceBehaviour,
+  disabledStep: Label | undefined,
+  probed: Set<number> | undefined,
+): Promise<StopReason> {
+  const resetFailure = await reset(run, behaviour.start);
+  if (resetFailure !== undefined) return resetFailure;
+  for (const step of [...behaviour.steps, undefined]) {
+    const stop = (probed && (await probeState(run, probed))) ?? (step && (await takeStep(run, step)));
+    if (stop !== undefined) return stop;
+  }
+  const isDue = disabledStep !== undefined && isDisabled(run, disabledStep);
+  return isDue ? attemptDisabledStep(run, disabledStep) : undefined;
+}
+
+/** Whether the specification itself, and not just a constraint, rules out a step in every possible state. */
+function isDisabled(run: RunState, label: Label): boolean {
+  return (
+    run.candidates.every(({ state }) => !isEnabled(run, state, label)) &&
+    run.unconstrained?.mayAccept(label) !== true
+  );
+}
+
+async function reset(run: RunState, start: number): Promise<StopReason> {
+  const { adapter } = run.context;
+  const plan: Plan = { behaviour: { start, steps: [] } };
+  const result = await attempt(() => adapter.reset(run.init));
+  if ('error' in result) return { kind: 'threw', plan, ...describeThrow('reset', result.error) };
+  const observation = await observe(run);
+  if ('error' in observation)
+    return { kind: 'threw', plan, ...describeThrow('observe after reset', observation.error) };
+  run.observation = observation.value;
+  if (satisfiesChecks(run.observation.checks, start)) {
+    run.context.observer.recordMatch(run.observation, run.candidates);
+    return undefined;
+  }
+  run.init = run.observation.json;
+  run.lines.push(JSON.stringify({ state: run.observation.json }));
+  const message = `after reset, the implementation is not in the initial state: ${differenceText(run.observation.checks, [start])}`;
+  return { kind: 'observation', plan, message };
+}
+
+/** Attempts every disabled step, if the current state is known exactly and has not been probed before. */
+async function probeState(run: RunState, probed: Set<number>): Promise<StopReason> {
+  const [current] = run.candidates;
+  if (current === undefined || run.candidates.length > 1 || probed.has(current.state)) return undefined;
+  // If the implementation may also be beyond a constraint, only some of the state's disabled steps can be attempted.
+  if ((run.unconstrained?.size ?? 1) === 1) probed.add(current.state);
+  for (const label of run.context.labels) {
+    if (!isDisabled(run, label)) continue;
+    const stop = await attemptDisabledStep(run, label);
+    if (stop !== undefined) return stop;
+  }
+  return undefined;
+}
+
+/** Attempts a disabled step, which the implementation must reject. */
+async function attemptDisabledStep(run: RunState, label: Label): Promise<StopReason> {
+  const { space } = run.context.model;
+  const failureFields = {
+    label,
+    plan: { behaviour: behaviourReaching(run.candidates[0] as Candidate), disabledStep: label },
+  };
+  const response = await requestStep(run, label, undefined);
+  if ('error' in response) {
+    return {
+      kind: 'threw',
+      ...failureFields,
+      ...describeThrow(`the disabled step ${label.key}`, response.error),
+    };
+  }
+  const observation = await observe(run);
+  if (response.value !== false) {
+    run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
+    const message = `the implementation accepted ${label.key}, which the specification does not allow here`;
+    return { kind: 'not-allowed', ...failureFields, message };
+  }
+  const operation = `rejecting ${label.key}`;
+  if ('error' in observation)
+    return {
+      kind: 'threw',
+      ...failureFields,
+      ...describeThrow(`observe after ${operation}`, observation.error),
+    };
+  const before = run.observation;
+  if (observation.value !== before && observation.value.text() !== before.text()) {
+    run.lines.push(JSON.stringify({ state: observation.value.json }));
+    const message = `the implementation correctly rejected ${label.key}, but its state changed: ${changeText(before, observation.value)}`;
+    return { kind: 'changed', ...failureFields, message };
+  }
+  run.rejections += 1;
+  return undefined;
+}
+
+function changeText(before: Observation, after: Observation): string {
+  const names = [...new Set([...Object.keys(before.json), ...Object.keys(after.json)])];
+  const changed = names.filter((name) => valueText(before.json[name]) !== valueText(after.json[name]));
+  return changed
+    .map((name) => `${name} changed from ${valueText(before.json[name])} to ${valueText(after.json[name])}`)
+    .join('; ');
+}
+
+function valueText(value: Json | undefined): string {
+  return value === undefined ? 'nothing' : JSON.stringify(value);
+}
+
+/** Performs a step that the specification allows. */
+async function takeStep(run: RunState, planned: SpaceStep): Promise<StopReason> {
+  const { context, candidates } = run;
+  const { space } = context.model;
+  const { label } = planned;
+  const possible = advance(candidates, (state) => context.stepsOf(state, label));
+  const intended = possible.find(({ state }) => state === planned.to) ?? possible[0];
+  if (intended === undefined) return 'abandoned';
+  const failureFields = { label, plan: { behaviour: behaviourReaching(intended) } };
+  const response = await requestStep(run, label, stateJson(space, intended.state));
+  if ('error' in response) {
+    run.lines.push(eventLine(space, label, undefined));
+    return { kind: 'threw', ...failureFields, ...describeThrow(label.key, response.error) };
+  }
+  if (response.value === false) {
+    // The implementation may be in a candidate state in which the step is disabled.
+    if (candidates.some(({ state }) => !isEnabled(run, state, label))) return 'abandoned';
+    const { unconstrained } = run;
+    if (
+      unconstrained !== undefined &&
+      unconstrained.size > candidates.length &&
+      unconstrained.mayReject(label)
+    )
+      return 'abandoned';
+    run.lines.push(eventLine(space, label, undefined));
+    const message = `the implementation rejected ${label.key}, which the specification allows here`;
+    const failure = { kind: 'refused', ...failureFields, message } as const;
+    // An earlier step may have crossed a constraint unnoticed only if part of the state is hidden.
+    return run.steps > 0 && run.observation.checks.length < space.variables.length
+      ? unlessExcluded(context, failure)
+      : failure;
+  }
+  const observation = await observe(run);
+  run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
+  if ('error' in observation)
+    return {
+      kind: 'threw',
+      ...failureFields,
+      ...describeThrow(`observe after ${label.key}`, observation.error),
+    };
+  run.observation = observation.value;
+  run.candidates = possible.filter(({ state }) => satisfiesChecks(run.observation.checks, state));
+  if (hasLeftModel(run, label)) {
+    run.steps += 1;
+    return 'abandoned';
+  }
+  if (run.candidates.length === 0) {
+    const states = possible.map(({ state }) => state);
+    const message = `after ${label.key}, the implementation's state does not match the specification: ${differenceText(run.observation.checks, states)}`;
+    return unlessExcluded(context, { kind: 'observation', ...failureFields, message });
+  }
+  recordStep(run, candidates);
+  return undefined;
+}
+
+/** Follows a step without the constraints. Returns whether the run cannot continue, because the step may have crossed one. */
+function hasLeftModel(run: RunState, label: Label): boolean {
+  if (run.unconstrained === undefined) return false;
+  run.unconstrained = run.unconstrained.after(label, run.observation);
+  if (run.unconstrained === undefined) return true;
+  const beyond = run.unconstrained.size - run.candidates.length;
+  return beyond > (run.candidates.length === 0 ? 0 : maxStatesBeyond);
+}
+
+/** A graph that was exported under constraints cannot tell a wrong step from one that they exclude. */
+function unlessExcluded(context: DriveContext, failure: RunFailure): StopReason {
+  if (knowsDisabledSteps(context)) return failure;
+  return {
+    undecided: `${failure.message}. However, the graph omits the steps that ${context.constraints} excludes, and the implementation may have taken one. Pass the module and its cfg file to find out`,
+  };
+}
+
+function recordStep(run: RunState, previous: readonly Candidate[]): void {
+  const { context, candidates, observation } = run;
+  context.observer.recordMatch(observation, candidates);
+  run.steps += 1;
+  const step = candidates[0]?.predecessor;
+  const isExact = previous.length === 1 && candidates.length === 1 && (run.unconstrained?.size ?? 1) === 1;
+  if (isExact && step !== undefined) context.onStep?.(step.candidate.state, step.step);
+}

@@ -1,0 +1,39 @@
+import type { Checklist } from '@synod/checklist/internal';
+import type { Policy } from '@synod/compiler/internal';
+import { constraintNames, type StateSpace } from '@synod/state-space/internal';
+
+/** Coverage and model-based tests use the state graph that a cfg file defines, and make none of its checks. */
+const graphPolicy: Policy = {
+  constants: 'apply',
+  specification: 'apply',
+  init: 'apply',
+  next: 'apply',
+  constraints: 'apply',
+  actionConstraints: 'apply',
+  invariants: { waive: 'needs-search' },
+  properties: { waive: 'needs-search' },
+  postconditions: { waive: 'needs-search' },
+  checkDeadlock: { waive: 'needs-search' },
+  symmetry: 'reject',
+  view: 'reject',
+  alias: { waive: 'not-applied' },
+  periodic: { waive: 'not-applied' },
+};
+
+export const coveragePolicy: Policy = graphPolicy;
+
+export const drivePolicy: Policy = graphPolicy;
+
+/** Names the constraints that bound a state graph, such as `CONSTRAINT Bound`. Empty if none is known. */
+export function constraintsOf({ checks, exportedUnder }: StateSpace): string {
+  return (exportedUnder ?? constraintNames(checks?.config)).join(', ');
+}
+
+/** Records that a state graph lacks the steps that its constraints exclude. */
+export function waiveExcludedSteps(checklist: Checklist, space: StateSpace): void {
+  const constraints = constraintsOf(space);
+  if (constraints === '') return;
+  const check = { kind: 'transitions', name: `the steps beyond ${constraints}` } as const;
+  checklist.add(check);
+  checklist.waive(check, 'constraint');
+}

@@ -1,0 +1,55 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ * Generates tests from a model, runs them against an implementation, and measures coverage.
+ *
+ * @packageDocumentation
+ */
+
+export { assertDecided } from './assert-decided.js';
+export { endOf, type SpaceBehaviour } from './behaviour/behaviour.js';
+export { behaviourOf } from './behaviour/by-labels.js';
+export { randomBehaviour } from './behaviour/random.js';
+export { shrinkCandidates } from './behaviour/shrink.js';
+export { behaviourTrace, paramsJson, stateJson } from './behaviour/to-trace.js';
+export { concludeCoverage } from './coverage/conclusion.js';
+export { type CoverageLimits, type TraceCoverage, traceCoverage } from './coverage/per-trace.js';
+export type {
+  ActionCoverage,
+  CoverageCount,
+  CoverageReport,
+  CoverageSets,
+  CoveredTrace,
+  MissingStep,
+} from './coverage/report.js';
+export {
+  type CoverageSuite,
+  type CoverageSuiteOptions,
+  coverageSuite,
+  type TraceOutcome,
+} from './coverage/suite.js';
+export { missedThresholds, rateText, type Thresholds, thresholdKinds } from './coverage/thresholds.js';
+export type { Adapter, Awaitable, NativeAdapter, StepCall } from './drive/adapter.js';
+export { assertConforms } from './drive/assert-conforms.js';
+export { type BehaviourChoice, uncoveredTransitions } from './drive/checklist.js';
+export { driveBehaviours } from './drive/drive.js';
+export { createDriver, type DriveResult, driveAll } from './drive/driver.js';
+export { formatDriveFailure } from './drive/failure.js';
+export type { ProcessAdapterOptions } from './drive/line-protocol.js';
+export { type ProcessAdapter, processAdapter } from './drive/process-adapter.js';
+export type { DriveFailure, DriveOptions, DriveReport } from './drive/report.js';
+export {
+  type GeneratedBound,
+  type GeneratedSuite,
+  type GenerateOptions,
+  generateBehaviours,
+} from './generate/generate.js';
+export { type CoverageCriterion, coverageCriteria, type UncoveredGoal } from './generate/goals.js';
+export {
+  type ObservationMode,
+  observationModes,
+  type TraceTextOptions,
+  traceTexts,
+} from './generate/write-traces.js';
+export { coveragePolicy, drivePolicy, waiveExcludedSteps } from './graph-policy.js';
+export { printOnce, printUnchecked } from './print-once.js';
+export { generateTypes } from './types/generate-types.js';

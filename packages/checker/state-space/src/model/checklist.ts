@@ -1,0 +1,59 @@
+import { type Check, Checklist } from '@synod/checklist/internal';
+import { checklistFor, type Policy } from '@synod/compiler/internal';
+import type { SpaceChecks, StateSpace } from '../space/state-space.js';
+import { engineAssumptions } from './assumptions.js';
+import type { OpenedEngine, OpenedModule } from './module.js';
+
+/** What a module and its cfg file ask for. */
+export function spaceChecks(
+  { modules, config, formulas: { ignoredConjuncts } }: OpenedModule,
+  assumptions: SpaceChecks['assumptions'],
+): SpaceChecks {
+  return { modules, config, assumptions, ignoredConjuncts };
+}
+
+/** The conjuncts of the specification that a behaviour of the state space need not satisfy. */
+export function conjunctChecks({ checks }: Pick<StateSpace, 'checks'>): readonly Check[] {
+  return (checks?.ignoredConjuncts ?? []).map((text) => ({ kind: 'cfg', name: `the conjunct ${text}` }));
+}
+
+export const ignoredConjunctReason =
+  'only Init and Next of a SPECIFICATION are applied, and this is not known to be pure liveness';
+
+/**
+ * Lists the checks of a model under a front end's policy. The assumptions are already decided.
+ *
+ * @throws InputError if the cfg file has a section that the policy rejects
+ */
+export function modelChecklist(
+  { space: { checks } }: { readonly space: Pick<StateSpace, 'checks'> },
+  policy: Policy,
+): Checklist {
+  const checklist = checks === undefined ? new Checklist() : checklistFor(checks, policy);
+  for (const { name, error, isExported } of checks?.assumptions ?? []) {
+    const check = { kind: 'assumption', name } as const;
+    if (error === undefined) checklist.pass(check, 1);
+    else if (isExported === true) checklist.waive(check, 'left-to-tlc');
+    else checklist.leaveUndecided(check, error);
+  }
+  for (const check of conjunctChecks({ checks })) {
+    checklist.add(check);
+    checklist.waive(check, 'not-applied', ignoredConjunctReason);
+  }
+  if (checks?.config === undefined) {
+    const check = { kind: 'cfg', name: 'the assumptions, invariants and properties' } as const;
+    checklist.add(check);
+    checklist.waive(check, 'no-module');
+  }
+  return checklist;
+}
+
+/**
+ * Like `modelChecklist`, for a compiled specification.
+ *
+ * @throws InputError `assumption` if one is false
+ */
+export function engineChecklist({ engine, spec }: OpenedEngine, policy: Policy): Checklist {
+  const checks = spaceChecks(spec, engineAssumptions(engine, spec));
+  return modelChecklist({ space: { checks } }, policy);
+}

@@ -1,0 +1,243 @@
+import type { Engine, Modules } from '@synod/compiler';
+import { type EngineStates, forEachSuccessor } from '@synod/compiler/internal';
+import { type Constants, explore, instantiate, type Specification, type StateGraph } from '@synod/spec';
+import { type Config, EvaluationError, InputError, modelValue, type TlaValue } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
+import { withRelativePath } from '../conjunct.js';
+import { type StepGraph, stepGraphOf } from '../engine/state-graph.js';
+import { once } from '../memoize.js';
+import { engineInvariants, engineSpace } from '../space/compiled.js';
+import { graphSpace } from '../space/graph.js';
+import { engineProperties } from '../space/properties.js';
+import type { ExcludedStep, StateSpace } from '../space/state-space.js';
+import { operatorNames, operatorOf, systemChecks, systemInvariants } from '../space/typescript.js';
+import { engineAssumptions } from './assumptions.js';
+import { spaceChecks } from './checklist.js';
+import { assertConstantsMatch, modelValuesOf } from './config.js';
+import type { Model } from './model.js';
+import { checkHeader, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './module.js';
+import { equivalentTo } from './on-demand.js';
+import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
+
+/**
+ * Creates a bounded model from modules that are already loaded (see `loadModules`).
+ *
+ * @throws InputError if the modules use a construct that the compiler does not support
+ */
+export function modulesModel<V extends Vocabulary = AnyVocabulary>(
+  modules: Modules,
+  root: string,
+  config: Config,
+  options: ModelOfOptions = {},
+): Model<V> {
+  checkOptions(options, { limit: 'number' }, 'modulesModel');
+  return engineModel(compiledEngine(openedModule(root, modules, config), `${root}.tla`, true), options);
+}
+
+/**
+ * Creates a model from a specification that was compiled with goal-directed successor functions.
+ *
+ * @throws InputError `assumption` if an ASSUME is false
+ */
+export function engineModel<V extends Vocabulary = AnyVocabulary>(
+  opened: OpenedEngine,
+  { limit = 1_000_000, name }: ModelOfOptions & { readonly name?: string | undefined } = {},
+): Model<V> {
+  const { engine, spec, file } = opened;
+  const checks = spaceChecks(spec, engineAssumptions(engine, spec));
+  const displayName = name ?? file;
+  const explored = once(() => {
+    const { graph, states, expanded } = exploreGraph(opened, limit);
+    if (expanded < states.size) throw stateLimitError(displayName, limit);
+    const operators = spec.formulas.operators.flatMap((operatorName) => {
+      const operator = engine.operator(operatorName);
+      if (operator === undefined || operator.formals.length > 0) return [];
+      return [
+        [operatorName, (state: number): TlaValue => operator.value(states.words(state), 0, [])] as const,
+      ];
+    });
+    const space = graphSpace(
+      { ...graph, name: '' },
+      {
+        parameters: true,
+        formals: new Map(engine.actions.map((action) => [action.name, action.formals])),
+        operators: new Map(operators),
+        invariants: engineInvariants(engine, states),
+        properties: () => engineProperties(engine, opened.lowered, states.words),
+        excluded: (state) => excludedSteps(engine, states, state),
+        unconstrained: (onExcluded) => specSpace(opened, onExcluded),
+      },
+    );
+    return { graph, space };
+  });
+  // The name is empty to skip the generic check of the trace's module name: `Model.admit` has a more precise one.
+  const space = lazySpace({ name: '', variables: engine.variables, checks }, () => explored().space);
+  const onDemandModel = once(() => {
+    const onDemand = { ...specSpace(opened), checks };
+    return { space: onDemand, guards: moduleGuards(spec, onDemand) };
+  });
+  return {
+    spec: spec.root,
+    name: displayName,
+    space,
+    graph: () => explored().graph,
+    guards: moduleGuards(spec, space),
+    searched: equivalentTo(space, {
+      get space() {
+        return onDemandModel().space;
+      },
+      get guards() {
+        return onDemandModel().guards;
+      },
+    }),
+    constants: spec.constants,
+    warnings: [],
+    admit: (trace) => checkHeader(trace, spec, displayName),
+  };
+}
+
+function exploreGraph({ engine, file }: OpenedEngine, limit: number): StepGraph {
+  try {
+    return stepGraphOf(engine, { limit });
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    const message = `evaluation error while exploring ${file}: ${error.message}`;
+    throw new InputError('evaluation', message, error.place, { cause: error });
+  }
+}
+
+function excludedSteps(engine: Engine, states: EngineStates, state: number): readonly ExcludedStep[] {
+  const steps: ExcludedStep[] = [];
+  forEachSuccessor(engine, states.words(state).slice(), (label, by) => {
+    if (by !== undefined)
+      steps.push({ label: engine.label(label), by, values: engine.decode(engine.successor, 0) });
+  });
+  return steps;
+}
+
+/**
+ * The state space of a compiled specification, explored on demand.
+ *
+ * @param onExcluded if given, the constraints exclude nothing, and it is called with each one that would
+ */
+export function specSpace(opened: OpenedEngine, onExcluded?: (by: string) => void): StateSpace {
+  const { engine, spec, config, asked: isGoalDirected } = opened;
+  const modelValues = modelValuesOf(config);
+  const space = engineSpace(engine, {
+    operators: spec.formulas.operators,
+    asked: isGoalDirected,
+    lowered: () => opened.lowered,
+    onExcluded,
+    modelValue: (name) => (modelValues.has(name) ? modelValue(name) : undefined),
+  });
+  const { unfound: explainNoStep } = space;
+  return {
+    ...space,
+    // The name is empty to skip the generic check of the trace's module name: `Model.admit` has a more precise one.
+    name: '',
+    called: spec.root,
+    unconstrained: (listener) => specSpace(opened, listener),
+    unfound:
+      explainNoStep &&
+      ((state, query) => {
+        const reason = explainNoStep(state, query);
+        return { ...reason, outside: reason.outside.map(withRelativePath) };
+      }),
+  };
+}
+
+/** Options for creating a bounded model. */
+export interface ModelOfOptions {
+  /** The maximum number of states to explore. Default: 1,000,000. */
+  readonly limit?: number | undefined;
+}
+
+/**
+ * Creates a bounded model of a TypeScript specification. Its states are explored on first use.
+ *
+ * @param constants the values of the specification's constants
+ * @throws InputError if the constants are invalid. Exploring the model throws an InputError with the code `limit` if
+ * it exceeds the state limit
+ */
+export function modelOf<V extends Vocabulary = AnyVocabulary>(
+  specification: Specification<unknown, unknown, V>,
+  constants: Constants,
+  options: ModelOfOptions = {},
+): Model<V> {
+  checkOptions(options, { limit: 'number' }, 'modelOf');
+  const { limit = 1_000_000 } = options;
+  const system = instantiate(specification, constants);
+  const name = `${system.name} in TypeScript`;
+  const explored = once(() => {
+    const { graph, states, expanded } = explore(system, { limit });
+    if (expanded < states.length) throw stateLimitError(name, limit);
+    const stateAt = (state: number): unknown => states[state];
+    const operators = operatorNames(system).flatMap((operator) => {
+      const value = operatorOf(system, operator, stateAt);
+      return value === undefined ? [] : [[operator, value] as const];
+    });
+    const formals = system.actions.map((action) => [action.name, action.formals.map((f) => f.name)] as const);
+    const space = graphSpace(graph, {
+      parameters: true,
+      formals: new Map(formals),
+      invariants: systemInvariants(system, stateAt),
+      operators: new Map(operators),
+    });
+    return { graph, space };
+  });
+  return {
+    spec: system.name,
+    name,
+    space: lazySpace(
+      { name: system.name, variables: system.variables, checks: systemChecks(system) },
+      () => explored().space,
+    ),
+    graph: (): StateGraph => explored().graph,
+    guards: undefined,
+    warnings: [],
+    admit(trace) {
+      assertConstantsMatch(trace, constants, name);
+      return [];
+    },
+  };
+}
+
+export function stateLimitError(name: string, limit: number): InputError {
+  const message = `${name} has more than ${limit} states with these constants. Use smaller constants, or raise the limit.`;
+  return new InputError('limit', message);
+}
+
+/** A state space that is created on first use. */
+function lazySpace(
+  metadata: Pick<StateSpace, 'name' | 'variables' | 'checks'>,
+  space: () => StateSpace,
+): StateSpace {
+  return {
+    ...metadata,
+    get actions() {
+      return space().actions;
+    },
+    get initial() {
+      return space().initial;
+    },
+    get operators() {
+      return space().operators;
+    },
+    get invariants() {
+      return space().invariants;
+    },
+    get properties() {
+      return space().properties;
+    },
+    get excluded() {
+      return space().excluded;
+    },
+    get unconstrained() {
+      return space().unconstrained;
+    },
+    values: (state) => space().values(state),
+    steps: (state, query) => space().steps(state, query),
+    parameters: (query) => space().parameters(query),
+    operator: (name) => space().operator(name),
+  };
+}

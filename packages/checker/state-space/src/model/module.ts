@@ -1,0 +1,172 @@
+import {
+  type CompiledModel,
+  compileModel,
+  type Engine,
+  type Evaluator,
+  evaluator,
+  type Lowered,
+  type Modules,
+  type StepFormulas,
+  stepFormulas,
+} from '@synod/compiler';
+import type { Constants } from '@synod/spec';
+import { type Config, EvaluationError, InputError, TlaSet, type TlaValue } from '@synod/tla';
+import { withRelativePath } from '../conjunct.js';
+import { once } from '../memoize.js';
+import { type ExplainGuards, guardsOf } from '../space/guards.js';
+import type { StateSpace } from '../space/state-space.js';
+import { assertConstantsMatch } from './config.js';
+import type { TraceHeader } from './trace-header.js';
+
+/** A loaded TLA+ specification: its modules and, given a cfg file, its constants. */
+export interface OpenedModule {
+  readonly root: string;
+  readonly modules: Modules;
+  /** Its variables, actions and operators. */
+  readonly formulas: StepFormulas;
+  readonly config: Config | undefined;
+  /**
+   * The values of its constants and of the sets that the cfg file overrides. Undefined if there is no cfg file for
+   * this module.
+   */
+  readonly constants: Constants | undefined;
+  /** The evaluator for the module's TLA+ source text. Undefined if the constants are unknown. */
+  readonly text: Evaluator | undefined;
+}
+
+/**
+ * Resolves the names in modules that are already loaded, and evaluates their constants.
+ *
+ * @throws InputError if their names cannot be resolved
+ */
+export function openedModule(root: string, modules: Modules, config: Config | undefined): OpenedModule {
+  const formulas = stepFormulas(modules, root, config);
+  const evaluated = config && evaluateConstants(modules, root, config, formulas.constants);
+  return { root, modules, config, formulas, constants: evaluated?.constants, text: evaluated?.text };
+}
+
+/**
+ * Creates a module's evaluator and evaluates its constants. A substitution such as `Ballot <- MCBallot` gives the
+ * constant the value of that operator. Returns undefined if the cfg file is for another module or a constant has no
+ * value.
+ */
+function evaluateConstants(
+  modules: Modules,
+  root: string,
+  config: Config,
+  declared: readonly string[],
+): { readonly text: Evaluator; readonly constants: Constants } | undefined {
+  try {
+    const specEvaluator = evaluator(modules, root, config.constants, config);
+    const values = declared.map((name): readonly [string, TlaValue] => [
+      name,
+      specEvaluator.evaluate(name, undefined),
+    ]);
+    return {
+      text: specEvaluator,
+      constants: Object.fromEntries([...overriddenSets(specEvaluator, config), ...values]),
+    };
+  } catch (error) {
+    if (error instanceof EvaluationError || error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/** The sets that the cfg file overrides. They count as constants, because `Nat <- MCNat` also bounds a model. */
+function overriddenSets(
+  specEvaluator: Evaluator,
+  { substitutions }: Config,
+): readonly (readonly [string, TlaValue])[] {
+  return substitutions.flatMap(({ constant, operator, module }) => {
+    if (module !== undefined) return [];
+    try {
+      const value = specEvaluator.evaluate(operator, undefined);
+      return value instanceof TlaSet ? [[constant, value] as const] : [];
+    } catch (error) {
+      // The operator has parameters or depends on the state.
+      if (error instanceof EvaluationError || error instanceof InputError) return [];
+      throw error;
+    }
+  });
+}
+
+/** The modules that a trace header may name: the root and those that it extends. */
+export function extendedModules(modules: Modules, root: string): readonly string[] {
+  const module = modules.get(root);
+  return module === undefined
+    ? []
+    : [root, ...module.extends.flatMap(({ name }) => extendedModules(modules, name))];
+}
+
+/** Evaluates guards in the TLA+ module, if its constants are known. */
+export function moduleGuards(spec: OpenedModule, space: StateSpace): ExplainGuards | undefined {
+  if (spec.constants === undefined) return undefined;
+  const guards = once(() => guardsOf(spec.text as Evaluator, space));
+  return (...query) => {
+    const result = guards()(...query);
+    return result && { ...result, conjuncts: result.conjuncts.map(withRelativePath) };
+  };
+}
+
+/** A compiled specification and its source. */
+export interface OpenedEngine {
+  readonly engine: Engine;
+  readonly lowered: Lowered;
+  readonly spec: OpenedModule;
+  readonly config: Config;
+  /** The path of the module. */
+  readonly file: string;
+  /** Whether the engine is goal-directed: it can restrict successor generation to a given action and its arguments. */
+  readonly asked: boolean;
+}
+
+/**
+ * Compiles a loaded specification.
+ *
+ * @param file the module's file name, for messages
+ */
+export function compiledEngine(
+  spec: OpenedModule,
+  file: string,
+  isGoalDirected: boolean,
+): OpenedEngine & Pick<CompiledModel, 'programs'> {
+  const { modules, root, config, formulas } = spec;
+  if (config === undefined) throw new InputError('no-cfg', 'cannot read the cfg file', { file });
+  const { engine, lowered, programs } = compileModel({
+    modules,
+    root,
+    config,
+    labels: true,
+    asked: isGoalDirected ? formulas.actions : undefined,
+  });
+  return { spec, config, file, asked: isGoalDirected, engine, lowered, programs };
+}
+
+const constantsAdvice =
+  'Validate the trace with the constants that it was recorded with (--cfg, or a different --model)';
+
+const uncomparedConstantsWarning = (hasModule: boolean): string =>
+  `the trace's constants are not compared; pass ${hasModule ? "the module's cfg file" : 'the module with --spec and its cfg file'} with --cfg.`;
+
+/** Rejects a trace whose module or constants differ from the model's. Warns if the constants cannot be compared. */
+export function checkHeader(
+  trace: { readonly header: TraceHeader },
+  spec: OpenedModule | undefined,
+  name: string,
+): readonly string[] {
+  if (spec !== undefined) assertSameModule(trace, spec);
+  if (spec?.constants !== undefined) assertConstantsMatch(trace, spec.constants, name, constantsAdvice);
+  return trace.header.constants.size > 0 && spec?.constants === undefined
+    ? [uncomparedConstantsWarning(spec !== undefined)]
+    : [];
+}
+
+function assertSameModule(
+  { header }: { readonly header: TraceHeader },
+  { modules, root }: OpenedModule,
+): void {
+  const names = extendedModules(modules, root);
+  if (header.spec === undefined || names.includes(header.spec)) return;
+  const message = `spec: the trace is for ${header.spec}, but is being validated against ${root}. Pass the module ${header.spec} with --spec.`;
+  throw new InputError('other-spec', message, header.place);
+}

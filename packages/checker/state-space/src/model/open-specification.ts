@@ -1,0 +1,69 @@
+import type { Constants, Specification } from '@synod/spec';
+import { InputError } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
+import { whileOpening } from '../deadline.js';
+import { type EngineFiles, openEngine } from '../engine/open.js';
+import type { FileReference } from './files.js';
+import type { OpenModelOptions } from './from-graph.js';
+import { engineModel, type ModelOfOptions, modelOf } from './from-spec.js';
+import type { Model } from './model.js';
+import { checkFileOptions } from './source-options.js';
+import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
+
+/** A TypeScript specification with the values of its constants. */
+export interface TypeScriptModel<V extends Vocabulary> extends ModelOfOptions {
+  readonly model: Specification<unknown, unknown, V>;
+  readonly constants: Constants;
+}
+
+/** The source of a specification: a TLA+ module (`spec`), a graph that TLC wrote (`graph`), or TypeScript (`model`). */
+export type SpecificationSource<V extends Vocabulary = AnyVocabulary> =
+  | (SpecModelOptions & { readonly graph?: undefined; readonly model?: undefined })
+  | (OpenModelOptions & { readonly model?: undefined })
+  | (TypeScriptModel<V> & { readonly spec?: undefined; readonly graph?: undefined });
+
+/**
+ * Opens a specification as a bounded model. The model has the same interface for every kind of source.
+ *
+ * @typeParam V the actions and variables of the specification, as `synod types` writes them
+ * @throws InputError if a file cannot be read or uses an unsupported construct, or the constants are invalid
+ */
+export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
+  source: SpecificationSource<V>,
+): Promise<Model<V>> {
+  if (source.model !== undefined) {
+    const kinds = { model: 'object', constants: 'object', limit: 'number', name: 'string' } as const;
+    checkOptions<TypeScriptModel<V>>(source, kinds, 'openSpecification with "model"');
+    return modelOf(source.model, source.constants, { limit: source.limit });
+  }
+  checkFileOptions(source, 'openSpecification');
+  if (source.graph !== undefined) return (await import('./from-graph.js')).openModel<V>(source);
+  if ((source as Partial<EngineFiles>).spec === undefined)
+    throw new InputError('options', 'openSpecification needs "spec", "graph" or "model".');
+  return specModel<V>(source);
+}
+
+/** The files and options for {@link specModel}. */
+export interface SpecModelOptions extends EngineFiles, ModelOfOptions {
+  /** The model's name in reports. Default: the path of the module. */
+  readonly name?: string | undefined;
+}
+
+/**
+ * Compiles a TLA+ module into a bounded model, without TLC or an export. Its states are explored on first use.
+ *
+ * @param model the module, with a cfg file of the same name in its directory, or an options object
+ * @typeParam V the actions and variables of the specification, as `synod types` writes them
+ * @throws InputError if a file cannot be read or uses a construct that the compiler does not support. Exploring the
+ * model throws an InputError with the code `limit` if it exceeds the state limit
+ */
+export async function specModel<V extends Vocabulary = AnyVocabulary>(
+  model: FileReference | SpecModelOptions,
+): Promise<Model<V>> {
+  const options = typeof model === 'object' && !('href' in model) ? model : { spec: model };
+  checkFileOptions(options, 'specModel');
+  const { limit, name, ...files }: SpecModelOptions = options;
+  // `asked` compiles goal-directed successor functions, which trace validation uses to find single steps.
+  const opened = await openEngine({ ...files, asked: true });
+  return whileOpening(files.expired, () => engineModel<V>(opened, { limit, name }));
+}

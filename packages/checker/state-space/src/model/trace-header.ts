@@ -1,0 +1,37 @@
+import type { Json, Place } from '@synod/tla';
+import type { Pattern } from '../space/pattern.js';
+
+/** How the events of a trace are ordered. */
+export type TraceOrder =
+  /** By line order. */
+  | 'total'
+  /** By vector clocks. */
+  | 'clock'
+  /** By time intervals on a clock that all processes share. */
+  | 'interval';
+
+/** The values of variables or operators that an event or `init` records, by name. A `Pattern` is a possibly partial value. */
+export type Observation = ReadonlyMap<string, Pattern>;
+
+/** The first line of a trace. */
+export interface TraceHeader {
+  /** The source format. In a trace from TLC, action names and values are less precise. */
+  readonly format: 'synod' | 'itf' | 'tlc';
+  /** The module that the trace should conform to; undefined if the format does not record it. */
+  readonly spec: string | undefined;
+  /** The trace's constants, by name. Those that are absent have the model's values. */
+  readonly constants: ReadonlyMap<string, Json>;
+  /** The bounded model that the trace was recorded for. */
+  readonly model: string | undefined;
+  readonly init: Observation;
+  /** The actions that may occur without being recorded. */
+  readonly hidden: readonly string[];
+  /** The actions whose events may duplicate an earlier event without a state change, as a retransmission does. */
+  readonly repeatable?: readonly string[] | undefined;
+  readonly order: TraceOrder;
+  /** Arbitrary metadata, unchanged. */
+  readonly meta?: Json;
+  /** The location of a header with `midRun`, which means that earlier steps were not traced. It may be in any joined file. */
+  readonly gap?: Place | undefined;
+  readonly place: Place;
+}

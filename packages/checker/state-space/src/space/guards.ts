@@ -1,0 +1,56 @@
+import type { Evaluator } from '@synod/compiler';
+import { EvaluationError, InputError, type TlaValue } from '@synod/tla';
+import { type Conjunct, shownConjuncts } from '../conjunct.js';
+import { namedValues } from '../state-values.js';
+import { differences } from './pattern.js';
+import type { StateSpace, StepQuery } from './state-space.js';
+
+/** The result of evaluating an action's guards in a state: how many conjuncts hold, and which are false. */
+export interface Guards {
+  readonly holds: boolean;
+  readonly satisfied: number;
+  readonly conjuncts: readonly Conjunct[];
+  /** The number of differences between the logged state and the successor for the chosen `\E` witnesses. */
+  readonly mismatches?: number;
+}
+
+/**
+ * Evaluates the guards of an action in the state with ID `state`. Returns undefined if they cannot be evaluated.
+ *
+ * @param logged the logged value of each variable after the step, used to choose the best-fitting `\E` witnesses
+ */
+export type ExplainGuards = (
+  action: string,
+  parameters: readonly TlaValue[],
+  state: number,
+  logged?: StepQuery['after'],
+) => Guards | undefined;
+
+/**
+ * Creates a guard explainer from a module's evaluator. It returns undefined for anything that it cannot evaluate, such
+ * as an unknown action.
+ */
+export function guardsOf(specEvaluator: Evaluator, space: StateSpace): ExplainGuards {
+  return (action, parameters, state, logged = []) => {
+    // A variable that the step leaves unassigned cannot confirm the event's observation.
+    const countMismatches = (next: readonly (TlaValue | undefined)[]): number =>
+      logged.reduce((sum, pattern, index) => {
+        if (pattern === undefined) return sum;
+        const value = next[specEvaluator.variables.indexOf(space.variables[index] as string)];
+        return sum + (value === undefined ? 1 : differences(pattern, value, '').length);
+      }, 0);
+    try {
+      const values = namedValues(space.variables, space.values(state));
+      const { holds, satisfied, conjuncts, mismatches } = specEvaluator.explainEvent(
+        action,
+        parameters,
+        values,
+        countMismatches,
+      );
+      return { holds, satisfied, mismatches, conjuncts: holds ? [] : shownConjuncts(conjuncts) };
+    } catch (error) {
+      if (error instanceof InputError || error instanceof EvaluationError) return undefined;
+      throw error;
+    }
+  };
+}

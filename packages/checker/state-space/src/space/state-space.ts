@@ -1,0 +1,147 @@
+import type { ModelChecks } from '@synod/compiler/internal';
+import type { Label } from '@synod/spec';
+import type { TlaValue } from '@synod/tla';
+import type { Conjunct } from '../conjunct.js';
+import type { Pattern } from './pattern.js';
+
+/** Explains why a query found no matching transition, or may have missed some. */
+export interface NoStepReason {
+  /**
+   * The membership conditions, such as `b \in Ballot`, that the event's values violate.
+   */
+  readonly outside: readonly Conjunct[];
+  /** Whether there were too many transitions to enumerate. */
+  readonly leftOut: boolean;
+}
+
+/** An action's signature, as far as the state space provides it. */
+export interface ActionSignature {
+  /** The names of its parameters; undefined if they are unknown. */
+  readonly formals: readonly string[] | undefined;
+  /** The number of arguments in its labels; undefined if the labels have no arguments to compare with an event's. */
+  readonly arity: number | undefined;
+}
+
+/** A transition from a known state: its label and target state ID. */
+export interface SpaceStep {
+  readonly label: Label;
+  readonly to: number;
+}
+
+/** A query for transitions. */
+export interface StepQuery {
+  /** Undefined matches any action. */
+  readonly action: string | undefined;
+  /** The pattern for each parameter, by position; undefined matches any value. */
+  readonly parameters: readonly (Pattern | undefined)[];
+  /** Additional labels that match regardless of their parameters, because they identify no action (see `CoarseLabels`). */
+  readonly or?: ReadonlySet<string> | undefined;
+  /** Patterns for the variables after the step, in order. A space may omit transitions that do not match them. */
+  readonly after?: readonly (Pattern | undefined)[] | undefined;
+  /** Whether a sample is enough if there are too many transitions to enumerate. */
+  readonly some?: boolean | undefined;
+}
+
+/**
+ * Labels that do not identify an action: the empty label, or the name of the enclosing formula, which TLC uses for some
+ * steps. A transition with such a label may belong to any action.
+ */
+export interface CoarseLabels {
+  readonly labels: ReadonlySet<string>;
+  /** Whether all transitions have such labels. */
+  readonly all: boolean;
+}
+
+/**
+ * The states and transitions of a specification, from any source. Trace validation searches them for behaviours. State
+ * IDs are meaningful only within their space.
+ */
+export interface StateSpace {
+  /** The module name; empty if it is unknown, or if the trace header's `spec` is checked against it elsewhere. */
+  readonly name: string;
+  /** The name to use in messages if `name` is empty. Default: `the graph`. */
+  readonly called?: string;
+  readonly variables: readonly string[];
+  readonly actions: ReadonlyMap<string, ActionSignature>;
+  /** Undefined if every label identifies its action. */
+  readonly coarse?: CoarseLabels | undefined;
+  readonly initial: readonly number[];
+  values(state: number): readonly TlaValue[];
+  /** Returns the distinct transitions from a state that match a query. */
+  steps(state: number, query: StepQuery): Iterable<SpaceStep>;
+  /**
+   * Explains why a query found no transition, or may have missed some. Absent if the space enumerates all transitions,
+   * instead of testing whether an event's parameters are in the sets that they range over.
+   */
+  readonly unfound?: ((state: number, query: StepQuery) => NoStepReason) | undefined;
+  /** Returns the action's possible argument tuples, in any state, that match the query. */
+  parameters(query: StepQuery): Iterable<readonly TlaValue[]>;
+  /** Returns the set that one parameter of an action ranges over, if that is known without enumerating transitions. */
+  readonly range?: ((action: string, parameter: number) => readonly TlaValue[]) | undefined;
+  /** Looks up a parameterless operator as a function of a state. Returns undefined if it is unknown. */
+  operator(name: string): ((state: number) => TlaValue) | undefined;
+  /** The names of the known operators; undefined if the space has none. */
+  readonly operators: readonly string[] | undefined;
+  /** The invariants of the model; undefined if they are not known. */
+  readonly invariants?: readonly StateInvariant[] | undefined;
+  /** What the model asks to have checked; undefined if its module and cfg file are not known. */
+  readonly checks?: SpaceChecks | undefined;
+  /**
+   * Returns the properties of the cfg file; undefined if the space cannot evaluate them.
+   *
+   * @throws InputError if they cannot be compiled
+   */
+  readonly properties?: (() => readonly SpaceProperty[]) | undefined;
+  /** Returns the transitions from a state that the specification allows and a constraint excludes, if they are known. */
+  readonly excluded?: ((state: number) => readonly ExcludedStep[]) | undefined;
+  /**
+   * Returns a new state space of the same model without its constraints, with its own state IDs. `onExcluded` receives
+   * the constraint whenever that space returns a state or a transition that this one excludes.
+   *
+   * @throws InputError if the module cannot be compiled
+   */
+  readonly unconstrained?: ((onExcluded: (by: string) => void) => StateSpace) | undefined;
+  /** The constraints under which TLC exported the graph, if `checks` cannot tell because the module is not known. */
+  readonly exportedUnder?: readonly string[] | undefined;
+}
+
+/** The checks of a model. Its ASSUMEs were evaluated when it was opened, and none is false. */
+export interface SpaceChecks extends ModelChecks {
+  readonly assumptions: readonly {
+    readonly name: string;
+    /** Why it could not be evaluated. */
+    readonly error?: string;
+    /** Whether TLC evaluated it, when it exported the state graph. */
+    readonly isExported?: boolean;
+  }[];
+  /** The conjuncts of the specification that may exclude a finite behaviour, but do not affect the state space. */
+  readonly ignoredConjuncts?: readonly string[] | undefined;
+}
+
+/** A PROPERTY, split into the parts that a finite behaviour can violate. Each throws if it cannot be evaluated. */
+export interface SpaceProperty {
+  readonly name: string;
+  readonly initial?: ((state: number) => boolean) | undefined;
+  readonly always?: ((state: number) => boolean) | undefined;
+  readonly step?: ((from: number, to: number) => boolean) | undefined;
+  /** Whether it also has a liveness part. */
+  readonly hasLiveness: boolean;
+  /** A part that is neither of these, with its location. */
+  readonly unsupported?: string | undefined;
+}
+
+/** A transition that only a CONSTRAINT or an ACTION_CONSTRAINT excludes. */
+export interface ExcludedStep {
+  readonly label: Label;
+  /** The cfg entry, such as `CONSTRAINT Bound`. */
+  readonly by: string;
+  /** The values of the variables after the step. */
+  readonly values: readonly TlaValue[];
+}
+
+/** An invariant, evaluated in the states of a space. */
+export interface StateInvariant {
+  readonly name: string;
+  /** @throws SynodError if it cannot be evaluated */
+  readonly holds: (state: number) => boolean;
+}

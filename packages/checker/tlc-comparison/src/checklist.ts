@@ -1,0 +1,177 @@
+// Decides the checks of a comparison, each from the result that shows that it ran.
+import { type Check, Checklist, type Conclusion } from '@synod/checklist/internal';
+import type { Engine, Lowered } from '@synod/compiler';
+import type { Policy } from '@synod/compiler/internal';
+import { engineAssumptions, modelChecklist, type OpenedModule } from '@synod/state-space/internal';
+import type { Verdict } from './compare-with-tlc.js';
+import type { Divergence } from './divergence.js';
+import type { CompiledResult, EvaluatedChecks } from './sides/result.js';
+import type { TlcExport } from './sides/tlc-export.js';
+import { deadlockFreedom } from './violation-names.js';
+
+/** The policy of `synod check`, `checkTranscription` and `toTranscribe`. */
+export const checkPolicy: Policy = {
+  constants: 'apply',
+  specification: 'apply',
+  init: 'apply',
+  next: 'apply',
+  invariants: 'check',
+  properties: 'check',
+  checkDeadlock: 'check',
+  postconditions: { waive: 'needs-search' },
+  constraints: 'apply',
+  actionConstraints: 'apply',
+  symmetry: 'reject',
+  view: 'reject',
+  alias: { waive: 'not-applied' },
+  periodic: { waive: 'not-applied' },
+};
+
+const names = (list: readonly { readonly name: string }[]): readonly string[] => list.map(({ name }) => name);
+
+export type EvaluatedResult = CompiledResult & { readonly evaluated: EvaluatedChecks };
+
+/**
+ * Evaluates the ASSUMEs, explores the compiled specification, and records which checks that covered.
+ *
+ * @throws InputError `assumption` if one is false
+ */
+export function evaluateChecks(
+  {
+    engine,
+    lowered,
+    spec,
+  }: { readonly engine: Engine; readonly lowered: Lowered; readonly spec: OpenedModule },
+  explore: () => CompiledResult,
+): EvaluatedResult {
+  const assumptions = engineAssumptions(engine, spec);
+  const evaluated = {
+    assumptions,
+    invariants: names(engine.invariants),
+    properties: names(engine.properties),
+    temporal: [...names(lowered.unchecked), ...(engine.queueProperties ?? [])],
+  };
+  return { ...explore(), evaluated };
+}
+
+const wholeBehaviours = 'applies to whole behaviours, but only steps are compared';
+
+/**
+ * Lists the checks of a model, and decides those that the exploration of its compiled specification covered.
+ *
+ * @param tlc the export that the model is compared with, if any
+ * @param except the properties that the user excluded
+ */
+export function exploredChecklist(
+  { modules, config }: Pick<OpenedModule, 'modules' | 'config'>,
+  { evaluated, broken, deadlocks, graph, expanded }: EvaluatedResult,
+  tlc: TlcExport | undefined,
+  except: readonly string[] = [],
+): Checklist {
+  const { assumptions, invariants, properties, temporal } = evaluated;
+  const checklist = modelChecklist({ space: { checks: { modules, config, assumptions } } }, checkPolicy);
+  failDivergences(checklist, broken);
+  if (expanded < graph.size) return checklist;
+  for (const check of checklist.pending('invariant'))
+    if (invariants.includes(check.name)) checklist.pass(check, graph.size);
+  for (const check of checklist.pending('property')) {
+    if (!temporal.includes(check.name)) {
+      if (properties.includes(check.name)) checklist.pass(check, graph.size);
+    } else if (except.includes(check.name)) checklist.waive(check, 'option', excepted);
+    else decideTemporal(checklist, check, tlc);
+  }
+  for (const check of deadlocks === undefined ? [] : checklist.pending('deadlock')) {
+    if (deadlocks?.length === 0) checklist.pass(check, graph.size);
+    else if (tlc !== undefined) checklist.fail(check);
+    // A specification that terminates can be transcribed correctly, and most cfg files leave this check on.
+    else
+      checklist.waive(check, 'not-enforced', 'the module can deadlock, which does not affect the comparison');
+  }
+  return checklist;
+}
+
+export const excepted = 'listed in "except"';
+
+function decideTemporal(checklist: Checklist, check: Check, tlc: TlcExport | undefined): void {
+  if (tlc === undefined) checklist.leaveUndecided(check, wholeBehaviours);
+  else if (tlc.verifiedProperties === undefined)
+    checklist.waive(check, 'needs-search', `${wholeBehaviours} ("synod explore" checks it)`);
+  else if (tlc.verifiedProperties.includes(check.name))
+    checklist.waive(
+      check,
+      'left-to-tlc',
+      'applies to whole behaviours; TLC verified it when it exported the graph',
+    );
+  else checklist.leaveUndecided(check, `${wholeBehaviours}, and TLC did not check it for this export`);
+}
+
+const graphComparison: Check = { kind: 'comparison', name: 'the states and transitions' };
+
+/** The conclusion of a comparison that an error ended. */
+export function notComparedConclusion(reason: string): Conclusion {
+  const checklist = new Checklist([graphComparison]);
+  checklist.leaveUndecided(graphComparison, reason);
+  return checklist.conclude();
+}
+
+function violatedCheck(divergence: Divergence): Check {
+  switch (divergence.type) {
+    case 'initial':
+    case 'step':
+      return graphComparison;
+    case 'operator':
+      return { kind: 'operator', name: divergence.operator };
+    case 'refinement':
+      return { kind: 'refinement', name: divergence.refinement };
+    case 'property':
+      return { kind: 'property', name: divergence.property };
+    case 'invariant':
+      return divergence.invariant === deadlockFreedom
+        ? { kind: 'deadlock', name: 'deadlock' }
+        : { kind: 'invariant', name: divergence.invariant };
+  }
+}
+
+function failDivergences(checklist: Checklist, divergences: readonly Divergence[]): void {
+  for (const check of divergences.map(violatedCheck)) {
+    checklist.add(check);
+    checklist.fail(check);
+  }
+}
+
+/**
+ * Adds the checks of the comparison itself: the graphs, and the operators, invariants and refinement mappings of the
+ * TypeScript specification.
+ *
+ * @param operators the operators whose values were compared
+ * @param startsAnywhere whether refinements were checked only on transitions, and not on initial states
+ */
+export function decideComparison(
+  checklist: Checklist,
+  {
+    states,
+    invariants,
+    refinements,
+    divergences,
+  }: Pick<Verdict, 'states' | 'invariants' | 'refinements' | 'divergences'>,
+  operators: readonly { readonly name: string }[] = [],
+  startsAnywhere: boolean = false,
+): void {
+  failDivergences(checklist, divergences);
+  const compared: readonly Check[] = [
+    graphComparison,
+    ...operators.map(({ name }) => ({ kind: 'operator', name }) as const),
+    // Only the compiled specification decides the invariants of the cfg file.
+    ...invariants.map((name) => ({ kind: 'comparison', name: `the TypeScript invariant ${name}` }) as const),
+  ];
+  for (const check of compared) {
+    checklist.add(check);
+    checklist.pass(check, states);
+  }
+  for (const { name, steps } of refinements) {
+    const check = { kind: 'refinement', name } as const;
+    checklist.add(check);
+    if (startsAnywhere && steps === 0) checklist.waive(check, 'not-applied', 'the model has no transitions');
+    else checklist.pass(check, states);
+  }
+}

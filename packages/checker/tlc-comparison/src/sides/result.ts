@@ -1,0 +1,63 @@
+import type { Paths, StateGraph } from '@synod/spec';
+import type { OperatorColumn, OperatorTable } from '@synod/state-space/internal';
+import { type InvariantDivergence, type PropertyDivergence, pathTo } from '../divergence.js';
+import type { RefinementCheck } from '../refinement.js';
+
+/**
+ * The state limit for exploring one side of a comparison (the TLA+ or the TypeScript specification), given the expected
+ * state count, such as TLC's. A side that exceeds the limit cannot match, and may have infinitely many states.
+ */
+export function maxStates(expected: number): number {
+  return expected * 3 + 1000;
+}
+
+/** Reports the first violation of an invariant, given its value in each state. */
+export function invariantViolations(
+  invariant: string,
+  { texts, numbers }: OperatorColumn = { texts: [], numbers: new Int32Array(0) },
+  graph: StateGraph,
+  paths: Paths,
+  side?: InvariantDivergence['side'],
+): readonly InvariantDivergence[] {
+  const trueId = texts.indexOf('TRUE');
+  const violating = paths.order.filter((state) => trueId < 0 || numbers[state] !== trueId);
+  const [first] = violating;
+  if (first === undefined) return [];
+  const path = pathTo(graph, paths, first);
+  return [{ type: 'invariant', invariant, ...(side && { side }), path, count: violating.length }];
+}
+
+/** The result of exploring one side: its state graph, and the value of each operator in each state. */
+export interface SideResult {
+  readonly graph: StateGraph;
+  readonly operators: OperatorTable;
+}
+
+/** The result of exploring the TypeScript specification. */
+export interface TypeScriptResult extends SideResult {
+  /** The number of states whose transitions were fully explored. They have the lowest IDs. */
+  readonly expanded: number;
+  readonly invariants: readonly InvariantDivergence[];
+  readonly refinements: readonly RefinementCheck[];
+}
+
+/** The result of exploring the compiled TLA+ specification. */
+export interface CompiledResult extends SideResult {
+  readonly expanded: number;
+  /** Violations of the invariants and properties in the cfg file. */
+  readonly broken: readonly (InvariantDivergence | PropertyDivergence)[];
+  /** The first deadlock, if there is one. Absent if deadlock was not checked. */
+  readonly deadlocks?: readonly InvariantDivergence[];
+  /** What the exploration evaluated. It is part of the result so that a cached result needs no compilation. */
+  readonly evaluated?: EvaluatedChecks;
+}
+
+/** The checks of a model that its compiled specification evaluated. */
+export interface EvaluatedChecks {
+  /** None of them is false. `error` says why one could not be evaluated. */
+  readonly assumptions: readonly { readonly name: string; readonly error?: string }[];
+  readonly invariants: readonly string[];
+  readonly properties: readonly string[];
+  /** The properties with a part that applies to whole behaviours, such as liveness. That part was not evaluated. */
+  readonly temporal: readonly string[];
+}

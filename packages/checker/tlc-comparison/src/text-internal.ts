@@ -1,0 +1,13 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ * Formats the differences that a comparison finds. It also runs in browsers.
+ *
+ * @packageDocumentation
+ */
+
+export {
+  differenceText,
+  differenceTitle,
+  type ExplainedDivergence,
+  type SideNames,
+} from './explain/format.js';

@@ -1,0 +1,260 @@
+import type { Conclusion } from '@synod/checklist/internal';
+import { type EngineOperator, withSearchEngine } from '@synod/compiler';
+import type { Specification, TransitionSystem, Vocabulary } from '@synod/spec';
+import { didYouMean, stateLimitError } from '@synod/state-space/internal';
+import { type FileReference, openModel, pathOf } from '@synod/state-space/node/internal';
+import { formatError, InputError, SynodError, TlaSet, type TlaValue } from '@synod/tla';
+import { checkOptions } from '@synod/tla/internal';
+import {
+  decideComparison,
+  type EvaluatedResult,
+  evaluateChecks,
+  excepted,
+  exploredChecklist,
+  notComparedConclusion,
+} from '../checklist.js';
+import { compareResults, compareWithTlc } from '../compare-with-tlc.js';
+import { explainDivergences } from '../explain/failing-conjuncts.js';
+import { signatures } from '../operators/evaluate-typescript.js';
+import { exploreCompiled } from '../sides/compiled.js';
+import { type CompiledResult } from '../sides/result.js';
+import { exploreTypeScript } from '../sides/typescript.js';
+import {
+  type CommonOperators,
+  commonOperators,
+  exportedOperators,
+  notTranscribed,
+  type Omission,
+} from './common-operators.js';
+import { applyConstraints, type ComparisonSides, loadComparisonSides } from './open-sides.js';
+import {
+  type ComparisonResult,
+  createReport,
+  inconclusiveReport,
+  type TranscriptionOptions,
+  type TranscriptionReport,
+  transcriptionOptionKinds,
+} from './report.js';
+
+/**
+ * Checks that a TypeScript specification is equivalent to its TLA+ module on a bounded model. The module is compiled
+ * with its cfg file, so TLC is not needed. The check compares initial states, reachable states, transitions with their
+ * actions and parameters, derived operators in every state for all arguments, invariants and refinement mappings.
+ *
+ * @param module the path or URL of the TLA+ module
+ * @returns a report. Its verdict is `could not tell` (inconclusive) if something could not be compared and is not
+ * listed in `except`
+ * @throws InputError `unknown-option` or `options` if the options are invalid
+ */
+export async function checkTranscription(
+  specification: Specification<unknown, unknown, Vocabulary>,
+  module: FileReference,
+  options: TranscriptionOptions = {},
+): Promise<TranscriptionReport> {
+  checkOptions(options, transcriptionOptionKinds, 'checkTranscription');
+  return (await concludeTranscription(specification, module, options)).report;
+}
+
+/** Like `checkTranscription`, and also returns the conclusion from which the report's verdict follows. */
+export async function concludeTranscription(
+  specification: Specification<unknown, unknown, Vocabulary>,
+  module: FileReference,
+  options: TranscriptionOptions,
+): Promise<{ readonly report: TranscriptionReport; readonly conclusion: Conclusion }> {
+  const file = pathOf(module);
+  const { name } = specification;
+  try {
+    const cfg = options.cfg === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(options.cfg);
+    const result = await compare(specification, { ...options, file, cfg });
+    return { report: createReport(name, file, result), conclusion: result.conclusion };
+  } catch (error) {
+    if (!(error instanceof SynodError)) throw error;
+    const reason = error instanceof InputError ? formatError(error) : error.message;
+    const conclusion = notComparedConclusion(reason);
+    return { report: inconclusiveReport(name, file, reason, conclusion), conclusion };
+  }
+}
+
+async function compare(
+  specification: Specification<unknown, unknown, Vocabulary>,
+  options: TranscriptionOptions & { readonly file: string; readonly cfg: string },
+): Promise<ComparisonResult> {
+  const { graph, tlc, except = [], source, onProgress, file, cfg } = options;
+  onProgress?.('compiling the specification');
+  // The two sides are the TLA+ module and the TypeScript specification. A TLC export has no values for refinement
+  // mappings, so the mappings are exposed only if no export is given.
+  const sides = await loadComparisonSides(specification, options, {
+    exposesMappings: tlc === undefined,
+    source,
+  });
+  const { variables } = sides.system;
+  if (tlc !== undefined && tlc.graph.variables.join() !== variables.join()) {
+    const message = `the export has the variables ${tlc.graph.variables.join(', ')}, but the module has ${variables.join(', ')}; export the model again`;
+    throw new InputError('other-variables', message, { file });
+  }
+  // Compare the operators that both specifications define or, given a TLC export, every operator that TLC evaluated.
+  const common = tlc ? undefined : commonOperators(sides.system, sides.parsed.lowered, new Set(except));
+  const exported = tlc && exportedOperators(sides.system, tlc.operators.signatures, sides.parsed);
+  const system = withInvariants(applyConstraints((common ?? exported ?? sides).system, sides), sides);
+  const compiled = await exploreCached(
+    sides,
+    system,
+    () => exploreModule(sides, common, system, options),
+    options,
+  );
+  const expected = tlc ?? compiled;
+  const { size } = expected.graph;
+  const transcribed = attributeToTypeScript(() =>
+    exploreTypeScript(system, { expected: size, startsAnywhere: sides.startsAnywhere, onProgress }),
+  );
+  onProgress?.('comparing');
+  const {
+    divergences,
+    conforms: _,
+    ...compared
+  } = compareResults(system, expected, transcribed, tlc && compiled);
+  const violations = tlc === undefined ? compiled.broken : (compiled.deadlocks ?? []);
+  // `openModel` only warns about a graph that may be incomplete. Anything missing is reported as a difference here.
+  const withTlc =
+    graph === undefined
+      ? undefined
+      : compareWithTlc((await openModel({ graph, spec: file, cfg })).graph(), compiled);
+  const checklist = exploredChecklist(sides.spec, compiled, tlc, except);
+  const all = [...divergences, ...(withTlc?.divergences ?? [])];
+  decideComparison(
+    checklist,
+    { ...compared, divergences: all },
+    transcribed.operators.signatures,
+    sides.startsAnywhere,
+  );
+  for (const name of exported?.missing ?? []) {
+    checklist.add({ kind: 'operator', name });
+    checklist.waive({ kind: 'operator', name }, 'not-in-module');
+  }
+  const omissions = common === undefined ? [] : listOmissions(sides, common, except);
+  for (const omission of omissions) {
+    checklist.add(omission);
+    if (except.includes(omission.name)) checklist.waive(omission, 'option', excepted);
+    else checklist.leaveUndecided(omission, omission.reason);
+  }
+  return {
+    compared,
+    differences: await explainDivergences([...divergences, ...violations], sides.context),
+    conclusion: checklist.conclude(),
+    omissions,
+    tlc: withTlc,
+  };
+}
+
+/** Explores the compiled module, unless the optional cache `keep` has the result. */
+async function exploreCached(
+  sides: ComparisonSides,
+  system: TransitionSystem,
+  explore: () => CompiledResult,
+  { keep }: TranscriptionOptions,
+): Promise<EvaluatedResult> {
+  const compute = (): EvaluatedResult =>
+    evaluateChecks({ engine: sides.engine, lowered: sides.parsed.lowered, spec: sides.spec }, explore);
+  const cached = await keep?.(system, compute);
+  // A result that an earlier version cached does not say what it evaluated.
+  return cached?.evaluated === undefined ? compute() : { ...cached, evaluated: cached.evaluated };
+}
+
+function exploreModule(
+  { engine, constants }: ComparisonSides,
+  common: CommonOperators<unknown> | undefined,
+  system: TransitionSystem,
+  { file, tlc, limit = 1_000_000, onProgress }: TranscriptionOptions & { readonly file: string },
+): CompiledResult {
+  const request = { expected: tlc?.graph.size ?? 0, operators: signatures(system), onProgress };
+  if (common === undefined) {
+    const domain = (name: string): readonly TlaValue[] => {
+      const constant = constants[name];
+      return constant instanceof TlaSet ? constant.elements : [];
+    };
+    return exploreCompiled(engine, { ...request, domain });
+  }
+  const result = withSearchEngine(engine, (searchEngine) => {
+    const find = (name: string): EngineOperator | undefined =>
+      common.find(name, (baseName) => searchEngine.operator(baseName));
+    return exploreCompiled(searchEngine, {
+      ...request,
+      asked: common.requests,
+      domain: () => [],
+      find,
+      limit,
+    });
+  });
+  if (result.expanded < result.graph.size) throw stateLimitError(file, limit);
+  return result;
+}
+
+/** Attributes evaluation errors to the TypeScript specification. */
+function attributeToTypeScript<T>(work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof SynodError)) throw error;
+    const message = `cannot evaluate the TypeScript specification: ${error.message}`;
+    throw new InputError('transcription', message, {}, { cause: error });
+  }
+}
+
+/**
+ * Selects the invariants to check: those of the cfg file and, if the model starts from the module's Init, those of the
+ * TypeScript specification.
+ */
+function withInvariants<S>(
+  system: TransitionSystem<S>,
+  { startsAnywhere: overridesInit, parsed }: ComparisonSides,
+): TransitionSystem<S> {
+  const parameterless = new Set(
+    system.operators.flatMap(({ name, formals }) => (formals.length === 0 ? [name] : [])),
+  );
+  // A cfg file cannot name a theorem, so the model module defines an operator with the suffix `Holds` for it.
+  const fromCfg = parsed.config.invariants.map((name) =>
+    parameterless.has(name) ? name : name.replace(/Holds$/, ''),
+  );
+  const all = new Set([...fromCfg, ...(overridesInit ? [] : system.invariants)]);
+  return { ...system, invariants: [...all].filter((name) => parameterless.has(name)) };
+}
+
+/**
+ * Lists each definition that was not compared, for example because only the TLA+ or only the TypeScript code has it.
+ *
+ * @throws InputError if `except` lists an unknown name, which would silently exclude nothing
+ */
+function listOmissions(
+  { parsed, system }: ComparisonSides,
+  { missing }: Pick<CommonOperators<unknown>, 'missing'>,
+  except: readonly string[],
+): readonly Omission[] {
+  const operators = signatures(system).map(({ name }) => name);
+  const actions = new Set(parsed.lowered.actions.map(({ name }) => name));
+  const reason = 'defined in the TypeScript code, but not in the module';
+  const omissions: readonly Omission[] = [
+    ...[...missing, ...operators.filter((name) => except.includes(name))].map(
+      (name): Omission => ({ kind: 'operator', name, reason }),
+    ),
+    ...notTranscribed(parsed, system),
+    ...system.invariants
+      .filter((name) => !operators.includes(name))
+      .map(
+        (name): Omission => ({
+          kind: 'invariant',
+          name,
+          reason: 'not an operator of the TypeScript specification',
+        }),
+      ),
+    ...system.actions
+      .filter(({ name }) => !actions.has(name))
+      .map(({ name }): Omission => ({ kind: 'action', name, reason })),
+  ];
+  const validNames = [...[...omissions, ...parsed.lowered.unchecked].map(({ name }) => name), ...operators];
+  const unknown = except.find((name) => !validNames.includes(name));
+  if (unknown === undefined) return omissions;
+  throw new InputError(
+    'except',
+    `"except" lists an unknown name, ${unknown}${didYouMean(unknown, validNames)}.`,
+  );
+}

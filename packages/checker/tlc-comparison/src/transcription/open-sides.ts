@@ -1,0 +1,243 @@
+import {
+  compileModel,
+  type Engine,
+  type Expression,
+  type Instance,
+  type Lowered,
+  type Module,
+  type Modules,
+  type Unit,
+} from '@synod/compiler';
+import { exclusionOf } from '@synod/compiler/internal';
+import {
+  type Constants,
+  instantiate,
+  type Operator,
+  type Refinement,
+  type Specification,
+  type Step,
+  type TransitionSystem,
+  type Vocabulary,
+  withInitialPredicate,
+} from '@synod/spec';
+import {
+  didYouMean,
+  extendedModules,
+  type OpenedModule,
+  once,
+  parseAppliedName,
+} from '@synod/state-space/internal';
+import { openModule } from '@synod/state-space/node/internal';
+import { type Config, InputError, type TlaValue } from '@synod/tla';
+import { type ExplainContext, explainContext } from '../explain/failing-conjuncts.js';
+import { signatures } from '../operators/evaluate-typescript.js';
+import { filterMemoized } from '../read-tracking/memoize-by-reads.js';
+
+/** A parsed TLA+ module with its cfg file. */
+export interface ParsedModule {
+  readonly modules: Modules;
+  readonly root: string;
+  readonly config: Config;
+  readonly lowered: Lowered;
+}
+
+/** The two sides of a comparison: a TLA+ module and its TypeScript specification, with the same constants and bounds. */
+export interface ComparisonSides {
+  readonly spec: OpenedModule;
+  readonly parsed: ParsedModule;
+  /** Compiled lazily, as is `parsed.lowered`, so that a cached result avoids compilation. */
+  readonly engine: Engine;
+  readonly constants: Constants;
+  readonly context: ExplainContext;
+  readonly system: TransitionSystem;
+  /** Whether the cfg file replaces Init with another state predicate, as in an inductive invariant check (`INIT Inv`). */
+  readonly startsAnywhere: boolean;
+}
+
+/**
+ * Loads a TLA+ module, and instantiates its TypeScript transcription with the constants and bounds of the cfg file.
+ *
+ * @param exposesMappings whether both sides expose refinement mappings as operators
+ * @param source the URL of the TypeScript module
+ * @throws InputError if a file cannot be read or compiled, or the TypeScript code transcribes another module
+ */
+export async function loadComparisonSides(
+  specification: Specification<unknown, unknown, Vocabulary>,
+  { file, cfg }: { readonly file: string; readonly cfg: string },
+  { exposesMappings, source }: { readonly exposesMappings: boolean; readonly source: string | undefined },
+): Promise<ComparisonSides> {
+  const spec = await openModule(file, cfg);
+  const { root, config } = spec;
+  if (config === undefined) throw new InputError('no-cfg', 'cannot read the cfg file', { file: cfg });
+  assertSameModule(specification, spec, file);
+  const modules = exposesMappings ? withMappings(spec.modules) : spec.modules;
+  if (spec.constants === undefined || spec.text === undefined) {
+    const message = `cannot evaluate the constants of ${root}`;
+    throw new InputError('constants', message, { file: cfg });
+  }
+  const constants = constantsFor(specification, spec.constants, file);
+  const system = instantiate({ ...specification, variables: spec.formulas.variables }, constants);
+  const { startsAnywhere, initialized } = applyInit(system, config);
+  const compared = exposesMappings ? withMappedVariables(initialized) : initialized;
+  const compiled = once(() => {
+    const names = signatures(compared).map(({ name }) => parseAppliedName(name).name);
+    const operatorNames = new Set([...names, ...config.invariants]);
+    return compileModel({ modules, root, config, labels: true, operatorNames });
+  });
+  return {
+    spec,
+    parsed: {
+      modules: spec.modules,
+      root,
+      config,
+      get lowered() {
+        return compiled().lowered;
+      },
+    },
+    get engine() {
+      return compiled().engine;
+    },
+    constants,
+    context: explainContext(spec.modules, spec.text, { specification, constants, source }),
+    system: compared,
+    startsAnywhere,
+  };
+}
+
+function assertSameModule(
+  { name, variables }: Specification<unknown, unknown, Vocabulary>,
+  { modules, root, formulas }: OpenedModule,
+  file: string,
+): void {
+  const names = extendedModules(modules, root);
+  if (!names.includes(name)) {
+    const message = `the TypeScript specification is named ${name}, but this module is ${names.join(', which extends ')}. Pass the module that it transcribes.`;
+    throw new InputError('other-module', message, { file });
+  }
+  const declared = formulas.variables;
+  if (declared.toSorted().join() === variables.toSorted().join()) return;
+  const message = `${root} declares the variables ${declared.join(', ')}, but the TypeScript code has ${variables.join(', ')}.`;
+  throw new InputError('other-variables', message, { file });
+}
+
+function constantsFor(
+  { constantNames }: Specification<unknown, unknown, Vocabulary>,
+  values: Constants,
+  file: string,
+): Constants {
+  return Object.fromEntries(
+    constantNames.map((name): readonly [string, TlaValue] => {
+      const value = values[name];
+      if (value !== undefined) return [name, value];
+      const message = `the TypeScript code has a constant ${name} that the module does not declare${didYouMean(name, Object.keys(values))}.`;
+      throw new InputError('unknown-constant', message, { file });
+    }),
+  );
+}
+
+/** `INIT Inv` starts from all states in which the TypeScript definition of Inv is TRUE, if they can be enumerated. */
+function applyInit<S>(
+  system: TransitionSystem<S>,
+  { init = 'Init', next = 'Next' }: Config,
+): { readonly initialized: TransitionSystem<S>; readonly startsAnywhere: boolean } {
+  const startsAnywhere = init !== 'Init' && system.operators.some(({ name }) => name === init);
+  if (!startsAnywhere) return { initialized: system, startsAnywhere };
+  return { initialized: withInitialPredicate(system, init, next === 'Next', filterMemoized), startsAnywhere };
+}
+
+/** Applies the state and action constraints of the cfg file to a system. */
+export function applyConstraints<S>(
+  system: TransitionSystem<S>,
+  sides: ComparisonSides,
+): TransitionSystem<S> {
+  const { config } = sides.parsed;
+  if (config.constraints.length + config.actionConstraints.length === 0) return system;
+  const { engine } = sides;
+  const { width, successor } = engine;
+  // Keep a state that the compiled module cannot represent, so that it is reported as a difference.
+  const isAllowed = (from: Int32Array | undefined, state: S): boolean =>
+    !engine.encode(system.decode(state)) || exclusionOf(engine, from) === undefined;
+  return {
+    ...system,
+    *init() {
+      for (const state of system.init()) if (isAllowed(undefined, state)) yield state;
+    },
+    *next(state): Iterable<Step<S>> {
+      const from = engine.encode(system.decode(state)) ? successor.slice(0, width) : undefined;
+      for (const step of system.next(state)) if (isAllowed(from, step.state)) yield step;
+    },
+  };
+}
+
+/** The named instances in a module that declare variables: the specifications that it may implement. */
+export function refinementInstances(module: Module, modules: Modules): readonly Instance[] {
+  return module.units.filter(
+    (unit): unit is Instance & Unit =>
+      unit.type === 'instance' &&
+      unit.name !== undefined &&
+      declaredVariables(unit.module, modules).length > 0,
+  );
+}
+
+function declaredVariables(root: string, modules: Modules): readonly string[] {
+  return extendedModules(modules, root).flatMap((name) =>
+    (modules.get(name)?.units ?? []).flatMap((unit) =>
+      unit.type === 'variables' ? unit.names.map((variable) => variable.name) : [],
+    ),
+  );
+}
+
+/**
+ * Adds an operator for each variable of each instance, because TLA+ has no syntax to refer to such a variable.
+ * `V!votes` is the expression substituted by WITH or, by default, the definition with the same name.
+ */
+function withMappings(modules: Modules): Modules {
+  const changed = Array.from(modules, ([name, module]): readonly [string, Module] => {
+    const added = refinementInstances(module, modules).flatMap((instance) =>
+      declaredVariables(instance.module, modules).map((variable) => mappedVariable(instance, variable)),
+    );
+    return [name, added.length === 0 ? module : { ...module, units: [...module.units, ...added] }];
+  });
+  return new Map(changed);
+}
+
+function mappedVariable({ name, span, parameters, substitutions }: Instance, variable: string): Unit {
+  const sameName: Expression = {
+    type: 'apply',
+    form: 'name',
+    path: [],
+    name: variable,
+    arguments: [],
+    span: { ...span, text: variable },
+  };
+  return {
+    type: 'definition',
+    name: `${name}!${variable}`,
+    parameters,
+    body: substitutions.find((substitution) => substitution.name === variable)?.value ?? sameName,
+    span,
+    recursive: false,
+    local: false,
+    documentation: '',
+  };
+}
+
+/**
+ * The TypeScript counterpart of `withMappings`: adds an operator for each variable of each refinement's
+ * abstract specification (`above`).
+ */
+function withMappedVariables<S>(system: TransitionSystem<S>): TransitionSystem<S> {
+  const mapped = system.refinements.flatMap((refinement) =>
+    refinement.above.variables.map(
+      (variable, i): Operator<S> => ({
+        name: `${refinement.name}!${variable}`,
+        formals: [],
+        value: (state) => refinement.above.decode(refinement.map(state))[i] as TlaValue,
+      }),
+    ),
+  );
+  const refinements = system.refinements.map(
+    (refinement): Refinement<S> => ({ ...refinement, above: withMappedVariables(refinement.above) }),
+  );
+  return { ...system, operators: [...system.operators, ...mapped], refinements };
+}

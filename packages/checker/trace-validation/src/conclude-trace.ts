@@ -1,0 +1,157 @@
+// The verdict on one trace, for every validation engine.
+import { type Check, Checklist, describeCheck } from '@synod/checklist/internal';
+import type { Policy } from '@synod/compiler/internal';
+import {
+  conjunctChecks,
+  ignoredConjunctReason,
+  modelChecklist,
+  type StateSpace,
+} from '@synod/state-space/internal';
+import type { SafetyResult } from './invariants.js';
+import type { TraceReport } from './report.js';
+import type { Trace } from './trace.js';
+
+/** What trace validation does with each section of a cfg file. */
+export const validatePolicy: Policy = {
+  constants: 'apply',
+  specification: 'apply',
+  init: 'apply',
+  next: 'apply',
+  invariants: 'check',
+  properties: 'check',
+  constraints: 'apply',
+  actionConstraints: 'apply',
+  checkDeadlock: { waive: 'needs-search' },
+  postconditions: { waive: 'needs-search' },
+  symmetry: { waive: 'not-applied' },
+  view: { waive: 'not-applied' },
+  alias: { waive: 'not-applied' },
+  periodic: { waive: 'not-applied' },
+};
+
+/** What an engine found. Its `verdict` says only whether the events match; `concludeTrace` gives the final one. */
+export type MatchReport = Omit<TraceReport, 'unchecked' | 'invariants'>;
+
+/** What was checked besides the events. */
+export interface TraceEvidence {
+  /** Absent if the engine uses no model with a cfg file, or failed before it had one. */
+  readonly space?: Pick<StateSpace, 'checks'> | undefined;
+  readonly safety?: SafetyResult | undefined;
+  /** A message for each part of the trace that was skipped or not compared. */
+  readonly uncompared?: readonly string[] | undefined;
+}
+
+interface Enforcement {
+  readonly strict?: boolean | undefined;
+  readonly invariants?: boolean | undefined;
+}
+
+const verdicts = { passed: 'conforms', violated: 'diverges', inconclusive: 'could not tell' } as const;
+
+/** Decides the model's checks for one trace, and derives the verdict from them. */
+export function concludeTrace(
+  match: MatchReport,
+  { space, safety, uncompared: [uncompared] = [] }: TraceEvidence = {},
+  { strict, invariants: enforce }: Enforcement = {},
+): TraceReport {
+  const checklist = space === undefined ? new Checklist() : modelChecklist({ space }, validatePolicy);
+  recordTrace(checklist, match);
+  const isMatched = match.verdict === 'conforms';
+  if (isMatched && uncompared !== undefined) {
+    const check = { kind: 'comparison', name: 'the skipped or uncompared parts of the trace' } as const;
+    checklist.add(check);
+    if (strict === true) checklist.leaveUndecided(check, uncompared);
+    else checklist.waive(check, 'not-strict');
+  }
+  recordSafety(checklist, isMatched, safety, enforce);
+  if (enforce === true)
+    for (const check of conjunctChecks(space ?? {})) checklist.leaveUndecided(check, ignoredConjunctReason);
+  const { verdict, unchecked } = checklist.conclude();
+  const problems = safety?.problems ?? [];
+  const messages = problems.map(({ message }) => message);
+  const undecided = unchecked.find(({ status }) => status === 'undecided');
+  const reasons = {
+    passed: undefined,
+    violated: match.verdict === 'diverges' ? match.reason : messages[0],
+    inconclusive:
+      match.reason ??
+      (strict === true ? uncompared : undefined) ??
+      (enforce === true ? messages[0] : undefined) ??
+      (undecided && `${describeCheck(undecided)} could not be checked: ${undecided.reason}`),
+  };
+  const reason = reasons[verdict];
+  return {
+    ...match,
+    verdict: verdicts[verdict],
+    ...(reason === undefined ? {} : { reason }),
+    ...(problems.length === 0 ? {} : { invariants: problems }),
+    warnings: [...match.warnings, ...messages.filter((message) => message !== reason)],
+    unchecked,
+  };
+}
+
+/**
+ * Lists a trace, with the outcome that its report gives.
+ *
+ * @param examined the number of events that a conforming trace's verdict rests on
+ */
+export function recordTrace(
+  checklist: Checklist,
+  { files, verdict, reason, matched }: Pick<TraceReport, 'files' | 'verdict' | 'reason' | 'matched'>,
+  examined: number = matched,
+): void {
+  const check = { kind: 'trace', name: files.join(', ') } as const;
+  checklist.add(check);
+  if (verdict === 'conforms') checklist.pass(check, examined);
+  else if (verdict === 'diverges') checklist.fail(check);
+  else checklist.leaveUndecided(check, reason ?? 'inconclusive');
+}
+
+/** Decides the invariants and properties. Only `enforce` lets them fail the trace, or make it inconclusive. */
+function recordSafety(
+  checklist: Checklist,
+  isMatched: boolean,
+  safety: SafetyResult | undefined,
+  enforce: boolean | undefined,
+): void {
+  const listed = checklist.pending('invariant', 'property');
+  for (const { status, names, message } of safety?.problems ?? []) {
+    // A name that is both an INVARIANT and a PROPERTY is a state predicate, and as a property it constrains only the initial state.
+    const named = names.flatMap((name) => listed.find((check) => check.name === name) ?? []);
+    const unlisted: Check = { kind: 'invariant', name: names.join(', ') || 'the invariants' };
+    for (const check of named.length > 0 ? named : [unlisted]) {
+      checklist.add(check);
+      const finding = status === 'violated' ? 'violated' : 'inconclusive';
+      if (enforce !== true)
+        checklist.waive(check, 'not-enforced', `${finding}, but not enforced without --invariants`);
+      else if (status === 'violated') checklist.fail(check);
+      else checklist.leaveUndecided(check, message);
+    }
+  }
+  for (const check of checklist.pending('invariant', 'property')) {
+    const held = safety?.held.find(({ kind, name }) => kind === check.kind && name === check.name);
+    if (enforce === false) checklist.waive(check, 'option', 'disabled by --no-invariants');
+    else if (!isMatched) checklist.leaveUndecided(check, 'the trace did not match to its end');
+    else if (held?.hasLiveness === true)
+      checklist.waive(check, 'finite-trace', livenessReason(held.hasSafety));
+    else if (held !== undefined) checklist.pass(check, 1);
+    else if (check.kind === 'property' && safety?.lacksProperties === true)
+      checklist.waive(check, 'no-module');
+    else if (enforce !== true) checklist.waive(check, 'not-enforced');
+  }
+}
+
+function livenessReason(hasSafety: boolean): string | undefined {
+  return hasSafety
+    ? 'only the safety part was checked, because a finite trace cannot violate liveness'
+    : undefined;
+}
+
+/** Returns one message per kind of skipped line, for `TraceEvidence.uncompared`. */
+export function strictReasons({ leftOut: skippedLines = [] }: Pick<Trace, 'leftOut'>): readonly string[] {
+  return skippedLines.map(({ file, count, lines, reason }) => {
+    const subject =
+      count === 1 ? `line ${lines[0]} was` : `${count} lines, starting with line ${lines[0]}, were`;
+    return `${file}: ${subject} skipped (${reason}), which --strict does not allow`;
+  });
+}

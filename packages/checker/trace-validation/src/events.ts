@@ -1,0 +1,96 @@
+import type { Observation } from '@synod/state-space/internal';
+import { formatError, InputError, type Json, type Place } from '@synod/tla';
+import type { EventParameters, EventPayload, Trace, TraceEvent } from './trace.js';
+
+/** Returns an event by index. Events of a long trace are materialized on demand. */
+export function eventAt(trace: Trace, index: number): TraceEvent | undefined {
+  const { log } = trace;
+  if (log === undefined) return trace.events[index];
+  return index < log.length ? log.event(index) : undefined;
+}
+
+/** Returns the number of events in a trace without materializing them. */
+export function eventCount(trace: Trace): number {
+  return trace.log?.length ?? trace.events.length;
+}
+
+/** Whether any event records the value of a parameterless operator (its `derived` field). */
+export function observesOperators(trace: Trace): boolean {
+  const payloads = trace.log?.said ?? trace.events;
+  return payloads.some(({ derived }) => derived.size > 0);
+}
+
+/** Serializes a trace: the header, then one line per event. Undefined fields are omitted. */
+export function traceLines({ header, events }: Trace): readonly string[] {
+  const { spec, constants, model, init, hidden, repeatable, order } = header;
+  const first = {
+    trace: 1,
+    spec,
+    constants: constants.size === 0 ? undefined : Object.fromEntries(constants),
+    model,
+    init: init.size === 0 ? undefined : observationJson(init),
+    hidden: hidden.length === 0 ? undefined : hidden,
+    repeatable,
+    order: order === 'total' ? undefined : order,
+  };
+  return [JSON.stringify(first), ...events.map(eventText)];
+}
+
+function eventText(event: TraceEvent): string {
+  const { process, seq, clock, start, end, exact } = event;
+  const clocks = clock && Object.fromEntries(clock);
+  const text = JSON.stringify({ process, seq, clock: clocks, start, end, ...payloadJson(event) });
+  // JSON.stringify would round the timestamps, so substitute the full-precision text from `exact`.
+  return exact === undefined
+    ? text
+    : text.replace(`"start":${start},"end":${end}`, `"start":${exact.start},"end":${exact.end}`);
+}
+
+/** Serializes the payload of an event. */
+export function payloadJson({ action, parameters, state, derived }: EventPayload): {
+  readonly action?: string;
+  readonly params?: Json;
+  readonly state?: ObservationJson;
+  readonly derived?: ObservationJson;
+} {
+  return {
+    ...(action === undefined ? {} : { action }),
+    ...(parameters === undefined ? {} : { params: parametersJson(parameters) }),
+    ...(state.size === 0 ? {} : { state: observationJson(state) }),
+    ...(derived.size === 0 ? {} : { derived: observationJson(derived) }),
+  };
+}
+
+function parametersJson(parameters: EventParameters): Json {
+  return parameters.by === 'name'
+    ? observationJson(parameters.values)
+    : parameters.values.map(({ json }) => json);
+}
+
+interface ObservationJson {
+  readonly [name: string]: Json;
+}
+
+function observationJson(observation: Observation): ObservationJson {
+  return Object.fromEntries(Array.from(observation, ([name, { json }]) => [name, json]));
+}
+
+/** Whether the `meta` of a header or an event indicates that earlier steps were not traced. */
+export function isMidRun(meta: unknown): boolean {
+  return typeof meta === 'object' && meta !== null && 'midRun' in meta && meta.midRun === true;
+}
+
+/** If the trace marks untraced steps (`midRun`), returns the reason why a divergence is inconclusive. */
+export function gapReason(trace: Trace): string | undefined {
+  const { gap, order } = trace.header;
+  // Only events with vector clocks can have `midRun`. Scanning other traces could materialize all their events.
+  const place = gap ?? (order === 'clock' ? trace.events.find(({ midRun }) => midRun)?.place : undefined);
+  return place && gapText(place);
+}
+
+/** The reason for an inconclusive verdict, given the line that is marked with `midRun`. */
+export function gapText(place: Place): string {
+  const message =
+    'steps before this line were not traced, so a later event that the specification rejects may be correct. Enable tracing on all members from their first start, and keep it enabled.';
+  return formatError(new InputError('missing-events', message, place));
+}

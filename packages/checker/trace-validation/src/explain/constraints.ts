@@ -1,0 +1,61 @@
+import { constraintNames, limitError, type StateSpace } from '@synod/state-space/internal';
+import { InputError } from '@synod/tla';
+import type { SearchOptions } from '../search/search.js';
+import type { Trace, TraceEvent } from '../trace.js';
+import { type Validation, validateTrace } from '../validate.js';
+import { formatLocation } from './inconclusive.js';
+
+/**
+ * A constraint only bounds the search, so a step that it excludes is not a divergence. Matches a diverging trace again
+ * without the constraints, to see whether it gets further.
+ *
+ * @returns why the result is inconclusive, if it does
+ * @throws InputError if that search gives up. The divergence then stands, within the constraints
+ */
+export function beyondConstraints(validation: Validation, options: SearchOptions): string | undefined {
+  const { space, outcome } = validation;
+  const constraints = space.exportedUnder ?? constraintNames(space.checks?.config);
+  if (outcome.conforms || constraints.length === 0) return undefined;
+  const mayExplain = (cause: string): InputError =>
+    limitError(
+      `a step that ${constraints.join(' or ')} excludes may explain the trace (${cause})`,
+      undefined,
+    );
+  if (space.unconstrained === undefined) throw mayExplain('pass the module and its cfg file to find out');
+  const crossed = new Set<string>();
+  try {
+    const unconstrained = space.unconstrained((by) => crossed.add(by));
+    const further = rematch(validation, withBudget(unconstrained, 10_000 + 20 * outcome.visited), options);
+    if (crossed.size === 0 || (!further.conforms && further.matched <= outcome.matched)) return undefined;
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw mayExplain(error.message);
+  }
+  const names = [...crossed].join(' or ');
+  return `the trace exceeds the model's bounds${formatLocation(outcome.first?.place)}: the specification allows it to continue, but ${names} excludes that. It conforms up to that point. Validate it with a cfg file that has a weaker constraint, or none.`;
+}
+
+function rematch(
+  { trace, order, outcome }: Validation,
+  space: StateSpace,
+  options: SearchOptions,
+): Validation['outcome'] {
+  if (trace.header.order !== 'total') return validateTrace(trace, space, options).outcome;
+  // One more event is enough. Hidden steps may now reach infinitely many states, so search best-first from the start.
+  const length = Math.min(outcome.matched + 1, order.counts[0] ?? 0);
+  const events = Array.from({ length }, (_, index) => order.event(0, index) as TraceEvent);
+  const prefix: Trace = { header: trace.header, events, warnings: [] };
+  return validateTrace(prefix, space, { ...options, patience: 0 }).outcome;
+}
+
+/** Limits the number of states expanded, because an unconstrained model is often infinite. */
+function withBudget(space: StateSpace, budget: number): StateSpace {
+  let expanded = 0;
+  return {
+    ...space,
+    steps(state, query) {
+      if (++expanded > budget) throw limitError('there are too many to try', undefined);
+      return space.steps(state, query);
+    },
+  };
+}

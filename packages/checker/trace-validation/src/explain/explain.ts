@@ -1,0 +1,311 @@
+import {
+  differences,
+  type ExplainGuards,
+  getOrCreate,
+  type Pattern,
+  type StateSpace,
+  type StepQuery,
+} from '@synod/state-space/internal';
+import { InputError, key, type TlaValue } from '@synod/tla';
+import { payloadJson } from '../events.js';
+import type {
+  BehaviourStep,
+  DivergenceReport,
+  EventReport,
+  LaneReport,
+  MismatchReport,
+  NearestReport,
+  PrefixReport,
+  StateReport,
+} from '../report.js';
+import { type EventKind, mayStutter, satisfiesChecks } from '../search/bind.js';
+import { sampledStepsQuery } from '../search/matcher.js';
+import { checkSearchOptions } from '../search/options.js';
+import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
+import { type TraceEvent } from '../trace.js';
+import { nextEvents, type SearchContext, type Validation } from '../validate.js';
+import { explainMismatch, isTruncated, labelsOf } from './mismatch.js';
+import { literalType, mistypedInit } from './type-mismatch.js';
+
+/** The maximum number of states shown per prefix, and the maximum number of prefixes explained. */
+const maxStates = 10;
+const maxPrefixes = 100;
+
+/** The maximum number of prefixes for which a matching behaviour is reported. */
+const maxBehaviours = 10;
+
+/**
+ * Explains why a trace diverges. For every longest matching prefix it reports the possible states, the steps enabled in
+ * them, and why no next event matches.
+ *
+ * @param guards evaluates guards in the TLA+ module, if there is one
+ * @param options after the deadline, only the first longest prefix is explained
+ */
+export function explainTrace(
+  validation: Validation,
+  guards?: ExplainGuards,
+  options: Pick<SearchOptions, 'expired'> = {},
+): DivergenceReport {
+  checkSearchOptions(options, 'explainTrace');
+  const { expired = () => false } = options;
+  const { outcome, space } = validation;
+  const report = createEventReporter(validation);
+  const guardsUntilDeadline: ExplainGuards | undefined =
+    guards && ((...args) => (expired() ? undefined : guards(...args)));
+  const prefixes: PrefixReport[] = [];
+  for (const maximal of outcome.maximal.slice(0, maxPrefixes)) {
+    if (prefixes.length > 0 && expired()) break;
+    const { cut, states } = maximal;
+    const behaviour = prefixes.length < maxBehaviours ? behaviourTo(validation, cut, report) : undefined;
+    // Include the states that hidden steps reach, unless that exceeds a search limit.
+    const reachable = withinLimits(() => validation.search.matcher.closures(states)) ?? states;
+    prefixes.push({
+      matched: cutSize(cut),
+      cut,
+      ...behaviour,
+      states: states.slice(0, maxStates).map((state) => stateReport(space, state)),
+      stateCount: states.length,
+      enabled: labelsOf(space, reachable, sampledStepsQuery),
+      ...(isTruncated(space, reachable, sampledStepsQuery) ? { enabledMore: true } : {}),
+      next: mismatches(validation, cut, reachable, report, guardsUntilDeadline),
+    });
+  }
+  const cuts = prefixes.map(({ cut }) => cut);
+  return {
+    first: firstReport(validation, report),
+    prefixes,
+    prefixCount: outcome.maximal.length,
+    lanes: laneReports(validation, cuts, report),
+  };
+}
+
+/** Reports only where a trace diverges. It evaluates nothing, so it cannot fail. */
+export function locateDivergence(validation: Validation): DivergenceReport {
+  const { maximal } = validation.outcome;
+  const report = createEventReporter(validation);
+  const prefixes = maximal.slice(0, maxPrefixes).map(({ cut, states }) => ({
+    matched: cutSize(cut),
+    cut,
+    states: [],
+    stateCount: states.length,
+    next: [],
+  }));
+  const cuts = prefixes.map(({ cut }) => cut);
+  const lanes = laneReports(validation, cuts, report);
+  return { first: firstReport(validation, report), prefixes, prefixCount: maximal.length, lanes };
+}
+
+/** Reports the first unmatched event, which directly follows one of the longest prefixes. */
+function firstReport({ outcome, order }: Validation, report: EventReporter): EventReport {
+  for (const { cut } of outcome.maximal) {
+    const first = nextEvents(order, cut).find(
+      ({ process, index }) => order.event(process, index) === outcome.first,
+    );
+    if (first !== undefined) return report(first.process, first.index);
+  }
+  throw new Error('the first unmatched event does not follow any longest prefix');
+}
+
+/** For each event that could follow the prefix `cut` (an event count per process), explains why it does not match. */
+function mismatches(
+  validation: Validation,
+  cut: Cut,
+  reachable: readonly number[],
+  report: EventReporter,
+  guards: ExplainGuards | undefined,
+): readonly MismatchReport[] {
+  const { order, space, search } = validation;
+  return nextEvents(order, cut).map(({ process, index }): MismatchReport => {
+    const kind = kindAt(search, process, index);
+    const mismatch = explainMismatch(space, reachable, kind, report(process, index), guards);
+    if (mismatch.kind !== 'init') return mismatch;
+    const mistyped = mistypedInit(validation);
+    const message = mistyped === undefined ? mismatch.message : `${mismatch.message}: ${mistyped.message}`;
+    return { ...mismatch, message, ...nearestInitial(validation) };
+  });
+}
+
+/** Returns undefined if `find` reaches a search limit. That is not an error: the divergence is already established. */
+function withinLimits<T>(find: () => T): T | undefined {
+  try {
+    return find();
+  } catch (error) {
+    if (!(error instanceof InputError) || error.code !== 'limit') throw error;
+    return undefined;
+  }
+}
+
+function kindAt({ binder, kinds }: SearchContext, process: number, index: number): EventKind {
+  return binder.kinds[kinds[process]?.[index] as number] as EventKind;
+}
+
+/** The values of a state as TLA+ text. */
+function stateReport(space: StateSpace, state: number): StateReport {
+  const values = space.values(state);
+  return Object.fromEntries(space.variables.map((variable, i) => [variable, key(values[i] as TlaValue)]));
+}
+
+/**
+ * The step labels of a behaviour that matches the prefix `cut`, which is given as the number of events per process. For
+ * a long trace, only the last labels are returned.
+ */
+function behaviourTo(
+  validation: Validation,
+  cut: Cut,
+  report: EventReporter,
+): Pick<PrefixReport, 'behaviour' | 'earlier'> {
+  const { search, space, trace } = validation;
+  const walk = withinLimits(() => search.walk(cut, contextLimit(validation)));
+  if (walk === undefined) return {};
+  const hidden = trace.header.hidden.map((action) => ({ action, parameters: [] }));
+  const cursor = [...cut];
+  for (const { process } of walk.steps) cursor[process] = (cursor[process] as number) - 1;
+  const earlier = cutSize(cursor);
+  const behaviour: BehaviourStep[] = [];
+  let from = walk.start;
+  for (const { process, state } of walk.steps) {
+    const index = cursor[process] as number;
+    cursor[process] = index + 1;
+    const between = stepsBetween(space, hidden, kindAt(search, process, index), from, state);
+    behaviour.push(...between.hidden.map((label) => ({ label })));
+    behaviour.push({ label: between.eventLabel ?? 'no step', event: report(process, index).index });
+    from = state;
+  }
+  return { behaviour, ...(earlier === 0 ? {} : { earlier }) };
+}
+
+/**
+ * The labels of a shortest path between two states: hidden steps, then the event's own step. `eventLabel` is undefined
+ * if the event matches by stuttering.
+ */
+function stepsBetween(
+  space: StateSpace,
+  hidden: readonly StepQuery[],
+  kind: EventKind,
+  from: number,
+  to: number,
+): { readonly hidden: readonly string[]; readonly eventLabel: string | undefined } {
+  const { steps: stepQuery, checks } = kind;
+  const labels = new Map<number, readonly string[]>([[from, []]]);
+  for (const [state, path] of labels) {
+    if (mayStutter(kind) && state === to && satisfiesChecks(checks, to))
+      return { hidden: path, eventLabel: undefined };
+    for (const step of space.steps(state, stepQuery)) {
+      if (step.to === to) return { hidden: path, eventLabel: step.label.key };
+    }
+    for (const query of hidden) {
+      for (const step of space.steps(state, query)) {
+        if (!labels.has(step.to)) labels.set(step.to, [...path, step.label.key]);
+      }
+    }
+  }
+  return { hidden: [], eventLabel: undefined };
+}
+
+/** Finds the initial state that is closest to the header's `init`. */
+function nearestInitial({ trace, space }: Validation): { readonly nearest?: NearestReport } {
+  const differencesByState = space.initial.map((state) => {
+    const values = space.values(state);
+    return [...trace.header.init].flatMap(([name, pattern]) =>
+      differences(pattern, values[space.variables.indexOf(name)] as TlaValue, name),
+    );
+  });
+  const [best] = differencesByState.toSorted((a, b) => a.length - b.length);
+  return best === undefined ? {} : { nearest: { differences: best } };
+}
+
+/**
+ * A trace with at most `maxListedEvents` events is listed in full. A longer one shows `contextEvents` on each side of
+ * the divergence.
+ */
+const [maxListedEvents, contextEvents] = [10_000, 1000];
+
+/** The number of events to report before a cut. */
+function contextLimit({ order }: Pick<Validation, 'order'>): number {
+  const events = order.counts.reduce((sum, count) => sum + count, 0);
+  return events > maxListedEvents ? contextEvents : Number.POSITIVE_INFINITY;
+}
+
+/** Creates event reports lazily. */
+export type EventReporter = (process: number, index: number) => EventReport;
+
+export function createEventReporter({ trace, order, space }: Validation): EventReporter {
+  let traceIndices: ReadonlyMap<TraceEvent, number> | undefined;
+  const traceIndexOf = (event: TraceEvent, index: number): number => {
+    if (trace.header.order === 'total') return index;
+    traceIndices ??= new Map(trace.events.map((item, i) => [item, i]));
+    return traceIndices.get(event) as number;
+  };
+  const cache = new Map<TraceEvent, EventReport>();
+  return (process, index) => {
+    const event = order.event(process, index) as TraceEvent;
+    return getOrCreate(cache, event, () => eventReport(event, traceIndexOf(event, index), space));
+  };
+}
+
+/** Lists each process's events (its lane in the diagram) around the ends of the given prefixes. */
+function laneReports(
+  validation: Validation,
+  cuts: readonly (readonly number[])[],
+  report: EventReporter,
+): readonly LaneReport[] {
+  const { order, trace } = validation;
+  const contextSize = contextLimit(validation);
+  return order.counts.map((count, process): LaneReport => {
+    const ends = cuts.map((cut) => cut[process] as number);
+    const from = Math.max(0, Math.min(...ends) - contextSize);
+    const to = Math.min(count, Math.max(...ends) + contextSize);
+    return {
+      ...(trace.header.order === 'total' ? {} : { process: order.processes[process] as string }),
+      ...(from === 0 ? {} : { earlier: from }),
+      events: Array.from({ length: to - from }, (_, i) => report(process, from + i)),
+      ...(to === count ? {} : { later: count - to }),
+    };
+  });
+}
+
+/**
+ * Converts an event to its report.
+ *
+ * @param index the event's index among all events, in line order
+ * @param space provides the parameter order of actions; without it, parameters are shown with their names
+ */
+export function eventReport(event: TraceEvent, index: number, space: StateSpace | undefined): EventReport {
+  const { process, seq, place } = event;
+  return {
+    index,
+    text: eventText(event, space),
+    ...(process === undefined ? {} : { process }),
+    ...(seq === undefined ? {} : { seq }),
+    ...(place.file === undefined ? {} : { file: place.file }),
+    ...(place.line === undefined ? {} : { line: place.line }),
+    ...payloadJson(event),
+  };
+}
+
+/** Formats an event: `Phase1b(a1)`, `Phase2a(b = 1)` if parameters are missing, or `any step` if it has no action. */
+function eventText({ action, parameters }: TraceEvent, space: StateSpace | undefined): string {
+  if (action === undefined) return 'any step';
+  if (parameters === undefined) return action;
+  if (parameters.by === 'position') return formatCall(action, parameters.values.map(patternText));
+  const formals = space?.actions.get(action)?.formals;
+  const hasAllParameters = formals?.every((formal) => parameters.values.has(formal)) === true;
+  const values = hasAllParameters
+    ? formals.map((formal) => patternText(parameters.values.get(formal) as Pattern))
+    : Array.from(parameters.values, ([name, pattern]) => `${name} = ${patternText(pattern)}`);
+  return formatCall(action, values);
+}
+
+function formatCall(action: string, values: readonly string[]): string {
+  return values.length === 0 ? action : `${action}(${values.join(', ')})`;
+}
+
+/**
+ * A string in a trace may be a model value, so it is shown unquoted like the specification's labels, unless it looks
+ * like a number.
+ */
+function patternText(pattern: Pattern): string {
+  if (pattern.type !== 'whole') return JSON.stringify(pattern.json);
+  const { value } = pattern;
+  return typeof value === 'string' && literalType(value) === undefined ? value : key(value);
+}

@@ -1,0 +1,255 @@
+import type { Constants } from '@synod/spec';
+import { getOrCreate, matches, type StateSpace, traceKey } from '@synod/state-space/internal';
+import { key, type Place, TlaSet, type TlaValue } from '@synod/tla';
+import type { DivergenceReport } from '../report.js';
+import type { EventKind } from '../search/bind.js';
+import type { Trace } from '../trace.js';
+import { nextEvents, type Validation } from '../validate.js';
+import {
+  entriesOf,
+  firstOf,
+  literalType,
+  mistypedInit,
+  mistypedParameter,
+  mistypedState,
+  rangeOf,
+  typeMismatch,
+} from './type-mismatch.js';
+
+/** A value in an event that lies outside the model's bounds. */
+interface OutOfBoundsValue {
+  readonly constant: string;
+  /** The value that is outside the bound set by `constant`. */
+  readonly value: TlaValue;
+  readonly text: string;
+}
+
+/**
+ * Explains why a divergence is inconclusive, if the trace matches up to the point where it leaves the model's bounds.
+ * An event is out of bounds if it has a parameter value that is missing from the constant set that the parameter ranges
+ * over. Returns undefined if the trace also diverges within the bounds.
+ *
+ * @param constants the model's constants
+ * @param advice formats the advice for a logged value that is outside the bound set by a constant
+ * @returns the message
+ */
+export function outOfBoundsReason(
+  validation: Validation,
+  constants: Constants | undefined,
+  advice: (constant: string, value: TlaValue) => string = largerModelAdvice,
+): string | undefined {
+  const { outcome, search, space, order } = validation;
+  if (outcome.conforms || constants === undefined) return undefined;
+  const domainOf = createDomainLookup(space);
+  const outOfBoundsByKind = search.binder.kinds.map(
+    (kind) =>
+      outOfBoundsParameter(kind, space, constants, domainOf) ?? outOfBoundsKey(kind, space, constants),
+  );
+  const inBounds = order.counts.map((count, process) => {
+    const kinds = search.kinds[process] ?? [];
+    let index = 0;
+    while (index < count && outOfBoundsByKind[kinds[index] as number] === undefined) index++;
+    return index;
+  });
+  const firstOutsideByProcess = inBounds.map(
+    (index, process) => outOfBoundsByKind[search.kinds[process]?.[index] ?? -1],
+  );
+  const firstOutside = firstOutsideByProcess.findIndex((value) => value !== undefined);
+  const outside = firstOutsideByProcess[firstOutside];
+  if (outside === undefined) return undefined;
+  const { place } = order.event(firstOutside, inBounds[firstOutside] as number) ?? {};
+  excludeDependants(inBounds, order.needs);
+  const matchesWithinBounds = outcome.maximal.some(({ cut }) =>
+    cut.every((count, i) => count === inBounds[i]),
+  );
+  if (!matchesWithinBounds) return undefined;
+  return `the trace exceeds the model's bounds${formatLocation(place)}: ${outside.text}. It conforms up to that point. ${advice(outside.constant, outside.value)}`;
+}
+
+export function formatLocation(place: Place | undefined): string {
+  if (place?.line === undefined) return '';
+  return ` at ${place.file === undefined ? 'line ' : `${place.file}:`}${place.line}`;
+}
+
+function largerModelAdvice(constant: string): string {
+  return `Validate it against a model with a larger ${constant} or, for a bundled specification, use --engine model.`;
+}
+
+/** Shrinks a cut (an event count per process) to exclude every event that depends on an excluded one. */
+function excludeDependants(inBounds: number[], predecessorsOf: Validation['order']['needs']): void {
+  for (let changed = true; changed; ) {
+    changed = false;
+    for (let process = 0; process < inBounds.length; process++) {
+      const hasExcludedDependency = (): boolean =>
+        predecessorsOf(process, (inBounds[process] as number) - 1).some(
+          (count, other) => count > (inBounds[other] as number),
+        );
+      while ((inBounds[process] as number) > 0 && hasExcludedDependency()) {
+        inBounds[process] = (inBounds[process] as number) - 1;
+        changed = true;
+      }
+    }
+  }
+}
+
+/**
+ * Returns a cached lookup of an action parameter's domain. Each domain is keyed by `traceKey`, which treats model
+ * values as strings.
+ */
+function createDomainLookup(
+  space: StateSpace,
+): (action: string, parameter: number) => ReadonlyMap<string, TlaValue> {
+  const cache = new Map<string, ReadonlyMap<string, TlaValue>>();
+  return (action, parameter) =>
+    getOrCreate(cache, `${action} ${parameter}`, () => {
+      return new Map(rangeOf(space, action, parameter).map((value) => [traceKey(value), value]));
+    });
+}
+
+function outOfBoundsParameter(
+  { question: eventQuery }: EventKind,
+  space: StateSpace,
+  constants: Constants,
+  domainOf: ReturnType<typeof createDomainLookup>,
+): OutOfBoundsValue | undefined {
+  if (eventQuery?.action === undefined) return undefined;
+  const { action, parameters } = eventQuery;
+  for (const [i, pattern] of parameters.entries()) {
+    if (pattern?.type !== 'whole') continue;
+    const values = domainOf(action, i);
+    if (values.size === 0 || values.has(pattern.key)) continue;
+    // No larger model would have a value of the wrong type.
+    const matchesOrIsMistyped = (value: TlaValue): boolean =>
+      matches(pattern, value) || typeMismatch(pattern, value, '') !== undefined;
+    if ([...values.values()].some(matchesOrIsMistyped)) continue;
+    const domain = new Set(values.keys());
+    const bound =
+      boundingSet(domain, pattern.key, constants) ?? exceededBound(domain, pattern.value, constants);
+    if (bound === undefined) continue;
+    const formal = space.actions.get(action)?.formals?.[i] ?? `parameter ${i + 1}`;
+    const text = `${action} has ${formal} = ${key(pattern.value).replaceAll('"', '')}, but ${bound[0]} is ${key(bound[1])} in the model`;
+    return { constant: bound[0], value: pattern.value, text };
+  }
+  return undefined;
+}
+
+/**
+ * Finds an out-of-bounds key in the logged state: a key that occurs in no constant, logged for a function whose domain
+ * is a constant set.
+ */
+function outOfBoundsKey(
+  { steps: stepQuery }: EventKind,
+  space: StateSpace,
+  constants: Constants,
+): OutOfBoundsValue | undefined {
+  const [initial] = space.initial;
+  if (initial === undefined) return undefined;
+  for (const [index, pattern] of (stepQuery.after ?? []).entries()) {
+    if (pattern?.type !== 'at') continue;
+    const entries = entriesOf(space.values(initial)[index] as TlaValue);
+    const domain = new Set(entries.map(([argument]) => traceKey(argument)));
+    for (const { argument, key: name } of pattern.entries) {
+      if (domain.has(name) || typeof argument !== 'string' || literalType(argument) !== undefined) continue;
+      const bound = boundingSet(domain, name, constants);
+      if (bound === undefined || bound[1].elements.length !== domain.size) continue;
+      if (Object.values(constants).some((value) => traceKey(value).includes(name))) continue;
+      const text = `${space.variables[index]} has the key ${argument}, but ${bound[0]} is ${key(bound[1])} in the model`;
+      return { constant: bound[0], value: argument, text };
+    }
+  }
+  return undefined;
+}
+
+/**
+ * Explains why a divergence is inconclusive, if the first unmatched event has a JSON object where the specification has
+ * a function on Booleans. Most languages serialize Boolean map keys as strings, so the values could not be compared.
+ *
+ * @returns the message
+ */
+export function stringKeysReason(validation: Validation): string | undefined {
+  const { outcome, order, search, space, trace } = validation;
+  const { first } = outcome;
+  if (first === undefined) return undefined;
+  const inEvent = firstOf(outcome.maximal, ({ cut, states }) => {
+    const next = nextEvents(order, cut).find(({ process, index }) => order.event(process, index) === first);
+    const kind = next && search.binder.kinds[search.kinds[next.process]?.[next.index] as number];
+    return kind && (mistypedParameter(space, states, kind) ?? mistypedState(space, states, kind));
+  });
+  const inHeader = mistypedInit(validation);
+  const [mismatch, place] = inHeader === undefined ? [inEvent, first.place] : [inHeader, trace.header.place];
+  if (mismatch?.kind !== 'keys') return undefined;
+  return `cannot compare a logged value${formatLocation(place)}: ${mismatch.message}.`;
+}
+
+/** Returns the smallest constant set that contains the domain, unless it also contains the value. */
+function boundingSet(
+  domain: ReadonlySet<string>,
+  value: string,
+  constants: Constants,
+): readonly [name: string, set: TlaSet] | undefined {
+  const sets = Object.entries(constants).flatMap(([name, set]) => {
+    if (!(set instanceof TlaSet)) return [];
+    const elements = new Set(set.elements.map(traceKey));
+    return [...domain].every((element) => elements.has(element)) ? [{ name, set, elements }] : [];
+  });
+  const [smallest] = sets.toSorted((a, b) => a.elements.size - b.elements.size);
+  return smallest === undefined || smallest.elements.has(value) ? undefined : [smallest.name, smallest.set];
+}
+
+/**
+ * Returns the numeric constant that bounds a range, as in `0..MaxBallot` or `0..(N - 1)`, if the value exceeds the
+ * range.
+ */
+function exceededBound(
+  domain: ReadonlySet<string>,
+  value: TlaValue,
+  constants: Constants,
+): readonly [name: string, number: number] | undefined {
+  const numbers = [...domain].map(Number);
+  const [min, max] = [Math.min(...numbers), Math.max(...numbers)];
+  const isRange = Number.isInteger(max - min) && max - min === numbers.length - 1;
+  if (!isRange || typeof value !== 'number' || value <= max) return undefined;
+  for (const [name, number] of Object.entries(constants))
+    if (typeof number === 'number' && (number === max || (min === 0 && number === max + 1)))
+      return [name, number];
+  return undefined;
+}
+
+/** Suggests a model bound as the cause of a divergence, if the failing conjunct mentions a numeric constant. */
+export function boundHint(
+  { first, prefixes }: Pick<DivergenceReport, 'first' | 'prefixes'>,
+  constants: Constants = {},
+): string | undefined {
+  const numbers = Object.entries(constants).flatMap(([name, value]) =>
+    typeof value === 'number' ? [{ name, value }] : [],
+  );
+  const conjuncts = prefixes
+    .flatMap(({ next }) => next.filter(({ event }) => event.index === first.index))
+    .flatMap((mismatch) => mismatch.conjuncts);
+  for (const { text } of conjuncts) {
+    const bound = numbers.find(({ name }) => text.split(/\W+/).includes(name));
+    if (bound !== undefined)
+      return `${bound.name} is ${bound.value} in the model; a different value may enable this step`;
+  }
+  return undefined;
+}
+
+/**
+ * Explains why a divergence is inconclusive, if a corrupt line of JSON was skipped before the unmatched event. That
+ * line may have been the missing step.
+ *
+ * @returns the message
+ */
+export function corruptLineReason(
+  { outcome: { first } }: Pick<Validation, 'outcome'>,
+  { leftOut: skippedLines = [] }: Pick<Trace, 'leftOut'>,
+): string | undefined {
+  if (first === undefined) return undefined;
+  const { file, line = 0 } = first.place;
+  const corrupt = skippedLines.find(
+    ({ damaged: corruptLine, file: skippedFile }) =>
+      corruptLine !== undefined && (skippedFile !== file || corruptLine <= line),
+  );
+  if (corrupt === undefined) return undefined;
+  return `the trace matches up to ${file}:${line}, but ${corrupt.file}:${corrupt.damaged} was skipped as corrupt${corrupt.reason === 'not JSON' ? ' JSON' : ''} and may be the missing step. Repair that line, or remove it if it is not an event.`;
+}

@@ -1,0 +1,192 @@
+import {
+  type Conjunct,
+  differences,
+  type ExplainGuards,
+  type Guards,
+  type StateSpace,
+  type StepQuery,
+} from '@synod/state-space/internal';
+import type { EventReport, MismatchReport, NearestReport } from '../report.js';
+import { type EventKind, satisfiesChecks } from '../search/bind.js';
+import { mistypedParameter, mistypedState } from './type-mismatch.js';
+
+/** Limits on the transitions examined when searching for the closest step, and on guard evaluations. */
+const maxSteps = 20_000;
+const maxGuardEvaluations = 500;
+
+/**
+ * Explains why an event does not match after the matched prefix of a trace.
+ *
+ * @param states the possible states after the prefix, including those that hidden steps reach
+ */
+export function explainMismatch(
+  space: StateSpace,
+  states: readonly number[],
+  kind: EventKind,
+  event: EventReport,
+  guards: ExplainGuards | undefined,
+): MismatchReport {
+  const report = stepMismatch(space, states, kind, event, guards);
+  const parameterMismatch =
+    report.kind === 'observation' ? undefined : mistypedParameter(space, states, kind);
+  // A comparison of values of different types is an error in TLA+, so there is no false condition to show.
+  if (parameterMismatch !== undefined)
+    return { ...report, message: `${report.message}: ${parameterMismatch.message}`, conjuncts: [] };
+  const stateMismatch = report.kind === 'observation' ? mistypedState(space, states, kind) : undefined;
+  return stateMismatch === undefined
+    ? report
+    : { ...report, message: `${report.message}: ${stateMismatch.message}` };
+}
+
+function stepMismatch(
+  space: StateSpace,
+  states: readonly number[],
+  kind: EventKind,
+  event: EventReport,
+  guards: ExplainGuards | undefined,
+): MismatchReport {
+  const { question: eventQuery, steps: stepQuery } = kind;
+  if (states.length === 0) {
+    const message = 'no initial state matches the values in "init"';
+    return { event, kind: 'init', message, conjuncts: [], possible: [] };
+  }
+  if (eventQuery === undefined) {
+    const message = `the logged values do not match ${describeStates(states)} or any successor state`;
+    return {
+      event,
+      kind: 'observation',
+      message,
+      conjuncts: [],
+      possible: [],
+      ...closestStep(space, states, kind),
+    };
+  }
+  // With `some`, a sample of the transitions is enough if there are too many to enumerate.
+  const exactQuery: StepQuery = { ...eventQuery, after: undefined, some: true };
+  const actionQuery: StepQuery = { ...exactQuery, parameters: [] };
+  const enabledLabels = labelsOf(space, states, actionQuery);
+  const hasUnexploredSteps = isTruncated(space, states, actionQuery);
+  const failingConjuncts = (): readonly Conjunct[] => [
+    ...membershipViolations(space, states, stepQuery),
+    ...(nearestGuards(space, states, stepQuery, guards, ({ holds }) => !holds)?.conjuncts ?? []),
+  ];
+  const action = eventQuery.action ?? 'a step';
+  if (enabledLabels.length === 0 && !hasUnexploredSteps) {
+    const message = `${action} is not enabled in ${describeStates(states)}`;
+    return { event, kind: 'action', message, conjuncts: failingConjuncts(), possible: enabledLabels };
+  }
+  if (labelsOf(space, states, exactQuery).length === 0) {
+    if (hasUnexploredSteps && !hasAllParameters(space, eventQuery)) {
+      const message = `${action} does not lead from ${describeStates(states)} to the logged state with any parameters`;
+      return { event, kind: 'observation', message, conjuncts: failingConjuncts(), possible: enabledLabels };
+    }
+    const message =
+      enabledLabels.length > 0
+        ? `${action} is enabled in ${describeStates(states, 'at least one')}, but not with these parameters`
+        : `${action} is not enabled in ${describeStates(states)} with these parameters; there are too many other values to try`;
+    return { event, kind: 'parameters', message, conjuncts: failingConjuncts(), possible: enabledLabels };
+  }
+  const message = `${event.text} is enabled in ${describeStates(states, 'at least one')}, but does not lead to the logged state`;
+  // The program may have taken the action with a witness that a guard rules out, while other witnesses are allowed.
+  const exact = nearestGuards(space, states, stepQuery, guards, ({ mismatches }) => mismatches === 0);
+  return {
+    event,
+    kind: 'observation',
+    message,
+    conjuncts: exact?.conjuncts ?? [],
+    possible: enabledLabels,
+    ...closestStep(space, states, kind),
+  };
+}
+
+/** Whether the event specifies every parameter of its action. */
+function hasAllParameters({ actions }: StateSpace, { action = '', parameters }: StepQuery): boolean {
+  return parameters.filter((pattern) => pattern !== undefined).length === actions.get(action)?.arity;
+}
+
+/** The conditions of the form `p \in S` that the event's parameters violate. */
+function membershipViolations(
+  space: StateSpace,
+  states: readonly number[],
+  query: StepQuery,
+): readonly Conjunct[] {
+  const [state] = states;
+  // `unfound` explains why a query found no further transitions.
+  return state === undefined ? [] : (space.unfound?.(state, query).outside ?? []);
+}
+
+function describeStates(states: readonly number[], quantifier = 'any'): string {
+  return states.length === 1 ? 'this state' : `${quantifier} of the ${states.length} states`;
+}
+
+/** Whether a query has too many transitions to enumerate. */
+export function isTruncated(space: StateSpace, states: readonly number[], query: StepQuery): boolean {
+  return states.some((state) => space.unfound?.(state, query).leftOut === true);
+}
+
+/** The distinct, sorted labels of the transitions that match a query. */
+export function labelsOf(space: StateSpace, states: readonly number[], query: StepQuery): readonly string[] {
+  const labels = new Set<string>();
+  let examined = 0;
+  for (const state of states) {
+    for (const { label } of space.steps(state, query)) {
+      labels.add(label.key);
+      if (++examined > maxSteps) return [...labels].toSorted();
+    }
+  }
+  return [...labels].toSorted();
+}
+
+/**
+ * Evaluates the guards for each state and parameter tuple, and returns the result that best fits the logged state. Ties
+ * go to the result in which the action is closest to being enabled.
+ */
+function nearestGuards(
+  space: StateSpace,
+  states: readonly number[],
+  query: StepQuery,
+  guards: ExplainGuards | undefined,
+  isCandidate: (result: Guards) => boolean,
+): Guards | undefined {
+  if (guards === undefined || query.action === undefined) return undefined;
+  const order = (a: Guards, b: Guards): number =>
+    (a.mismatches ?? 0) - (b.mismatches ?? 0) ||
+    Number(b.holds) - Number(a.holds) ||
+    b.satisfied - a.satisfied;
+  let best: Guards | undefined;
+  let evaluations = 0;
+  for (const parameters of space.parameters(query)) {
+    for (const state of states) {
+      if (++evaluations > maxGuardEvaluations) return best;
+      const result = guards(query.action, parameters, state, query.after);
+      if (result !== undefined && isCandidate(result) && (best === undefined || order(result, best) < 0))
+        best = result;
+    }
+  }
+  return best;
+}
+
+/** Finds the successor, or the state itself, with the fewest differences from the observation. */
+function closestStep(
+  space: StateSpace,
+  states: readonly number[],
+  { question: eventQuery, steps: stepQuery, checks }: EventKind,
+): { readonly nearest?: NearestReport } {
+  const sampleQuery: StepQuery = { ...stepQuery, after: undefined, some: true };
+  let best: NearestReport | undefined;
+  let examined = 0;
+  const consider = (state: number, label: string | undefined): void => {
+    if (satisfiesChecks(checks, state)) return;
+    const candidate = checks.flatMap(({ name, pattern, read }) => differences(pattern, read(state), name));
+    if (best !== undefined && candidate.length >= best.differences.length) return;
+    best = { ...(label === undefined ? {} : { label }), differences: candidate };
+  };
+  for (const state of states) {
+    if (eventQuery === undefined) consider(state, undefined);
+    for (const { label, to } of space.steps(state, sampleQuery)) {
+      if (++examined > maxSteps) break;
+      consider(to, label.key);
+    }
+  }
+  return best === undefined ? {} : { nearest: best };
+}

@@ -1,0 +1,133 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ * Reads and validates traces, and formats the reports. Nothing reachable from here imports a Node module.
+ *
+ * @packageDocumentation
+ */
+
+export {
+  type CheckedTrace,
+  checkTrace,
+  decideTrace,
+  inconclusiveVerdict,
+  type ModelValidation,
+  type ReportOptions,
+  reportTrace,
+  type TraceValidator,
+  traceReportFields,
+  validateAgainstModel,
+  validateAgainstSpace,
+} from './check-trace.js';
+export {
+  concludeTrace,
+  type MatchReport,
+  recordTrace,
+  strictReasons,
+  validatePolicy,
+} from './conclude-trace.js';
+export { divergenceOf } from './divergence.js';
+export { eventCount, gapReason, gapText, isMidRun, observesOperators } from './events.js';
+export { eventReport, explainTrace } from './explain/explain.js';
+export { boundHint, corruptLineReason, outOfBoundsReason } from './explain/inconclusive.js';
+export { shrinkTrace } from './explain/shrink.js';
+export { suggestHidden } from './explain/suggest.js';
+export {
+  checkSafety,
+  heldInvariants,
+  type InvariantOptions,
+  type SafetyResult,
+  uncheckedInvariants,
+  withoutViolations,
+} from './invariants.js';
+export { readMappedLog, streamMappedLog } from './mapping/read-log.js';
+export { encodeNative, isMap, observationWithExactMaps, withExactMaps } from './native-values.js';
+export { type EventOrder, orderEvents } from './order.js';
+export { emptyObjectWarningText, exactChecks, hasWildcard } from './pattern/empty-objects.js';
+export { readPattern } from './pattern/read.js';
+export { detectTraceFormat, readExecution } from './read/any-format.js';
+export { describeValue, firstViolation, formatFieldPath } from './read/field-errors.js';
+export { joinTraces } from './read/join.js';
+export { readTrace } from './read/parser.js';
+export { createSequenceChecker, type SequenceChecker } from './read/sequence-numbers.js';
+export { type Line, LineSplitter, splitLines } from './read/split-lines.js';
+export { streamTrace, TraceLineReader, type TraceSource, type TraceStream } from './read/stream.js';
+export type {
+  BehaviourStep,
+  CoveredRange,
+  DivergenceReport,
+  EventReport,
+  InvariantReport,
+  LaneReport,
+  MismatchReport,
+  NearestReport,
+  PrefixReport,
+  RecordCoverage,
+  ShrunkReport,
+  StateReport,
+  SuggestionReport,
+  TraceReport,
+} from './report.js';
+export {
+  Binder,
+  type Check,
+  describeUnlabelled,
+  labelledExportAdvice,
+  satisfiesChecks,
+  spaceName,
+} from './search/bind.js';
+export { anyStep, Matcher } from './search/matcher.js';
+export { searchOptionKinds } from './search/options.js';
+export { maximalAmong, maximalCuts } from './search/partial-order.js';
+export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './search/search.js';
+export { commutativity } from './search/stubborn-sets.js';
+export {
+  cutText,
+  divergenceText,
+  orderedMismatches,
+  remediesText,
+  shrunkTitle,
+  suggestionText,
+} from './text/divergence.js';
+export {
+  contradictsInit,
+  divergencePlace,
+  eventText,
+  filesText,
+  firstMismatch,
+  headline,
+  mismatchLabels,
+  orderedPrefixes,
+  placeText,
+  type ReportPlace,
+  specText,
+} from './text/headline.js';
+export { type LaneRow, laneRows, lanesText } from './text/lanes.js';
+export { escapeInvisible, shorten } from './text/layout.js';
+export { mismatchText } from './text/mismatch.js';
+export { readState, reportedStateText, setDifference, stateDifferences, traceText } from './text/values.js';
+export { type OrderedTrace, type TraceModel, type TraceModule, traceModule } from './tlc/generate-module.js';
+export {
+  cutOf,
+  parseReachedCut,
+  type ReachedCut,
+  type TlcMaximalCut,
+  type TlcOutcome,
+  tlcOutcome,
+} from './tlc/reached-cuts.js';
+export type {
+  EventLog,
+  EventParameters,
+  EventPayload,
+  ExactTimes,
+  SkippedLines,
+  Trace,
+  TraceEvent,
+} from './trace.js';
+export {
+  followTrace,
+  type IncrementalValidator,
+  nextEvents,
+  type SearchContext,
+  type Validation,
+  validateTrace,
+} from './validate.js';

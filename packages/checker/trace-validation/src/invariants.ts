@@ -1,0 +1,311 @@
+import { interruptible, type SpaceProperty, type StateSpace } from '@synod/state-space/internal';
+import { EvaluationError, formatError, InputError, type Place } from '@synod/tla';
+import type { InvariantReport } from './report.js';
+import { type Failure, SafetyEvaluator } from './safety-evaluator.js';
+import type { SearchOptions } from './search/search.js';
+import { linearization, type MatchFailure, rematch, type Validation } from './validate.js';
+
+/** Options for checking invariants along a trace. */
+export interface InvariantOptions extends SearchOptions {
+  /**
+   * `true`: the verdict is `diverges` if an invariant or a safety property of the cfg file is violated, and inconclusive
+   * if one cannot be decided. `false`: neither is evaluated. By default, violated and undecided invariants are only
+   * warnings, and properties are not evaluated.
+   */
+  readonly invariants?: boolean | undefined;
+}
+
+/** The result of evaluating invariants and safety properties along a trace. */
+export interface SafetyResult {
+  readonly problems: readonly InvariantReport[];
+  /** Those that were evaluated and held, as far as the trace matched. */
+  readonly held: readonly HeldCheck[];
+  /** Whether properties cannot be evaluated, because the model has no TLA+ module. */
+  readonly lacksProperties?: boolean;
+}
+
+interface HeldCheck {
+  readonly kind: 'invariant' | 'property';
+  readonly name: string;
+  readonly hasSafety: boolean;
+  readonly hasLiveness: boolean;
+}
+
+/** Invariants that held, for `SafetyResult.held`. */
+export function heldInvariants(names: readonly string[]): readonly HeldCheck[] {
+  return names.map((name) => ({ kind: 'invariant', name, hasSafety: true, hasLiveness: false }));
+}
+
+/**
+ * Evaluates the invariants along a validated trace, and the safety properties if they are enforced. A trace may match
+ * several behaviours, so one is violated only if none of them satisfies it: the trace is matched again without the
+ * states and steps that violate it.
+ */
+export function checkSafety(validation: Validation, options: InvariantOptions): SafetyResult {
+  const { trace, space, outcome, search } = validation;
+  const hasBehaviour = outcome.conforms || (trace.header.order === 'total' && search.starts.length > 0);
+  if (options.invariants === false || !hasBehaviour) return { problems: [], held: [] };
+  const place = { file: validation.order.event(0, 0)?.place.file };
+  const { invariants } = space;
+  const isEnforced = options.invariants === true;
+  if (invariants === undefined) {
+    const reason =
+      'a state graph does not contain them. Pass its module with --spec and its cfg file with --cfg';
+    return { problems: isEnforced ? [uncheckedInvariants([], reason, place)] : [], held: [] };
+  }
+  const { properties, problems: unsupported } = enforcedProperties(space, options, place);
+  const evaluator = new SafetyEvaluator(invariants, properties);
+  const lacksProperties = space.properties === undefined;
+  try {
+    const first = evaluator.isEmpty
+      ? []
+      : interruptible(options.expired, () => findProblems(validation, evaluator, options, place));
+    const problems = first.length === 0 ? first : withLaterViolations(first, validation, evaluator, options);
+    if (problems === undefined) return { problems: [...first, ...unsupported], held: [], lacksProperties };
+    const evaluated = [
+      ...heldInvariants(invariants.map(({ name }) => name)),
+      ...properties.map(({ name, initial, always, step, hasLiveness }): HeldCheck => {
+        return { kind: 'property', name, hasLiveness, hasSafety: (initial ?? always ?? step) !== undefined };
+      }),
+    ];
+    const held = evaluated.filter(({ name }) => problems.length === 0 || !evaluator.failedNames.has(name));
+    return { problems: [...problems, ...unsupported], held, lacksProperties };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const problem = uncheckedInvariants(evaluator.names, error.message, place, evaluator.propertyNames);
+    return { problems: [problem, ...unsupported], held: [], lacksProperties };
+  }
+}
+
+/** The properties to evaluate, and a problem for each that cannot be evaluated completely. */
+function enforcedProperties(
+  space: StateSpace,
+  { invariants, expired }: InvariantOptions,
+  place: Place,
+): { readonly properties: readonly SpaceProperty[]; readonly problems: readonly InvariantReport[] } {
+  const names = space.checks?.config?.properties ?? [];
+  if (invariants !== true || names.length === 0 || space.properties === undefined)
+    return { properties: [], problems: [] };
+  try {
+    const properties = interruptible(expired, space.properties);
+    const problems = properties.flatMap(({ name, unsupported }) => {
+      if (unsupported === undefined) return [];
+      const reason = `${unsupported} is not of the form []P or [][A]_v, and not known to be pure liveness`;
+      return [uncheckedInvariants([name], reason, place, names)];
+    });
+    return { properties, problems };
+  } catch (error) {
+    if (!(error instanceof InputError || error instanceof EvaluationError)) throw error;
+    return { properties: [], problems: [uncheckedInvariants(names, formatError(error), place, names)] };
+  }
+}
+
+function findProblems(
+  validation: Validation,
+  evaluator: SafetyEvaluator,
+  options: SearchOptions,
+  filePlace: Place,
+): readonly InvariantReport[] {
+  const { trace, space, search } = validation;
+  const rematchWithout = (isExcluded: (failure: Failure) => boolean): MatchFailure | undefined =>
+    rematch(
+      validation,
+      search.matcher.restricted(evaluator.restrict(space, isExcluded)),
+      search.starts.filter((state) => !evaluator.failuresAtStart(state).some(isExcluded)),
+      options,
+    );
+  const placeOf = ({ event }: MatchFailure): Place => (event ?? trace.header).place;
+  const failure = rematchWithout(() => true);
+  if (evaluator.failedNames.size === 0) return [];
+  if (failure === undefined) return ambiguousProblems(validation, evaluator, filePlace);
+  const locate = (names: readonly string[]): ViolationPlace | undefined => {
+    const mismatch = rematchWithout(({ name, error }) => error === undefined && names.includes(name));
+    return mismatch && { place: placeOf(mismatch), isInitial: mismatch.event === undefined };
+  };
+  const violated = violations([...evaluator.failedNames], locate, evaluator.propertyNames);
+  if (violated.length > 0) return violated;
+  return [undecidedReport(evaluator.errors.slice(-1), placeOf(failure), evaluator)];
+}
+
+/**
+ * `findProblems` follows a behaviour only until one check fails. This evaluates the others beyond that point.
+ *
+ * @returns undefined if it reaches a limit, which must not cost the problems that are already known
+ */
+function withLaterViolations(
+  known: readonly InvariantReport[],
+  validation: Validation,
+  evaluator: SafetyEvaluator,
+  options: SearchOptions,
+): readonly InvariantReport[] | undefined {
+  const { space, search } = validation;
+  const isKnown = (name: string): boolean => known.some(({ names }) => names.includes(name));
+  if (evaluator.names.every(isKnown)) return known;
+  try {
+    return interruptible(options.expired, () => {
+      const matcher = search.matcher.restricted(evaluator.restrict(space, () => false));
+      rematch(validation, matcher, search.starts, options);
+      if ([...evaluator.failedNames].every(isKnown)) return known;
+      const problems = findProblems(validation, evaluator, options, {});
+      return problems.some(({ status }) => status === 'violated') ? problems : known;
+    });
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Called when some matching behaviour satisfies the invariants and properties. Searches for another behaviour that
+ * matches the events in the same order but passes through a violating state or step.
+ */
+function ambiguousProblems(
+  validation: Validation,
+  evaluator: SafetyEvaluator,
+  filePlace: Place,
+): readonly InvariantReport[] {
+  const { trace, search } = validation;
+  const { matcher } = search;
+  const events = linearization(validation);
+  if (events === undefined)
+    return [possibleViolation([...evaluator.failedNames], filePlace, evaluator.propertyNames)];
+  // As for conformance, it is enough that one choice of the hidden steps before an event satisfies the properties.
+  const stepFailures = (kind: number, from: number, to: number): readonly Failure[] => {
+    if (!evaluator.hasStepFailures) return evaluator.failuresIn(to);
+    const choices = matcher
+      .closure(from)
+      .filter((state) => !matcher.hides || Array.from(matcher.directly(kind, state)).includes(to))
+      .map((state) => evaluator.failuresOn(state, to));
+    return choices.find(({ length }) => length === 0) ?? choices[0] ?? [];
+  };
+  // Maps each possible state to a violation on some path to it, if there is one.
+  let frontier = new Map(
+    search.starts.map((state) => [state, violationAt(evaluator.failuresAtStart(state), -1)]),
+  );
+  for (let position = 0; position < events.kinds.length; position++) {
+    const kind = events.kinds[position] as number;
+    const next = new Map<number, Violation>();
+    for (const [from, earlier] of frontier) {
+      for (const to of matcher.after(kind, from))
+        next.set(to, next.get(to) ?? earlier ?? violationAt(stepFailures(kind, from, to), position));
+    }
+    frontier = next;
+  }
+  const violation = [...frontier.values()].find((entry) => entry !== undefined);
+  if (violation === undefined) return [];
+  const event = violation.position < 0 ? undefined : events.event(violation.position);
+  return [undecidedReport(violation.failures, (event ?? trace.header).place, evaluator)];
+}
+
+/** The failures at one position of a trace, if there are any. */
+type Violation = { readonly failures: readonly Failure[]; readonly position: number } | undefined;
+
+function violationAt(failures: readonly Failure[], position: number): Violation {
+  return failures.length > 0 ? { failures, position } : undefined;
+}
+
+function undecidedReport(
+  failures: readonly Failure[],
+  place: Place,
+  { propertyNames }: SafetyEvaluator,
+): InvariantReport {
+  const errored = failures.find(({ error }) => error !== undefined);
+  if (errored?.error !== undefined)
+    return uncheckedInvariants([errored.name], errored.error, place, propertyNames);
+  return possibleViolation([...new Set(failures.map(({ name }) => name))], place, propertyNames);
+}
+
+/**
+ * Restricts a state space to the states and steps in which no invariant or enforced property is false. Returns undefined
+ * if there are none to evaluate.
+ */
+export function withoutViolations(space: StateSpace, options: InvariantOptions = {}): StateSpace | undefined {
+  const evaluator = new SafetyEvaluator(
+    space.invariants ?? [],
+    enforcedProperties(space, options, {}).properties,
+  );
+  if (evaluator.isEmpty) return undefined;
+  const initial = space.initial.filter((state) => !evaluator.failuresAtStart(state).some(isFalse));
+  return { ...evaluator.restrict(space, isFalse), initial };
+}
+
+function isFalse({ error }: Failure): boolean {
+  return error === undefined;
+}
+
+interface ViolationPlace {
+  readonly place: Place;
+  readonly isInitial: boolean;
+}
+
+/**
+ * Reports the invariants that every matching behaviour violates, each at the first event by which all those behaviours
+ * have violated it.
+ *
+ * @param failure locates that event for a conjunction of invariants; undefined if some behaviour satisfies them
+ * @param properties the names that denote properties, for messages
+ */
+export function violations(
+  names: readonly string[],
+  failure: (names: readonly string[]) => ViolationPlace | undefined,
+  properties: readonly string[] = [],
+): readonly InvariantReport[] {
+  const violation = (subset: readonly string[]): readonly InvariantReport[] => {
+    const location = failure(subset);
+    if (location === undefined) return [];
+    const message = `${subject(subset, properties)} is violated ${location.isInitial ? 'in the initial state' : 'at this event'}`;
+    return [reportAt('violated', subset, message, location.place)];
+  };
+  const single = names.flatMap((name) => violation([name]));
+  // Different behaviours may violate different invariants.
+  if (single.length === 0 && names.length > 1) return violation(names);
+  return single.toSorted((a, b) => (a.line ?? 0) - (b.line ?? 0));
+}
+
+/** Reports invariants that are violated by some, but not all, behaviours that match the trace. */
+export function possibleViolation(
+  names: readonly string[],
+  place: Place,
+  properties: readonly string[] = [],
+): InvariantReport {
+  const message = `${subject(names, properties)} may be violated: the trace matches states that satisfy it and states that do not. Log more parameters or state`;
+  return reportAt('unknown', names, message, place);
+}
+
+/** Reports invariants that could not be checked. */
+export function uncheckedInvariants(
+  names: readonly string[],
+  reason: string,
+  place: Place,
+  properties: readonly string[] = [],
+): InvariantReport {
+  const noun = names.length === 1 ? subject(names, properties) : `the ${pluralNoun(names, properties)}`;
+  return reportAt('unknown', names, `${noun} could not be checked: ${reason}`, place);
+}
+
+function subject(names: readonly string[], properties: readonly string[]): string {
+  if (names.length > 1) return `one of the ${pluralNoun(names, properties)} ${names.join(', ')}`;
+  return `${properties.includes(names[0] as string) ? 'property' : 'invariant'} ${names[0]}`;
+}
+
+function pluralNoun(names: readonly string[], properties: readonly string[]): string {
+  const count = names.filter((name) => properties.includes(name)).length;
+  if (count === 0) return 'invariants';
+  return count === names.length ? 'properties' : 'invariants and properties';
+}
+
+function reportAt(
+  status: InvariantReport['status'],
+  names: readonly string[],
+  text: string,
+  { file, line }: Place,
+): InvariantReport {
+  const message = formatError(new InputError('invariant', text, { file, line }));
+  return {
+    status,
+    names,
+    ...(file === undefined ? {} : { file }),
+    ...(line === undefined ? {} : { line }),
+    message,
+  };
+}

@@ -1,0 +1,46 @@
+// The types of a mapping file, which maps an application's log lines to trace events. They are separate from the file's
+// schema, so that public declarations do not import zod.
+import type { TraceOrder } from '@synod/state-space/internal';
+
+/** A mapping file as JSON. Templates, conditions and values are untyped until they are compiled. */
+export interface MappingFile {
+  /** The format version. */
+  readonly map: 1;
+  readonly $schema?: unknown;
+  readonly comment?: unknown;
+  readonly spec: string;
+  readonly constants?: unknown;
+  readonly model?: unknown;
+  readonly init?: unknown;
+  readonly hidden?: unknown;
+  readonly repeatable?: unknown;
+  readonly order?: TraceOrder | undefined;
+  readonly format?: unknown;
+  readonly decode?: { readonly [path: string]: unknown } | undefined;
+  readonly split?: string | undefined;
+  readonly timeZone?: string | undefined;
+  readonly tables?: { readonly [name: string]: unknown } | undefined;
+  readonly let?: { readonly [name: string]: unknown } | undefined;
+  readonly every?: CommonFields | undefined;
+  /** The rules that map log lines to events, in order of precedence. */
+  readonly lines: readonly RuleJson[];
+  /**
+   * How to handle a line that is not in the log's format: skip it with a warning (`count`, the default), reject it as
+   * an error (`refuse`), or skip it silently (`ignore`).
+   */
+  readonly otherLines?: 'count' | 'refuse' | 'ignore' | undefined;
+}
+
+/** A rule in a mapping file. */
+export interface RuleJson extends CommonFields {
+  readonly comment?: unknown;
+  readonly when?: { readonly [path: string]: unknown } | undefined;
+  readonly ignore?: true | undefined;
+  readonly action?: unknown;
+  readonly params?: unknown;
+}
+
+/** The fields that are allowed both in a rule and in `every`, which holds the defaults for all rules. */
+export const commonFieldNames = ['state', 'derived', 'process', 'seq', 'clock', 'start', 'end'] as const;
+
+export type CommonFields = { readonly [name in (typeof commonFieldNames)[number]]?: unknown };

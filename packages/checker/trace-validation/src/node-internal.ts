@@ -1,0 +1,16 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ * Validation with TLC, and reading a file that is still being written.
+ *
+ * @packageDocumentation
+ */
+
+export { tail } from './read/tail.js';
+export { explainWithTlc } from './tlc/explain.js';
+export type { TlcModel } from './tlc/model.js';
+export {
+  type TlcRunner,
+  type TlcTraceOutcome,
+  validateEachWithTlc,
+  validateWithTlc,
+} from './tlc/validate.js';

@@ -1,0 +1,125 @@
+import type { Observation, Pattern, TraceHeader } from '@synod/state-space/internal';
+import { InputError, isTuple, key, type Place, set, TlaSet, type TlaValue } from '@synod/tla';
+import { mergePatterns } from '../pattern/merge.js';
+import { readCompleteValue } from '../pattern/read.js';
+import type { Trace } from '../trace.js';
+import { formatFieldPath, printable } from './field-errors.js';
+import { createSequenceChecker, type FindEvent } from './sequence-numbers.js';
+
+/**
+ * Joins the traces of several files into one execution. Their headers must agree on `spec`, `constants` and `order`,
+ * and `order` must not be `"total"`. The result has the union of their hidden (unlogged) and repeatable actions, and the
+ * conjunction of their constraints on the initial state. A process may span several files; its events are ordered by
+ * their sequence numbers (`seq`).
+ *
+ * @param traces traces that were read with `part: true`
+ * @throws InputError, naming both files, for incompatible headers, a missing or duplicate `seq`, or a clock that does
+ * not increase
+ */
+export function joinTraces(traces: readonly Trace[]): Trace {
+  const [first, ...rest] = traces;
+  if (first === undefined) throw new InputError('no-files', 'There are no traces to join.');
+  for (const part of rest) {
+    checkAgreement(first.header, part.header);
+    assertPartialOrder(first, part);
+  }
+  const events = traces.flatMap((trace) => trace.events);
+  const find: FindEvent = (process, seq) =>
+    events.find((event) => event.process === process && event.seq === seq)?.place;
+  const sequenceChecker = createSequenceChecker(first.header.order, find);
+  for (const event of events) sequenceChecker.add(event);
+  sequenceChecker.finish();
+  const gap = traces.find(({ header }) => header.gap !== undefined)?.header.gap;
+  const models = new Set(traces.flatMap((trace) => trace.header.model ?? []));
+  const repeatable = [...new Set(traces.flatMap((trace) => trace.header.repeatable ?? []))];
+  // If the files name different models, none is used.
+  return {
+    header: {
+      ...first.header,
+      model: models.size === 1 ? [...models][0] : undefined,
+      init: joinInit(traces),
+      ...(gap && { gap }),
+      ...(repeatable.length > 0 && { repeatable }),
+      hidden: [...new Set(traces.flatMap((trace) => trace.header.hidden))],
+    },
+    events,
+    warnings: traces.flatMap((trace) => trace.warnings),
+    leftOut: traces.flatMap((trace) => trace.leftOut ?? []),
+  };
+}
+
+function assertPartialOrder(first: Trace, part: Trace): void {
+  if (part.header.order !== 'total') return;
+  const firstFile = sourceLocation(first).file ?? 'the other file';
+  const message = `with "total", the steps of this file and of ${firstFile} cannot be ordered. Logs of several processes need "clock" or "interval". Join the parts of a rotated log with "cat OLDER NEWER | synod validate -"`;
+  throw disagreement(['order'], message, sourceLocation(part));
+}
+
+/** The location of the header, or the log file if the header comes from a mapping. */
+function sourceLocation({ header: { place }, events }: Trace): Place {
+  const file = events[0]?.place.file ?? place.file;
+  return file === place.file ? place : { file };
+}
+
+function checkAgreement(first: TraceHeader, part: TraceHeader): void {
+  const { place } = part;
+  const firstFile = first.place.file ?? 'the other file';
+  const agree = 'all files of one run must agree';
+  if (part.order !== first.order) {
+    throw disagreement(
+      ['order'],
+      `"${part.order}" here, but "${first.order}" in ${firstFile}; ${agree}`,
+      place,
+    );
+  }
+  const [partSpec, firstSpec] = [part.spec, first.spec].map((spec) => printable(spec ?? 'not set'));
+  if (partSpec !== firstSpec)
+    throw disagreement(['spec'], `${partSpec} here, but ${firstSpec} in ${firstFile}; ${agree}`, place);
+  for (const name of new Set([...first.constants.keys(), ...part.constants.keys()])) {
+    const [value, firstValue] = [constantText(part, name), constantText(first, name)];
+    if (value === firstValue) continue;
+    const message = `${printable(value)} here, but ${printable(firstValue)} in ${firstFile}; ${agree}`;
+    throw disagreement(['constants', name], message, place);
+  }
+}
+
+function constantText({ constants, place }: TraceHeader, name: string): string {
+  const value = constants.get(name);
+  return value === undefined
+    ? 'not set'
+    : key(asSets(readCompleteValue(value, formatFieldPath(['constants', name]), place)));
+}
+
+/** In constants, an array may denote a set, whose elements may come in any order. */
+function asSets(value: TlaValue): TlaValue {
+  if (value instanceof TlaSet) return set(value.elements.map(asSets));
+  return isTuple(value) ? set(value.map(asSets)) : value;
+}
+
+/** Conjoins the constraints of all files on the initial state. */
+function joinInit(traces: readonly Trace[]): Observation {
+  const joined = new Map<string, Pattern>();
+  traces.forEach(({ header: { init, place } }, index) => {
+    for (const [name, pattern] of init) {
+      const before = joined.get(name);
+      const merged = before === undefined ? pattern : mergePatterns(before, pattern);
+      if (merged === undefined) {
+        const conflicting = traces
+          .slice(0, index)
+          .findLast(({ header }) => contradicts(header.init.get(name), pattern));
+        const file = conflicting?.header.place.file ?? 'the preceding files';
+        throw disagreement(['init', name], `contradicts ${file}`, place);
+      }
+      joined.set(name, merged);
+    }
+  });
+  return joined;
+}
+
+function contradicts(a: Pattern | undefined, b: Pattern): boolean {
+  return a !== undefined && mergePatterns(a, b) === undefined;
+}
+
+function disagreement(field: readonly string[], message: string, place: Place): InputError {
+  return new InputError('together', `${formatFieldPath(field)}: ${message}.`, place);
+}

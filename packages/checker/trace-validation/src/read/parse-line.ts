@@ -1,0 +1,162 @@
+import type { Pattern, TraceHeader } from '@synod/state-space/internal';
+import { InputError, type Json, type Place } from '@synod/tla';
+import { zod } from '#zod';
+import { isMidRun } from '../events.js';
+import { type PatternReader, readCompleteValue } from '../pattern/read.js';
+import type { EventParameters, TraceEvent } from '../trace.js';
+import { extractExactTimes } from './exact-numbers.js';
+import { checkFields, describeValue, formatFieldPath } from './field-errors.js';
+import { type EventLine, eventSchema, type HeaderLine, headerSchema } from './line-schema.js';
+
+// Valid lines are recognized without the zod schema, which is slow to load. All other lines go to the schema, which
+// provides the error messages. A test checks that the two agree.
+
+type Check = (value: unknown) => boolean;
+
+const isName: Check = (value) => typeof value === 'string' && value !== '';
+const isCount: Check = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
+const isObject = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const isAnything: Check = () => true;
+
+const headerFields: { readonly [field: string]: Check } = {
+  trace: (value) => value === 1,
+  spec: isName,
+  constants: isObject,
+  model: isName,
+  init: isObject,
+  hidden: (value) => Array.isArray(value) && value.every(isName),
+  repeatable: (value) => Array.isArray(value) && value.every(isName),
+  order: (value) => value === 'total' || value === 'clock' || value === 'interval',
+  meta: isAnything,
+};
+
+const eventFields: { readonly [field: string]: Check } = {
+  action: isName,
+  params: (value) => typeof value === 'object' && value !== null,
+  state: isObject,
+  derived: isObject,
+  process: isName,
+  seq: isCount,
+  clock: (value) => isObject(value) && Object.values(value).every(isCount),
+  start: Number.isFinite,
+  end: Number.isFinite,
+  meta: isAnything,
+};
+
+/** Fast check for a valid header. If it returns true, the schema would accept the line too. */
+export function isValidHeaderFast(json: unknown): json is HeaderLine {
+  return hasValidFields(json, headerFields) && 'trace' in json && 'spec' in json;
+}
+
+/** Fast check for a valid event. If it returns true, the schema would accept the line too. */
+export function isValidEventFast(json: unknown): json is EventLine {
+  if (!hasValidFields(json, eventFields)) return false;
+  const { action, params, state = {}, derived = {} } = json as EventLine;
+  if (action !== undefined) return true;
+  return params === undefined && Object.keys(state).length + Object.keys(derived).length > 0;
+}
+
+function hasValidFields(json: unknown, fields: { readonly [field: string]: Check }): json is object {
+  return (
+    isObject(json) &&
+    Object.entries(json).every(
+      ([field, value]) => Object.hasOwn(fields, field) && (fields[field] as Check)(value),
+    )
+  );
+}
+
+/**
+ * Parses a trace header. A {@link PatternReader} parses and validates its values.
+ *
+ * @throws InputError that names the invalid field
+ */
+export function readHeader(json: unknown, values: PatternReader, place: Place): TraceHeader {
+  if (typeof json !== 'object' || json === null || !Object.hasOwn(json, 'trace')) {
+    const message =
+      'the first line must be the header: an object with "trace": 1 and the name of the TLA+ module in "spec".';
+    throw new InputError('trace-header', message, place);
+  }
+  const version = (json as { readonly trace: unknown }).trace;
+  if (version !== 1) {
+    const message = `trace: unsupported format version ${describeValue(version)}; expected 1.`;
+    throw new InputError('trace-version', message, place);
+  }
+  const context = { subject: 'the header', knownFields: Object.keys(headerFields), place };
+  const header = isValidHeaderFast(json)
+    ? json
+    : checkFields(json, headerSchema(zod(), uncheckedValues()), context);
+  const constants = new Map(Object.entries(header.constants ?? {}) as [string, Json][]);
+  for (const [name, value] of constants)
+    readCompleteValue(value, formatFieldPath(['constants', name]), place);
+  return {
+    format: 'synod',
+    spec: header.spec,
+    constants,
+    model: header.model,
+    init: values.observation(header.init, 'init', place),
+    hidden: [...new Set(header.hidden)],
+    ...(header.repeatable === undefined ? {} : { repeatable: [...new Set(header.repeatable)] }),
+    order: header.order ?? 'total',
+    ...(header.meta === undefined ? {} : { meta: header.meta as Json }),
+    ...(isMidRun(header.meta) && { gap: place }),
+    place,
+  };
+}
+
+/**
+ * Parses a trace event. A {@link PatternReader} parses and validates its values.
+ *
+ * @throws InputError that names the invalid field
+ */
+export function readEvent(json: unknown, values: PatternReader, place: Place): TraceEvent {
+  const { line, exact } = extractExactTimes(json);
+  const event = isValidEventFast(line)
+    ? line
+    : checkFields(line, eventSchema(zod(), uncheckedValues()), {
+        subject: 'the event',
+        knownFields: Object.keys(eventFields),
+        place,
+      });
+  // An explicit literal gives all events the same hidden class, which is several times faster than spreading.
+  const read: TraceEvent = {
+    action: event.action,
+    parameters: event.params === undefined ? undefined : readParameters(event.params, values, place),
+    state: values.observation(event.state, 'state', place),
+    derived: values.observation(event.derived, 'derived', place),
+    process: event.process,
+    seq: event.seq,
+    clock: event.clock === undefined ? undefined : readClock(event.clock, place),
+    start: event.start,
+    end: event.end,
+    place,
+  };
+  if (event.clock !== undefined && isMidRun(event.meta)) return { ...read, exact, midRun: true };
+  return exact === undefined ? read : { ...read, exact };
+}
+
+function readClock(clock: NonNullable<EventLine['clock']>, place: Place): ReadonlyMap<string, number> {
+  // zod does not validate the key `__proto__`.
+  if (Object.hasOwn(clock, '__proto__')) {
+    throw new InputError('trace-field', 'clock: __proto__ is not a valid process name.', place);
+  }
+  return new Map(Object.entries(clock));
+}
+
+function uncheckedValues(): Parameters<typeof headerSchema>[1] {
+  const any = zod().unknown();
+  return { complete: any, observed: any };
+}
+
+type Observed = Parameters<PatternReader['observation']>[0];
+
+function readParameters(
+  params: NonNullable<EventLine['params']>,
+  values: PatternReader,
+  place: Place,
+): EventParameters {
+  if (!Array.isArray(params))
+    return { by: 'name', values: values.observation(params as Observed, 'params', place) };
+  const read = (value: unknown, i: number): Pattern => values.pattern(value as Json, 'params', i, place);
+  return { by: 'position', values: params.map(read) };
+}

@@ -1,0 +1,166 @@
+import type { TraceHeader } from '@synod/state-space/internal';
+import { type Chunks, formatError, InputError, type Json, type Place } from '@synod/tla';
+import { checkOrder } from '../order.js';
+import { createPatternReader } from '../pattern/read.js';
+import type { SkippedLines, TraceEvent } from '../trace.js';
+import { JsonValueScanner, type LogItem, type NonJsonLine } from './json-values.js';
+import { readEvent, readHeader } from './parse-line.js';
+import { createSequenceChecker, type SequenceChecker } from './sequence-numbers.js';
+import { checkTraceSource } from './source-options.js';
+import { type Line, readLines } from './split-lines.js';
+
+/** The content of a trace file, and its name in messages. */
+export interface TraceSource {
+  readonly chunks: Chunks;
+  readonly file: string;
+  /**
+   * Whether it is one of several files to be passed to {@link joinTraces}. A process may have started in another file,
+   * so `seq` and clocks are checked only after joining.
+   */
+  readonly part?: boolean | undefined;
+}
+
+/** A trace whose header has been read and whose events are streamed. */
+export interface TraceStream {
+  readonly header: TraceHeader;
+  /** The events in line order, each available once its line is complete. Can be iterated only once. */
+  readonly events: AsyncIterable<TraceEvent>;
+  /** Warnings about the lines skipped so far. */
+  readonly warnings: readonly string[];
+  /** The skipped lines that may have been meant as events. */
+  readonly leftOut: readonly SkippedLines[];
+}
+
+/**
+ * Streams a trace, holding only the current JSON value in memory.
+ *
+ * @throws InputError for an invalid header. Iterating the events throws for an invalid line and, at the end, for
+ * missing sequence numbers or a trace without events
+ */
+export async function streamTrace(source: TraceSource): Promise<TraceStream> {
+  checkTraceSource(source, 'streamTrace');
+  const lines = readLines(source.chunks, source.file);
+  const reader = new TraceLineReader(source);
+  let first: readonly TraceEvent[] = [];
+  while (reader.header === undefined) {
+    const next = await lines.next();
+    first = next.done === true ? reader.finish() : reader.line(next.value);
+  }
+  const { header, warnings, leftOut: skippedLines } = reader;
+  async function* events(): AsyncGenerator<TraceEvent> {
+    yield* first;
+    for await (const line of lines) yield* reader.line(line);
+    yield* reader.finish();
+  }
+  return { header, warnings, leftOut: skippedLines, events: events() };
+}
+
+/** Parses a trace line by line. Its methods throw an InputError for invalid input, and for a trace without events. */
+export class TraceLineReader {
+  /** Set once the header has been read. */
+  header: TraceHeader | undefined;
+  /** Warnings about the lines skipped so far. */
+  readonly warnings: string[] = [];
+  /** The skipped lines that may have been meant as events. */
+  readonly leftOut: SkippedLines[] = [];
+  readonly #file: string;
+  readonly #isPart: boolean;
+  readonly #scanner = new JsonValueScanner({ flattenArrays: true });
+  readonly #patternReader = createPatternReader();
+  #sequenceChecker: SequenceChecker | undefined;
+  #count = 0;
+  #headerText = '';
+  /** The next value is the first of a rotated file, so it may repeat the header. */
+  #isRotated = false;
+
+  constructor({ file, part }: Pick<TraceSource, 'file' | 'part'>) {
+    this.#file = file;
+    this.#isPart = part === true;
+  }
+
+  /** Whether the next line may continue a value that has already started. */
+  get isInsideValue(): boolean {
+    return this.#scanner.isInsideValue;
+  }
+
+  /** Returns the events that end in this line: usually one, and none if the line is truncated. */
+  line(line: Line): readonly TraceEvent[] {
+    if (line.rotated === true) this.#isRotated = true;
+    return this.#events(this.#scanner.line(line));
+  }
+
+  /** Counts an event that the caller's fast path has parsed, and checks its `seq`. Only for totally ordered traces. */
+  addFastPathEvent(process: string | undefined, seq: number | undefined, place: Place): void {
+    this.#sequenceChecker?.add({ process, seq, clock: undefined, place });
+    this.#count += 1;
+  }
+
+  /** Call after the last line. */
+  finish(): readonly TraceEvent[] {
+    const events = this.#events(this.#scanner.end());
+    const place = { file: this.#file };
+    if (this.header === undefined) {
+      const message = 'the file is empty; expected a trace that starts with a header line.';
+      throw new InputError('empty', message, place);
+    }
+    this.#sequenceChecker?.finish();
+    if (this.#count > 0) return events;
+    const message = 'the trace has no events, so there is nothing to validate.';
+    throw new InputError('no-events', message, place);
+  }
+
+  #events(items: readonly LogItem[]): readonly TraceEvent[] {
+    const events: TraceEvent[] = [];
+    for (const item of items) {
+      if (item.json === undefined) this.#skipLine(item);
+      else if (this.header === undefined) {
+        this.header = readHeader(item.json, this.#patternReader, item.place);
+        this.#headerText = withoutMeta(item.json);
+        if (!this.#isPart) this.#sequenceChecker = createSequenceChecker(this.header.order);
+      } else if (!this.#isRotated || withoutMeta(item.json) !== this.#headerText)
+        events.push(this.#event(item.json, item.place, this.header));
+      this.#isRotated = false;
+    }
+    return events;
+  }
+
+  #event(json: Json, place: Place, header: TraceHeader): TraceEvent {
+    rejectSecondHeader(json, header, place);
+    const event = readEvent(json, this.#patternReader, place);
+    checkOrder(event, header.order);
+    this.#sequenceChecker?.add(event);
+    this.#count += 1;
+    return event;
+  }
+
+  /**
+   * Rejects a line that is not JSON, except a truncated last line of a file that is still being written or whose writer
+   * was stopped.
+   */
+  #skipLine({ place, isTruncated, cause }: NonJsonLine): void {
+    if (!isTruncated || this.header === undefined) {
+      const reason = cause ?? 'or it is truncated; expected one JSON object per line';
+      throw new InputError(
+        'json',
+        `this line is not JSON${cause === undefined ? ', ' : ': '}${reason}.`,
+        place,
+      );
+    }
+    const message =
+      'skipped the last line, which was truncated by an incomplete write: it has no newline and is not JSON.';
+    this.warnings.push(formatError(new InputError('json', message, place)));
+    const { file = this.#file, line = 0 } = place;
+    this.leftOut.push({ file, count: 1, lines: [line], reason: 'truncated by an incomplete write' });
+  }
+}
+
+function withoutMeta(header: Json): string {
+  return JSON.stringify({ ...(header as object), meta: undefined });
+}
+
+/** Gives a second header its own error. It would otherwise be reported as an event with unknown fields. */
+function rejectSecondHeader(json: Json, { place: first }: TraceHeader, place: Place): void {
+  if (typeof json !== 'object' || json === null || !Object.hasOwn(json, 'trace')) return;
+  const message = `found a second header (the first is on line ${first.line}). Each run needs its own file; the program may have appended to the trace of an earlier run.`;
+  throw new InputError('second-header', message, place);
+}

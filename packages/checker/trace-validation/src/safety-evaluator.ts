@@ -1,0 +1,93 @@
+import type { SpaceProperty, StateInvariant, StateSpace } from '@synod/state-space/internal';
+import { EvaluationError, formatError, InputError } from '@synod/tla';
+
+/** An invariant or a property that is false in a state or a step, or whose evaluation fails there with `error`. */
+export interface Failure {
+  readonly name: string;
+  readonly error?: string;
+}
+
+interface Predicate<States extends readonly number[]> {
+  readonly name: string;
+  readonly holds: (...states: States) => boolean;
+}
+
+const noFailures: readonly Failure[] = [];
+
+/** Evaluates invariants and safety properties, and remembers which have failed. */
+export class SafetyEvaluator {
+  /** The invariants and properties that have failed in some state or step. */
+  readonly failedNames: Set<string> = new Set();
+  readonly errors: Failure[] = [];
+  readonly names: readonly string[];
+  readonly propertyNames: readonly string[];
+  /** Whether an action property has failed. */
+  hasStepFailures = false;
+  readonly #initial: readonly Predicate<[number]>[];
+  readonly #always: readonly Predicate<[number]>[];
+  readonly #steps: readonly Predicate<[number, number]>[];
+  readonly #byState: (readonly Failure[] | undefined)[] = [];
+
+  constructor(invariants: readonly StateInvariant[], properties: readonly SpaceProperty[]) {
+    this.#initial = properties.flatMap(({ name, initial: holds }) => (holds ? [{ name, holds }] : []));
+    this.#always = [
+      ...invariants,
+      ...properties.flatMap(({ name, always: holds }) => (holds ? [{ name, holds }] : [])),
+    ];
+    this.#steps = properties.flatMap(({ name, step: holds }) => (holds ? [{ name, holds }] : []));
+    this.propertyNames = properties
+      .map(({ name }) => name)
+      .filter((name) => !invariants.some((invariant) => invariant.name === name));
+    this.names = [...new Set([...this.#always, ...this.#initial, ...this.#steps].map(({ name }) => name))];
+  }
+
+  get isEmpty(): boolean {
+    return this.names.length === 0;
+  }
+
+  failuresIn(state: number): readonly Failure[] {
+    return (this.#byState[state] ??= this.#evaluate(this.#always, state));
+  }
+
+  failuresAtStart(state: number): readonly Failure[] {
+    return [...this.failuresIn(state), ...this.#evaluate(this.#initial, state)];
+  }
+
+  /** The failures of a step, including those of the state that it leads to. */
+  failuresOn(from: number, to: number): readonly Failure[] {
+    const failures = this.#steps.length === 0 ? noFailures : this.#evaluate(this.#steps, from, to);
+    if (failures.length === 0) return this.failuresIn(to);
+    this.hasStepFailures = true;
+    return [...this.failuresIn(to), ...failures];
+  }
+
+  /** Removes the steps that have an excluded failure from a state space. */
+  restrict(space: StateSpace, isExcluded: (failure: Failure) => boolean): StateSpace {
+    return {
+      ...space,
+      steps: (state, query) =>
+        Array.from(space.steps(state, query)).filter(
+          ({ to }) => !this.failuresOn(state, to).some(isExcluded),
+        ),
+    };
+  }
+
+  #evaluate<States extends readonly number[]>(
+    predicates: readonly Predicate<States>[],
+    ...states: States
+  ): readonly Failure[] {
+    const failures: Failure[] = [];
+    for (const { name, holds } of predicates) {
+      try {
+        if (!holds(...states)) failures.push({ name });
+      } catch (error) {
+        if (!(error instanceof EvaluationError || error instanceof InputError)) throw error;
+        const failure = { name, error: formatError(error) };
+        failures.push(failure);
+        this.errors.push(failure);
+      }
+    }
+    for (const { name } of failures) this.failedNames.add(name);
+    return failures.length === 0 ? noFailures : failures;
+  }
+}

@@ -1,0 +1,10 @@
+/**
+ * Internal API: for Synod's own packages. It can change in any release.
+ * The readers that load zod when they are imported. They are separate because that is slow.
+ *
+ * @packageDocumentation
+ */
+
+export { type Mapping, readMapping } from './mapping/compile.js';
+export { readExecutionSync } from './read/any-format-sync.js';
+export { traceSchema } from './read/json-schema.js';

@@ -1,0 +1,319 @@
+import {
+  type ActionSignature,
+  type CoarseLabels,
+  didYouMean,
+  getOrCreate,
+  matches,
+  type Observation,
+  type Pattern,
+  type StateSpace,
+  type StepQuery,
+  type TraceHeader,
+} from '@synod/state-space/internal';
+import { InputError, type TlaValue } from '@synod/tla';
+import type { EventParameters, TraceEvent } from '../trace.js';
+
+/** A condition on one variable or operator after a step. */
+export interface Check {
+  readonly name: string;
+  readonly pattern: Pattern;
+  readonly read: (state: number) => TlaValue;
+}
+
+/** An equivalence class of trace events: those that place the same conditions on a step. */
+export interface EventKind {
+  /**
+   * The query for the event's action and parameters. Undefined if the event names no action, in which case it matches
+   * any single step, including a stuttering step.
+   */
+  readonly question: StepQuery | undefined;
+  /** The query for candidate transitions: `question` or any action, narrowed by the observed state. */
+  readonly steps: StepQuery;
+  readonly checks: readonly Check[];
+  /** Set if the event repeats an earlier step of a repeatable action, so that it also matches stuttering. */
+  readonly repeats?: true;
+}
+
+/** Whether an event may match without a step, if its checks hold in the current state. */
+export function mayStutter({
+  question: eventQuery,
+  repeats,
+}: Pick<EventKind, 'question' | 'repeats'>): boolean {
+  return eventQuery === undefined || repeats === true;
+}
+
+/** The fields of an event that `Binder` reads. */
+type BoundEvent = Pick<TraceEvent, 'action' | 'parameters' | 'state' | 'derived' | 'place'>;
+
+/** Whether a state satisfies all checks of an observation. */
+export function satisfiesChecks(checks: readonly Check[], state: number): boolean {
+  return checks.every(({ pattern, read }) => matches(pattern, read(state)));
+}
+
+/**
+ * Resolves the names in a trace's events against a state space. An unknown name is an input error. Anything that cannot
+ * be compared becomes a warning, reported once.
+ */
+export class Binder {
+  readonly kinds: EventKind[] = [];
+  readonly #space: StateSpace;
+  /** The name of the state space in error messages. */
+  readonly #name: string;
+  readonly #format: TraceHeader['format'];
+  readonly #wildcardLabels: ReadonlySet<string> | undefined;
+  readonly #ids = new Map<string, number>();
+  readonly #warnings = new Set<string>();
+
+  /** @param wildcardLabels labels that match any action */
+  constructor(space: StateSpace, header: Pick<TraceHeader, 'format'>, wildcardLabels?: ReadonlySet<string>) {
+    this.#space = space;
+    this.#wildcardLabels = wildcardLabels;
+    this.#name = spaceName(space);
+    this.#format = header.format;
+  }
+
+  get warnings(): readonly string[] {
+    return [...this.#warnings];
+  }
+
+  /** Returns the index of an event's kind in `kinds`. */
+  kind(event: BoundEvent): number {
+    const text = kindKey(event);
+    const existing = this.#ids.get(text);
+    if (existing !== undefined) return existing;
+    const eventQuery = this.#query(event);
+    const observed = this.observation(event.state, event.place);
+    const after = this.#space.variables.map((name) => event.state.get(name));
+    const kind: EventKind = {
+      question: eventQuery,
+      steps: { action: undefined, parameters: [], ...eventQuery, after },
+      checks: [
+        ...observed,
+        ...[...event.derived].flatMap(([name, pattern]) => this.#derived(name, pattern, event.place)),
+      ],
+    };
+    this.#ids.set(text, this.kinds.length);
+    return this.kinds.push(kind) - 1;
+  }
+
+  /**
+   * Returns a key that is equal for events that describe the same step. Undefined if the event does not identify its
+   * step.
+   */
+  stepKey(event: BoundEvent & Pick<TraceEvent, 'process'>): string | undefined {
+    const { process, parameters, state, derived } = event;
+    const eventQuery = this.#query(event);
+    const signature = this.#space.actions.get(eventQuery?.action ?? '');
+    if (eventQuery === undefined || signature === undefined) return undefined;
+    const logged = [...(parameters?.values.values() ?? [])];
+    const isComplete = logged.length >= (signature.arity ?? signature.formals?.length ?? 0);
+    if (isComplete && eventQuery.parameters.length === logged.length)
+      return JSON.stringify([
+        process,
+        eventQuery.action,
+        eventQuery.parameters.map((pattern) => pattern?.json),
+      ]);
+    // Two events may differ in parameters that are missing or not compared, so the key covers the entire event.
+    return isComplete || state.size + derived.size > 0
+      ? JSON.stringify([process, kindKey(event)])
+      : undefined;
+  }
+
+  /**
+   * Returns a function to call on each event of one process, or of a totally ordered trace, in order, with the index of
+   * the event's kind. If the event repeats an earlier step of an action that the trace header lists as `repeatable`, the
+   * function returns a variant of the kind that also matches stuttering. The event is passed lazily, because long traces
+   * materialize it on demand.
+   */
+  markRepeats({ repeatable = [], place }: TraceHeader): (kind: number, event: () => TraceEvent) => number {
+    if (repeatable.length === 0) return (kind) => kind;
+    const actions = new Set(repeatable.map((name, i) => this.action(name, `repeatable[${i}]`, place).action));
+    const seen = new Set<string>();
+    return (id, event) => {
+      const kind = this.kinds[id] as EventKind;
+      if (!actions.has(kind.question?.action)) return id;
+      const step = this.stepKey(event());
+      if (step === undefined) return id;
+      if (seen.has(step))
+        return getOrCreate(this.#ids, `repeat ${id}`, () => this.kinds.push({ ...kind, repeats: true }) - 1);
+      seen.add(step);
+      return id;
+    };
+  }
+
+  /** Converts observed variables to checks. */
+  observation(observation: Observation, place: TraceEvent['place'], field = 'state'): readonly Check[] {
+    const { variables } = this.#space;
+    return Array.from(observation, ([name, pattern]) => {
+      const index = variables.indexOf(name);
+      if (index < 0) {
+        const message = `${field}.${name}: ${this.#name} has no variable ${name}${didYouMean(name, variables)}; ${validNames('variable', variables)}.`;
+        throw new InputError('unknown-variable', message, place);
+      }
+      return { name, pattern, read: (state) => this.#space.values(state)[index] as TlaValue };
+    });
+  }
+
+  /** Returns the query for any transition of an action. */
+  action(name: string, field: string, place: TraceEvent['place']): StepQuery {
+    this.#assertLabelled(name, field, place);
+    return { action: this.#requireAction(name, field, place)[0], parameters: [], or: this.#wildcardLabels };
+  }
+
+  /** Finds an action by name. The INSTANCE prefix may be omitted (`Act` for `J!Act`) if that is unambiguous. */
+  #find(name: string): readonly [string, ActionSignature] | undefined {
+    const { actions } = this.#space;
+    const resolved = actions.get(name);
+    if (resolved !== undefined) return [name, resolved];
+    const [only, ...rest] = [...actions].filter(([action]) => action.endsWith(`!${name}`));
+    return rest.length === 0 ? only : undefined;
+  }
+
+  #requireAction(
+    name: string,
+    field: string,
+    place: TraceEvent['place'],
+  ): readonly [string, ActionSignature] {
+    const { actions } = this.#space;
+    const resolved = this.#find(name);
+    if (resolved !== undefined) return resolved;
+    const actionNames = [...actions.keys()];
+    const message = `${field}: ${this.#name} has no action ${name}${didYouMean(name, actionNames)}; ${validNames('action', actionNames)}.`;
+    throw new InputError('unknown-action', message, place);
+  }
+
+  #query({ action, parameters, place }: BoundEvent): StepQuery | undefined {
+    if (action === undefined) return undefined;
+    const isUnlabelled = this.#space.coarse?.all === true && !this.#space.coarse.labels.has(action);
+    if (this.#format === 'tlc' && (isUnlabelled || this.#find(action) === undefined)) {
+      // TLC names some steps after the formula that contains them.
+      this.#warnings.add(
+        `TLC labels a step ${action}, which is not a known action; it is treated as any step.`,
+      );
+      return { action: undefined, parameters: [] };
+    }
+    this.#assertLabelled(action, 'action', place);
+    const [name, signature] = this.#requireAction(action, 'action', place);
+    const patterns = parameters === undefined ? [] : this.#parameters(name, signature, parameters, place);
+    return { action: name, parameters: patterns, or: this.#wildcardLabels };
+  }
+
+  /** Throws if the graph has no action labels: a failed lookup by action would be inconclusive, not a divergence. */
+  #assertLabelled(name: string, field: string, place: TraceEvent['place']): void {
+    const { coarse } = this.#space;
+    if (coarse?.all !== true || coarse.labels.has(name)) return;
+    const message = `${field}: cannot determine whether ${name} is enabled: ${describeUnlabelled(this.#name, coarse)}. ${labelledExportAdvice}. Alternatively, omit the actions from the trace to compare only states.`;
+    throw new InputError('no-actions', message, place);
+  }
+
+  #parameters(
+    action: string,
+    { formals, arity }: ActionSignature,
+    parameters: EventParameters,
+    place: TraceEvent['place'],
+  ): readonly (Pattern | undefined)[] {
+    const count = arity ?? formals?.length;
+    if (parameters.by === 'position') {
+      const actualCount = parameters.values.length;
+      if (count !== undefined && actualCount !== count) {
+        const message = `params: ${action} takes ${count} parameter${count === 1 ? '' : 's'}, got ${actualCount}. List all of them, or pass some by name.`;
+        throw new InputError('parameters', message, place);
+      }
+    } else if (formals !== undefined) {
+      for (const name of parameters.values.keys()) {
+        if (formals.includes(name) || this.#format === 'tlc') continue;
+        const hint = formals.length === 0 ? 'it takes no parameters' : validNames('parameter', formals);
+        const message = `params.${name}: ${action} has no parameter ${name}${didYouMean(name, formals)}; ${hint}.`;
+        throw new InputError('parameters', message, place);
+      }
+    }
+    if (arity === undefined) {
+      this.#warnings.add(
+        "parameters are not compared, because the graph's transitions have none. Use an export that labels each transition with its parameters.",
+      );
+      return [];
+    }
+    if (parameters.by === 'position') return parameters.values;
+    if (formals !== undefined) return formals.map((formal) => parameters.values.get(formal));
+    this.#warnings.add(
+      `the parameters of ${action} are not compared, because their names are unknown. Pass the module with --spec, or log them by position.`,
+    );
+    return [];
+  }
+
+  #derived(requested: string, pattern: Pattern, place: TraceEvent['place']): readonly Check[] {
+    const { operators } = this.#space;
+    if (operators === undefined) {
+      this.#warnings.add(
+        'derived operators are not compared, because the graph does not contain them. To evaluate them, pass the module with --spec and its cfg file with --cfg.',
+      );
+      return [];
+    }
+    const name = qualifyOperator(requested, operators);
+    const read = name === undefined ? undefined : this.#space.operator(name);
+    if (read !== undefined) return [{ name: requested, pattern, read }];
+    const message = `derived.${requested}: ${this.#name} has no parameterless operator ${requested}${didYouMean(requested, [...operators, ...operators.map(lastPart)])}.`;
+    throw new InputError('unknown-operator', message, place);
+  }
+}
+
+/** The name of a state space in messages. A graph loaded without its module may have no name. */
+export function spaceName({
+  name,
+  called: fallbackName = 'the graph',
+}: Pick<StateSpace, 'name' | 'called'>): string {
+  return name === '' ? fallbackName : name;
+}
+
+/** Describes the transitions whose labels do not identify an action. */
+export function describeUnlabelled(name: string, { all, labels }: CoarseLabels): string {
+  const labelNames = [...labels].filter((label) => label !== '').toSorted();
+  const description = labelNames.length === 0 ? 'have no label' : `are labelled ${labelNames.join(' or ')}`;
+  return `${all ? 'the' : 'some'} transitions of ${name} ${description}, so their actions are unknown`;
+}
+
+/** Advice on how to get a graph with action labels. */
+export const labelledExportAdvice =
+  'Run TLC with -dump dot,actionlabels, or use "synod export --spec MODULE.tla", which labels every transition';
+
+function lastPart(operator: string): string {
+  return operator.split('!').at(-1) ?? operator;
+}
+
+function patternKeys(values: Iterable<readonly [string, Pattern]>): unknown {
+  return Array.from(values, ([name, pattern]) => [name, patternKey(pattern)]);
+}
+
+function patternKey(pattern: Pattern): unknown {
+  return [shapeOf(pattern), pattern.json];
+}
+
+/**
+ * Distinguishes patterns with the same JSON: a JavaScript Map is compared in full, but serializes like a partial
+ * observation of a function.
+ */
+function shapeOf(pattern: Pattern): unknown {
+  if (pattern.type === 'at') return pattern.entries.map((entry) => shapeOf(entry.pattern));
+  return pattern.type === 'contains' ? pattern.elements.map(shapeOf) : pattern.type;
+}
+
+/**
+ * Resolves an operator name, which may omit its instance path: `chosen` resolves to a name such as `V!chosen`. The
+ * shortest path wins.
+ */
+function qualifyOperator(name: string, operators: readonly string[]): string | undefined {
+  if (operators.includes(name)) return name;
+  const qualified = operators.filter((operator) => operator.endsWith(`!${name}`));
+  return qualified.toSorted((a, b) => a.split('!').length - b.split('!').length)[0];
+}
+
+function kindKey({ action, parameters, state, derived }: BoundEvent): string {
+  const parameterKeys =
+    parameters?.by === 'name' ? patternKeys(parameters.values) : parameters?.values.map(patternKey);
+  return JSON.stringify([action, parameters?.by, parameterKeys, patternKeys(state), patternKeys(derived)]);
+}
+
+/** Lists the valid names, for the error about an unknown one. */
+function validNames(kind: string, names: readonly string[]): string {
+  return `${names.length === 1 ? `its only ${kind} is` : `its ${kind}s are`} ${names.join(', ')}`;
+}

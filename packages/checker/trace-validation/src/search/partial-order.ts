@@ -1,0 +1,270 @@
+import { IntList, TupleTable } from '@synod/spec';
+import { getOrCreate, limitError } from '@synod/state-space/internal';
+import type { EventOrder } from '../order.js';
+import type { TraceEvent } from '../trace.js';
+import { checkSearchOptions } from './options.js';
+import { type PartiallyOrderedEvents, PartialOrderSuccessors } from './partial-order-successors.js';
+import {
+  type Cut,
+  cutSize,
+  defaultMaxFrontier,
+  defaultStrategyThreshold,
+  type MaximalCut,
+  type PartialResult,
+  type SearchNode,
+  type SearchOptions,
+  timeoutError,
+  type Walk,
+  withLimitLocation,
+} from './search.js';
+import { commutativity, stubbornSets } from './stubborn-sets.js';
+
+/**
+ * Matches a partially ordered trace by searching over (cut, state) pairs, where a cut is the number of matched events
+ * per process. The search starts depth first, which is fast if the trace conforms. If that takes too long, it switches
+ * to breadth-first search with stubborn sets, so that commuting events are tried in only one order. The breadth-first
+ * search runs first as a beam search around the estimated event order, and then exhaustively.
+ *
+ * @param from the events already matched; none by default
+ * @throws InputError `limit` if a limit is reached
+ */
+export function searchPartial(
+  events: PartiallyOrderedEvents,
+  starts: readonly number[],
+  options: SearchOptions = {},
+  from: Cut = events.kinds.map(() => 0),
+): PartialResult {
+  const { matcher, order, kinds } = events;
+  const { patience: strategyThreshold = defaultStrategyThreshold, maxFrontier = defaultMaxFrontier } =
+    options;
+  const pairs = starts.map((state) => Int32Array.from([...from, state]));
+  const successors = new PartialOrderSuccessors(events);
+  const search = (): PartialResult => {
+    const depthFirstResult = searchDepthFirst(successors, pairs, Math.min(strategyThreshold, maxFrontier));
+    if (depthFirstResult !== undefined) return depthFirstResult;
+    const commute = commutativity(matcher, starts, [...new Set(kinds.flat())]);
+    const reduced = new PartialOrderSuccessors(events, commute && stubbornSets(events, commute));
+    const beamResult = searchByLevels(reduced, pairs, options, createBeamFilter(order));
+    return beamResult.end === undefined ? searchByLevels(reduced, pairs, options) : beamResult;
+  };
+  return withLimitLocation(order.logs[0]?.[0]?.place, () => successors.maxCutSize, search);
+}
+
+/**
+ * Returns the maximal cuts among the dead-end pairs, each with all of its states.
+ *
+ * @throws InputError as {@link maximalAmong} does
+ */
+export function maximalCuts(
+  deadEnds: readonly SearchNode[],
+  options: Pick<SearchOptions, 'expired'> = {},
+): readonly MaximalCut[] {
+  const byCut = new Map<string, { readonly cut: Cut; readonly states: Set<number> }>();
+  for (const { cut, state } of deadEnds) {
+    getOrCreate(byCut, cut.join(' '), () => ({ cut, states: new Set() })).states.add(state);
+  }
+  const cuts = maximalAmong(
+    Array.from(byCut.values(), ({ cut }) => cut),
+    options,
+  );
+  return cuts.map((cut) => ({ cut, states: [...(byCut.get(cut.join(' '))?.states ?? [])] }));
+}
+
+/**
+ * Returns the maximal elements of a set of distinct cuts, largest first. Ties go to the cut with fewer events of the
+ * first process for which the two differ.
+ *
+ * @throws InputError `limit` if time runs out
+ */
+export function maximalAmong(
+  reached: Iterable<Cut>,
+  options: Pick<SearchOptions, 'expired'> = {},
+): readonly Cut[] {
+  checkSearchOptions(options, 'maximalAmong');
+  const { expired } = options;
+  const sorted = [...reached].toSorted((a, b) => {
+    const index = a.findIndex((count, process) => count !== b[process]);
+    return cutSize(b) - cutSize(a) || (a[index] ?? 0) - (b[index] ?? 0);
+  });
+  const maximal: Cut[] = [];
+  for (const cut of sorted) {
+    if (expired?.() === true) throw timeoutError(cutSize(sorted[0] ?? cut), undefined);
+    const isDominated = maximal.some((larger) => larger.every((count, i) => count >= (cut[i] as number)));
+    if (!isDominated) maximal.push(cut);
+  }
+  return maximal;
+}
+
+/** A (cut, state) pair on the search stack, and the processes whose next event has not yet been tried from it. */
+interface StackFrame {
+  readonly id: number;
+  readonly untried: number[];
+  hasSuccessor: boolean;
+}
+
+/**
+ * Searches depth first, visiting each pair once, and stops at the first behaviour that matches every event. This is
+ * fast if such a behaviour exists and its events are roughly in the order of the trace's lines.
+ *
+ * @returns undefined if more than `maxPairs` pairs are needed
+ */
+function searchDepthFirst(
+  successors: PartialOrderSuccessors,
+  starts: readonly Int32Array[],
+  maxPairs: number,
+): PartialResult | undefined {
+  const { processCount: width } = successors;
+  const pairs = new TupleTable(width + 1);
+  const parents = new IntList();
+  const deadEnds: number[] = [];
+  const stack: StackFrame[] = [];
+  const priorities = prioritiesOf(successors.order);
+  let end: number | undefined;
+  /** Adds a pair if it is new. A cut that contains every event ends the search. */
+  const add = (pair: Int32Array, parent: number): void => {
+    const before = pairs.size;
+    const id = pairs.add(pair);
+    if (pairs.size === before) return;
+    parents.push(parent);
+    if (successors.size(pair) === successors.eventCount) {
+      end = id;
+      return;
+    }
+    const priority = (process: number): number =>
+      (priorities[process] as readonly number[])[pair[process] as number] as number;
+    // The last entry is tried first, so it is the event that seems to have happened first.
+    const untried = successors.candidates(pair).toSorted((a, b) => priority(b) - priority(a));
+    stack.push({ id, untried, hasSuccessor: false });
+  };
+  const walkTo = (last: number, maxSteps: number = Number.POSITIVE_INFINITY): Walk => {
+    const steps: { process: number; state: number }[] = [];
+    for (let id = last; ; ) {
+      const parent = parents.at(id);
+      if (parent < 0 || steps.length >= maxSteps)
+        return { start: pairs.at(id, width), steps: steps.toReversed() };
+      let process = 0;
+      while (pairs.at(id, process) === pairs.at(parent, process)) process++;
+      steps.push({ process, state: pairs.at(id, width) });
+      id = parent;
+    }
+  };
+  const nodeAt = (id: number): SearchNode => ({
+    cut: Array.from({ length: width }, (_, process) => pairs.at(id, process)),
+    state: pairs.at(id, width),
+    walk: (maxSteps) => walkTo(id, maxSteps),
+  });
+
+  for (const start of starts) add(start, -1);
+  const pair = new Int32Array(width + 1);
+  // Successors are generated one event at a time, because the first one usually succeeds.
+  for (let frame = stack.at(-1); frame !== undefined; frame = stack.at(-1)) {
+    if (pairs.size > maxPairs) return undefined;
+    const { id } = frame;
+    const process = frame.untried.pop();
+    if (process === undefined) {
+      stack.pop();
+      if (!frame.hasSuccessor) deadEnds.push(id);
+      continue;
+    }
+    for (let i = 0; i < pair.length; i++) pair[i] = pairs.at(id, i);
+    const next: Int32Array[] = [];
+    successors.forEachSuccessor(pair, process, (target) => next.push(target.slice()));
+    // Add them in reverse, so that the first successor ends up on top of the stack. This favours stuttering steps.
+    for (const target of next.toReversed()) add(target, id);
+    if (end !== undefined) break;
+    frame.hasSuccessor ||= next.length > 0;
+  }
+  return end === undefined
+    ? { end, deadEnds: deadEnds.map(nodeAt), visited: pairs.size }
+    : { end: nodeAt(end), deadEnds: [], visited: pairs.size };
+}
+
+/** Estimates when each event happened. The estimate affects only speed. */
+function prioritiesOf({ logs }: EventOrder): readonly (readonly number[])[] {
+  const files = new Set(logs.flatMap((log) => log.map(({ place }) => place.file)));
+  return logs.map((log) =>
+    log.map((event) => (files.size === 1 ? (event.place.line ?? 0) : estimatedTime(event))),
+  );
+}
+
+function estimatedTime({ start, clock }: TraceEvent): number {
+  if (start !== undefined) return start;
+  let sum = 0;
+  for (const entry of clock?.values() ?? []) sum += entry;
+  return sum;
+}
+
+/** The number of pairs per level that the beam search keeps. */
+const beamWidth = 300;
+
+/**
+ * Returns a beam filter that keeps the cuts closest to the estimated event order. A search with it can find a
+ * behaviour, but cannot prove that there is none.
+ */
+function createBeamFilter(order: EventOrder): (level: TupleTable) => TupleTable {
+  const priorities = prioritiesOf(order);
+  const sorted = priorities.flat().toSorted((a, b) => a - b);
+  const ranks = new Map(sorted.map((priority, rank) => [priority, rank]));
+  // For each process, the prefix sums of its events' ranks.
+  const sums = priorities.map((log) => {
+    const prefixSums = [0];
+    for (const priority of log)
+      prefixSums.push((prefixSums.at(-1) as number) + (ranks.get(priority) as number));
+    return prefixSums;
+  });
+  return (level) => {
+    if (level.size <= beamWidth) return level;
+    const scores = Float64Array.from({ length: level.size }, (_, row) =>
+      sums.reduce((sum, prefixSums, process) => sum + (prefixSums[level.at(row, process)] as number), 0),
+    );
+    const best = Array.from(scores.keys()).toSorted((a, b) => (scores[a] as number) - (scores[b] as number));
+    const beam = new TupleTable(level.width);
+    for (const row of best.slice(0, beamWidth))
+      beam.add(Int32Array.from({ length: level.width }, (_, column) => level.at(row, column)));
+    return beam;
+  };
+}
+
+/**
+ * Searches breadth first by cut size. Only two levels are stored, so memory depends on the amount of concurrency and
+ * not on the length of the trace.
+ *
+ * @param filterLevel selects the pairs of a level to keep
+ * @throws InputError `limit` if a level is too large or time runs out
+ */
+function searchByLevels(
+  successors: PartialOrderSuccessors,
+  starts: readonly Int32Array[],
+  options: SearchOptions,
+  filterLevel: (level: TupleTable) => TupleTable = (level) => level,
+): PartialResult {
+  const maxFrontier = options.maxFrontier ?? defaultMaxFrontier;
+  const place = successors.order.logs[0]?.[0]?.place;
+  const pair = new Int32Array(successors.processCount + 1);
+  const deadEnds: SearchNode[] = [];
+  let visited = 0;
+  let level = new TupleTable(successors.processCount + 1);
+  for (const start of starts) level.add(start);
+  while (level.size > 0) {
+    const next = new TupleTable(successors.processCount + 1);
+    for (let row = 0; row < level.size; row++) {
+      for (let i = 0; i < pair.length; i++) pair[i] = level.at(row, i);
+      if ((++visited & 255) === 0 && options.expired?.() === true)
+        throw timeoutError(successors.size(pair), place);
+      const chosen = successors.selectProcesses(pair);
+      for (const process of chosen)
+        successors.forEachSuccessor(pair, process, (reached) => next.add(reached));
+      if (chosen.length > 0) continue;
+      const cut = Array.from(pair.subarray(0, successors.processCount));
+      const node = { cut, state: pair[successors.processCount] as number, walk: () => undefined };
+      if (successors.size(pair) === successors.eventCount) return { end: node, deadEnds: [], visited };
+      deadEnds.push(node);
+    }
+    if (next.size > maxFrontier) {
+      const message = `the search frontier exceeds ${maxFrontier} (cut, state) pairs after ${successors.size(pair) + 1} of ${successors.eventCount} events. Increase --max-frontier, or log more actions or state.`;
+      throw limitError(message, place);
+    }
+    level = filterLevel(next);
+  }
+  return { end: undefined, deadEnds, visited };
+}

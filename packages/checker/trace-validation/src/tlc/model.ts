@@ -1,0 +1,75 @@
+import { join } from 'node:path';
+import { type Modules, stepFormulas } from '@synod/compiler';
+import { loadSpecification } from '@synod/compiler/node/internal';
+import { readConfig } from '@synod/state-space/node/internal';
+import { InputError } from '@synod/tla';
+import type { TraceModel } from './generate-module.js';
+
+/** The model that TLC validates traces against: a directory of modules and a cfg file. */
+export interface TlcModel {
+  /** The directory of the `.tla` files. */
+  readonly dir: string;
+  /** The root module, such as `MCPaxosTiny`. */
+  readonly module: string;
+  /** The path of its cfg file. */
+  readonly cfg: string;
+  /** Additional directories and archives to search for modules. */
+  readonly library?: readonly string[] | undefined;
+  /** The name of the specification in messages (default: the module name). */
+  readonly spec?: string;
+  /** Constant values as TLA+ text. They override those of the cfg file. */
+  readonly constants?: ReadonlyMap<string, string>;
+}
+
+/** A parsed model. */
+interface ParsedModel {
+  readonly model: TraceModel;
+  /** The source text of its modules, by file name. */
+  readonly files: ReadonlyMap<string, string>;
+}
+
+/**
+ * Reads a model. `timeout`, in seconds, bounds the PlusCal translator.
+ *
+ * @throws InputError if a file cannot be read, or the specification cannot be split into actions
+ */
+export async function readTlcModel({
+  dir,
+  module,
+  cfg,
+  library,
+  spec,
+  constants,
+  timeout,
+}: TlcModel & { readonly timeout?: number | undefined }): Promise<ParsedModel> {
+  const config = await readConfig(cfg);
+  const { modules, texts } = await loadSpecification(join(dir, `${module}.tla`), {
+    libraries: library,
+    searchForRoot: true,
+    deadline: timeout && performance.now() + timeout * 1000,
+  }).catch((error: unknown) => {
+    // The model names its root module, not a file, so that is reported like any other missing module.
+    if (!(error instanceof InputError) || error.code !== 'no-module') throw error;
+    throw new InputError('tla-unknown-module', `cannot find module ${module}`, {}, { cause: error });
+  });
+  const files = new Map(Array.from(texts, ([name, text]) => [`${name}.tla`, text]));
+  const identifiers = identifiersOf(modules);
+  const formulas = stepFormulas(modules, module, config, identifiers);
+  const model = {
+    root: module,
+    spec: spec ?? module,
+    formulas,
+    config,
+    constants: constants ?? new Map(),
+    taken: identifiers,
+  };
+  return { model, files };
+}
+
+function identifiersOf(modules: Modules): ReadonlySet<string> {
+  const names = new Set<string>();
+  for (const { code } of modules.values()) {
+    for (const line of code) for (const [name] of line.matchAll(/\w*[A-Za-z]\w*/g)) names.add(name);
+  }
+  return names;
+}

@@ -1,0 +1,76 @@
+import type { Observation, Pattern, TraceHeader } from '@synod/state-space/internal';
+import type { Place } from '@synod/tla';
+
+/** The parameters of an event: all or some of them by name, or all of them by position. */
+export type EventParameters =
+  | { readonly by: 'name'; readonly values: ReadonlyMap<string, Pattern> }
+  | { readonly by: 'position'; readonly values: readonly Pattern[] };
+
+/** An event: one step of an action or, without an action, any single step or stuttering. */
+export interface TraceEvent {
+  readonly action: string | undefined;
+  readonly parameters: EventParameters | undefined;
+  /** The values of variables immediately after the step. */
+  readonly state: Observation;
+  /** The values of parameterless operators after the step. */
+  readonly derived: Observation;
+  readonly process: string | undefined;
+  /** The event's zero-based sequence number within its process. */
+  readonly seq: number | undefined;
+  readonly clock: ReadonlyMap<string, number> | undefined;
+  readonly start: number | undefined;
+  readonly end: number | undefined;
+  /** The exact digits of `start` and `end`, if a number cannot hold them, as with nanoseconds since 1970. */
+  readonly exact?: ExactTimes | undefined;
+  /** Set if the event is marked with `midRun`: steps before it were not traced. */
+  readonly midRun?: true;
+  /** The source file and line. */
+  readonly place: Place;
+}
+
+/** Lines of a file that were skipped although they may have been meant as events. They are not validated. */
+export interface SkippedLines {
+  readonly file: string;
+  /** The number of skipped lines. */
+  readonly count: number;
+  /** The line numbers of the first few skipped lines. */
+  readonly lines: readonly number[];
+  /** Why they were skipped, such as `not JSON`. */
+  readonly reason: string;
+  /** The line number of the first skipped line that looks like corrupt JSON, and so was probably an event. */
+  readonly damaged?: number;
+}
+
+/** A recorded execution, from one file or several joined files. */
+export interface Trace {
+  readonly header: TraceHeader;
+  /** The events in line order, file by file. Never empty. For a long trace they are materialized on first access. */
+  readonly events: readonly TraceEvent[];
+  /** A compact representation of the same events, if the reader produced one. */
+  readonly log?: EventLog | undefined;
+  /** Warnings about what was skipped while reading. */
+  readonly warnings: readonly string[];
+  /** The skipped lines that may have been meant as events. */
+  readonly leftOut?: readonly SkippedLines[] | undefined;
+}
+
+/** The payload of an event. Events with equal payloads share one object. */
+export type EventPayload = Pick<TraceEvent, 'action' | 'parameters' | 'state' | 'derived'>;
+
+/** The events of a trace in line order, stored in a few bytes each. */
+export interface EventLog {
+  readonly length: number;
+  /** The distinct event payloads, in order of first occurrence. */
+  readonly said: readonly EventPayload[];
+  /** Returns the index in `said` of an event's payload. */
+  saidBy(index: number): number;
+  place(index: number): Place;
+  /** Materializes an event. Repeated calls return the same object. */
+  event(index: number): TraceEvent;
+}
+
+/** The `start` and `end` of an event at full precision. */
+export interface ExactTimes {
+  readonly start: string;
+  readonly end: string;
+}

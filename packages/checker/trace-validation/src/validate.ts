@@ -1,0 +1,338 @@
+import type { StateSpace, TraceHeader } from '@synod/state-space/internal';
+import { InputError } from '@synod/tla';
+import { type EventOrder, orderEvents } from './order.js';
+import { exactChecks, exactKind, hasWildcard, wildcardWarning } from './pattern/empty-objects.js';
+import {
+  Binder,
+  describeUnlabelled,
+  labelledExportAdvice,
+  satisfiesChecks,
+  spaceName,
+} from './search/bind.js';
+import { Matcher } from './search/matcher.js';
+import { checkSearchOptions } from './search/options.js';
+import { maximalCuts, searchPartial } from './search/partial-order.js';
+import type { PartiallyOrderedEvents } from './search/partial-order-successors.js';
+import {
+  type Cut,
+  cutSize,
+  type MaximalCut,
+  type Outcome,
+  type SearchOptions,
+  type Walk,
+} from './search/search.js';
+import { TotalOrderSearch } from './search/total-order.js';
+import type { EventLog, EventPayload, Trace, TraceEvent } from './trace.js';
+
+/** The result of validating a trace against a state space, with the data needed to explain it. */
+export interface Validation {
+  readonly trace: Trace;
+  readonly space: StateSpace;
+  readonly order: EventOrder;
+  readonly outcome: Outcome;
+  /** A message for each part of the trace that could not be compared. */
+  readonly warnings: readonly string[];
+  readonly search: SearchContext;
+}
+
+/** The state of a finished search. */
+export interface SearchContext {
+  readonly binder: Binder;
+  readonly matcher: Matcher;
+  /** For each process, its events as indexes into `binder.kinds`. A kind is a class of events that match the same steps. */
+  readonly kinds: readonly ArrayLike<number>[];
+  /** The initial states that match `init`. */
+  readonly starts: readonly number[];
+  /**
+   * Takes one of the outcome's cuts (prefixes of the trace), and returns a matching behaviour as the state after each
+   * event. Returns undefined if no behaviour was stored.
+   *
+   * @param maxSteps if given, limits the result to the last `maxSteps` events
+   */
+  walk(cut: Cut, maxSteps?: number): Walk | undefined;
+}
+
+/**
+ * Checks whether a trace is a behaviour of a specification. It considers every state and every consistent cut of the
+ * trace, so the result does not depend on the search order.
+ *
+ * @throws InputError if the trace uses a name that the specification lacks; `no-actions` if the result depends on
+ * transition labels that do not identify an action; `limit` if a limit is reached
+ */
+export function validateTrace(trace: Trace, space: StateSpace, options: SearchOptions = {}): Validation {
+  const ignored = checkSearchOptions(options, 'validateTrace');
+  assertSameSpec(trace, space);
+  const order = orderEvents(trace);
+  const exact = runValidation(trace, order, space, options);
+  const { coarse: ambiguous } = space;
+  const namesActions = exact.search.binder.kinds.some(
+    ({ question: eventQuery }) => eventQuery?.action !== undefined,
+  );
+  if (exact.outcome.conforms)
+    return { ...exact, warnings: [...exact.warnings, ...ignored, ...wildcardWarnings(exact, options)] };
+  if (ambiguous === undefined || !namesActions) return exact;
+  // A transition whose label does not identify its action may match the rejected event, so retry with such labels
+  // as wildcards.
+  const relaxed = runValidation(trace, order, space, options, ambiguous.labels);
+  if (!relaxed.outcome.conforms) return relaxed;
+  const { action = 'this event', place = {} } = exact.outcome.first ?? {};
+  const message = `action: cannot determine whether ${action} is enabled here: ${describeUnlabelled(spaceName(space), ambiguous)}. ${labelledExportAdvice}.`;
+  throw new InputError('no-actions', message, place);
+}
+
+/** A warning if a conforming trace relies on `{}` matching a non-empty function. */
+function wildcardWarnings(validation: Validation, options: SearchOptions): readonly string[] {
+  const { trace, space, search } = validation;
+  const { init, place } = trace.header;
+  const kinds = search.binder.kinds.map(exactKind);
+  if (kinds.every((kind, i) => kind === search.binder.kinds[i]) && ![...init.values()].some(hasWildcard))
+    return [];
+  const initial = exactChecks(search.binder.observation(init, place, 'init'));
+  const starts = search.starts.filter((state) => satisfiesChecks(initial, state));
+  try {
+    const failure = rematch(validation, search.matcher.restricted(space, kinds), starts, options);
+    return failure === undefined ? [] : [wildcardWarning(trace, failure.event)];
+  } catch (error) {
+    if (!(error instanceof InputError) || error.code !== 'limit') throw error;
+    return [`could not determine whether each {} in the trace denotes an empty value: ${error.message}`];
+  }
+}
+
+/** The first event that no behaviour matches in a restricted search. */
+export interface MatchFailure {
+  /** Undefined if there is no initial state. */
+  readonly event: TraceEvent | undefined;
+}
+
+/**
+ * Matches a validated trace again, with a stricter matcher or fewer initial states. The trace must conform or be
+ * totally ordered. If it diverges, only its matched prefix is used.
+ *
+ * @returns undefined if some behaviour still matches
+ * @throws InputError with the code `limit` if a search limit is reached
+ */
+export function rematch(
+  validation: Validation,
+  matcher: Matcher,
+  starts: readonly number[],
+  options: SearchOptions,
+): MatchFailure | undefined {
+  if (starts.length === 0) return { event: undefined };
+  const { trace, order, search } = validation;
+  // The order that the first search found usually still works, and is much cheaper to try than all orders.
+  const kinds = linearization(validation)?.kinds;
+  const matched = kinds && searchTotal(trace, kinds, matcher, starts, options).matched;
+  if (kinds !== undefined && matched === kinds.length) return undefined;
+  if (trace.header.order === 'total') return { event: order.event(0, matched as number) };
+  const { maximal } = matchPartial(
+    { matcher, order, kinds: search.kinds as readonly number[][] },
+    starts,
+    options,
+  );
+  return maximal && { event: firstUnmatched(order, maximal) };
+}
+
+/** Events in a total order. */
+export interface Linearization {
+  readonly kinds: ArrayLike<number>;
+  readonly event: (position: number) => TraceEvent | undefined;
+}
+
+/** The matched events in the order in which the search took them; undefined if it did not store that order. */
+export function linearization({ trace, order, outcome, search }: Validation): Linearization | undefined {
+  if (trace.header.order === 'total') {
+    const all = search.kinds[0] ?? [];
+    const kinds = outcome.conforms ? all : Int32Array.from(all).subarray(0, outcome.matched);
+    return { kinds, event: (position) => order.event(0, position) };
+  }
+  const cursor = order.counts.map(() => 0);
+  const steps = search.walk(order.counts)?.steps.map(({ process }) => {
+    const index = cursor[process] as number;
+    cursor[process] = index + 1;
+    return [process, index] as const;
+  });
+  return (
+    steps && {
+      kinds: steps.map(([process, index]) => search.kinds[process]?.[index] as number),
+      event: (position) => order.event(...(steps[position] as readonly [number, number])),
+    }
+  );
+}
+
+/** @param wildcardLabels labels that match any action */
+function runValidation(
+  trace: Trace,
+  order: EventOrder,
+  space: StateSpace,
+  options: SearchOptions,
+  wildcardLabels?: ReadonlySet<string>,
+): Validation {
+  const { binder, matcher, starts } = bindHeader(trace.header, space, options, wildcardLabels);
+  const eventKinds =
+    trace.header.order === 'total' && trace.log !== undefined
+      ? [kindsOf(trace.log, binder, binder.markRepeats(trace.header))]
+      : order.logs.map((log) => {
+          const markRepeat = binder.markRepeats(trace.header);
+          return log.map((event) => markRepeat(binder.kind(event), () => event));
+        });
+  const result =
+    trace.header.order === 'total'
+      ? matchTotal(trace, eventKinds[0] ?? [], matcher, starts, options)
+      : matchPartial({ matcher, order, kinds: eventKinds as readonly number[][] }, starts, options);
+  const { matched, visited, maximal, walk } = result;
+  const first = maximal && firstUnmatched(order, maximal);
+  const outcome = { conforms: maximal === undefined, matched, maximal: maximal ?? [], first, visited };
+  const search = { binder, matcher, kinds: eventKinds, starts, walk };
+  return { trace, space, order, outcome, warnings: binder.warnings, search };
+}
+
+/** Resolves the names in a trace's header against a state space, and selects the matching initial states. */
+function bindHeader(
+  header: Trace['header'],
+  space: StateSpace,
+  options: SearchOptions = {},
+  wildcardLabels?: ReadonlySet<string>,
+): Pick<SearchContext, 'binder' | 'matcher' | 'starts'> {
+  const binder = new Binder(space, header, wildcardLabels);
+  const hidden = header.hidden.map((name, i) => binder.action(name, `hidden[${i}]`, header.place));
+  const init = binder.observation(header.init, header.place, 'init');
+  const starts = space.initial.filter((state) => satisfiesChecks(init, state));
+  return { binder, matcher: new Matcher(space, binder.kinds, hidden, options), starts };
+}
+
+/** Rejects a trace whose header names another module. */
+function assertSameSpec({ header }: Pick<Trace, 'header'>, { name }: StateSpace): void {
+  if (header.spec === undefined || name === '' || header.spec === name) return;
+  const message = `spec: the trace is for ${header.spec}, but is being validated against ${name}. Pass a model or a graph of ${header.spec}.`;
+  throw new InputError('other-spec', message, header.place);
+}
+
+/**
+ * Returns the kind of each event. Each distinct payload is resolved once: `log.said` lists the payloads, and
+ * `log.saidBy(i)` is the index of event i's payload.
+ */
+function kindsOf(log: EventLog, binder: Binder, markRepeat: ReturnType<Binder['markRepeats']>): Int32Array {
+  const kinds = new Int32Array(log.length);
+  const kindByPayload = new Int32Array(log.said.length).fill(-1);
+  for (let i = 0; i < log.length; i++) {
+    const payloadId = log.saidBy(i);
+    if (kindByPayload[payloadId] === -1)
+      kindByPayload[payloadId] = binder.kind({
+        ...(log.said[payloadId] as EventPayload),
+        place: log.place(i),
+      });
+    kinds[i] = markRepeat(kindByPayload[payloadId] as number, () => log.event(i));
+  }
+  return kinds;
+}
+
+/** The result of a search. `maximal` is undefined if some behaviour matches every event. */
+interface SearchResult extends Pick<Outcome, 'matched' | 'visited'>, Pick<SearchContext, 'walk'> {
+  readonly maximal: readonly MaximalCut[] | undefined;
+}
+
+/** Finds the longest prefix of totally ordered events, starting at index `from`, that some behaviour matches. */
+export function searchTotal(
+  trace: Trace,
+  kinds: ArrayLike<number>,
+  matcher: Matcher,
+  starts: readonly number[],
+  options: SearchOptions,
+  from = 0,
+): TotalOrderSearch {
+  const search = new TotalOrderSearch(matcher, starts, options);
+  const index = (): number => from + search.matched;
+  const event = {
+    // The location is needed only if the search reaches a limit.
+    get place() {
+      return trace.log?.place(index()) ?? (trace.events[index()] as TraceEvent).place;
+    },
+  };
+  while (index() < kinds.length && search.push(kinds[index()] as number, event));
+  return search;
+}
+
+function matchTotal(...args: Parameters<typeof searchTotal>): SearchResult {
+  const search = searchTotal(...args);
+  const { matched, states, visited } = search;
+  const conforms = matched === args[1].length && states.length > 0;
+  const maximal = conforms ? undefined : [{ cut: [matched], states }];
+  return { matched, visited, maximal, walk: (_, maxSteps) => search.walk(maxSteps) };
+}
+
+function matchPartial(
+  events: PartiallyOrderedEvents,
+  starts: readonly number[],
+  options: SearchOptions,
+): SearchResult {
+  const { end, deadEnds, visited } = searchPartial(events, starts, options);
+  const emptyCut = { cut: events.kinds.map(() => 0), states: [] };
+  const maximal = end ? undefined : starts.length === 0 ? [emptyCut] : maximalCuts(deadEnds, options);
+  return {
+    matched: cutSize((end ?? maximal?.[0] ?? emptyCut).cut),
+    visited,
+    maximal,
+    walk(cut, maxSteps) {
+      const cutKey = cut.join(' ');
+      return (end ?? deadEnds.find((candidate) => candidate.cut.join(' ') === cutKey))?.walk(maxSteps);
+    },
+  };
+}
+
+/** The events that may directly follow a cut: each process's next event, if the cut has all its predecessors. */
+export function nextEvents(order: EventOrder, cut: Cut): readonly { process: number; index: number }[] {
+  return order.counts.flatMap((count, process) => {
+    const index = cut[process] as number;
+    if (index >= count) return [];
+    const isReady = order.needs(process, index).every((needed, other) => needed <= (cut[other] as number));
+    return isReady ? [{ process, index }] : [];
+  });
+}
+
+/** Returns the first event, ordered by process and then by index, that may directly follow one of the largest cuts. */
+export function firstUnmatched(order: EventOrder, maximal: readonly MaximalCut[]): TraceEvent | undefined {
+  const maxSize = maximal.reduce((size, { cut }) => Math.max(size, cutSize(cut)), 0);
+  const [first] = maximal
+    .filter((candidate) => cutSize(candidate.cut) === maxSize)
+    .flatMap(({ cut }) => nextEvents(order, cut))
+    .toSorted((a, b) => a.process - b.process || a.index - b.index);
+  return first && order.event(first.process, first.index);
+}
+
+/** An incremental validator for a trace that is still being written. */
+export interface IncrementalValidator {
+  /** Matches one more event. Returns false if no behaviour matches it or an earlier event was rejected. */
+  push(event: TraceEvent): boolean;
+  /** A message for each part of the trace that could not be compared so far. */
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Validates a totally ordered trace incrementally, event by event.
+ *
+ * @throws InputError in the same cases as {@link validateTrace}; `push` can also throw it
+ */
+export function followTrace(
+  header: TraceHeader,
+  space: StateSpace,
+  options: SearchOptions = {},
+): IncrementalValidator {
+  const ignored = checkSearchOptions(options, 'followTrace');
+  assertSameSpec({ header }, space);
+  const { binder, matcher, starts } = bindHeader(header, space, options);
+  const search = new TotalOrderSearch(matcher, starts, options);
+  const markRepeat = binder.markRepeats(header);
+  let isMatching = starts.length > 0;
+  return {
+    push(event) {
+      isMatching &&= search.push(
+        markRepeat(binder.kind(event), () => event),
+        event,
+      );
+      return isMatching;
+    },
+    get warnings() {
+      return [...ignored, ...binder.warnings];
+    },
+  };
+}

@@ -1,0 +1,189 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { checkTrace, reportTrace } from '../src/check-trace.js';
+import { modelOfText, traceOfLines } from './text-model.js';
+
+const stock = String.raw`---- MODULE Stock ----
+EXTENDS Integers
+VARIABLE n
+Init == n \in {0, 1}
+Add(k) == n + k \in -3..3 /\ n' = n + k
+Reset == n' = 0
+Next == Reset \/ \E k \in {-1, 1, 2} : Add(k)
+Spec == Init /\ [][Next]_n
+StartsEmpty == n = 0
+NeverNegative == [](n >= 0)
+NeverShrinks == [][n' > n]_n
+SmallSteps == \A limit \in {1, 2} : [][n' - n <= limit]_n
+Live == <>(n = 3)
+SafeAndLive == NeverNegative /\ Live
+StaysFull == [](n = 2 => [](n = 2))
+Broken == [][6 \div n' > 0]_n
+  ---- MODULE Counter ----
+  VARIABLE c
+  Counts == c = 0 /\ [][c' = c + 1]_c
+  ====
+NonNegative == n >= 0
+NotTwo == n # 2
+Defined == 6 \div (n + 1) >= 0
+NeverTwo == Spec /\ ~<>(n = 2)
+Fair == Spec /\ WF_n(Reset) /\ \A k \in {1, 2} : SF_n(Add(k)) /\ []<>(n = 0)
+Refines == LET C == INSTANCE Counter WITH c <- n IN C!Counts
+====`;
+
+const add = (k?: number) => ({ action: 'Add', ...(k === undefined ? {} : { params: [k] }) });
+const open = (cfg: string) => modelOfText(stock, `SPECIFICATION Spec CHECK_DEADLOCK FALSE ${cfg}`);
+const traceOf = (events: readonly object[], header: object = {}) =>
+  traceOfLines({ trace: 1, spec: 'Stock', init: { n: 0 }, ...header }, events);
+
+describe('an enforced property', () => {
+  it.each([
+    [
+      'StartsEmpty',
+      [add(1)],
+      { init: { n: 1 } },
+      'run:1: property StartsEmpty is violated in the initial state',
+    ],
+    ['NeverNegative', [add(1), add(-1), add(-1)], {}, 'run:4: property NeverNegative is violated'],
+    ['NeverShrinks', [add(1), { action: 'Reset' }], {}, 'run:3: property NeverShrinks is violated'],
+    ['SmallSteps', [add(1), add(2)], {}, 'run:3: property SmallSteps is violated'],
+    ['SafeAndLive', [add(-1)], {}, 'run:2: property SafeAndLive is violated'],
+    ['Refines', [add(1), add(2)], {}, 'run:3: property Refines is violated'],
+    [
+      'NeverShrinks',
+      [add(2), { ...add(1), state: { n: 1 } }],
+      { hidden: ['Reset'] },
+      'run:3: property NeverShrinks',
+    ],
+  ])('%s fails the trace %j', async (name, events, header, reason) => {
+    const model = await open(`PROPERTY ${name}`);
+    const trace = traceOf(events, header);
+    const expected = { verdict: 'diverges', reason: expect.stringContaining(reason) };
+    expect(reportTrace(trace, model, ['run'], { invariants: true })).toMatchObject(expected);
+    expect(checkTrace(trace, model, ['run'], { invariants: true }).report).toMatchObject(expected);
+    expect(reportTrace(trace, model, ['run'])).toMatchObject({
+      verdict: 'conforms',
+      unchecked: [{ kind: 'property', name, waiver: 'not-enforced' }],
+    });
+  });
+
+  it.each([
+    ['NeverNegative NeverShrinks SmallSteps Refines StartsEmpty', []],
+    ['Live', [{ name: 'Live', waiver: 'finite-trace' }]],
+    ['SafeAndLive', [{ name: 'SafeAndLive', waiver: 'finite-trace' }]],
+  ])('%s passes a correct trace with a stuttering step', async (names, unchecked) => {
+    const trace = traceOf([{ action: 'Reset' }, add(1), { ...add(), state: { n: 2 } }]);
+    const report = reportTrace(trace, await open(`PROPERTY ${names}`), ['run'], { invariants: true });
+    expect(report).toMatchObject({ verdict: 'conforms', unchecked });
+  });
+
+  it.each([
+    ['StaysFull', [add(2), add(1)], 'is not of the form []P or [][A]_v'],
+    ['Broken', [add(1), add(-1)], 'property Broken could not be checked'],
+    [
+      'NeverShrinks',
+      [add(1), add(), { action: 'Add', params: [1] }],
+      'property NeverShrinks may be violated',
+    ],
+  ])('%s is inconclusive if it cannot be decided', async (name, events, reason) => {
+    const report = reportTrace(traceOf(events), await open(`PROPERTY ${name}`), ['run'], {
+      invariants: true,
+    });
+    expect(report).toMatchObject({ verdict: 'could not tell', reason: expect.stringContaining(reason) });
+  });
+
+  it('agrees with an enumeration of the matching behaviours', async () => {
+    const model = await open('PROPERTY StartsEmpty NeverNegative SmallSteps');
+    const isSafe = (path: number[]) =>
+      path[0] === 0 && path.every((n, i) => n >= 0 && (i === 0 || n - (path[i - 1] as number) <= 1));
+    const seen = new Set<string>();
+    const amounts = fc.array(fc.constantFrom(undefined, 1, 1, -1, 2), { minLength: 1, maxLength: 4 });
+    fc.assert(
+      fc.property(fc.constantFrom([0], [0], [0, 1]), amounts, (starts, logged) => {
+        let paths: number[][] = starts.map((n) => [n]);
+        for (const k of logged) {
+          const steps = k === undefined ? [-1, 1, 2] : [k];
+          paths = paths.flatMap((path) => steps.map((step) => [...path, (path.at(-1) as number) + step]));
+          paths = paths.filter((path) => Math.abs(path.at(-1) as number) <= 3);
+        }
+        const safe = paths.filter(isSafe).length;
+        const expected = safe === 0 ? 'diverges' : safe === paths.length ? 'conforms' : 'could not tell';
+        const trace = traceOf(logged.map(add), starts.length === 1 ? {} : { init: undefined });
+        expect(reportTrace(trace, model, ['run'], { invariants: true }).verdict).toBe(expected);
+        seen.add(expected);
+      }),
+      { numRuns: 300 },
+    );
+    expect(seen.size).toBe(3);
+  });
+});
+
+describe('after the first failure along a trace', () => {
+  const trace = traceOf([add(-1), add(1), add(2)]);
+
+  it('a later violation of another invariant is reported too', async () => {
+    const report = reportTrace(trace, await open('INVARIANT NonNegative NotTwo'), ['run']);
+    expect(report.invariants).toMatchObject([
+      { status: 'violated', names: ['NonNegative'], line: 2 },
+      { status: 'violated', names: ['NotTwo'], line: 4 },
+    ]);
+    expect(report.unchecked).toMatchObject([{ name: 'NonNegative' }, { name: 'NotTwo' }]);
+  });
+
+  it('an evaluation error does not hide a later violation', async () => {
+    const report = reportTrace(trace, await open('INVARIANT Defined NotTwo'), ['run'], { invariants: true });
+    expect(report).toMatchObject({
+      verdict: 'diverges',
+      reason: 'run:4: invariant NotTwo is violated at this event',
+    });
+  });
+
+  it('a timeout keeps the violation, and leaves the other invariants undecided', async () => {
+    const model = await open('INVARIANT NonNegative NotTwo');
+    let isLate = false;
+    const invariants = [
+      { name: 'NonNegative', holds: (state: number) => model.space.values(state)[0] !== -1 },
+      {
+        name: 'NotTwo',
+        holds: (state: number) => {
+          isLate ||= model.space.values(state)[0] === -2;
+          return true;
+        },
+      },
+    ];
+    const late = { ...model, space: { ...model.space, invariants } };
+    const options = { invariants: true, expired: () => isLate };
+    expect(checkTrace(traceOf([add(-1), add(-1), add(2)]), late, ['run'], options).report).toMatchObject({
+      verdict: 'diverges',
+      unchecked: [{ name: 'NotTwo', status: 'undecided' }],
+    });
+  });
+
+  it('a name that is also a property is reported as the invariant', async () => {
+    const model = await open('INVARIANT NotTwo PROPERTY NotTwo');
+    expect(reportTrace(trace, model, ['run'], { invariants: true }).reason).toContain('invariant NotTwo');
+    expect(reportTrace(trace, model, ['run']).unchecked).toMatchObject([
+      { kind: 'invariant', reason: expect.stringContaining('violated') },
+      { kind: 'property', reason: expect.not.stringContaining('violated') },
+    ]);
+  });
+});
+
+describe('a further conjunct of the specification', () => {
+  const report = async (name: string, invariants?: true) => {
+    const model = await modelOfText(stock, `SPECIFICATION ${name} CHECK_DEADLOCK FALSE`);
+    return reportTrace(traceOf([add(2)]), model, ['run'], { invariants });
+  };
+
+  it('is listed if it may be a safety property, and cannot be enforced', async () => {
+    expect(await report('NeverTwo')).toMatchObject({
+      verdict: 'conforms',
+      unchecked: [{ name: expect.stringContaining('`~<>(n = 2)`'), waiver: 'not-applied' }],
+    });
+    expect(await report('NeverTwo', true)).toMatchObject({ verdict: 'could not tell' });
+  });
+
+  it('does not matter if it is pure liveness', async () => {
+    expect(await report('Fair', true)).toMatchObject({ verdict: 'conforms', unchecked: [] });
+  });
+});
