@@ -3,6 +3,7 @@ import type { TlsFiles } from '@synod/runtime';
 import { checkOptions, type OptionKinds } from '@synod/runtime/internal';
 import { bootstrapAtomically, checkEmpty } from './bootstrap-directory.js';
 import type { CopySummary } from './etcd/import/copy-store.js';
+import type { EtcdImportProgress } from './etcd/import/progress.js';
 import type { RestoreOptions } from './restore-backup.js';
 import { splitSettings } from './store/server/configured-settings.js';
 import { defaultSettings } from './store/settings.js';
@@ -17,6 +18,8 @@ export interface EtcdImportOptions extends RestoreOptions {
   readonly user?: { readonly name: string; readonly password: string } | undefined;
   /** The timeout of each request to etcd, in milliseconds (default 30000). */
   readonly timeout?: number | undefined;
+  /** Called as the import advances, and before each retry. */
+  readonly onProgress?: ((progress: EtcdImportProgress) => void) | undefined;
 }
 
 const optionKinds: OptionKinds<EtcdImportOptions> = {
@@ -28,6 +31,7 @@ const optionKinds: OptionKinds<EtcdImportOptions> = {
   tls: 'object',
   user: 'object',
   timeout: 'durationMs',
+  onProgress: 'function',
 };
 
 /** The result of `importEtcd`. */
@@ -39,7 +43,8 @@ export interface EtcdImport extends CopySummary {
 /**
  * Bootstraps a new store from a running etcd, by writing the data directory of the new store's only member. Run that
  * member with `serveStore`, and then add the others. Keys are read at one revision, and keep their revisions, versions
- * and leases. Nothing is written to etcd.
+ * and leases. Nothing is written to etcd. Lost connections, expired tokens and compactions cause a bounded number of
+ * retries.
  *
  * @param endpoint a client URL of etcd, such as `http://127.0.0.1:2379`
  * @throws RuntimeError or ServiceError if etcd cannot be read, its data exceeds the quota, or the directory has member data
@@ -47,16 +52,14 @@ export interface EtcdImport extends CopySummary {
 export async function importEtcd(endpoint: string, options: EtcdImportOptions): Promise<EtcdImport> {
   checkOptions(options, optionKinds, 'importEtcd');
   const { id, data, address, cluster = 'log', tls, user, timeout = 30_000 } = options;
+  const onProgress = options.onProgress ?? ((): void => {});
   const [{ quotaBytes = defaultSettings.quotaBytes }] = splitSettings({ quotaBytes: options.quotaBytes });
   await checkEmpty(data);
-  const { EtcdClient } = await import('./etcd/import/client.js');
+  const { RetryingClient } = await import('./etcd/import/retrying-client.js');
   const { copyStore } = await import('./etcd/import/copy-store.js');
-  const client = new EtcdClient(endpoint, { tls, timeoutMs: Math.ceil(timeout) });
-  const copy = async (): ReturnType<typeof copyStore> => {
-    if (user !== undefined) client.token = (await client.call('Authenticate', user)).token;
-    return copyStore(client, quotaBytes);
-  };
-  const { machine, summary } = await copy().finally(() => client.close());
+  const client = new RetryingClient(endpoint, { tls, user, timeoutMs: Math.ceil(timeout), onProgress });
+  const { machine, summary } = await copyStore(client, quotaBytes, onProgress).finally(() => client.close());
+  onProgress({ type: 'writing', bytes: summary.bytes });
   const { identity } = await bootstrapAtomically(data, (dir) =>
     bootstrapLog(
       { folder: dir, node: id, cluster, address },

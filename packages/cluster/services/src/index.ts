@@ -20,6 +20,7 @@ export { type ClientSession, openSession, type SessionOptions } from './client/s
 export * from './configuration.js';
 export * from './deprecated.js';
 export type { CopySummary } from './etcd/import/copy-store.js';
+export type { EtcdImportProgress } from './etcd/import/progress.js';
 export { type EtcdImport, type EtcdImportOptions, importEtcd } from './import-etcd.js';
 export {
   CommandRejectedError,

@@ -31,10 +31,12 @@ it('import-etcd applies the limits of the configuration, and prints the next ste
   const { status, stdout, stderr } = await run({ maxRequestBytes: 1024 });
   expect(stdout).toContain('Imported 1 key and 0 leases at revision 2 ');
   expect(stdout).toContain('synod member add a2 127.0.0.1:7502');
-  expect(stderr).toMatch(/^synod: warning: the largest key and value take 2,001 bytes[^\n]*\n$/);
+  expect(stderr).toMatch(/\nsynod: warning: the largest key and value take 2,001 bytes[^\n]*\n$/);
   expect(status).toBe(0);
 
-  const json = JSON.parse((await run({ data: 'json-{id}' }, '--json')).stdout);
+  const withJson = await run({ data: 'json-{id}' }, '--json');
+  expect(withJson.stderr).toMatch(/^synod: read 1 of 1 key at revision 2\nsynod: writing the data directory/);
+  const json = JSON.parse(withJson.stdout);
   expect(Object.keys(json).slice(0, 3)).toEqual(['format', 'exitCode', 'verdict']);
   expect(json).toMatchObject({ format: 1, exitCode: 0, keys: 1, sourceRevision: 2 });
 });

@@ -29,14 +29,13 @@ async function startSource() {
   return { source, url: source.etcd ?? '', target, start };
 }
 
-/** A client that runs `interfere` before the second page is read. */
+/** A client that runs `interfere` before the second page of each attempt is read. */
 function interferingClient(url: string, interfere: () => Promise<unknown>): Source {
   const client = openClient(url);
-  let pages = 0;
   return {
     url,
     async call(name, request) {
-      if ('limit' in request && ++pages === 2) await interfere();
+      if ('limit' in request && request.limit === 64) await interfere();
       return client.call(name, request);
     },
   };
@@ -136,13 +135,16 @@ describe('copying the source', () => {
     });
   });
 
-  it('fails if its revision is compacted', async () => {
+  it('fails if the revision of every attempt is compacted', async () => {
     const { source, url } = await startSource();
     const client = interferingClient(url, async () => {
-      await put(source, 'later');
-      await source.call('Compact', { revision: 3 });
+      const [{ header }] = await put(source, 'later');
+      await source.call('Compact', { revision: header.revision });
     });
-    await expect(copyStore(client, 1e9)).rejects.toThrow('compacted revision 2 during the import');
+    await expect(copyStore(client, 1e9)).rejects.toMatchObject({
+      code: 'compacted',
+      message: expect.stringContaining('compacted revision 6 during the import'),
+    });
   });
 
   it('requests fewer keys after a response that is too large', async () => {

@@ -3,7 +3,7 @@ import type { ImportEtcdOptions } from './handler.js';
 
 export const addImportEtcd: CommandDefinition = defineCommand(
   `
-Copy the data of a running etcd cluster into the data directory of the first member of a new cluster. Add the other members once it is running. All keys are read at one revision, and keep their revisions, versions and leases. Later writes are not copied, so stop etcd's clients first. Exit codes: 0 success, 2 error (nothing was written).
+Copy the data of a running etcd cluster into the data directory of the first member of a new cluster. Add the other members once it is running. All keys are read at one revision, and keep their revisions, versions and leases. Later writes are not copied, so stop etcd's clients first. A lost connection, an expired token or a compaction is retried. Progress is printed to standard error. Exit codes: 0 success, 2 error (nothing was written).
 <endpoint>           an etcd client URL, such as https://10.0.0.1:2379
 --config <file>      the new cluster's configuration, as for "synod serve" (required)
 --id <name>          the first member (default: the member with a local address)

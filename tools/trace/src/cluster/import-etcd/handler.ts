@@ -3,6 +3,7 @@ import { counted, InputError, thousands } from '@synod/tla';
 import { printResult } from '../../terminal/json-result.js';
 import { startInstructions } from '../member/force.js';
 import { readMemberConfig, withUserErrors } from '../user-errors.js';
+import { importProgress } from './progress.js';
 
 export interface ImportEtcdOptions {
   readonly config: string;
@@ -30,7 +31,12 @@ export function importEtcdCommand(endpoint: string, options: ImportEtcdOptions):
       options.id,
     );
     const member = { id, data, address: members[id] ?? '', cluster, quotaBytes };
-    const imported = await importEtcd(endpoint, { ...member, ...connectionOptions(options) });
+    const { onProgress, done } = importProgress();
+    const imported = await importEtcd(endpoint, {
+      ...member,
+      ...connectionOptions(options),
+      onProgress,
+    }).finally(done);
     const { keys, leases, sourceRevision, revision } = imported;
     const warnings = warningsFor(imported, options, maxRequestBytes);
     for (const warning of warnings) console.error(`synod: warning: ${warning}`);

@@ -15,11 +15,35 @@ export interface EtcdClientOptions {
   readonly maxResponseBytes?: number;
 }
 
+/** A failed call that may succeed if it is repeated on a new connection. */
+export class TransientError extends ServiceError {
+  readonly fault: 'disconnected' | 'timeout' | 'unavailable' | 'stale-token';
+  /** The cause alone, without the URL or advice. */
+  readonly reason: string;
+
+  constructor(code: string, message: string, { fault, reason }: Pick<TransientError, 'fault' | 'reason'>) {
+    super(code, message);
+    this.fault = fault;
+    this.reason = reason;
+  }
+}
+
+/** The gRPC statuses CANCELLED, DEADLINE_EXCEEDED and UNAVAILABLE, which etcd returns during an election or a shutdown. */
+const unavailableStatuses = ['1', '4', '14'];
+
+/** The HTTP statuses of a proxy that cannot reach etcd. */
+const gatewayStatuses = [429, 502, 503, 504];
+
+/** etcd's errors for a token that has expired, or that predates a change to users or roles. */
+const staleTokenPattern = /invalid auth token|user name is empty|revision (of auth store|in header) is old/;
+
 /** A minimal gRPC client for etcd's unary methods, on one connection. */
 export class EtcdClient {
   readonly url: string;
   /** The token from `Authenticate`, which is sent with each call. */
   token: string | undefined;
+  /** Whether the server has started HTTP/2, which shows that the address and the TLS options are right. */
+  hasConnected = false;
   readonly #session: ClientHttp2Session;
   readonly #timeoutMs: number;
   readonly #maxResponseBytes: number;
@@ -37,11 +61,12 @@ export class EtcdClient {
       throw new RuntimeError('bad-option', message, { cause });
     }
     this.#session.on('error', (error: Error) => (this.#connectionError ??= error));
+    this.#session.once('remoteSettings', () => (this.hasConnected = true));
   }
 
   /**
    * @throws ServiceError `compacted`, `too-large` if the response exceeds the limit, `etcd-rejected` for any other gRPC
-   * error status, or `etcd-unreachable` if no gRPC status was received
+   * error status, or `etcd-unreachable` if no gRPC status was received. It is a `TransientError` if a retry may succeed
    */
   async call<Name extends keyof Unary>(
     name: Name,
@@ -56,18 +81,39 @@ export class EtcdClient {
       te: 'trailers',
       ...(this.token !== undefined && { token: this.token }),
     };
+    let message: Buffer;
     try {
       const stream = this.#session.request(headers, { signal });
-      const message = await this.#readResponse(stream.end(frameMessage(requestType, request)));
-      return decodeMessage(responseType, message) as Incoming<Unary[Name][3]>;
+      message = await this.#readResponse(stream.end(frameMessage(requestType, request)));
     } catch (error) {
       if (error instanceof ServiceError) throw error;
       const reason = signal.aborted
         ? `no response within ${this.#timeoutMs / 1000} s`
         : describeError(this.#connectionError ?? (error as Error));
-      const advice = 'Check that this is a client URL of a running etcd, and that the TLS options match.';
-      throw new ServiceError('etcd-unreachable', `cannot read from ${this.url}: ${reason}. ${advice}`);
+      throw this.#unreachable(reason, signal.aborted ? 'timeout' : 'disconnected');
     }
+    try {
+      return decodeMessage(responseType, message) as Incoming<Unary[Name][3]>;
+    } catch (error) {
+      throw this.#unreachable(describeError(error as Error));
+    }
+  }
+
+  #unreachable(reason: string, fault?: TransientError['fault']): ServiceError {
+    const advice = 'Check that this is a client URL of a running etcd, and that the TLS options match.';
+    const message = `cannot read from ${this.url}: ${reason}. ${advice}`;
+    return fault === undefined
+      ? new ServiceError('etcd-unreachable', message)
+      : new TransientError('etcd-unreachable', message, { fault, reason });
+  }
+
+  #rejected(status: string, reason: string): ServiceError {
+    const message = `${this.url} rejected a request: ${reason}.`;
+    if (unavailableStatuses.includes(status))
+      return new TransientError('etcd-rejected', message, { fault: 'unavailable', reason });
+    if (this.token !== undefined && staleTokenPattern.test(reason))
+      return new TransientError('etcd-rejected', message, { fault: 'stale-token', reason });
+    return new ServiceError(reason.endsWith('has been compacted') ? 'compacted' : 'etcd-rejected', message);
   }
 
   async #readResponse(stream: ClientHttp2Stream): Promise<Buffer> {
@@ -86,15 +132,16 @@ export class EtcdClient {
       chunks.push(chunk);
     }
     const { 'grpc-status': status, 'grpc-message': text = '' } = metadata;
-    if (status === undefined) throw new Error('the response ended without a gRPC status');
-    if (status !== '0') {
-      const reason = percentDecode(text).replace(/\.$/, '');
-      const code = reason.endsWith('has been compacted') ? 'compacted' : 'etcd-rejected';
-      throw new ServiceError(code, `${this.url} rejected a request: ${reason}.`);
+    if (status === undefined) {
+      const httpStatus = Number(metadata[':status'] ?? 200);
+      if (httpStatus === 200) throw new Error('the response ended without a gRPC status');
+      const fault = gatewayStatuses.includes(httpStatus) ? 'unavailable' : undefined;
+      throw this.#unreachable(`HTTP status ${httpStatus} without a gRPC status`, fault);
     }
+    if (status !== '0') throw this.#rejected(status, percentDecode(text).replace(/\.$/, ''));
     const body = Buffer.concat(chunks);
     if (length < prefixBytes || body.readUIntBE(0, prefixBytes) !== length - prefixBytes)
-      throw new Error('the response is not one uncompressed gRPC message');
+      throw this.#unreachable('the response is not one uncompressed gRPC message');
     return body.subarray(prefixBytes);
   }
 

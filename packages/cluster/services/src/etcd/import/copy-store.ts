@@ -1,10 +1,11 @@
 import { recoveryIndexGap } from '@synod/log';
-import { ServiceError } from '../../protocol/errors.js';
+import { hasCode, ServiceError } from '../../protocol/errors.js';
 import { createStateMachine, type SessionStateMachine } from '../../state/machine.js';
 import { SessionTable } from '../../state/sessions.js';
 import { toBinaryString } from '../../store/keys.js';
 import { addDetachedLease, compact, loadItem, type State } from '../../store/state.js';
 import { stateQuery, storeV2 } from '../../store/state-machine.js';
+import type { ProgressListener } from './progress.js';
 import { readKeys, readLeases, readRevision, type Source } from './read-source.js';
 
 /** What was copied from etcd. */
@@ -34,11 +35,46 @@ const maxRevision = 2 ** 47;
 /** The shortest TTL that etcd grants, in seconds. */
 const endedLeaseTtlSeconds = 2;
 
-/** Builds the replicated state of a store from the keys and leases of etcd. @throws ServiceError */
+/** How often the copy starts again after a compaction. */
+const maxRestarts = 4;
+
+interface Copy {
+  readonly machine: SessionStateMachine;
+  readonly summary: CopySummary;
+}
+
+/**
+ * Builds the replicated state of a store from the keys and leases of etcd. After a compaction it discards both and
+ * starts again, because pages of different revisions do not form a state that etcd ever had.
+ *
+ * @throws ServiceError
+ */
 export async function copyStore(
   source: Source,
   quotaBytes: number,
-): Promise<{ readonly machine: SessionStateMachine; readonly summary: CopySummary }> {
+  onProgress: ProgressListener = () => {},
+): Promise<Copy> {
+  for (let retry = 1; ; retry += 1) {
+    try {
+      return await copyCurrentRevision(source, quotaBytes, onProgress);
+    } catch (error) {
+      if (!hasCode(error, 'compacted')) throw error;
+      const { message: reason } = error as ServiceError;
+      if (retry > maxRestarts)
+        throw new ServiceError(
+          'compacted',
+          `${reason}, as in ${maxRestarts} earlier attempts. Stop its clients, and try again.`,
+        );
+      onProgress({ type: 'restart', reason, retry, maxRetries: maxRestarts });
+    }
+  }
+}
+
+async function copyCurrentRevision(
+  source: Source,
+  quotaBytes: number,
+  onProgress: ProgressListener,
+): Promise<Copy> {
   const sourceRevision = await readRevision(source);
   if (sourceRevision > maxRevision)
     throw new ServiceError('too-large', `${source.url} is at a revision above the limit of ${maxRevision}.`);
@@ -48,10 +84,10 @@ export async function copyStore(
   const state = machine.query(stateQuery) as State;
   const grant = createLeaseGranter(machine, state);
   // Leases are read after the revision, so a lease that a key refers to is either listed or has ended since.
-  const ttls = await readLeases(source);
+  const ttls = await readLeases(source, onProgress);
   for (const [id, ttl] of ttls) grant(id, ttl);
   let maxKeyValueBytes = 0;
-  for await (const page of readKeys(source, sourceRevision)) {
+  for await (const page of readKeys(source, sourceRevision, onProgress)) {
     for (const { key, value, create_revision: create, mod_revision: mod, version, lease: id } of page) {
       const lease =
         id === '0'
