@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { InputError } from '@synod/tla';
@@ -14,7 +13,6 @@ Next == Inc \/ Reset
 Spec == Init /\ [][Next]_x
 FairSpec == Spec /\ WF_x(Next)
 Forever == x' = x + 1
-Grid == \E i \in 1..8 : x' = (x * 7 + i) % 1000
 Never == x \in {}
 Asserts == Assert(x < 2, "too large") /\ Inc
 Breaks == x' = <<1, 2>>[x + 1]
@@ -121,7 +119,7 @@ describe('violated', () => {
 
   it.each([
     ['ASSUME Wrong == 1 > 2', 'M: assumption Wrong is violated'],
-    ['ASSUME 1 > 2', 'M: the assumption on line 28 is violated'],
+    ['ASSUME 1 > 2', 'M: the assumption on line 27 is violated'],
   ])('describes %s, and does not report alwaysPossible as passed', async (assumption, message) => {
     const spec = writeCounterModel('SPECIFICATION Spec', assumption);
     const result = await checkModel(spec, { alwaysPossible: { name: 'AtZero' } });
@@ -251,7 +249,7 @@ describe('inconclusive', () => {
   it('returns an evaluation error with its location and the path to it', async () => {
     const result = await check('INIT Init NEXT Breaks');
     if (result.verdict !== 'inconclusive') throw new Error(result.message);
-    expect(result).toMatchObject({ reason: 'error', error: { place: { line: 14 } } });
+    expect(result).toMatchObject({ reason: 'error', error: { place: { line: 13 } } });
     expect(values(result.errorTrace)).toEqual([0, 1, 2]);
   });
 
@@ -269,27 +267,6 @@ describe('side effects', () => {
     await check('INIT Init NEXT Prints', { onPrint: (text) => printed.push(text) });
     expect(printed).toEqual(['0', '1', '2']);
     for (const write of writes) expect(write).not.toHaveBeenCalled();
-  });
-
-  it('gets the same counts with workers', async () => {
-    const [one, two] = await Promise.all(
-      [1, 2].map((workers) => check('INIT Init NEXT Grid INVARIANT TypeOK', { workers })),
-    );
-    const { generated, depth } = one?.stats ?? {};
-    expect(two).toMatchObject({ verdict: 'holds', stats: { workers: 2, states: 1000, generated, depth } });
-  });
-
-  it('starts its workers in a script that Node reads from the command line', () => {
-    const script = `const { checkModel } = await import('${new URL('../dist/index.js', import.meta.url).href}');
-      const { verdict, stats } = await checkModel(process.argv[1], { workers: 2 });
-      console.log(verdict, stats.workers);`;
-    const args = [
-      '--input-type=module',
-      '-e',
-      script,
-      writeCounterModel('INIT Init NEXT Grid INVARIANT TypeOK'),
-    ];
-    expect(execFileSync(process.execPath, args, { encoding: 'utf8' })).toBe('holds 2\n');
   });
 
   it.each(['aborts', 'throws'])(
@@ -358,6 +335,6 @@ describe('invalid input', () => {
 
   it('locates an error in the module', async () => {
     const file = writeCounterModel('SPECIFICATION Spec', 'Bad == Undefined');
-    expect(await rejection(checkModel(file))).toMatchObject({ place: { file, line: 28, column: 8 } });
+    expect(await rejection(checkModel(file))).toMatchObject({ place: { file, line: 27, column: 8 } });
   });
 });

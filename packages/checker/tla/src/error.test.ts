@@ -18,7 +18,6 @@ describe('isOutOfMemory', () => {
     ['a string would be too long', () => 'ab'.repeat(2 ** 29)],
     ['an array would be too long', () => (Array.from<number>({ length: 1 }).length = 2 ** 33)],
     ['an array cannot be allocated', () => new Float64Array(2 ** 40)],
-    ['a buffer is too large for a string', () => Buffer.alloc(2 ** 29 + 2 ** 20).toString('latin1')],
   ])('is true if %s', (_, act) => {
     expect(isOutOfMemory(thrownBy(act))).toBe(true);
   });

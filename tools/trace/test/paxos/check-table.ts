@@ -19,14 +19,21 @@ export const checkedTable: readonly string[] = [
   'MCReplicatedLog | 6,099 | 41,613 | 22 (237,861 values) | V(1) 41,613, V(2) 41,613, L 41,613, E 41,613, M 41,613 | 2 | T | conforms',
 ];
 
-/** These three models account for most of the running time, so only `npm run test:all` checks them. */
-const large: ReadonlySet<string> = new Set(['MCVoting', 'MCVotingAll', 'MCReplicatedLog']);
+/** The quick tests check the small models. The large ones account for most of the running time. */
+const groups: Readonly<Record<string, 'small' | 'large'>> = {
+  MCConsensus: 'small',
+  MCPaxosOne: 'small',
+  MCLog: 'small',
+  MCVoting: 'large',
+  MCVotingAll: 'large',
+  MCReplicatedLog: 'large',
+};
 
-/** Runs `synod check` on the large models or on all others, and asserts that it prints the expected rows. */
-export async function expectChecked(group: 'large' | 'others'): Promise<void> {
+/** Runs `synod check` on a group of models, and asserts that it prints the expected rows. */
+export async function expectChecked(group: 'small' | 'large' | 'others'): Promise<void> {
   const nameOf = (row: string): string => row.slice(0, row.indexOf(' '));
   const [head, ...all] = checkedTable;
-  const rows = all.filter((row) => large.has(nameOf(row)) === (group === 'large'));
+  const rows = all.filter((row) => (groups[nameOf(row)] ?? 'others') === group);
   const { status, stdout } = await synod(['check', ...rows.map(nameOf)]);
   expect(status, stdout).toBe(0);
   expect(rowsOf(stdout)).toEqual([head, ...rows]);

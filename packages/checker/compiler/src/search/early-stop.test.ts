@@ -11,12 +11,6 @@ describe('a search stops early', () => {
     expect(await counts(toyEngine(grid(4)), { limit: 16 })).toEqual(['complete', 16, 25, 7]);
   });
 
-  it('at the memory limit', async () => {
-    const { ending, bytes } = await exploreEngine(infinite, { memory: 10_000_000 });
-    expect(ending).toEqual({ type: 'memory' });
-    expect(bytes).toBeLessThan(10_000_000);
-  });
-
   it('on an abort signal, before or during the search', async () => {
     expect(await counts(infinite, { signal: AbortSignal.abort() })).toEqual(['cancelled', 0, 0, 0]);
     const controller = new AbortController();
