@@ -7,6 +7,7 @@ import { bootstrapAdvice, type ServiceStatus } from './protocol/status.js';
 import { startApplyLoop } from './server/apply-loop.js';
 import { type ConnectedClients, trackClients } from './server/connected-clients.js';
 import { createEventReporter, type EventReporter, warnIfJoining } from './server/event-reporter.js';
+import { stoppedOrFailed, withFailStop } from './server/fail-stop.js';
 import { monitorHealth } from './server/health-monitor.js';
 import type { HealthServer } from './server/health-server.js';
 import type { AdditionalMetrics } from './server/metrics.js';
@@ -95,7 +96,9 @@ export async function openMember<Command, Result, Query, Reply>(
   const trace = applicationTrace ?? createTraceRecords(options);
   const events = new EventEmitter<ServiceEvents>();
   const reporter = createEventReporter(options, events);
-  const state = createStateMachine(await prepareApplication(create, options, reporter), reporter);
+  const failure = new AbortController();
+  const application = await prepareApplication(create, options, reporter, failure.signal);
+  const state = createStateMachine(application, { ...reporter, stopOnError: options.stopOnError, failure });
   let service: Service | undefined;
   const healthServer = await maybeStartHealthServer(options, metrics);
   const monitor = monitorHealth(options);
@@ -140,7 +143,7 @@ export async function openMember<Command, Result, Query, Reply>(
     trace,
     ...tracing,
   });
-  const extended = extend(baseService, applyLoop.stopped);
+  const extended = extend(withFailStop(baseService), stoppedOrFailed(applyLoop.stopped, state.failed));
   const instrumented = healthServer?.instrument(extended) ?? extended;
   service = instrumented;
   const lifecycle = trackLifecycle(applyLoop.stopped, reporter, () => healthServer?.close());
@@ -220,6 +223,7 @@ async function prepareApplication(
   factory: () => StateMachine,
   { check = process.env['NODE_ENV'] !== 'production', id }: ReplicateOptions,
   { onDivergence, report }: EventReporter,
+  failed: AbortSignal,
 ): Promise<StateMachine> {
   const create = (): StateMachine => createApplication(factory);
   if (!check) return create();
@@ -227,6 +231,7 @@ async function prepareApplication(
   if (problem !== undefined) report('error', 'no-snapshot', problem);
   return withShadowInstance({
     create,
+    failed,
     onDivergence: (index, afterRestore) =>
       onDivergence({ in: afterRestore ? 'snapshot' : 'repetition', index, members: [id] }),
     onSnapshotError: (error) =>

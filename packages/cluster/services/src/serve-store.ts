@@ -88,6 +88,7 @@ async function startStore(
     log: server === undefined ? log : logAndDetectJoining,
     gauges,
     check: false,
+    stopOnError: true,
     maxCommandBytes: maxStoreCommandBytes,
   } as ReplicateOptions;
   const trace = createTraceRecords(options, []);

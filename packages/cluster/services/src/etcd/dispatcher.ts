@@ -87,6 +87,15 @@ export class Dispatcher {
       if (isStream && call.needsLeader) call.fail(etcdError('no-leader'));
   }
 
+  /** Ends all calls at once and forgets the member, whose state must not be read again. */
+  abort(): void {
+    const { member } = this;
+    this.#isStopping = true;
+    this.member = undefined;
+    if (member !== undefined) member.isStopping = true;
+    for (const call of this.#calls.keys()) call.fail(etcdError('stopped'));
+  }
+
   async stop(): Promise<void> {
     this.#isStopping = true;
     if (this.member !== undefined) this.member.isStopping = true;

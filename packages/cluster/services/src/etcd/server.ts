@@ -107,11 +107,19 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
       );
     },
     serve(context) {
+      const { failed } = context.service.machine;
+      if (failed.aborted) return dispatcher.abort();
       const member = new EtcdMember({ ...context, log, url, peerOptions, budget });
       dispatcher.serve(member, 1000 * etcdProgress);
       void dispatcher.learner?.close();
       clearInterval(timer);
       timer = setInterval(createTickHandler(member, dispatcher), tickMs);
+      // Large reads run in steps and hold the state itself, so they must end before their next step.
+      failed.addEventListener('abort', () => {
+        clearInterval(timer);
+        dispatcher.abort();
+        void member.close();
+      });
     },
     close: () => (closing ??= close()),
   };

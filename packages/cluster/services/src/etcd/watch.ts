@@ -63,7 +63,7 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
 
   /** Responds to a pending progress request, once all watches are synced. */
   flushProgress(): void {
-    if (!this.#wantsProgress || this.unsynced.size > 0) return;
+    if (!this.#wantsProgress || this.unsynced.size > 0 || this.call.hasEnded) return;
     this.#wantsProgress = false;
     this.#sendProgress(noWatch, [...this.watches.values()]);
   }

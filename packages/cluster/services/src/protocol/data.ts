@@ -18,8 +18,10 @@ export class EncodingError extends ServiceError {
   /** The message as stored in replicated results. It must not change, because members compare checksums of their results. */
   readonly #storedMessage: string;
 
-  constructor(storedMessage: string) {
+  /** @param cause the encoder's own exception, if it threw one */
+  constructor(storedMessage: string, cause?: unknown) {
     super('bad-data', rejectionText(storedMessage));
+    if (cause !== undefined) this.cause = cause;
     this.#storedMessage = storedMessage;
   }
 
@@ -35,7 +37,7 @@ export function encodeData(value: unknown): Uint8Array {
   } catch (error) {
     if (error instanceof ServiceError) throw error;
     // This wording is checksummed. `rejectionText` rewords it for users.
-    throw new EncodingError(`this cannot be sent: ${(error as Error).message}.`);
+    throw new EncodingError(`this cannot be sent: ${(error as Error).message}.`, error);
   }
 }
 

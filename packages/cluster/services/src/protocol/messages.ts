@@ -44,6 +44,11 @@ export type ServiceResponse =
 export const maxFrameBytes = 67_108_864;
 export const maxResultBytes = 67_000_000;
 
+/** Why a result of this size cannot be sent. The wording is checksummed. */
+export function resultSizeProblem(bytes: number): string {
+  return `it has ${bytes} bytes, and may have ${maxResultBytes}.`;
+}
+
 /** A message starts with the `applicationRequestTag` byte, its kind and its id. A request's kind is its index in this list. */
 const requestKinds = [
   'send',

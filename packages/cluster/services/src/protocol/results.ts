@@ -33,6 +33,11 @@ export function toRejection(error: unknown): Result {
   return { refused: { code, message: error instanceof Error ? error.message : String(error) } };
 }
 
+/** The rejection that replaces the result of an executed command. Its wording is checksummed. */
+export function unsendableResult(reason: string): CommandRejectedError {
+  return new CommandRejectedError('bad-answer', `the command ran, but nobody can have its answer: ${reason}`);
+}
+
 /** @throws ServiceError if the application rejected the request */
 export function decodeResult(bytes: Uint8Array): unknown {
   // Decode from a Buffer so that byte fields are Buffers too, which users can convert to strings.

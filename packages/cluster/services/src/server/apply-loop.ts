@@ -114,7 +114,13 @@ async function applyAll(
   for await (const entry of log.entries({ skipped: (count) => skip(state, check, count) })) {
     if (entry.type === 'command') {
       const { isUpgraded } = state;
-      state.apply(entry.index, entry.command);
+      try {
+        state.apply(entry.index, entry.command);
+      } catch (error) {
+        // Stop before leaving the loop, which would count the entry as applied.
+        await log.stop().catch(() => {});
+        throw error;
+      }
       // Take a snapshot right after an upgrade entry. Earlier versions reject that snapshot, which stops them from
       // replaying later commands with different results.
       if (state.isUpgraded !== isUpgraded) log.takeSnapshot();

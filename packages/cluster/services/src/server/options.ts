@@ -25,6 +25,12 @@ export interface ReplicateOptions
    */
   readonly check?: boolean;
   /**
+   * If true, the member stops when `apply` throws anything but a `CommandRejectedError`, or when `ended` throws, so that
+   * no client sees half a command. If false, such an exception rejects the command, whatever it has already changed. By
+   * default, only a failed memory allocation stops the member. The key-value store always stops after its own faults.
+   */
+  readonly stopOnError?: boolean;
+  /**
    * The interval between consistency checks, in milliseconds (default 10000). Members compare checksums of their
    * command results, unless no command has run since the last check. They compare checksums of their entire state at a
    * longer interval.
@@ -45,7 +51,7 @@ const logOptionNames = namesOf<Pick<ReplicateOptions, keyof ReplicateOptions & k
   'id members cluster data snapshotEvery unread reserve maxCommandBytes listen tls trace rotatingTrace transport tick timing limits log',
 );
 const serviceOptionNames = namesOf<Omit<ReplicateOptions, keyof LogOptions>>()(
-  'program timeout http gauges check compareEvery sessionRetentionMs maxWatches figures remember',
+  'program timeout http gauges check stopOnError compareEvery sessionRetentionMs maxWatches figures remember',
 );
 
 /** Validates the options and extracts the log options. @throws RuntimeError `unknown-option` or `bad-option` */

@@ -188,7 +188,10 @@ async function serve(
   }
   client.queries.add(() => {
     // A snapshot may have begun to replace the state while the query waited. `index` is then undefined.
-    if (client.isDisconnected || (type !== 'stale-read' && machine.index === undefined))
+    if (
+      client.isDisconnected ||
+      (machine.index === undefined && (type !== 'stale-read' || machine.failed.aborted))
+    )
       return finish({ type: 'unavailable', id });
     const result = encodeQueryResult(() => machine.query(decodeData(body)));
     if (!client.flow.canSend(result.length)) return result.length;

@@ -6,6 +6,8 @@ import { copyState } from './snapshot-round-trip.js';
 
 export interface DeterminismCheckOptions {
   readonly create: () => StateMachine;
+  /** Stops the check, because the primary instance has failed and must not be read. */
+  readonly failed?: AbortSignal;
   /**
    * Called with the first command whose result differs on the shadow instance. The check then stops.
    *
@@ -30,6 +32,7 @@ const maxCommandsBetweenRestores = 1000;
  */
 export function withShadowInstance({
   create,
+  failed,
   onDivergence,
   onTooLarge,
   onSnapshotError,
@@ -65,6 +68,7 @@ export function withShadowInstance({
   const shadow: ShadowInstance = createShadowInstance(create(), () => {
     if (commandCount >= nextRestoreAt) restoreShadow(true).catch(fail);
   });
+  failed?.addEventListener('abort', () => shadow.stop());
   return {
     apply(command, context) {
       if (shadow.isStopped) return application.apply(command, context);

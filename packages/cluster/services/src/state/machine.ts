@@ -3,17 +3,23 @@ import { RuntimeError } from '@synod/runtime';
 import { decodeData, EncodingError, encodeData } from '../protocol/data.js';
 import { decodeEntry, type Entry } from '../protocol/entry.js';
 import { CommandRejectedError, ServiceError } from '../protocol/errors.js';
-import { maxResultBytes } from '../protocol/messages.js';
-import { type Outcome, type Result, toRejection } from '../protocol/results.js';
+import { maxResultBytes, resultSizeProblem } from '../protocol/messages.js';
+import { type Outcome, type Result, toRejection, unsendableResult } from '../protocol/results.js';
 import type { CommandContext, QueryContext, StateMachine } from './application.js';
 import { optionalMethods } from './application.js';
+import { ApplyFailedError, isAllocationFailure, isUnencodable } from './apply-failure.js';
 import { type Session, type SessionState, SessionTable } from './sessions.js';
 import { decodeSessions, encodeSessions, snapshotChunks, splitSnapshot } from './snapshot.js';
 
 /** The whole replicated state: an application and the sessions of its clients. It does no I/O. */
 export interface SessionStateMachine extends SessionState {
-  /** Applies the next log entry. */
+  /** Applies the next log entry. @throws ApplyFailedError */
   apply(index: number, entry: Uint8Array): void;
+  /**
+   * Aborted, before `apply` throws, if an entry fails to apply. From then on, every method that would read or change
+   * the state throws the signal's reason, and subscribers get no events.
+   */
+  readonly failed: AbortSignal;
   /**
    * Skips `count` log indexes after a restore from backup or a forced reconfiguration, because the previous cluster may
    * have used them.
@@ -35,7 +41,7 @@ export interface SessionStateMachine extends SessionState {
   subscriberCount(): number;
   /** The outcome of an entry that was applied at this index. */
   outcomeOf(index: number, entry: Uint8Array): Outcome;
-  /** The index of the last applied entry; undefined while a snapshot is being restored. */
+  /** The index of the last applied entry; undefined while a snapshot is being restored, and after a failure. */
   index: number | undefined;
   snapshot(): AsyncIterable<Uint8Array | string>;
   /** @param index the index of the last entry that the snapshot includes */
@@ -47,6 +53,13 @@ export interface Observer {
   /** The application has thrown something other than a `CommandRejectedError`. */
   onError?(index: number, error: unknown): void;
   onSessionEnded?(session: number, index: number): void;
+}
+
+export interface MachineOptions extends Observer {
+  /** Which exceptions of the application make an entry fail, instead of rejecting its command. See `ReplicateOptions`. */
+  readonly stopOnError?: boolean | undefined;
+  /** The controller of `SessionStateMachine.failed`. */
+  readonly failure?: AbortController;
 }
 
 /** Called before a session's command is executed, and when it is dropped as the retry of an executed one. */
@@ -61,10 +74,23 @@ const maxCachedResultBytes = 16_777_216;
 
 export function createStateMachine(
   application: StateMachine,
-  observer: Observer = {},
+  options: MachineOptions = {},
   onCommand?: CommandListener,
 ): SessionStateMachine {
-  const subscribers = createSubscribers(application);
+  const { failure = new AbortController() } = options;
+  const { signal: failed } = failure;
+  // An application may swallow an exception from a subscriber, which would then miss events without knowing it.
+  const sendErrors: unknown[] = [];
+  const subscribers = createSubscribers(application, failed, (error) => {
+    if (isFatal(error, options, true)) sendErrors[0] ??= error;
+  });
+  const fail = (error: unknown, index: number): never => {
+    const reason = new ApplyFailedError(error, index);
+    state.index = undefined;
+    failure.abort(reason);
+    options.onError?.(index, reason.cause);
+    throw reason;
+  };
   const state: SessionStateMachine = {
     sessions: new Map(),
     ended: new Map(),
@@ -72,21 +98,36 @@ export function createStateMachine(
     isLowDisk: false,
     isUpgraded: false,
     index: 0,
+    failed,
     apply(index, entry) {
-      applyEntry(index, entry);
+      failed.throwIfAborted();
+      sendErrors.pop();
+      try {
+        applyEntry(index, entry);
+        if (sendErrors.length > 0) throw sendErrors[0];
+      } catch (error) {
+        fail(error, index);
+      }
       state.index = index;
     },
     skip(count, cause) {
       application.renumber?.(count, cause);
       state.index = (state.index ?? 0) + count;
     },
-    query: (query) => application.query(query, { timeToLive: state.timeToLive }),
+    query(query) {
+      failed.throwIfAborted();
+      return application.query(query, { timeToLive: state.timeToLive });
+    },
     timeToLive: (session) => state.sessions.get(session)?.ttl,
     needsUpgrade: (entry) => !state.isUpgraded && needsUpgrade(application, entry),
     subscribe: subscribers.subscribe,
     subscriberCount: subscribers.subscriberCount,
-    outcomeOf: (index, entry) => lookUpOutcome(state, index, decodeEntry(entry)),
-    snapshot: () => snapshotChunks(encodeSessions(state), application),
+    outcomeOf: (index, entry) =>
+      failed.aborted ? { type: 'unknown' } : lookUpOutcome(state, index, decodeEntry(entry)),
+    snapshot() {
+      failed.throwIfAborted();
+      return snapshotChunks(encodeSessions(state), application);
+    },
     async restore(chunks, index = 0) {
       state.index = undefined;
       const { sessionTable, rest } = await splitSnapshot(chunks);
@@ -96,7 +137,7 @@ export function createStateMachine(
       subscribers.end();
     },
   };
-  const applyEntry = createApplier(state, application, observer, onCommand);
+  const applyEntry = createApplier(state, application, options, onCommand);
   return state;
 }
 
@@ -114,7 +155,7 @@ function needsUpgrade(application: StateMachine, bytes: Uint8Array): boolean {
 function createApplier(
   state: SessionState,
   application: StateMachine,
-  observer: Observer,
+  observer: MachineOptions,
   onCommand: CommandListener | undefined,
 ): SessionStateMachine['apply'] {
   const { sessions, ended } = state;
@@ -125,6 +166,7 @@ function createApplier(
     try {
       if (table.close(session)) application.ended?.(session, index);
     } catch (error) {
+      if (isFatal(error, observer, true)) throw error;
       observer.onError?.(index, error);
     }
   };
@@ -219,12 +261,23 @@ function subjectSession(entry: Entry | undefined, sessions: SessionState['sessio
 /** The event subscribers. When the state is replaced, all of them must resubscribe. */
 function createSubscribers(
   application: StateMachine,
+  failed: AbortSignal,
+  onSendError: (error: unknown) => void,
 ): Pick<SessionStateMachine, 'subscribe' | 'subscriberCount'> & { readonly end: () => void } {
   const { subscribe } = optionalMethods(application);
   const subscribers = new Set<() => void>();
   return {
     subscribe(query, send, end) {
-      const stop = subscribe?.(query, send, end);
+      failed.throwIfAborted();
+      const deliver = (event: unknown): boolean => {
+        try {
+          return !failed.aborted && send(event);
+        } catch (error) {
+          onSendError(error);
+          throw error;
+        }
+      };
+      const stop = subscribe?.(query, deliver, end);
       if (stop === undefined)
         throw new CommandRejectedError('no-changes', 'this state machine does not support subscriptions.');
       subscribers.add(end);
@@ -246,37 +299,61 @@ function createSubscribers(
  * `rejectionText` rewords these messages for clients.
  *
  * @returns the encoded `Result`
+ * @throws any exception that is fatal
  */
 function executeCommand(
   application: StateMachine,
   command: Uint8Array,
   { context, isLowDisk }: { readonly context: CommandContext; readonly isLowDisk: boolean },
-  observer: Observer,
+  observer: MachineOptions,
 ): Uint8Array {
   const { index } = context;
   let result: Result;
+  // Until `apply` is called, an exception means that the command is malformed.
+  let hasStarted = false;
   try {
     // Decode from a copy. The application may mutate the bytes, and the log may still send the original to other
     // members.
     const decoded = decodeData(Buffer.from(command));
     if (isLowDisk && optionalMethods(application).allowedWhenDiskFull?.(decoded, context) !== true)
       throw lowDiskRejection();
+    hasStarted = true;
     const answer = application.apply(decoded, context);
     result = answer instanceof Promise ? rejectAsyncResult(answer) : { answer };
   } catch (error) {
-    if (!(error instanceof CommandRejectedError)) observer.onError?.(index, error);
+    if (!(error instanceof CommandRejectedError)) {
+      if (isFatal(error, observer, hasStarted)) throw error;
+      observer.onError?.(index, error);
+    }
     result = toRejection(error);
   }
+  return encodeResult(result, index, observer);
+}
+
+function encodeResult(result: Result, index: number, observer: MachineOptions): Uint8Array {
+  let problem: unknown;
   try {
     const encoded = encodeData(result);
     if (encoded.length <= maxResultBytes) return encoded;
-    throw new Error(`it has ${encoded.length} bytes, and may have ${maxResultBytes}.`);
+    problem = new Error(resultSizeProblem(encoded.length));
   } catch (error) {
-    observer.onError?.(index, error);
-    const reason = error instanceof EncodingError ? error.storedMessage : (error as Error).message;
-    const message = `the command ran, but nobody can have its answer: ${reason}`;
-    return encodeData({ refused: { code: 'bad-answer', message } } satisfies Result);
+    if (isFatal(error, observer, !isUnencodable(error))) throw error;
+    problem = error;
   }
+  observer.onError?.(index, problem);
+  const reason = problem instanceof EncodingError ? problem.storedMessage : (problem as Error).message;
+  return encodeData(toRejection(unsendableResult(reason)));
+}
+
+/**
+ * Whether an exception makes its entry fail. By default most do not: programs reject commands with plain errors, and
+ * their logs, which hold such commands, must still replay.
+ *
+ * @param isUnexpected false if the input alone explains the exception
+ */
+function isFatal(error: unknown, { stopOnError }: MachineOptions, isUnexpected: boolean): boolean {
+  if (error instanceof ApplyFailedError || (stopOnError === true && isUnexpected)) return true;
+  return stopOnError !== false && isAllocationFailure(error);
 }
 
 function lowDiskRejection(): CommandRejectedError {

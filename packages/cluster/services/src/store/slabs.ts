@@ -168,8 +168,7 @@ function unpin(slabs: Slabs, { cells }: Pin): void {
 function addSlab(allocator: Slabs, length: number): number {
   const { buffers, slabs, unusedNumbers, generation } = allocator;
   const number = unusedNumbers.pop() ?? slabs.length;
-  // This message becomes a replicated result, so its wording must not change. "Places" means refs.
-  if (number >= maxSlabs) throw new RangeError('the store has no room for more than 2 ** 32 places');
+  if (number >= maxSlabs) throw new RangeError(`the store cannot have more than ${maxSlabs} slabs`);
   const count = length > maxSharedCellBytes ? 1 : Math.floor(slabBytes / length);
   const free = Uint16Array.from({ length: count }, (_, i) => ((count - 1 - i) * length) / alignment);
   slabs[number] = { length, free, freeCount: count, generation };

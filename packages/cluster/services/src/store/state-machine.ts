@@ -3,11 +3,13 @@
 
 import { CommandRejectedError } from '../protocol/errors.js';
 import type { CommandContext, QueryContext, StateMachine } from '../state/application.js';
+import { ApplyFailedError } from '../state/apply-failure.js';
 import type { Bytes, StoreCommand, StoreQuery, StoreReply, StoreResult, StoreSize } from './commands.js';
 import type { CommandV2, QueryV2, ReplyV2, ResultV2 } from './commands-v2.js';
 import { freeCompacted, historyBytes, oldestRetainedChange } from './history.js';
 import { effectiveHistoryLimit, queryRetention } from './history-limit.js';
 import { fromBinaryString } from './keys.js';
+import { OversizedResultError } from './oversized-result.js';
 import { parseCommand, parseRange, type Request, usesV2Features } from './parse-command.js';
 import {
   badRequest,
@@ -55,33 +57,57 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
   let state = new State();
   const registry = createWatchRegistry();
   let freeing: NodeJS.Immediate | undefined;
+  let failure: ApplyFailedError | undefined;
+  const intactState = (): State => {
+    if (failure !== undefined) throw failure;
+    return state;
+  };
+  // The store marks its own faults as fatal, so that they stop a member even if a program wraps the store.
+  const fail = (error: unknown): never => {
+    failure ??= new ApplyFailedError(error);
+    registry.clear();
+    throw failure;
+  };
   // Each command frees only a little memory, which is too slow after a large compaction or in an idle store.
   const scheduleFreeing = (): void => {
     if (freeing !== undefined || state.history.freed >= oldestRetainedChange(state.history)) return;
     freeing = setImmediate(() => {
       freeing = undefined;
+      if (failure !== undefined) return;
       freeCompacted(state.history, state.tombstones, freedPerTurn);
       scheduleFreeing();
     });
   };
   const afterChange = (before: number): void => {
-    registry.notify(state, state.revision > before);
-    trimHistory(state);
+    try {
+      registry.notify(state, state.revision > before);
+      trimHistory(state);
+    } catch (error) {
+      fail(error);
+    }
     scheduleFreeing();
   };
   const subscribe = (query: unknown, send: (event: StoreReply) => boolean, end?: () => void): (() => void) =>
-    registry.subscribe(state, query, send, end);
+    registry.subscribe(intactState(), query, send, end);
   return {
     apply(command, context) {
-      const { revision, settings } = state;
+      const { revision, settings, history } = intactState();
+      const { end: changes } = history;
       const { isOld: isLegacy = false } = context;
-      const request = parseCommand(command, settings, isLegacy);
-      const result = runCommand(
-        state,
-        request,
-        context,
-        !isLegacy && 'large' in command && command.large === true,
-      );
+      let result: ResultV2;
+      try {
+        const request = parseCommand(command, settings, isLegacy);
+        result = runCommand(
+          state,
+          request,
+          context,
+          !isLegacy && 'large' in command && command.large === true,
+        );
+      } catch (error) {
+        if (error instanceof OversizedResultError) afterChange(revision);
+        else if (!(error instanceof CommandRejectedError) || history.end !== changes) fail(error);
+        throw error;
+      }
       afterChange(revision);
       if (
         state.settings !== settings &&
@@ -96,13 +122,16 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
     needsNoRoom: allowedWhenDiskFull,
     needsUpgrade: (command) => usesV2Features(command),
     query: (query: unknown, context) =>
-      query === stateQuery ? (state as never) : runQuery(state, parseObject(query, 'The query'), context),
+      query === stateQuery
+        ? (intactState() as never)
+        : runQuery(intactState(), parseObject(query, 'The query'), context),
     subscribe,
     // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     follow: subscribe,
-    snapshot: () => takeSnapshot(state),
+    snapshot: () => takeSnapshot(intactState()),
     async restore(chunks) {
       state = await readSnapshot(chunks);
+      failure = undefined;
       registry.clear();
     },
     renumber(offset, cause) {
@@ -115,8 +144,12 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
       state.settings = {};
     },
     ended(session) {
-      const { revision } = state;
-      endLease(state, session);
+      const { revision } = intactState();
+      try {
+        endLease(state, session);
+      } catch (error) {
+        fail(error);
+      }
       afterChange(revision);
     },
   };

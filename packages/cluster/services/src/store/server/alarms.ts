@@ -19,6 +19,7 @@ export function reportAlarms(service: Service, log: NodeLog, stopped: Promise<vo
   let logged: readonly AlarmType[] = [];
   const status = (): ServiceStatus => {
     const baseStatus = service.status();
+    if (service.machine.failed.aborted) return { ...baseStatus, alarms: logged };
     const { alarms: raised } = new ClusterMetadata(service.machine.query({ type: 'notes' }));
     const alarms = alarmTypes.filter(
       (type) =>
