@@ -22,6 +22,7 @@ export { createRateLimitedLog } from './transport/logging.js';
 export {
   clientCertificateProblem,
   credentials,
+  reloadCertificates,
   resolveTlsPaths,
   tlsFilesFor,
 } from './transport/tls/credentials.js';

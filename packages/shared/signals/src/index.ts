@@ -11,10 +11,12 @@ const terminationSignals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIG
  * Once the task has settled, the OS signal is raised again, so the process still terminates with the usual status.
  *
  * @param outer the AbortSignal of an enclosing call; if it is given, that call handles the OS signals instead
+ * @param signals the signals that interrupt the task, if not all three
  */
 export async function untilInterrupted<T>(
   work: (signal: AbortSignal) => Promise<T>,
   outer?: AbortSignal,
+  signals: readonly NodeJS.Signals[] = terminationSignals,
 ): Promise<T> {
   if (outer !== undefined) return work(outer);
   const controller = new AbortController();
@@ -23,11 +25,11 @@ export async function untilInterrupted<T>(
     received ??= name;
     controller.abort();
   };
-  for (const name of terminationSignals) process.on(name, onSignal);
+  for (const name of signals) process.on(name, onSignal);
   try {
     return await work(controller.signal);
   } finally {
-    for (const name of terminationSignals) process.off(name, onSignal);
+    for (const name of signals) process.off(name, onSignal);
     if (received !== undefined) process.kill(process.pid, received);
   }
 }

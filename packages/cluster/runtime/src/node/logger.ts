@@ -90,6 +90,7 @@ const eventFormats: Readonly<Record<string, (id: string, fields: Fields) => stri
   malformed: (id, { node, detail }) => `${id} received a malformed message from ${node}: ${detail}`,
   'certificates-read': (id, { file }) => `${id} reloaded its certificate from ${file}`,
   'certificates-kept': (id, { detail }) => `${id} failed to reload its certificates: ${detail}`,
+  'no-certificates': (id) => `${id} has no certificates to reload`,
   'instance-failed': (id, { instance, detail }) => `${id} failed in instance ${instance}: ${detail}`,
   'trace-repaired': (id, { events }) =>
     `${id} repaired its trace by appending ${events} events that were lost in a crash`,

@@ -1,6 +1,7 @@
 import { createServer, type ServerResponse } from 'node:http';
-import type { CrashPoint, Prometheus } from '@synod/runtime';
+import type { CrashPoint, NodeLog, Prometheus } from '@synod/runtime';
 import { InputError } from '@synod/tla';
+import { reloadOnSighup } from '../reload-on-sighup.js';
 import { untilStopped } from '../until-stopped.js';
 import { readConfigFile, withUserErrors } from '../user-errors.js';
 import type { DieAfter, NodeCommandOptions } from './command.js';
@@ -18,14 +19,18 @@ export function runNode(options: NodeCommandOptions): Promise<0> {
   return withUserErrors(async () => {
     const closers: (() => void)[] = [];
     try {
-      return await run(options, (close) => closers.push(close));
+      return await reloadOnSighup((logTo) => run(options, (close) => closers.push(close), logTo));
     } finally {
       for (const close of closers) close();
     }
   });
 }
 
-async function run(options: NodeCommandOptions, defer: (close: () => void) => void): Promise<0> {
+async function run(
+  options: NodeCommandOptions,
+  defer: (close: () => void) => void,
+  logTo: (log: NodeLog) => void,
+): Promise<0> {
   const runtime = await import('@synod/runtime');
   const { tlsFilesFor } = await import('@synod/runtime/internal');
   const { config, id, data, trace, dieAfter } = options;
@@ -45,6 +50,7 @@ async function run(options: NodeCommandOptions, defer: (close: () => void) => vo
     );
   }
   const log = await runtime.pinoLog(id, options.logLevel ?? 'info');
+  logTo(log);
   const traces = trace === undefined ? undefined : runtime.fileTraces(trace, id, cluster);
   const prometheus = options.metrics === undefined ? undefined : await runtime.prometheus(id);
   if (options.metrics !== undefined && prometheus !== undefined) {

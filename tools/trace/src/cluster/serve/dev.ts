@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve as resolvePath } from 'node:path';
+import { isatty } from 'node:tty';
 import type { formatLogLine, NodeLogLine } from '@synod/runtime';
 import type { ElectionSettings, StoreSettings } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
@@ -23,20 +24,32 @@ type JsonLogLine = Readonly<Record<string, string | number>>;
  * Runs `synod serve --dev`: three member processes on this machine, until interrupted. Members that exit are not
  * restarted, so that users can experiment with failures.
  */
-export function runDev(options: DevOptions): Promise<0> {
+export async function runDev(options: DevOptions): Promise<0> {
   const { data, trace, traceMaxBytes } = options;
-  return withUserErrors(() =>
-    untilInterrupted(async (signal) => {
-      const dir = data ?? mkdtempSync(join(tmpdir(), 'synod-dev-'));
-      try {
-        const cluster = await createDevCluster(dir, { trace, traceMaxBytes });
-        if (data === undefined && trace !== undefined) rejectEarlierTraces(trace);
-        return await run(cluster, options, signal);
-      } finally {
-        if (data === undefined) rmSync(dir, { recursive: true, force: true });
-      }
-    }),
-  );
+  // A member that is still starting may not handle SIGHUP yet.
+  const readyMembers: Child[] = [];
+  const hadTerminal = isatty(1);
+  const onSighup = (): void => {
+    // A development cluster must not outlive its terminal.
+    if (hadTerminal && !isatty(1)) process.kill(process.pid, 'SIGTERM');
+    else for (const member of readyMembers) member.signal('SIGHUP');
+  };
+  const work = async (signal: AbortSignal): Promise<0> => {
+    const dir = data ?? mkdtempSync(join(tmpdir(), 'synod-dev-'));
+    try {
+      const cluster = await createDevCluster(dir, { trace, traceMaxBytes });
+      if (data === undefined && trace !== undefined) rejectEarlierTraces(trace);
+      return await run(cluster, options, signal, (children) => readyMembers.push(...children));
+    } finally {
+      if (data === undefined) rmSync(dir, { recursive: true, force: true });
+    }
+  };
+  process.on('SIGHUP', onSighup);
+  try {
+    return await withUserErrors(() => untilInterrupted(work, undefined, ['SIGINT', 'SIGTERM']));
+  } finally {
+    process.off('SIGHUP', onSighup);
+  }
 }
 
 /** A cluster with temporary data is new, so its traces cannot be validated together with an earlier cluster's. */
@@ -51,6 +64,7 @@ async function run(
   cluster: DevCluster,
   { logLevel, logFormat, program, etcd, etcdProgress, settings }: DevOptions,
   signal: AbortSignal,
+  onReady: (children: readonly Child[]) => void,
 ): Promise<0> {
   const { config, members } = cluster;
   const runtime = await import('@synod/runtime');
@@ -78,6 +92,7 @@ async function run(
   });
   try {
     await Promise.all(children.map(({ ready }) => ready));
+    onReady(children);
     for (const line of startupBanner(cluster, children, etcdEndpoints)) console.log(line);
     for (const [index, child] of children.entries())
       void reportExit(

@@ -1,4 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
+import type { NodeLog } from '@synod/runtime';
+import { reloadOnSighup } from '../reload-on-sighup.js';
 import { untilStarted, untilStopped } from '../until-stopped.js';
 import { isUserError, readMemberConfig, withUserErrors } from '../user-errors.js';
 import type { ServerOptions } from './command.js';
@@ -16,15 +18,14 @@ const heapGrowthFlag = '--heap-growing-percent=300';
  * @returns the exit code: 0 after a requested shutdown, or after the member is removed from the cluster
  * @throws InputError if the member cannot start, or fails
  */
-export function runServer({
-  config,
-  id,
-  logLevel,
-  logFormat,
-  program,
-  withParent,
-  ...overrides
-}: ServerOptions): Promise<0> {
+export function runServer(options: ServerOptions): Promise<0> {
+  return reloadOnSighup((logTo) => serve(options, logTo));
+}
+
+function serve(
+  { config, id, logLevel, logFormat, program, withParent, ...overrides }: ServerOptions,
+  logTo: (log: NodeLog) => void,
+): Promise<0> {
   setFlagsFromString(heapGrowthFlag);
   // Other commands exit when standard output fails. A member prints only a notice there, so it keeps running.
   process.stdout.removeAllListeners('error').on('error', () => {});
@@ -36,6 +37,7 @@ export function runServer({
     const configuration = await readMemberConfig(config, id);
     const { cluster, members, http } = configuration;
     const log = await (logFormat === 'text' ? textLog : pinoLog)(configuration.id, logLevel);
+    logTo(log);
     const merged = { ...configuration, ...overrides, ...(program !== undefined && { program }) };
     const starting = services.serveStore(merged, (line) => {
       // The operator must now add this member to the cluster.

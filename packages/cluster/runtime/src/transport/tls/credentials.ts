@@ -16,7 +16,7 @@ import { rejectUnknownOptions } from '../../config/check-options.js';
 import { readAtMost } from '../../config/json-file.js';
 import { RuntimeError } from '../../error.js';
 import type { Address } from '../address.js';
-import type { Log } from '../logging.js';
+import type { Log, LogLine } from '../logging.js';
 
 /**
  * The PEM files with which a member or client authenticates. They are reloaded when they change: new connections use
@@ -86,25 +86,45 @@ export function credentials(
   let loadedVersion = fileVersionOf(files);
   let reportedVersion: string | undefined;
   let loaded = readCredentials(files, member);
-  return () => {
-    const version = fileVersionOf(files);
-    if (version === loadedVersion) return loaded;
-    loadedVersion = version;
+  const reload = (): LogLine => {
+    loadedVersion = fileVersionOf(files);
     try {
+      for (const file of [files.ca, files.cert]) rejectTruncated(file);
       loaded = readCredentials(files, member);
-      log({ level: 'info', event: 'certificates-read', fields: { file: files.cert } });
+      return { level: 'info', event: 'certificates-read', fields: { file: files.cert } };
     } catch (error) {
       const { message, cause } = error as Error;
       // If the process ran out of file descriptors, the files may be valid, so the next connection retries.
       if (isOutOfDescriptors(cause)) loadedVersion = '';
-      if (reportedVersion !== version) {
-        const detail = `${message} The previous certificates remain in use.`;
-        log({ level: 'error', event: 'certificates-kept', fields: { detail } });
-      }
-      reportedVersion = version;
+      const detail = `${message} The previous certificates remain in use.`;
+      return { level: 'error', event: 'certificates-kept', fields: { detail } };
     }
+  };
+  const current = (): Credentials => {
+    const version = fileVersionOf(files);
+    if (version === loadedVersion) return loaded;
+    const outcome = reload();
+    if (outcome.level === 'info' || reportedVersion !== version) log(outcome);
+    reportedVersion = version;
     return loaded;
   };
+  if (member === undefined) return current;
+  for (const other of memberCredentials) if (other.deref() === undefined) memberCredentials.delete(other);
+  memberCredentials.add(new WeakRef(Object.assign(current, { reload })));
+  // A member is also a client of its peers, and must not depend on the files being valid when it first needs that.
+  clientCache.set(files, current);
+  return current;
+}
+
+/** Held weakly, because the owners are not told when a member stops. */
+const memberCredentials = new Set<WeakRef<{ readonly reload: () => LogLine }>>();
+
+/** Reloads the certificates of every endpoint of this process's members, whether or not the files seem to have changed. */
+export function reloadCertificates(log: Log): void {
+  const outcomes = [...memberCredentials].flatMap((current) => current.deref()?.reload() ?? []);
+  if (outcomes.length === 0) log({ level: 'info', event: 'no-certificates', fields: {} });
+  // The endpoints of a member share their files.
+  for (const line of new Map(outcomes.map((each) => [JSON.stringify(each), each])).values()) log(line);
 }
 
 function isOutOfDescriptors(error: unknown): boolean {
@@ -199,6 +219,18 @@ function readCertificates(file: string): readonly X509Certificate[] {
   const blocks = readText(file).match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g);
   if (blocks === null) throw new RuntimeError('certificate', `${file} does not contain a PEM certificate.`);
   return blocks.map((block) => parsePem(file, () => new X509Certificate(block)));
+}
+
+/** A bundle that is cut off in its second certificate would otherwise load without that certificate. */
+function rejectTruncated(file: string): void {
+  const rest =
+    readText(file)
+      .split(/-----END [^-]+-----/)
+      .at(-1)
+      ?.trim() ?? '';
+  const begin = '-----BEGIN';
+  if (rest.includes(begin) || (rest !== '' && begin.startsWith(rest)))
+    throw new RuntimeError('certificate', `${file} ends in the middle of a certificate.`);
 }
 
 function readKey(file: string): KeyObject {
