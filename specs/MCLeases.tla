@@ -1,0 +1,4 @@
+------------------------------ MODULE MCLeases ------------------------------
+(* Two members, and any number of elections, restarts and renewals.        *)
+EXTENDS Leases
+=============================================================================
