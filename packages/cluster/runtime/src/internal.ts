@@ -16,6 +16,7 @@ export { withDiskErrors } from './storage/disk.js';
 export { type AtomicFilePaths, replaceFile, writeDurably } from './storage/durable-write.js';
 export { type DiskSpace, diskSpaceOf } from './storage/free-space.js';
 export { createSerialQueue, type SerialQueue } from './storage/serial-queue.js';
+export { type SyncMethod, syncMethodOf } from './storage/sync-evidence.js';
 export { encodeAll, totalLength, WriteQueue } from './storage/write-queue.js';
 export { connectionLimiter, type GuardedPort } from './transport/connection-limiter.js';
 export { createRateLimitedLog } from './transport/logging.js';

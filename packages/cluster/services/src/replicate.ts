@@ -19,8 +19,10 @@ import {
 } from './server/options.js';
 import { handleRequest } from './server/request-handler.js';
 import { createService, type Service } from './server/service.js';
+import { recordCommands } from './server/trace-commands.js';
 import { traceDigests } from './server/trace-digests.js';
 import { createTraceRecords, type TraceRecords } from './server/trace-records.js';
+import { recordRestores } from './server/trace-restores.js';
 import { createApplication, type StateMachine } from './state/application.js';
 import { withShadowInstance } from './state/determinism-check.js';
 import { createStateMachine } from './state/machine.js';
@@ -98,7 +100,10 @@ export async function openMember<Command, Result, Query, Reply>(
   const reporter = createEventReporter(options, events);
   const failure = new AbortController();
   const application = await prepareApplication(create, options, reporter, failure.signal);
-  const state = createStateMachine(application, { ...reporter, stopOnError: options.stopOnError, failure });
+  const commands = trace && recordCommands(trace);
+  const observer = { ...reporter, stopOnError: options.stopOnError, failure };
+  const state = createStateMachine(application, observer, commands?.onCommand);
+  const restores = trace?.digestState && recordRestores(trace, state, trace.digestState);
   let service: Service | undefined;
   const healthServer = await maybeStartHealthServer(options, metrics);
   const monitor = monitorHealth(options);
@@ -109,7 +114,7 @@ export async function openMember<Command, Result, Query, Reply>(
     ...logOptions,
     ...tracing.logOptions,
     metrics: monitor.wrapMetrics(healthServer?.log),
-    snapshot: () => state.snapshot(),
+    snapshot: () => (restores ?? state).snapshot(),
     snapshotAside: true,
     onLeader(leader) {
       monitor.onLeaderChange();
@@ -142,6 +147,10 @@ export async function openMember<Command, Result, Query, Reply>(
     options,
     trace,
     ...tracing,
+    async onRestored() {
+      commands?.onRestored();
+      await restores?.onRestored();
+    },
   });
   const extended = extend(withFailStop(baseService), stoppedOrFailed(applyLoop.stopped, state.failed));
   const instrumented = healthServer?.instrument(extended) ?? extended;
@@ -251,7 +260,7 @@ async function maybeStartHealthServer(
 }
 
 function createReader(
-  { readBarrier, machine: state, status }: Service,
+  { readBarrier, machine: state, status, trace }: Service,
   lifecycle: Readonly<Lifecycle>,
 ): (query: unknown) => Promise<unknown> {
   let pendingReads = 0;
@@ -259,6 +268,7 @@ function createReader(
     if (pendingReads >= maxPendingReads)
       throw new ServiceError('busy', 'too many pending reads. Retry when some have completed.');
     pendingReads += 1;
+    const read = trace?.reads.arrive();
     try {
       await readBarrier();
     } catch (error) {
@@ -268,6 +278,7 @@ function createReader(
     } finally {
       pendingReads -= 1;
     }
+    read?.respond(state.index);
     // Copy the reply, because a caller that mutated part of the state would make this member diverge.
     return copyData(state.query(query));
   };

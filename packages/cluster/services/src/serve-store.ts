@@ -8,11 +8,13 @@ import type { Gauges } from './server/metrics.js';
 import type { ReplicateOptions } from './server/options.js';
 import { createTraceRecords } from './server/trace-records.js';
 import type { StoreCommand, StoreQuery, StoreReply, StoreResult } from './store/commands.js';
+import { digestStore } from './store/live-digest.js';
 import { reportAlarms } from './store/server/alarms.js';
 import { splitSettings } from './store/server/configured-settings.js';
 import { maintainStore } from './store/server/maintenance.js';
 import { maxStoreCommandBytes } from './store/settings.js';
-import { type store, storeV2 } from './store/state-machine.js';
+import type { State } from './store/state.js';
+import { stateQuery, type store, storeV2 } from './store/state-machine.js';
 
 export type StoreMember = ServiceMember<StoreCommand, StoreResult, StoreQuery, StoreReply>;
 
@@ -91,7 +93,7 @@ async function startStore(
     stopOnError: true,
     maxCommandBytes: maxStoreCommandBytes,
   } as ReplicateOptions;
-  const trace = createTraceRecords(options, []);
+  const trace = createTraceRecords(options, [], (machine) => digestStore(machine.query(stateQuery) as State));
   // When the state format changes, take a snapshot. Earlier versions reject that snapshot, so they cannot replay the
   // later commands and get different results.
   const create = (): unknown => storeV2(() => setImmediate(() => member?.takeSnapshot()));

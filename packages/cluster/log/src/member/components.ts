@@ -6,6 +6,7 @@ import { skippedIndexCount } from '../configuration/configuration.js';
 import { clusterIdentity } from '../configuration/probe-peers.js';
 import { SnapshotManager } from '../snapshots/manager.js';
 import { logDirectoryOf } from '../storage/member-disk.js';
+import { isSyncSource } from '../storage/sync-report.js';
 import type { LogStore } from '../store.js';
 import { type MemberTrace, RotatingTrace } from '../trace/rotating-trace.js';
 import { createDiskSpaceMonitor, type DiskSpaceMonitor } from './disk-space.js';
@@ -105,6 +106,7 @@ function recoverReplica({
     executed: replica.status.slot,
     maxBal: replica.status.ballot,
     records: replica.checkpoint(),
+    syncs: isSyncSource(store) ? store : undefined,
   };
   const context = { id, cluster, configuration, priorCommands, log, ...state };
   return { recorder: new RotatingTrace(rotatingTrace, context), ...opened };

@@ -18,6 +18,7 @@ import {
 } from './recover.js';
 import { type LogOwner, segmentVersion } from './segment.js';
 import { openSnapshotStore } from './snapshot-store.js';
+import type { SyncSource } from './sync-report.js';
 import { startWalWriter, type WalWriter, type WalWriterOptions } from './wal-writer.js';
 
 export interface LogStorageOptions {
@@ -99,7 +100,7 @@ async function open(
   logDir: LogDirectory,
   options: LogStorageOptions,
   release: () => Promise<void>,
-): Promise<LogStorage> {
+): Promise<LogStorage & SyncSource> {
   const { cluster, node, configuration = 1, first: initialRecords, hasEnded: isSealed = false } = options;
   const owner: LogOwner = { cluster: cluster.name, node, configuration, members: shortDigest(cluster) };
   const files = await listLogFiles(logDir);
@@ -141,6 +142,7 @@ async function open(
     origin: wal.origin,
     append: (appended) => wal.append(appended),
     sync: () => wal.sync(),
+    reportSyncsTo: (listener) => wal.reportSyncsTo(listener),
     checkpoint(superseding) {
       wal.checkpoint(superseding, snapshots.latest?.slot ?? 0);
       // The recovered records would keep the bytes of old segments in memory.

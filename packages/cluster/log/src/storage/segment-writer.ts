@@ -1,7 +1,13 @@
 import { join } from 'node:path';
 import { encodeHandshakeRecord, type HandshakeRecord } from '@synod/roles';
 import type { DiskFile } from '@synod/runtime';
-import { replaceFile, totalLength, writeDurably } from '@synod/runtime/internal';
+import {
+  replaceFile,
+  type SyncMethod,
+  syncMethodOf,
+  totalLength,
+  writeDurably,
+} from '@synod/runtime/internal';
 import { type LogDirectory, type SegmentInfo, segmentName } from './recover.js';
 import {
   encodeLogRecord,
@@ -39,6 +45,8 @@ export interface SegmentWriter {
   /** The number of bytes that a restart would read now. */
   readonly size: number;
   readonly file: string;
+  /** What made the latest write durable, according to the system calls. */
+  readonly syncMethod: SyncMethod;
   close(): Promise<void>;
 }
 
@@ -109,6 +117,9 @@ export function createSegmentWriter(options: SegmentWriterOptions): SegmentWrite
     },
     get file() {
       return current?.file ?? logDir.folder;
+    },
+    get syncMethod() {
+      return current === undefined ? 'none' : syncMethodOf(current.handle);
     },
     close: async () => current?.handle.close(),
   };

@@ -4,9 +4,10 @@ import type { LedgerOrigin } from '@synod/runtime';
 import { encodeAll, WriteQueue } from '@synod/runtime/internal';
 import { encodeLogRecord, maximaOf, mergeMaxima, type SegmentHeader } from './segment.js';
 import { createSegmentWriter, type SegmentWriterOptions } from './segment-writer.js';
+import { addWritten, type SyncListener, type SyncSource, type WrittenRecords } from './sync-report.js';
 
 /** Appends records to the segments of the write-ahead log (WAL), with group commit. */
-export interface WalWriter {
+export interface WalWriter extends SyncSource {
   /** The WAL's identity and handshake records, which peers use to detect a lost or stale WAL. */
   readonly origin: LedgerOrigin;
   /** @throws RuntimeError `too-large`, `closed`, or an earlier disk error */
@@ -54,6 +55,9 @@ export async function startWalWriter(
   /** The header fields of the next segment, if the next write starts one. */
   let nextHeader: Pick<SegmentHeader, 'snapshot' | 'position'> | undefined;
   let queuedMaxima = maximaOf([]);
+  let onSync: SyncListener | undefined;
+  /** The promises and votes since the last write, if syncs are reported. A checkpoint that supersedes them stands for them. */
+  let queued: WrittenRecords | undefined;
   const queue = new WriteQueue({
     file: () => segments.file,
     position: firstHeader.position + records.length,
@@ -64,9 +68,11 @@ export async function startWalWriter(
         nextHeader,
         { chunks, maxSlot: queuedMaxima.maxSlot, maxBal: queuedMaxima.maxBal },
       ];
-      [nextHeader, queuedMaxima] = [undefined, maximaOf([])];
+      const written = queued;
+      [nextHeader, queuedMaxima, queued] = [undefined, maximaOf([]), undefined];
       if (header !== undefined) await segments.startSegment({ ...firstHeader, ...header }, encoded);
       else if (chunks.length > 0) await segments.write(encoded, queue.durable);
+      if (written !== undefined) onSync?.(written, segments.syncMethod);
     },
     close: () => segments.close(),
   });
@@ -87,6 +93,12 @@ export async function startWalWriter(
     append(appended) {
       queue.push(encodeAll(appended, encodeLogRecord), appended.length);
       queuedMaxima = mergeMaxima(queuedMaxima, maximaOf(appended));
+      if (onSync === undefined) return;
+      queued ??= { promises: [], votes: [] };
+      addWritten(queued, appended);
+    },
+    reportSyncsTo(listener) {
+      onSync = listener;
     },
     checkpoint(superseding, snapshot) {
       queue.checkWritable();

@@ -1,4 +1,5 @@
 import type { RotatingTraceOptions } from '../options.js';
+import { ReadResponses } from './read-responses.js';
 
 type WriteRecord = (action: string, fields: string) => void;
 
@@ -6,6 +7,8 @@ type WriteRecord = (action: string, fields: string) => void;
 export class ApplicationRecords {
   /** The classes of record that the application writes. Each segment header lists them. */
   readonly classes: readonly string[];
+  readonly reads: ReadResponses = new ReadResponses((action, fields) => this.write(action, fields));
+  readonly #flushes: (() => void)[] = [];
   #write: WriteRecord | undefined;
 
   constructor(classes: readonly string[]) {
@@ -21,9 +24,24 @@ export class ApplicationRecords {
     this.#write?.(action, fields);
   }
 
-  /** Called by the trace of each configuration when it starts. */
-  attach(write: WriteRecord): void {
+  /** Registers a function that writes the records that the application has held back. */
+  beforeClose(flush: () => void): void {
+    this.#flushes.push(flush);
+  }
+
+  /**
+   * Called by the trace of each configuration when it starts.
+   *
+   * @returns whether the records still go to that trace
+   */
+  attach(write: WriteRecord): () => boolean {
     this.#write = write;
+    return () => this.#write === write;
+  }
+
+  /** Called by a trace before it closes. */
+  flush(): void {
+    for (const flush of this.#flushes) flush();
   }
 }
 

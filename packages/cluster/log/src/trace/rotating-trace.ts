@@ -3,9 +3,12 @@ import type { Recorder, VectorClock } from '@synod/recorder';
 import type { Batch, LogAction, LogEffect, LogInput, LogRecord } from '@synod/replica';
 import type { Cluster, NodeId } from '@synod/roles';
 import type { NodeLog } from '@synod/runtime';
+import type { SyncMethod } from '@synod/runtime/internal';
 import type { RotatingTraceOptions } from '../options.js';
-import { applicationRecordsOf } from './application-records.js';
-import { ReadTracker } from './read-tracker.js';
+import type { SyncSource, WrittenRecords } from '../storage/sync-report.js';
+import { type ApplicationRecords, applicationRecordsOf } from './application-records.js';
+import { ReadIndexTracker } from './read-index-tracker.js';
+import { type ReadRecorder, ReadTracker } from './read-tracker.js';
 import { type SegmentFiles, segmentFiles } from './segment-files.js';
 import { type SegmentCause, SegmentWriter } from './segment-writer.js';
 import { TraceSummary } from './summary.js';
@@ -39,6 +42,8 @@ export interface RotatingTraceContext {
   readonly executed: number;
   readonly maxBal: number;
   readonly records: readonly LogRecord[];
+  /** Undefined if the member keeps its log in memory. */
+  readonly syncs?: SyncSource | undefined;
   readonly log: NodeLog;
 }
 
@@ -65,8 +70,10 @@ export class RotatingTrace implements MemberTrace {
   readonly #untraced = new Set<NodeId>();
   readonly #reads: ReadTracker;
   readonly #digests: RotatingTraceOptions['digests'];
-  /** The classes of record that this member writes in addition to the log's events. */
-  readonly #classes: readonly string[];
+  readonly #application: ApplicationRecords | undefined;
+  readonly #readIndexes: ReadIndexTracker | undefined;
+  /** The highest ballot and slot among the promises and votes that the member has written since it started. */
+  #written: readonly [bal: number, slot: number] | undefined;
   #hasStarted = false;
   /** The member's own clock entry in the last message that it sent. */
   #lastSentClockValue = 0;
@@ -86,24 +93,32 @@ export class RotatingTrace implements MemberTrace {
     this.#clock = this.#members.map((member) => (member === id ? this.#initialClockValue : 0));
     this.#summary = new TraceSummary(maxBal, base, records);
     this.#digests = digests;
-    const application = applicationRecordsOf(options);
-    this.#classes = application?.classes ?? [];
-    application?.attach((action, fields) => {
-      this.#record(action, fields);
-      if (this.#writer.pendingLength > maxPendingLength) this.#writer.flush();
-    });
-    this.#reads = new ReadTracker(id, {
+    const recorder: ReadRecorder = {
       record: (action, fields) => this.#record(action, fields),
       freshClockValue: () => this.#freshClockValue(),
       clockEntryOf: (member) => this.#clock[this.#members.indexOf(member)] ?? 0,
-    });
+    };
+    this.#reads = new ReadTracker(id, recorder);
+    const application = applicationRecordsOf(options);
+    if (application !== undefined) {
+      const isLatest = application.attach((action, fields) => {
+        this.#record(action, fields);
+        if (this.#writer.pendingLength > maxPendingLength) this.#writer.flush();
+      });
+      this.#readIndexes = new ReadIndexTracker(id, recorder, application.reads, isLatest);
+    }
+    this.#application = application;
+    context.syncs?.reportSyncsTo((written, method) => this.#recordSync(written, method));
     this.#writer = new SegmentWriter(files, (cause) => this.#header(cause), log);
     this.#ensureStarted();
   }
 
   observe(effect: LogEffect, next: LogEffect | undefined): void {
     if (effect.type === 'end') this.#recordEnd(effect);
-    if (effect.type !== 'action') return this.#reads.onEffect(effect);
+    if (effect.type !== 'action') {
+      this.#reads.onEffect(effect);
+      return this.#readIndexes?.onEffect(effect);
+    }
     this.#ensureStarted(true);
     this.#summary.apply(effect);
     if (effect.action !== 'Execute') return this.#record(effect.action, fieldsOf(effect));
@@ -114,6 +129,7 @@ export class RotatingTrace implements MemberTrace {
 
   onInput(input: LogInput): void {
     this.#reads.onInput(input);
+    this.#readIndexes?.onInput(input);
   }
 
   onApplied(slot: number): void {
@@ -154,6 +170,7 @@ export class RotatingTrace implements MemberTrace {
   }
 
   close(): void {
+    this.#application?.flush();
     this.#writer.close();
   }
 
@@ -192,6 +209,21 @@ export class RotatingTrace implements MemberTrace {
     this.#writer.add(`{"clock":[${this.#clock.join(',')}],"action":"${action}"${fields && ','}${fields}}\n`);
   }
 
+  #recordSync({ promises, votes }: WrittenRecords, method: SyncMethod): void {
+    if (promises.length + votes.length === 0) return;
+    let [maxBal, maxSlot] = this.#written ?? [0, 0];
+    let runs = '';
+    for (const bal of promises) maxBal = Math.max(maxBal, bal);
+    for (const [from, to, bal] of votes) {
+      maxBal = Math.max(maxBal, bal);
+      maxSlot = Math.max(maxSlot, to);
+      runs += `${runs && ','}[${from},${to},${bal}]`;
+    }
+    this.#written = [maxBal, maxSlot];
+    const promised = promises.length === 0 ? '' : `,"promises":[${promises.join(',')}]`;
+    this.#record('Sync', `"by":"${method}"${promised}${runs && `,"votes":[${runs}]`}`);
+  }
+
   #recordEnd({ index, next }: LogEffect & { readonly type: 'end' }): void {
     const { number, members } = JSON.parse(new TextDecoder().decode(next)) as {
       readonly number: number;
@@ -217,7 +249,11 @@ export class RotatingTrace implements MemberTrace {
       recovered: Math.max(executed, 0),
       started: this.#initialClockValue,
       untraced: [...this.#untraced],
-      records: this.#classes,
+      records: [
+        ...(this.#context.syncs === undefined ? [] : ['syncs']),
+        ...(this.#application?.classes ?? []),
+      ],
+      written: this.#written,
       checkpoint: this.#summary.checkpoint(),
     };
     return `${JSON.stringify(header)}\n`;

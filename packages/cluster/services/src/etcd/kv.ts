@@ -24,11 +24,14 @@ const tinyReadBytes = 2048;
 export function kvHandlers(
   member: EtcdMember,
 ): Pick<Handlers, 'Range' | 'Put' | 'DeleteRange' | 'Txn' | 'Compact'> {
+  const { machine, trace } = member.context.service;
   return {
     async Range(request, call) {
       const range = parseRange({ ...toRange(request) });
       checkAlarms(member);
+      const read = request.serializable ? undefined : trace?.reads.arrive();
       if (!request.serializable) await member.keyReadBarrier(call);
+      read?.respond(machine.index);
       const tinyReply = call.lacksCapacity ? readSmallRange(member.state(), range, tinyReadBytes) : undefined;
       if (tinyReply === undefined) await call.waitToRespond();
       const reply = tinyReply ?? readSmallRange(member.state(), range);
@@ -56,8 +59,10 @@ export function kvHandlers(
       if (operations.every((op) => op.request_range !== undefined)) {
         checkAlarms(member);
         const isSerializable = operations.every((op) => op.request_range?.serializable === true);
+        const read = operations.length === 0 || !isSerializable ? trace?.reads.arrive() : undefined;
         if (operations.length === 0 || !isSerializable) await member.keyReadBarrier(call);
         await call.waitToRespond();
+        read?.respond(machine.index);
         return readTxn(member, txn, call);
       }
       const result = await writeIfSmall(member, txn, call);

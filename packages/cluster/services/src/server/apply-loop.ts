@@ -23,6 +23,8 @@ export interface ApplyLoopOptions {
   /** Undefined if tracing is off. */
   readonly trace?: TraceRecords | undefined;
   readonly onStateDigest?: (index: number, digest: number) => void;
+  /** Called after each restore, before the next entry is applied. */
+  readonly onRestored?: () => Promise<void>;
 }
 
 /** The loop that applies the log to the state machine. */
@@ -107,7 +109,7 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
 }
 
 async function applyAll(
-  { state, log }: ApplyLoopOptions,
+  { state, log, onRestored }: ApplyLoopOptions,
   check: ConsistencyCheck,
   leases: LeaseExpiry,
 ): Promise<void> {
@@ -130,6 +132,7 @@ async function applyAll(
     } else {
       await restoreMachine(state, entry.chunks, entry.index);
       check.restart(entry.index, state.digest);
+      await onRestored?.();
     }
   }
 }

@@ -167,7 +167,7 @@ function encodeRejection(code: string, message: string): Uint8Array {
 }
 
 async function serve(
-  { machine, send, unconfirmedReadPosition, readBarrier }: Service,
+  { machine, send, unconfirmedReadPosition, readBarrier, trace }: Service,
   client: Client,
   request: UnaryRequest,
 ): Promise<void> {
@@ -178,6 +178,7 @@ async function serve(
     client.respond(response);
     return 0;
   };
+  const read = type === 'send' || type === 'stale-read' ? undefined : trace?.reads.arrive();
   let position: BallotPosition | undefined;
   try {
     if (type === 'send') return void finish({ type: 'outcome', id, outcome: await send(body) });
@@ -193,6 +194,7 @@ async function serve(
       (machine.index === undefined && (type !== 'stale-read' || machine.failed.aborted))
     )
       return finish({ type: 'unavailable', id });
+    read?.respond(machine.index, position !== undefined);
     const result = encodeQueryResult(() => machine.query(decodeData(body)));
     if (!client.flow.canSend(result.length)) return result.length;
     return finish(position ? positionResponse(id, position, result) : { type: 'result', id, body: result });

@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 import type { AcceptorCheckpoint } from '@synod/multipaxos';
 import { type Fields, isCount, isNonEmptyString, isObject, isStringArray } from './fields.js';
 import { recordClasses } from './records/classes.js';
+import type { SegmentStart } from './records/record-class.js';
 
 /** The parsed name of a segment file: `ID.cCONFIGURATION.NUMBER.ndjson`. */
 export interface SegmentName {
@@ -28,7 +29,7 @@ type Clock = readonly number[];
 type VoteRun = readonly [from: number, to: number, bal: number, origin: number];
 
 /** The first line of a segment. See docs/production-traces.md. */
-export interface SegmentHeader {
+export interface SegmentHeader extends SegmentStart {
   readonly segment: 1;
   readonly clock: Clock;
   readonly cluster: string;
@@ -87,7 +88,7 @@ export type SegmentEvent = { readonly clock: Clock } & (
   | { readonly action: 'Untraced'; readonly member: string }
 );
 
-const isClock = (value: unknown, size: number): boolean =>
+const isCounts = (value: unknown, size: number): boolean =>
   Array.isArray(value) && value.length === size && value.every(isCount);
 
 const isProposal = ({ b, s, v }: Fields): boolean => isCount(b) && isCount(s) && isNonEmptyString(v);
@@ -126,7 +127,7 @@ function parseObject(text: string): Fields | undefined {
 /** @returns undefined if the line is not a valid event */
 export function parseEvent(text: string, memberCount: number): SegmentEvent | undefined {
   const fields = parseObject(text);
-  if (fields === undefined || !isClock(fields['clock'], memberCount)) return undefined;
+  if (fields === undefined || !isCounts(fields['clock'], memberCount)) return undefined;
   return eventChecks.get(fields['action'])?.(fields) === true ? (fields as SegmentEvent) : undefined;
 }
 
@@ -137,7 +138,15 @@ const [maxMembers, maxVotes] = [15, 10_000_000];
 export function parseHeader(text: string, name: SegmentName): SegmentHeader | undefined {
   const fields = parseObject(text.trimStart()) ?? {};
   const { segment, clock, members, member, configuration, cluster, disk, time, cause, untraced } = fields;
-  const { before = 0, identity = '', started = 0, records = [], recovered, checkpoint } = fields;
+  const {
+    before = 0,
+    identity = '',
+    started = 0,
+    records = [],
+    written = [0, 0],
+    recovered,
+    checkpoint,
+  } = fields;
   const isValid =
     segment === 1 &&
     member === name.member &&
@@ -145,12 +154,13 @@ export function parseHeader(text: string, name: SegmentName): SegmentHeader | un
     isStringArray(members) &&
     members.includes(name.member) &&
     members.length <= maxMembers &&
-    isClock(clock, members.length) &&
+    isCounts(clock, members.length) &&
     [cluster, identity, disk, time].every((value) => typeof value === 'string') &&
     (cause === 'start' || cause === 'rotation' || cause === 'gap') &&
     [before, started, recovered].every(isCount) &&
     isStringArray(untraced) &&
     isStringArray(records) &&
+    isCounts(written, 2) &&
     isCheckpoint(checkpoint);
   return isValid ? (fields as unknown as SegmentHeader) : undefined;
 }

@@ -17,6 +17,8 @@ interface MemberRecords {
   violation: Violation | undefined;
   /** The classes that every header of the member lists. */
   recorded: readonly string[];
+  /** Whether the latest header lists each class. */
+  isListed: readonly boolean[];
 }
 
 /** Feeds the records of one configuration to the checks of their classes. */
@@ -32,13 +34,14 @@ export class RecordChecks {
   constructor(members: readonly string[], classes: readonly RecordClass[] = recordClasses) {
     this.#classes = classes;
     this.#names = members;
-    const factories = classes.map((recordClass) => recordClass.start());
+    const factories = classes.map((recordClass) => recordClass.start(members));
     this.#members = members.map((member) => ({
       checks: factories.map((create) => create(member)),
       ownClock: undefined,
       last: undefined,
       violation: undefined,
       recorded: [],
+      isListed: [],
     }));
     for (const [index, { actions, observes = [] }] of classes.entries())
       for (const action of [...Object.keys(actions), ...observes])
@@ -46,11 +49,16 @@ export class RecordChecks {
   }
 
   /** Call this for each accepted header. */
-  onHeader({ index }: MemberCursor, { cause, clock, records = [] }: SegmentHeader): void {
+  onHeader({ index }: MemberCursor, header: SegmentHeader): void {
+    const { cause, clock, records = [] } = header;
     const member = this.#members[index] as MemberRecords;
     const isFirst = member.ownClock === undefined;
-    if (!isFirst && (cause !== 'rotation' || clock[index] !== member.ownClock))
-      for (const check of member.checks) check.interrupt(cause === 'start' ? 'restart' : 'gap');
+    if (cause !== 'rotation' || clock[index] !== member.ownClock)
+      for (const check of member.checks) {
+        if (!isFirst) check.interrupt(cause === 'start' ? 'restart' : 'gap');
+        check.begin?.(header);
+      }
+    member.isListed = this.#classes.map(({ name }) => records.includes(name));
     member.ownClock = clock[index];
     member.recorded = isFirst ? records : member.recorded.filter((name) => records.includes(name));
     for (const name of records) this.#listed.add(name);
@@ -65,6 +73,9 @@ export class RecordChecks {
     member.ownClock = event.clock[index];
     member.violation = undefined;
     for (const receiver of this.#receivers.get(event.action) ?? []) {
+      // Without the records of a class, the log's events would seem to violate it.
+      if (member.isListed[receiver] !== true && this.#classes[receiver]?.actions[event.action] === undefined)
+        continue;
       const violation = member.checks[receiver]?.check(event, entry);
       if (violation === undefined) continue;
       const problem = {

@@ -5,6 +5,17 @@ export interface TraceRecord {
   readonly action: string;
 }
 
+export interface Position {
+  readonly file: string;
+  readonly line: number;
+}
+
+/** The fields of a segment header that checks use. */
+export interface SegmentStart {
+  /** The highest ballot and slot that the member had written to its disk since it started, if it records its syncs. */
+  readonly written?: readonly [bal: number, slot: number];
+}
+
 /** A condition that a record violates. The report adds the member, the file and the line. */
 export interface RecordViolation {
   /** The name of the condition, such as an invariant of a specification. */
@@ -32,8 +43,10 @@ export interface MemberCheck<R extends TraceRecord> {
    *
    * @param position the record's file and line, for the message of a later violation
    */
-  check(record: R, position: { readonly file: string; readonly line: number }): RecordViolation | undefined;
+  check(record: R, position: Position): RecordViolation | undefined;
   interrupt(cause: Interruption): void;
+  /** Called with the member's first header, and with each one that follows an interruption. */
+  begin?(header: SegmentStart): void;
 }
 
 /** A class of records, and the property that they let the validator check. */
@@ -46,12 +59,12 @@ export interface RecordClass<R extends TraceRecord = TraceRecord> {
   readonly unit: string;
   /** Validates the fields of each action of the class. A line that fails is corrupt. */
   readonly actions: Readonly<Record<string, (fields: Fields) => boolean>>;
-  /** The log's own events that the check needs too, such as `Phase2b`. */
+  /** The log's own events that the check needs too, such as `Phase2b`. It gets them from segments that list the class. */
   readonly observes?: readonly string[];
   /**
    * Starts the check of one configuration. State that the members' checks share belongs in this call.
    *
    * @returns a function that creates the check of one member
    */
-  start(): (member: string) => MemberCheck<R>;
+  start(members: readonly string[]): (member: string) => MemberCheck<R>;
 }

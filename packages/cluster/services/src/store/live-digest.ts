@@ -1,0 +1,89 @@
+import { crc32 } from 'node:zlib';
+import { type LiveDigest, mix, mixBytes } from '../state/live-digest.js';
+import {
+  changedItem,
+  type History,
+  historyBytes,
+  itemBefore,
+  revisionOf,
+  snapshotHistory,
+} from './history.js';
+import { numericField, type SlabBuffers, storedBytesOf } from './items.js';
+import { snapshotItems } from './key-index.js';
+import { pinBuffers } from './slabs.js';
+import { oldestWatchable, type State } from './state.js';
+
+/** The work of one step, in bytes. A visit to an item costs about as much as `itemCost` bytes. */
+const stepBytes = 524_288;
+const itemCost = 256;
+
+/** Digests every live key, the history, the leases and the settings of a store. */
+export function digestStore(state: State): LiveDigest {
+  const { buffers, release } = pinBuffers(state.slabs);
+  const steps = digestItems(
+    digestTotals(state),
+    buffers,
+    snapshotItems(state.live),
+    snapshotHistory(state.history),
+  );
+  let digest: number | undefined;
+  return {
+    step: () => (digest ??= steps.next().value),
+    release,
+  };
+}
+
+/** Includes what a restore derives from the items, such as their size and the number of keys of each lease. */
+function digestTotals(state: State): number {
+  const { revision, compacted, quota, historyQuota, bytes, live, history, notes } = state;
+  const totals = [revision, compacted, oldestWatchable(state), quota, historyQuota, bytes, live.size];
+  let digest = mix(totals.reduce(mix, 0), historyBytes(history));
+  for (const [name, text] of notes) digest = mixBytes(mixBytes(digest, name), text);
+  for (const [id, { session, ttl }] of state.detachedLeases)
+    digest = mix(mix(mixBytes(digest, id), session), ttl);
+  // A sum, because a restore adds the leases in another order.
+  let leased = 0;
+  for (const [lease, { size }] of state.keysByLease) leased = (leased + mix(mix(0, lease), size)) >>> 0;
+  return mix(digest, leased);
+}
+
+function* digestItems(
+  initial: number,
+  buffers: SlabBuffers,
+  live: readonly Uint32Array[],
+  history: History,
+): Generator<undefined, number> {
+  let digest = initial;
+  let work = 0;
+  const add = (ref: number): void => {
+    const bytes = storedBytesOf(buffers, ref);
+    digest = crc32(bytes, digest);
+    work += itemCost + bytes.length;
+  };
+  const isStepDone = (): boolean => {
+    if (work < stepBytes) return false;
+    work = 0;
+    return true;
+  };
+  // Each item is added once. An item that the history has created is only identified by its revision elsewhere.
+  const firstRevision = history.start < history.end ? revisionOf(history, history.start) : Infinity;
+  const addOlder = (ref: number): void => {
+    const mod = ref === 0 ? 0 : numericField(buffers, ref, 'mod');
+    if (ref !== 0 && mod < firstRevision) add(ref);
+    else digest = mix(digest, mod);
+    work += itemCost / 4;
+  };
+  for (const refs of live)
+    for (const ref of refs) {
+      addOlder(ref);
+      if (isStepDone()) yield;
+    }
+  for (let change = history.start; change < history.end; change += 1) {
+    digest = mix(digest, revisionOf(history, change));
+    addOlder(itemBefore(history, change));
+    const ref = changedItem(history, change);
+    if (ref !== 0) add(ref);
+    if (isStepDone()) yield;
+  }
+  return digest;
+}
