@@ -1,95 +1,9 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { TraceReport } from '@synod/conformance';
-import { connectStore } from '@synod/services';
-import { describe, expect, onTestFinished, test } from 'vitest';
-import { freePorts } from '../../../src/cluster/local/ports.js';
+import { describe, expect, test } from 'vitest';
+import { type Patch, tracedStore } from './traced-store.js';
 
-const dist = join(import.meta.dirname, '../../../dist');
 const ids = ['a1', 'a2', 'a3'];
-
-/** A text replacement that seeds a bug in a compiled module. */
-interface Patch {
-  readonly file: string;
-  readonly find: string;
-  readonly replace: string;
-}
-
-interface Store {
-  start(id: string, patch?: Patch): Promise<void>;
-  kill(id: string): Promise<void>;
-  /** Writes and reads some keys. */
-  use(): Promise<void>;
-  synod(...args: string[]): Promise<{ readonly code: number; readonly stdout: string }>;
-}
-
-/** Three `synod serve` processes that record traces. */
-async function tracedStore(): Promise<Store> {
-  const cwd = mkdtempSync(join(tmpdir(), 'synod-served-'));
-  const free = (await freePorts(2 * ids.length)).map((port) => `127.0.0.1:${port}`);
-  const addresses = free.slice(0, ids.length);
-  const members = Object.fromEntries(ids.map((id, i) => [id, addresses[i]]));
-  for (const [i, id] of ids.entries()) {
-    const configuration = {
-      cluster: 'traced',
-      members,
-      data: id,
-      http: free[ids.length + i],
-      trace: 'traces',
-    };
-    writeFileSync(join(cwd, `${id}.json`), JSON.stringify(configuration));
-  }
-  const children = new Map<string, ChildProcess>();
-  const kill = async (id: string): Promise<void> => {
-    const child = children.get(id);
-    if (child?.kill('SIGKILL') === true) await once(child, 'exit');
-  };
-  onTestFinished(async () => {
-    await Promise.all(ids.map(kill));
-    rmSync(cwd, { recursive: true, force: true });
-  });
-  return {
-    kill,
-    async start(id, patch) {
-      const preload =
-        patch === undefined ? [] : ['--import', new URL('seeded-bug-loader.mjs', import.meta.url).href];
-      const args = [
-        ...preload,
-        join(dist, 'main.js'),
-        'serve',
-        '--config',
-        `${id}.json`,
-        '--id',
-        id,
-        '--log-level',
-        'error',
-      ];
-      const env = { ...process.env, SYNOD_PATCH: JSON.stringify(patch) };
-      const child = spawn(process.execPath, args, { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] });
-      children.set(id, child);
-      const [ready] = (await Promise.race([once(child.stdout, 'data'), once(child, 'exit')])) as [unknown];
-      expect(String(ready)).toContain('is ready');
-    },
-    async use() {
-      const client = await connectStore(addresses, { cluster: 'traced' });
-      for (let i = 0; i < 20; i += 1) {
-        await client.put(`key-${i}`, 'private value');
-        await client.get(`key-${i}`);
-      }
-      await client.close();
-    },
-    synod: (...args) =>
-      new Promise((resolve) => {
-        execFile(process.execPath, [join(dist, 'bundle/main.js'), ...args], { cwd }, (error, stdout) =>
-          resolve({ code: Number(error?.code ?? 0), stdout }),
-        );
-      }),
-  };
-}
 
 // Each test starts several processes, so they run in `npm run trials`.
 describe.runIf(process.env['SYNOD_SERVED_TRACES'] === '1')(
@@ -97,7 +11,7 @@ describe.runIf(process.env['SYNOD_SERVED_TRACES'] === '1')(
   { timeout: 600_000 },
   () => {
     test('conform across crashes and a membership change, and their state digests are compared', async () => {
-      const store = await tracedStore();
+      const store = await tracedStore(ids);
       await Promise.all(ids.map((id) => store.start(id)));
       for (const id of ids) {
         await store.use();
@@ -163,7 +77,7 @@ describe.runIf(process.env['SYNOD_SERVED_TRACES'] === '1')(
         /traces\/a\d\.c1\.000001\.ndjson:\d+: Applied\(a\d[^]*SameResults is violated[^]*on a\d, but \d+ on a\d/,
       ],
     ])('reveal %s', async (_, patch, report) => {
-      const store = await tracedStore();
+      const store = await tracedStore(ids);
       await Promise.all(ids.map((id) => store.start(id, patch)));
       await store.use();
       await store.kill('a2');
