@@ -4,6 +4,7 @@ import { createReopeningSession, type ReopeningSession } from './client/session.
 import { copyData } from './protocol/data.js';
 import { noQuorumError, ServiceError } from './protocol/errors.js';
 import { bootstrapAdvice, type ServiceStatus } from './protocol/status.js';
+import { withAdmission } from './server/admission.js';
 import { startApplyLoop } from './server/apply-loop.js';
 import { type ConnectedClients, trackClients } from './server/connected-clients.js';
 import { createEventReporter, type EventReporter, warnIfJoining } from './server/event-reporter.js';
@@ -26,6 +27,7 @@ import { recordRestores } from './server/trace-restores.js';
 import { createApplication, type StateMachine } from './state/application.js';
 import { withShadowInstance } from './state/determinism-check.js';
 import { createStateMachine } from './state/machine.js';
+import { quotaPolicyOf } from './state/quota.js';
 import { checkSnapshotRoundTrip } from './state/snapshot-round-trip.js';
 
 /** One member of a replicated application. */
@@ -152,7 +154,8 @@ export async function openMember<Command, Result, Query, Reply>(
       await restores?.onRestored();
     },
   });
-  const extended = extend(withFailStop(baseService), stoppedOrFailed(applyLoop.stopped, state.failed));
+  const admitting = withAdmission(baseService, quotaPolicyOf(application), options);
+  const extended = extend(withFailStop(admitting), stoppedOrFailed(applyLoop.stopped, state.failed));
   const instrumented = healthServer?.instrument(extended) ?? extended;
   service = instrumented;
   const lifecycle = trackLifecycle(applyLoop.stopped, reporter, () => healthServer?.close());

@@ -59,7 +59,12 @@ async function startStore(
   const gauges = (): Gauges => {
     const status = member?.readStale({ type: 'status' });
     return status !== undefined && 'quota' in status
-      ? { bytes: status.bytes, quota: status.quota, keys: status.keys, revision: status.revision }
+      ? {
+          bytes: status.bytes + (status.sessionBytes ?? 0),
+          quota: status.quota,
+          keys: status.keys,
+          revision: status.revision,
+        }
       : {};
   };
   const [

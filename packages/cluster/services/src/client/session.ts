@@ -1,8 +1,8 @@
 import { inspect } from 'node:util';
 import { encodeData } from '../protocol/data.js';
 import { encodeEntry, maxTtlMs } from '../protocol/entry.js';
-import { clientClosedError, ServiceError } from '../protocol/errors.js';
-import type { Outcome } from '../protocol/results.js';
+import { clientClosedError, ServiceError, sessionsFullError } from '../protocol/errors.js';
+import { decodeResult, type Outcome } from '../protocol/results.js';
 import { backoffWithJitter, maxTimerMs, withTimeout } from '../util/async.js';
 import { CommandQueue, type Send } from './command-queue.js';
 import { type KeepAliveRegistration, keepAliveBatcherFor } from './keep-alive.js';
@@ -54,12 +54,17 @@ export interface CommandSession extends ClientSession {
 /** How long `close` tries to reach a leader. */
 const closeTimeoutMs = 2000;
 
-/** Opens a session and keeps it alive until `close`. @throws ServiceError if no leader is found in time */
+/** Opens a session and keeps it alive until `close`. @throws ServiceError if no leader is found in time, or the store is full */
 export async function openSession(send: Send, options: SessionOptions): Promise<ClientSession> {
-  return openCommandSession(send, options);
+  return openCommandSession(send, options, true);
 }
 
-async function openCommandSession(send: Send, options: SessionOptions): Promise<CommandSession> {
+/** @param isLease whether the session is an additional one, which a full store must not keep */
+async function openCommandSession(
+  send: Send,
+  options: SessionOptions,
+  isLease = false,
+): Promise<CommandSession> {
   const { ttl, timeout, why: unavailableReason, over: clusterReplaced } = options;
   if (!Number.isFinite(ttl) || ttl < 0 || ttl > maxTtlMs)
     throw new ServiceError(
@@ -78,6 +83,13 @@ async function openCommandSession(send: Send, options: SessionOptions): Promise<
       });
       // The local member has stopped, or the caller has timed out. An abandoned session expires by itself.
       if (outcome.type === 'ended' || !shouldSend()) break;
+      // This throws the member's reason for refusing the session.
+      if (outcome.type === 'answered') decodeResult(outcome.answer);
+      if (outcome.type === 'open' && outcome.isOverQuota === true && isLease) {
+        await send(encodeEntry({ type: 'close', session: outcome.session }));
+        const { code, message } = sessionsFullError();
+        throw new ServiceError(code, message);
+      }
       if (outcome.type === 'open') return createSession(send, outcome.session, sentAt, options);
       await backoffWithJitter(attempt);
     }

@@ -1,7 +1,9 @@
+import { hasCode } from '../protocol/errors.js';
 import type { Alarm } from '../store/cluster-metadata.js';
 import type { RetentionReply } from '../store/commands-v2.js';
 import type { EtcdMember } from './member.js';
 import { waitForPeersToApply } from './reconfiguration.js';
+import type { Call } from './wire/call.js';
 import { etcdError } from './wire/errors.js';
 import type { Handlers } from './wire/methods.js';
 
@@ -35,8 +37,8 @@ export function checkAlarms(member: EtcdMember): void {
 
 /** The size of the store as etcd reports it, including the history. */
 export function usedBytes(member: EtcdMember): number {
-  const { bytes, history } = member.size();
-  return bytes + history;
+  const { bytes, history, sessionBytes = 0 } = member.size();
+  return bytes + history + sessionBytes;
 }
 
 /** Under automatic retention the history is compacted to free space, so only the store's own quota check applies. */
@@ -47,7 +49,7 @@ function historyCountsAgainstQuota(member: EtcdMember): boolean {
 
 /** The size that counts against the quota. It excludes history that is compacted automatically to free space. */
 export function bytesAgainstQuota(member: EtcdMember): number {
-  return historyCountsAgainstQuota(member) ? usedBytes(member) : member.size().bytes;
+  return usedBytes(member) - (historyCountsAgainstQuota(member) ? 0 : member.size().history);
 }
 
 /**
@@ -65,6 +67,17 @@ export async function checkSpace(member: EtcdMember, bytes: number): Promise<voi
   // Space may just have been freed through another member.
   await member.readBarrier();
   if (!hasSpace()) await raiseNoSpace(member);
+}
+
+/** Grants a lease, unless an alarm is raised or the lease does not fit. @returns the revision @throws EtcdError */
+export async function grantLease(member: EtcdMember, id: string, ttl: number, call: Call): Promise<number> {
+  await checkSpace(member, 1);
+  try {
+    return (await member.execute({ type: 'grant', id, ttl }, call)).revision;
+  } catch (error) {
+    if (hasCode(error, 'no-space')) return raiseNoSpace(member);
+    throw error;
+  }
 }
 
 /** Raises the NOSPACE alarm. @throws EtcdError always */

@@ -1,7 +1,7 @@
 import { hasCode } from '../protocol/errors.js';
 import type { DetachedLeaseReply, QueryV2 } from '../store/commands-v2.js';
 import { randomLeaseId } from '../store/parse-fields.js';
-import { checkAlarms, checkSpace } from './alarms.js';
+import { checkAlarms, grantLease } from './alarms.js';
 import type { EtcdMember } from './member.js';
 import { streamResponse } from './ranges/large-reads.js';
 import { listLeasedKeys, listLeases } from './ranges/lease-lists.js';
@@ -29,8 +29,7 @@ export function leaseHandlers(member: EtcdMember): LeaseHandlers {
       // A shorter lease could expire during an election.
       const minTtl = Math.ceil(member.timeouts.minLeaseTtlMs / 1000);
       const [id, ttl] = [ID === '0' ? randomLeaseId() : ID, Math.max(minTtl, TTL)];
-      await checkSpace(member, 1);
-      const { revision } = await member.execute({ type: 'grant', id, ttl: 1000 * ttl }, call);
+      const revision = await grantLease(member, id, 1000 * ttl, call);
       return { header: member.header(revision), ID: id, TTL: ttl };
     },
     async LeaseRevoke({ ID }, call) {

@@ -3,7 +3,7 @@ import type { KeyRange, KeyValue, RangeReply, WatchReply } from '../store/comman
 import type { OperationV2 } from '../store/commands-v2.js';
 import { prefixEnd } from '../store/keys.js';
 import { randomLeaseId } from '../store/parse-fields.js';
-import { checkAlarms } from './alarms.js';
+import { checkAlarms, grantLease } from './alarms.js';
 import { write } from './kv.js';
 import { type EtcdMember, toEtcdKeyValue } from './member.js';
 import type { Call } from './wire/call.js';
@@ -137,8 +137,7 @@ async function enqueueAndWait(
   call: Call,
 ): Promise<QueueEntry & { readonly lease: string; readonly enqueueRevision: number }> {
   const lease = requestedLease === '0' ? randomLeaseId() : requestedLease;
-  if (requestedLease === '0')
-    await member.execute({ type: 'grant', id: lease, ttl: defaultLeaseTtlMs }, call);
+  if (requestedLease === '0') await grantLease(member, lease, defaultLeaseTtlMs, call);
   const queue = queueRange(name);
   const key = Buffer.concat([queue.key, Buffer.from(BigInt(lease).toString(16))]);
   const put = { type: 'put', key, value: value ?? new Uint8Array(), lease } as const;

@@ -91,6 +91,15 @@ export class CommandRejectedError extends Error {
   }
 }
 
+/** The rejection of a request that does not fit into the store's quota together with the leases and sessions. */
+export function sessionsFullError(): CommandRejectedError {
+  return new CommandRejectedError(
+    'no-space',
+    'database space exceeded: the store is full, counting its leases and sessions. ' +
+      'Delete keys, end unused leases and sessions, or raise its quota.',
+  );
+}
+
 /** Whether the error has this code, whether it was thrown by the application or received by a client. */
 export function hasCode(error: unknown, code: string): boolean {
   return (error instanceof CommandRejectedError || error instanceof ServiceError) && error.code === code;

@@ -6,8 +6,8 @@ import { rejectionText } from './rejection-text.js';
 export type Outcome =
   /** The command executed, in this attempt or an earlier one. `answer` is an encoded `Result`. */
   | { readonly type: 'answered'; readonly answer: Uint8Array }
-  /** The session is open. */
-  | { readonly type: 'open'; readonly session: number }
+  /** The session is open. `isOverQuota` means that the store is full, and opened it only so that space can be freed. */
+  | { readonly type: 'open'; readonly session: number; readonly isOverQuota?: true }
   /** An earlier command of the session has not executed yet, so this one was skipped. Send both again. */
   | { readonly type: 'early' }
   /**

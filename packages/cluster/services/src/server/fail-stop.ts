@@ -8,7 +8,8 @@ export function withFailStop(service: Service): Service {
   const { failed } = service.machine;
   return {
     ...service,
-    send: (entry) => (failed.aborted ? Promise.resolve({ type: 'not-executed' }) : service.send(entry)),
+    send: (entry, connection) =>
+      failed.aborted ? Promise.resolve({ type: 'not-executed' }) : service.send(entry, connection),
     readBarrier: () => (failed.aborted ? Promise.reject(failed.reason as Error) : service.readBarrier()),
   };
 }

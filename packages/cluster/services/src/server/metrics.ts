@@ -71,9 +71,9 @@ export function createMetrics(options: MetricsOptions): ServiceMetrics {
       registerWatchMetrics(registry, service.watches);
       return {
         ...service,
-        async send(entry) {
+        async send(entry, connection) {
           const startedAt = performance.now();
-          const outcome = await service.send(entry);
+          const outcome = await service.send(entry, connection);
           if (outcome.type === 'answered') commands.observe((performance.now() - startedAt) / 1000);
           else if (outcome.type === 'unknown' || outcome.type === 'not-executed')
             failures.inc({ outcome: outcome.type });

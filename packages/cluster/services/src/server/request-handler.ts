@@ -181,7 +181,7 @@ async function serve(
   const read = type === 'send' || type === 'stale-read' ? undefined : trace?.reads.arrive();
   let position: BallotPosition | undefined;
   try {
-    if (type === 'send') return void finish({ type: 'outcome', id, outcome: await send(body) });
+    if (type === 'send') return void finish({ type: 'outcome', id, outcome: await send(body, client) });
     position = type === 'unconfirmed-read' ? unconfirmedReadPosition() : undefined;
     if (type !== 'stale-read' && position === undefined) await readBarrier();
   } catch {

@@ -31,6 +31,8 @@ export interface DetachedSessions {
 export interface QueryContext {
   /** The approximate time in milliseconds until a session expires without a keep-alive. Undefined if it is not open. */
   readonly timeToLive: (session: number) => number | undefined;
+  /** The memory of sessions, leases and cached results that counts against the key-value store's quota. */
+  readonly sessionBytes?: () => number;
 }
 
 /**

@@ -2,6 +2,7 @@ import { decodeData, encodeData } from '../protocol/data.js';
 import { type Result, toRejection } from '../protocol/results.js';
 import type { CommandContext, DetachedSessions, StateMachine } from './application.js';
 import { optionalMethods } from './application.js';
+import { quotaPolicy, quotaPolicyOf } from './quota.js';
 import { copyState } from './snapshot-round-trip.js';
 
 export interface DeterminismCheckOptions {
@@ -108,6 +109,7 @@ function readOnlyMethods(
 ): Pick<StateMachine, 'allowedWhenDiskFull' | 'needsUpgrade' | 'subscribe'> {
   return {
     ...optionalMethods(application),
+    ...{ [quotaPolicy]: quotaPolicyOf(application) },
     ...(application.needsUpgrade && { needsUpgrade: application.needsUpgrade.bind(application) }),
   };
 }

@@ -8,6 +8,7 @@ import { type Outcome, type Result, toRejection, unsendableResult } from '../pro
 import type { CommandContext, QueryContext, StateMachine } from './application.js';
 import { optionalMethods } from './application.js';
 import { ApplyFailedError, isAllocationFailure, isUnencodable } from './apply-failure.js';
+import { chargedSessionBytes, quotaPolicyOf } from './quota.js';
 import { type Session, type SessionState, SessionTable } from './sessions.js';
 import { decodeSessions, encodeSessions, snapshotChunks, splitSnapshot } from './snapshot.js';
 
@@ -91,9 +92,12 @@ export function createStateMachine(
     options.onError?.(index, reason.cause);
     throw reason;
   };
+  const sessionBytes = (): number =>
+    chargedSessionBytes(state, quotaPolicyOf(application)?.usage().detachedLeases ?? 0);
   const state: SessionStateMachine = {
     sessions: new Map(),
     ended: new Map(),
+    cached: { count: 0, bytes: 0 },
     digest: 0,
     isLowDisk: false,
     isUpgraded: false,
@@ -116,7 +120,7 @@ export function createStateMachine(
     },
     query(query) {
       failed.throwIfAborted();
-      return application.query(query, { timeToLive: state.timeToLive });
+      return application.query(query, { timeToLive: state.timeToLive, sessionBytes });
     },
     timeToLive: (session) => state.sessions.get(session)?.ttl,
     needsUpgrade: (entry) => !state.isUpgraded && needsUpgrade(application, entry),
@@ -175,7 +179,7 @@ function createApplier(
     const record = sessions.get(session);
     if (record === undefined) return;
     record.activity = index;
-    discardResults(record, ackedSequence);
+    discardResults(state, record, ackedSequence);
     if (sequence <= record.lastSequence) onCommand?.(index, session, sequence, false);
     const isCacheFull = record.results.size >= maxCachedResults || record.resultBytes >= maxCachedResultBytes;
     if (sequence !== record.lastSequence + 1 || isCacheFull) return;
@@ -186,6 +190,8 @@ function createApplier(
     record.lastSequence = sequence;
     record.results.set(sequence, result);
     record.resultBytes += result.length;
+    state.cached.count += 1;
+    state.cached.bytes += result.length;
     state.digest = crc32(result, state.digest);
   };
   return (index, bytes) => {
@@ -228,12 +234,14 @@ function createApplier(
 }
 
 /** Discards the cached results up to this sequence number, which the client has acknowledged. */
-function discardResults(session: Session, upTo: number): void {
+function discardResults({ cached }: SessionState, session: Session, upTo: number): void {
   // The map is in sequence order.
   for (const [sequence, result] of session.results) {
     if (!(sequence <= upTo)) break;
     session.results.delete(sequence);
     session.resultBytes -= result.length;
+    cached.count -= 1;
+    cached.bytes -= result.length;
   }
 }
 

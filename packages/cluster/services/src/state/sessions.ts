@@ -17,6 +17,8 @@ export interface SessionState {
   readonly sessions: Map<number, Session>;
   /** Ended sessions with their last sequence numbers, in the order in which they ended. */
   readonly ended: Map<number, number>;
+  /** The number and the total size of the cached results of all sessions. */
+  readonly cached: { count: number; bytes: number };
   /** The running checksum of all results, in order. */
   digest: number;
   /** Whether commands that could grow the state are rejected, because disk space is low. */
@@ -57,10 +59,12 @@ export class SessionTable implements DetachedSessions {
 
   /** @returns whether the session was open */
   close(session: number): boolean {
-    const { sessions, ended } = this.#state;
+    const { sessions, ended, cached } = this.#state;
     const record = sessions.get(session);
     if (record === undefined) return false;
     sessions.delete(session);
+    cached.count -= record.results.size;
+    cached.bytes -= record.resultBytes;
     ended.set(session, record.lastSequence);
     const [oldestEnded = 0] = ended.size > maxEndedSessions ? ended.keys() : [];
     ended.delete(oldestEnded);

@@ -57,6 +57,7 @@ export function decodeSessions(bytes: Uint8Array, to: SessionState): void {
   const { sessions = [], ended = [], digest = 0, isShort: isLowDisk = false } = stored;
   to.sessions.clear();
   to.ended.clear();
+  Object.assign(to.cached, { count: 0, bytes: 0 });
   to.digest = digest;
   to.isLowDisk = isLowDisk;
   to.isUpgraded = stored.format === formats.upgraded;
@@ -65,6 +66,8 @@ export function decodeSessions(bytes: Uint8Array, to: SessionState): void {
     const results = new Map(storedResults.map(([sequence, result]) => [sequence, Uint8Array.from(result)]));
     const size = storedResults.reduce((sum, [, { length }]) => sum + length, 0);
     to.sessions.set(id, { ttl, activity, lastSequence, results, resultBytes: size });
+    to.cached.count += results.size;
+    to.cached.bytes += size;
   }
   for (const [id, lastSequence] of ended) to.ended.set(id, lastSequence);
 }

@@ -162,6 +162,8 @@ export interface StoreSize {
   readonly bytes: number;
   readonly quota: number;
   readonly keys: number;
+  /** What leases, sessions and cached results add to `bytes` against the quota. Absent if they add nothing. */
+  readonly sessionBytes?: number;
   /** The size of the history in bytes. `historyQuota` is its limit. */
   readonly history: number;
   readonly historyQuota: number;
@@ -171,7 +173,7 @@ export interface StoreSize {
 
 /** Cluster-wide settings. At startup, a member applies the settings that were edited since it last applied its configuration. */
 export interface StoreSettings {
-  /** The maximum size of all keys and values, plus 200 bytes per key (default 1 GiB). */
+  /** The maximum size of all keys, values, leases and sessions, with their overhead (default 1 GiB). */
   readonly quotaBytes?: number | undefined;
   /** A fixed size limit for the history. Without it, the history may use the free quota, and at least 64 MiB. */
   readonly historyBytes?: number | undefined;

@@ -68,6 +68,14 @@ export function createSlabs(): Slabs {
   };
 }
 
+/**
+ * Whether writes must be refused before they are proposed. The number of slabs depends on a member's snapshots and
+ * readers, so a command's result cannot depend on it.
+ */
+export function isNearSlabLimit({ slabs, unusedNumbers }: Slabs): boolean {
+  return slabs.length - unusedNumbers.length > (15 / 16) * maxSlabs;
+}
+
 /** These two functions decode a ref into its slab number and its byte offset in that slab. */
 export const slabOf = (ref: number): number => ref >>> 12;
 export const startOf = (ref: number): number => (ref & 0xfff) << 4;

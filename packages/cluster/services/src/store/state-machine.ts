@@ -4,6 +4,7 @@
 import { CommandRejectedError } from '../protocol/errors.js';
 import type { CommandContext, QueryContext, StateMachine } from '../state/application.js';
 import { ApplyFailedError } from '../state/apply-failure.js';
+import { quotaPolicy } from '../state/quota.js';
 import type { Bytes, StoreCommand, StoreQuery, StoreReply, StoreResult, StoreSize } from './commands.js';
 import type { CommandV2, QueryV2, ReplyV2, ResultV2 } from './commands-v2.js';
 import { freeCompacted, historyBytes, oldestRetainedChange } from './history.js';
@@ -19,6 +20,7 @@ import {
   parseObject,
   parseUnsigned,
 } from './parse-fields.js';
+import { createQuotaPolicy } from './quota.js';
 import { checkReadable, checkRevision, createResultBudget, queryRange } from './range.js';
 import { leaseNotFound, runOperation } from './run-operation.js';
 import { hasVersionGatedSettings, settingsFromNotes } from './settings.js';
@@ -120,6 +122,7 @@ export function storeV2(onFormatChange?: () => void): StateMachine<CommandV2, Re
     allowedWhenDiskFull,
     // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     needsNoRoom: allowedWhenDiskFull,
+    ...{ [quotaPolicy]: createQuotaPolicy(intactState) },
     needsUpgrade: (command) => usesV2Features(command),
     query: (query: unknown, context) =>
       query === stateQuery
@@ -209,7 +212,7 @@ function runQuery(state: State, fields: Fields, context: QueryContext | undefine
     case 'notes':
       return { revision, notes: [...state.notes] };
     case 'status':
-      return sizeOfStore(state);
+      return sizeOfStore(state, context?.sessionBytes?.() ?? 0);
     case 'retention':
       return queryRetention(
         state,
@@ -225,7 +228,7 @@ function runQuery(state: State, fields: Fields, context: QueryContext | undefine
   }
 }
 
-function sizeOfStore(state: State): StoreSize {
+function sizeOfStore(state: State, sessionBytes: number): StoreSize {
   const { revision, bytes, quota, live } = state;
   const { quotaBytes: _quota, historyBytes: _history, ...settings } = state.settings;
   return {
@@ -234,6 +237,7 @@ function sizeOfStore(state: State): StoreSize {
     bytes,
     quota,
     keys: live.size,
+    ...(sessionBytes > 0 && { sessionBytes }),
     history: historyBytes(state.history),
     historyQuota: effectiveHistoryLimit(state),
     ...(Object.keys(settings).length > 0 && { settings }),

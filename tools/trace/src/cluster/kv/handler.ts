@@ -173,6 +173,9 @@ export function quota(options: KvOptions, bytes?: string): Promise<0> {
     const size = await store.quota(limits);
     const lines = [
       `keys and values: ${size.bytes} of ${size.quota} bytes`,
+      ...(size.sessionBytes === undefined
+        ? []
+        : [`leases and sessions: ${size.sessionBytes} bytes of the same quota`]),
       `older revisions: ${size.history} of ${size.historyQuota} bytes`,
       ...Object.entries(size.settings ?? {}).map(([name, value]) => `${name}: ${value}`),
     ];

@@ -78,7 +78,7 @@ function activeAlarms(members: readonly MemberReport[]): readonly AlarmType[] {
 
 function alarmProblem(alarm: AlarmType, flags: string): Problem {
   const advice: Readonly<Record<AlarmType, string>> = {
-    NOSPACE: `puts and new leases from etcd clients are rejected. Delete keys and run "etcdctl compaction REVISION", or raise the quota with "synod kv quota BYTES${flags}". Then run "etcdctl alarm disarm"`,
+    NOSPACE: `puts and new leases from etcd clients are rejected. Delete keys and run "etcdctl compaction REVISION", revoke unused leases, or raise the quota with "synod kv quota BYTES${flags}". Then run "etcdctl alarm disarm"`,
     CORRUPT: `key requests from etcd clients are rejected. Restart the affected member with an empty data directory and run "synod member replace ID${flags}". If the alarm remains, run "etcdctl alarm disarm"`,
   };
   return {
@@ -167,8 +167,11 @@ function clusterProblems(members: readonly MemberReport[]): readonly Problem[] {
     problems.push({ key: 'diverged', text, resolved: 'no member reports diverged states any more' });
   }
   const store = members.find((member) => member.store !== undefined)?.store;
-  if (store !== undefined && store.bytes > nearlyFullRatio * store.quota) {
-    const text = `the store is nearly full: ${sizeText(store.bytes)} of ${sizeText(store.quota)} used`;
+  const usedBytes = (store?.bytes ?? 0) + (store?.sessionBytes ?? 0);
+  if (store !== undefined && usedBytes > nearlyFullRatio * store.quota) {
+    const share =
+      store.sessionBytes === undefined ? '' : `, ${sizeText(store.sessionBytes)} by leases and sessions`;
+    const text = `the store is nearly full: ${sizeText(usedBytes)} of ${sizeText(store.quota)} used${share}`;
     problems.push({ key: 'store', text, resolved: 'the store is no longer nearly full' });
   }
   return problems;

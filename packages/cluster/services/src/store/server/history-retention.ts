@@ -109,6 +109,6 @@ export class HistoryRetention {
     // The disk holds two snapshots while one is written, and a log that may be longer than a snapshot.
     const disk = space === undefined ? Infinity : (space.free + space.data - reserveBytes) / 5;
     const memory = (this.#memoryBytes - reserveBytes) / 2.5;
-    return Math.floor(Math.min(size.quota, disk, memory)) - size.bytes;
+    return Math.floor(Math.min(size.quota, disk, memory)) - size.bytes - (size.sessionBytes ?? 0);
   }
 }
