@@ -11,6 +11,7 @@ import { createEventReporter, type EventReporter, warnIfJoining } from './server
 import { stoppedOrFailed, withFailStop } from './server/fail-stop.js';
 import { monitorHealth } from './server/health-monitor.js';
 import type { HealthServer } from './server/health-server.js';
+import { createLeaseRecorder } from './server/lease-recorder.js';
 import type { AdditionalMetrics } from './server/metrics.js';
 import {
   type ReplicateOptions,
@@ -134,10 +135,12 @@ export async function openMember<Command, Result, Query, Reply>(
   });
   monitor.start(log);
   const currentDivergence = (): EventReporter['divergence'] => reporter.divergence;
+  const leaseRecorder = trace && createLeaseRecorder(state, trace);
   const baseService = createService(state, log, {
     ...options,
     currentDivergence,
     health: monitor.health,
+    leaseRecorder,
     trace,
   });
   // The apply loop's own log entries bypass the metrics. They have no result, and would count as failed requests.
@@ -146,6 +149,7 @@ export async function openMember<Command, Result, Query, Reply>(
     log,
     reporter,
     send: baseService.send,
+    leaseRecorder,
     options,
     trace,
     ...tracing,

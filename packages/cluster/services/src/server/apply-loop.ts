@@ -10,6 +10,7 @@ import { createLeaseExpiry, type LeaseExpiry } from '../state/lease-expiry.js';
 import { restoreMachine, type SessionStateMachine } from '../state/machine.js';
 import { deriveTimeouts } from './election-timing.js';
 import type { EventReporter } from './event-reporter.js';
+import type { LeaseRecorder } from './lease-recorder.js';
 import type { ReplicateOptions } from './options.js';
 import type { Service } from './service.js';
 import type { TraceRecords } from './trace-records.js';
@@ -20,6 +21,7 @@ export interface ApplyLoopOptions {
   readonly reporter: EventReporter;
   readonly send: Service['send'];
   readonly options: ReplicateOptions;
+  readonly leaseRecorder?: LeaseRecorder | undefined;
   /** Undefined if tracing is off. */
   readonly trace?: TraceRecords | undefined;
   readonly onStateDigest?: (index: number, digest: number) => void;
@@ -109,13 +111,14 @@ export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
 }
 
 async function applyAll(
-  { state, log, onRestored }: ApplyLoopOptions,
+  { state, log, onRestored, leaseRecorder }: ApplyLoopOptions,
   check: ConsistencyCheck,
   leases: LeaseExpiry,
 ): Promise<void> {
   for await (const entry of log.entries({ skipped: (count) => skip(state, check, count) })) {
     if (entry.type === 'command') {
       const { isUpgraded } = state;
+      const recordExpiry = leaseRecorder?.beforeApply(entry.index, entry.command);
       try {
         state.apply(entry.index, entry.command);
       } catch (error) {
@@ -126,6 +129,7 @@ async function applyAll(
       // Take a snapshot right after an upgrade entry. Earlier versions reject that snapshot, which stops them from
       // replaying later commands with different results.
       if (state.isUpgraded !== isUpgraded) log.takeSnapshot();
+      recordExpiry?.();
       const checkpoint = decodeEntryOf('lease-checkpoint', entry.command);
       if (checkpoint !== undefined) leases.onCheckpoint(checkpoint);
       check.onApplied(entry.index, state.digest, entry.command);

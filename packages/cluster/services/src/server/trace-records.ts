@@ -10,7 +10,7 @@ export type TraceRecords = ApplicationRecords & { readonly digestState?: DigestS
 export type DigestState = (machine: SessionStateMachine) => LiveDigest;
 
 /** The classes of record that every member of a replicated state machine writes. */
-const memberClasses: readonly string[] = ['reads', 'retries'];
+const memberClasses: readonly string[] = ['reads', 'retries', 'leases'];
 
 /**
  * @param applicationClasses the classes that only this application writes

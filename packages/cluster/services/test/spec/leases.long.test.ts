@@ -98,7 +98,7 @@ class LeaseDriver {
       Elect: isSettled && !hasLeader,
       Restart: isSettled && !hasLeader,
     };
-    if (isEnabled[action] !== true) return false;
+    if (!isEnabled[action]) return false;
     if (action === 'Propose') this.#proposal = due;
     else if (action === 'Tick') await this.#tick(true);
     else this.#disturb(action, member);

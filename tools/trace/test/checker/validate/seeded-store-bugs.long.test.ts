@@ -103,6 +103,18 @@ const bugs: readonly SeededBug[] = [
     condition: 'VoteFollowsSync',
   },
   {
+    name: 'a lease that expires early',
+    patches: [
+      { file: 'services/dist/state/lease-expiry.js', find: 'tickMs > ttl)', replace: 'tickMs > ttl / 20)' },
+    ],
+    async workload(store) {
+      await store.etcd('a1', 'lease/grant', { TTL: 40 });
+      await vi.waitUntil(() => store.traces().includes('"ttl":40000'), { timeout: 100_000, interval: 200 });
+    },
+    action: 'LeaseExpired',
+    condition: 'NeverEarly',
+  },
+  {
     name: 'a retry that is executed again',
     patches: [
       resendEverything,

@@ -1,3 +1,4 @@
+import { leases } from './leases.js';
 import { readResponses } from './reads.js';
 import type { RecordClass } from './record-class.js';
 import { restores } from './restores.js';
@@ -5,7 +6,7 @@ import { retries } from './retries.js';
 import { syncs } from './syncs.js';
 
 /** Every class of record that the validator knows, in the order of the report. */
-export const recordClasses: readonly RecordClass[] = [readResponses, syncs, retries, restores];
+export const recordClasses: readonly RecordClass[] = [readResponses, syncs, retries, restores, leases];
 
 /** What no trace can show. Every report lists these. */
 export const outOfReach: readonly { readonly subject: string; readonly reason: string }[] = [

@@ -1,0 +1,104 @@
+// Records when each expired lease was granted, last renewed and expired. It reads the monotonic clock and the session
+// table, and shares nothing with state/lease-expiry.ts, which it checks.
+//
+// The time at which a member applies a renewal proves nothing, because the member may lag or replay its log. Its own
+// proposals do: no member can apply an entry before all earlier entries were proposed. So the time at which this member
+// proposed an entry is a lower bound for that entry and all later ones.
+
+import { decodeEntryOf } from '../protocol/entry.js';
+import type { SessionStateMachine } from '../state/machine.js';
+import type { TraceRecords } from './trace-records.js';
+
+export interface LeaseRecorder {
+  /** Call this when a proposal of this member has its index. @param sentAt `performance.now()` before it was proposed */
+  onProposed(index: number, sentAt: number): void;
+  /** @returns a function to call once the entry is applied, if it may expire leases */
+  beforeApply(index: number, entry: Uint8Array): (() => void) | undefined;
+}
+
+/** This member's proposals from index `first` to `last`. The first was sent at `sentAt`, the others within `burstMs`. */
+interface Burst {
+  readonly first: number;
+  last: number;
+  readonly sentAt: number;
+}
+
+const burstMs = 10;
+
+/** Bursts are pruned when there are this many more than the open sessions can need. */
+const spareBursts = 1024;
+
+/** A smaller step of the wall clock is ignored. */
+const suspendMs = 100;
+
+export function createLeaseRecorder(
+  state: Pick<SessionStateMachine, 'sessions' | 'index'>,
+  trace: Pick<TraceRecords, 'write'>,
+): LeaseRecorder {
+  const { sessions } = state;
+  let bursts: Burst[] = [];
+  let wallOffset = Date.now() - performance.now();
+  let resumedAt = -Infinity;
+  /** The monotonic clock stops while the machine is suspended, so a lease would seem to expire early afterwards. */
+  const forgetIfSuspended = (): void => {
+    const now = performance.now();
+    const previous = wallOffset;
+    wallOffset = Date.now() - now;
+    if (wallOffset - previous <= suspendMs) return;
+    bursts = [];
+    resumedAt = now;
+  };
+  const prune = (): void => {
+    const needed = new Set([burstAt(bursts, state.index ?? 0)]);
+    for (const [session, { activity }] of sessions)
+      needed.add(burstAt(bursts, session)).add(burstAt(bursts, activity));
+    bursts = bursts.filter((burst) => needed.has(burst) || burst.first > (state.index ?? 0));
+  };
+  const record = (index: number, lease: number, ttl: number, activity: number): void => {
+    // A session's ID is the index of the entry that opened it.
+    const [grant, renewal] = [burstAt(bursts, lease), burstAt(bursts, activity)];
+    const fields = {
+      lease,
+      index,
+      ttl,
+      grantedAt: grant && Math.floor(grant.sentAt),
+      renewedAt: renewal && Math.floor(renewal.sentAt),
+      expiredAt: Math.ceil(performance.now()),
+      exact: renewal !== undefined && activity <= renewal.last,
+    };
+    trace.write('LeaseExpired', JSON.stringify(fields).slice(1, -1));
+  };
+  return {
+    onProposed(index, sentAt) {
+      forgetIfSuspended();
+      const latest = bursts.at(-1);
+      if (sentAt < resumedAt || index <= (latest?.last ?? 0)) return;
+      if (latest !== undefined && sentAt < latest.sentAt + burstMs) latest.last = index;
+      else if (bursts.push({ first: index, last: index, sentAt }) > 3 * sessions.size + spareBursts) prune();
+    },
+    beforeApply(index, entry) {
+      // Use the table's last activity, not the entry's: the two differ if a renewal has overtaken the entry.
+      const candidates = decodeEntryOf('expire', entry)?.sessions.map(
+        ({ session }) => [session, sessions.get(session)] as const,
+      );
+      if (candidates === undefined) return undefined;
+      return () => {
+        forgetIfSuspended();
+        for (const [lease, session] of candidates)
+          if (session !== undefined && !sessions.has(lease))
+            record(index, lease, session.ttl, session.activity);
+      };
+    },
+  };
+}
+
+/** The latest burst that starts at or before this index. */
+function burstAt(bursts: readonly Burst[], index: number): Burst | undefined {
+  let [low, high] = [0, bursts.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((bursts[middle] as Burst).first <= index) low = middle + 1;
+    else high = middle;
+  }
+  return bursts[low - 1];
+}
