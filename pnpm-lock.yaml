@@ -387,6 +387,9 @@ importers:
       '@synod/checklist':
         specifier: workspace:*
         version: link:../shared/checklist
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../checker/compiler
       '@synod/conformance':
         specifier: workspace:*
         version: link:../checker/conformance
@@ -451,6 +454,24 @@ importers:
         version: link:../../checker/conformance
 
   packages/shared/signals: {}
+
+  packages/validate:
+    dependencies:
+      '@synod/checklist':
+        specifier: workspace:*
+        version: link:../shared/checklist
+      '@synod/conformance':
+        specifier: workspace:*
+        version: link:../checker/conformance
+      '@synod/models':
+        specifier: workspace:*
+        version: link:../models
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../checker/tla
+      '@synod/tlc':
+        specifier: workspace:*
+        version: link:../checker/tlc
 
   packages/voting:
     dependencies:
@@ -877,6 +898,9 @@ importers:
       '@synod/trials':
         specifier: workspace:*
         version: link:../selfcheck/trials
+      '@synod/validate':
+        specifier: workspace:*
+        version: link:../../packages/validate
       '@synod/voting':
         specifier: workspace:*
         version: link:../../packages/voting

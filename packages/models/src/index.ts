@@ -18,6 +18,16 @@ export { segmentName } from './log-runs/segments/format.js';
 export { validateSegments } from './log-runs/segments/validate.js';
 export { validateLog, validateLogs } from './log-runs/validate.js';
 export { constantTexts, type Model, openModel } from './model.js';
+export type { BundledModelHooks } from './open/bundled.js';
+export { chooseModels, openBundled, restrictToBundled, verifyFreshness } from './open/bundled.js';
+export { explainBundled, guardExplainerFactory } from './open/explain-bundled.js';
+export {
+  type ModelCatalogue,
+  noSpecificationError,
+  openSelected,
+  type SpecificationSelection,
+} from './open/selection.js';
+export { typeScriptTarget } from './open/typescript-target.js';
 export { folderOf, type ModelEntry, openProject, type Project } from './project.js';
 export { type Algorithm, readAlgorithms, readStoryModels, type StoryModel } from './study/algorithms.js';
 export {

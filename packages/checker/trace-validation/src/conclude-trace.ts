@@ -46,7 +46,12 @@ interface Enforcement {
   readonly invariants?: boolean | undefined;
 }
 
-const verdicts = { passed: 'conforms', violated: 'diverges', inconclusive: 'could not tell' } as const;
+/** The names that reports give to the verdicts of a checklist. */
+export const reportedVerdicts = {
+  passed: 'conforms',
+  violated: 'diverges',
+  inconclusive: 'could not tell',
+} as const;
 
 /** Decides the model's checks for one trace, and derives the verdict from them. */
 export function concludeTrace(
@@ -82,7 +87,7 @@ export function concludeTrace(
   const reason = reasons[verdict];
   return {
     ...match,
-    verdict: verdicts[verdict],
+    verdict: reportedVerdicts[verdict],
     ...(reason === undefined ? {} : { reason }),
     ...(problems.length === 0 ? {} : { invariants: problems }),
     warnings: [...match.warnings, ...messages.filter((message) => message !== reason)],

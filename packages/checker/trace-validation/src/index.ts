@@ -22,6 +22,7 @@ export {
   concludeTrace,
   type MatchReport,
   recordTrace,
+  reportedVerdicts,
   strictReasons,
   validatePolicy,
 } from './conclude-trace.js';

@@ -34,7 +34,8 @@ const allowedDependencies: Record<string, string> = {
   'packages/voting': 'tla spec consensus',
   'packages/paxos': 'tla spec voting',
   'packages/multipaxos': 'tla spec voting',
-  'packages/models': 'checklist tla spec liveness conformance consensus voting paxos multipaxos',
+  'packages/models': 'checklist tla spec compiler liveness conformance consensus voting paxos multipaxos',
+  'packages/validate': 'checklist tla tlc conformance models',
   'packages/cluster/roles': '',
   'packages/cluster/replica': 'roles',
   'packages/cluster/simulator': 'options roles replica',
@@ -44,7 +45,7 @@ const allowedDependencies: Record<string, string> = {
 };
 
 /**
- * For each group of packages, the groups that it may import. The TLA+ transcriptions and `models` are directly
+ * For each group of packages, the groups that it may import. The TLA+ transcriptions, `models` and `validate` are directly
  * under `packages`.
  */
 const allowedGroups: Record<string, RegExp> = {

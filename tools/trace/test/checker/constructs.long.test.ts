@@ -6,7 +6,7 @@ import {
   type Outcome,
   recordedOutcomes,
 } from '../../../../packages/checker/compiler/test/constructs.js';
-import { synod } from '../../../../tools/trace/test/synod.js';
+import { synod } from '../synod.js';
 
 /** The models that both TLC and synod reject, with what the error must mention. */
 const rejected: Readonly<Record<string, unknown>> = {

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Model, openSpecification } from '@synod/conformance/vitest';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { runInOneProcess } from '../../../../examples/two-phase-commit/src/in-one-process.ts';
-import { broken, rules } from '../../../../examples/two-phase-commit/src/protocol.ts';
+import { runInOneProcess } from '../../../../examples/two-phase-commit/src/in-one-process.js';
+import { broken, rules } from '../../../../examples/two-phase-commit/src/protocol.js';
 import { root } from '../synod.js';
 
 // See also examples.long.test.ts (separate processes), example-pages.long.test.ts (READMEs) and installed.long.test.ts

@@ -16,20 +16,23 @@ import {
 import { escapeInvisible, headline } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
 import { findJsonSyntaxError, formatError, InputError } from '@synod/tla';
-import { conclusionJson } from '../../terminal/conclusion.js';
-import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
-import { shellQuote } from '../../terminal/shell-quote.js';
-import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
-import { assertSpecificationOptions, cfgOf, openFromOptions } from '../open/specification.js';
 import {
   type Execution,
   eachExecution,
   readOptionFile,
   type SkippedFile,
   searchOptions,
-} from '../validate/executions.js';
+  skippedByName,
+  type TraceFiles,
+  traceFiles,
+} from '@synod/validate/internal';
+import { conclusionJson } from '../../terminal/conclusion.js';
+import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
+import { shellQuote } from '../../terminal/shell-quote.js';
+import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
+import { assertSpecificationOptions, cfgOf, openFromOptions } from '../open/specification.js';
 import { withLocation } from '../validate/print-reports.js';
-import { skippedByName, skippedFilesText, type TraceFiles, traceFiles } from '../validate/trace-files.js';
+import { skippedFilesText } from '../validate/skipped-text.js';
 import type { CoverageOptions } from './command.js';
 import { coverageText } from './text.js';
 
@@ -45,7 +48,10 @@ export async function coverageCommand(
   options: CoverageOptions,
 ): Promise<Conclusion> {
   assertValidOptions(paths, options);
-  const search = searchOptions(options);
+  const search = searchOptions({
+    ...options,
+    timeoutMs: (options.timeout ?? Number.POSITIVE_INFINITY) * 1000,
+  });
   const { map, graph, spec, tlcOutput, html, out, merge = [] } = options;
   const inputs = traceFiles(paths, [map, graph, spec, cfgOf(options), tlcOutput, html, out, ...merge]);
   const earlierReports: EarlierReport[] = [];

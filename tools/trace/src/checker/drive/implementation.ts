@@ -1,9 +1,8 @@
 import { type Adapter, processAdapter } from '@synod/conformance';
-import { type ModelEntry, openModel, type Project } from '@synod/models/internal';
+import { chooseModels, type ModelEntry, openModel, type Project } from '@synod/models/internal';
 import { type LogModel, logAdapter, type PaxosModel, rolesAdapter } from '@synod/simulator';
 import type { Constants } from '@synod/spec';
 import { InputError, TlaSet, type TlaValue, toJson } from '@synod/tla';
-import { chooseModels } from '../open/specification.js';
 import type { DriveCommandOptions } from './command.js';
 
 /** The implementation under test. The caller must close it. */

@@ -26,7 +26,7 @@ export async function resolveModel(
 
 /** Throws the error that other commands report for an unknown model, with a hint on how to check a .tla file. */
 async function rejectUnknownModel(project: Project, name: string): Promise<never> {
-  const { chooseModels } = await import('../open/specification.js');
+  const { chooseModels } = await import('@synod/models/internal');
   try {
     chooseModels(project, [name], () => false);
   } catch (error) {

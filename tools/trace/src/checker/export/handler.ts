@@ -1,11 +1,10 @@
 import { join } from 'node:path';
 import { compareGraphs, compareOperators } from '@synod/conformance/internal';
-import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
+import { chooseModels, folderOf, type ModelEntry, type Project } from '@synod/models/internal';
 import { InputError, thousands } from '@synod/tla';
 import { readManifest, verifyManifest } from '@synod/tla/node';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { withScratch } from '@synod/tlc/internal';
-import { chooseModels } from '../open/specification.js';
 import { readExport } from '../open/tlc-export.js';
 import { exportWithProgress, planExport } from './plan.js';
 

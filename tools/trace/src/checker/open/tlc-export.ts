@@ -8,13 +8,13 @@ import {
   type TlcExport,
   type TlcExportSource,
 } from '@synod/conformance/internal';
-import type { ModelEntry, Project } from '@synod/models/internal';
+import { type ModelEntry, type Project, verifyFreshness } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { type Manifest, readExportFile, readManifest } from '@synod/tla/node';
 import { type ExportPlan, exportModel, findTlc } from '@synod/tlc';
 import { withScratch } from '@synod/tlc/internal';
 import { planExport } from '../export/plan.js';
-import { verifyFreshness } from './specification.js';
+import { staleExportHook } from './specification.js';
 
 /**
  * Reads a model's state graph from the committed TLC export in `traces/tlc`.
@@ -44,7 +44,7 @@ export async function committedSource(
     throw new InputError('no-export', message);
   }
   const manifest = await readManifest(dir);
-  await verifyFreshness(manifest, project);
+  await verifyFreshness(manifest, project, staleExportHook);
   return {
     ...(await openExportSource(dir, manifest, entry)),
     verifiedProperties: manifest.checked.properties,

@@ -15,11 +15,11 @@ import {
   remediesText,
   specText,
 } from '@synod/conformance/text';
+import { type SkippedFile, uncheckedOf } from '@synod/validate/internal';
 import { type JunitCase, junitXml } from '../../terminal/junit-xml.js';
 import { toPosixPath } from '../init/repository.js';
-import type { SkippedFile } from './executions.js';
-import { reasonLine, uncheckedOf, warningLines } from './print-reports.js';
-import { skippedFilesText } from './trace-files.js';
+import { reasonLine, warningLines } from './print-reports.js';
+import { skippedFilesText } from './skipped-text.js';
 
 /** Returns the annotation for skipped files: a warning, or an error with `--strict`. */
 export function skippedFileAnnotations(skipped: readonly SkippedFile[], strict: boolean): readonly string[] {

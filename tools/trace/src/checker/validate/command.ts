@@ -5,15 +5,13 @@ import {
 } from '../../terminal/define-command.js';
 
 /** The trace validation engines. */
-export const engines = ['graph', 'model', 'spec', 'tlc', 'window'] as const;
-
-export type Engine = (typeof engines)[number];
+const engines = ['graph', 'model', 'spec', 'tlc', 'window'] as const;
 
 /** Options of `synod validate`. */
 export interface ValidateOptions {
   readonly model?: string;
   readonly graph?: string;
-  readonly engine?: Engine;
+  readonly engine?: (typeof engines)[number];
   /** The module that `graph` was exported from, or the module to compile. */
   readonly spec?: string;
   readonly cfg?: string;

@@ -1,32 +1,30 @@
 import { writeFile } from 'node:fs/promises';
-import { Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/internal';
+import { uncheckedLines } from '@synod/checklist/internal';
 import type { TraceReport } from '@synod/conformance';
-import { recordTrace } from '@synod/conformance/internal';
 import { standardInput } from '@synod/conformance/judge';
 import { divergenceText, escapeInvisible, filesText, shorten } from '@synod/conformance/text';
 import type { ValidatedTrace } from '@synod/page';
 import { InputError, thousands } from '@synod/tla';
+import { type ConcludedTraces, uncheckedOf } from '@synod/validate/internal';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import type { Colours } from '../../terminal/display.js';
 import { plainTable } from '../../terminal/table.js';
 import type { ValidateOptions } from './command.js';
 import { coveredRangeText } from './covered-range.js';
-import type { SkippedFile } from './executions.js';
-import { skippedFilesText, skippedLinesText } from './trace-files.js';
+import { skippedFilesText, skippedLinesText } from './skipped-text.js';
 
 /**
  * Prints the validation results and writes the requested report files.
  *
- * @param skipped files in input directories that were not validated
  * @param viewerTraces data for the HTML report: each trace's report and, where available, its states
  */
 export async function printReports(
-  reports: readonly TraceReport[],
+  result: ConcludedTraces,
   options: ValidateOptions,
   colours: Colours,
-  skipped: readonly SkippedFile[] = [],
-  viewerTraces: readonly ValidatedTrace[] = [],
-): Promise<Conclusion> {
+  viewerTraces: readonly ValidatedTrace[],
+): Promise<void> {
+  const { executions: reports, skippedFiles: skipped } = result;
   const strict = options.strict === true;
   const skippedText = skippedFilesText(skipped);
   for (const report of reports) {
@@ -37,7 +35,7 @@ export async function printReports(
   if (skippedText !== undefined && strict)
     console.error(`synod: ${skippedText}: --strict does not allow skipped files`);
   // The code for each report format is imported only if that format is requested.
-  if (options.json === true) console.log(reportsJson(reports, skipped, strict));
+  if (options.json === true) console.log(reportsJson(result));
   // If every trace is inconclusive, the messages above are the whole report.
   else if (
     reports.some(
@@ -68,48 +66,14 @@ export async function printReports(
     const problems = skippedText === undefined ? [] : [skippedText];
     await writeReportFile(options.html, pageText({ judged: pageResults, problems }));
   }
-  return concludeReports(reports, skipped, strict);
 }
 
 /** Formats the reports as JSON. TLA+ values are in canonical text form. */
-export function reportsJson(
-  reports: readonly TraceReport[],
-  skipped: readonly SkippedFile[] = [],
-  strict = false,
-): string {
-  const skippedField = skipped.length === 0 ? {} : { leftOut: skipped };
-  return conclusionJson(concludeReports(reports, skipped, strict), { executions: reports, ...skippedField });
-}
-
-/** The verdict on all executions. Without any, it is inconclusive. */
-function concludeReports(
-  reports: readonly TraceReport[],
-  skipped: readonly SkippedFile[],
-  strict: boolean,
-): Conclusion {
-  const checklist = new Checklist();
-  // A store's trace has a report per configuration, and a configuration may have no events.
-  const events = reports.reduce((sum, { matched }) => sum + matched, 0);
-  for (const report of reports) {
-    recordTrace(checklist, report, events);
-    for (const check of uncheckedOf(report)) {
-      checklist.add(check);
-      if (check.waiver === undefined) checklist.leaveUndecided(check, check.reason);
-      else checklist.waive(check, check.waiver, check.reason);
-    }
-  }
-  for (const { file, reason } of skipped) {
-    const check = { kind: 'trace', name: file } as const;
-    checklist.add(check);
-    if (strict || reports.length === 0) checklist.leaveUndecided(check, reason);
-    else checklist.waive(check, 'not-strict', reason);
-  }
-  return checklist.conclude();
-}
-
-/** What a report's verdict does not cover. The trace itself is left out, because its verdict is shown with the reason. */
-export function uncheckedOf({ unchecked = [] }: TraceReport): NonNullable<TraceReport['unchecked']> {
-  return unchecked.filter(({ kind }) => kind !== 'trace');
+export function reportsJson({ conclusion, executions, skippedFiles }: ConcludedTraces): string {
+  return conclusionJson(conclusion, {
+    executions,
+    ...(skippedFiles.length === 0 ? {} : { leftOut: skippedFiles }),
+  });
 }
 
 async function writeReportFile(file: string, text: string): Promise<void> {

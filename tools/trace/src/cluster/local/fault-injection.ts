@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { TraceReport } from '@synod/conformance';
 import { readTrace, reportTrace } from '@synod/conformance/internal';
 import { headline } from '@synod/conformance/text';
-import { openProject, validateLog } from '@synod/models/internal';
+import { openProject, typeScriptTarget, validateLog } from '@synod/models/internal';
 import {
   type CheckedTrace,
   type FaultTestHost,
@@ -14,7 +14,6 @@ import {
   runSingleDecreeTest,
   runSoakTest,
 } from '@synod/trials';
-import { typeScriptTarget } from '../../checker/open/typescript-target.js';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
 import { plainTable } from '../../terminal/table.js';
 import { changeMembers, waitUntilJoined } from '../member/change.js';

@@ -5,8 +5,8 @@ import type { Lock } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
 import { type StoreOptions, withStore } from '../client/connect.js';
-import { startSignalProbe } from '../lock/signal-probe.js';
 import { commandProcesses, listPids, markerVariable, type Process } from './processes.js';
+import { startSignalProbe } from './signal-probe.js';
 
 export interface LockCommandOptions extends StoreOptions {
   readonly ttl: number;

@@ -1,6 +1,6 @@
 import { InputError } from '@synod/tla';
-import type { ClientCommandOptions } from '../propose/commands.js';
 import { readConfigFile } from '../user-errors.js';
+import type { ClientCommandOptions } from './commands.js';
 import type { RequestTarget } from './request.js';
 
 /** @param waitingNodes a message that names the nodes that are still waiting for handshakes */

@@ -1,10 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { Checklist, type Conclusion, uncheckedLines } from '@synod/checklist/internal';
 import { reportedVerdict, type Side } from '@synod/conformance/internal';
-import type { ModelEntry, Project } from '@synod/models/internal';
+import { chooseModels, type ModelEntry, type Project } from '@synod/models/internal';
 import { counted, InputError } from '@synod/tla';
 import { jobPool } from '@synod/tla/node';
-import { chooseModels } from '../../checker/open/specification.js';
 import { raiseOptimisationThreshold } from '../../checker/optimisation-threshold.js';
 import { conclusionJson } from '../../terminal/conclusion.js';
 import { colours, terminalProgress, wrapToTerminal } from '../../terminal/display.js';

@@ -1,10 +1,9 @@
 import { numberStates, stateValues, type TlcExport } from '@synod/conformance/internal';
 import { stateText } from '@synod/conformance/text';
-import { openModel, type Project } from '@synod/models/internal';
+import { chooseModels, openModel, type Project } from '@synod/models/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import { counted, thousands } from '@synod/tla';
 import { findState } from '../../checker/graph/find-state.js';
-import { chooseModels } from '../../checker/open/specification.js';
 import { committedExport } from '../../checker/open/tlc-export.js';
 import { stateJson } from '../../terminal/divergence-json.js';
 import { successJson } from '../../terminal/json-result.js';

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CoverageSuite, coverageSuite, reportTrace, type TraceReport } from '@synod/conformance';
+import { openBundled, typeScriptTarget } from '@synod/models/internal';
 import {
   type FaultName,
   type Protocol,
@@ -10,8 +11,7 @@ import {
   simulate,
 } from '@synod/simulator';
 import { InputError } from '@synod/tla';
-import { openBundled } from '../../checker/open/specification.js';
-import { typeScriptTarget } from '../../checker/open/typescript-target.js';
+import { staleExportHook } from '../../checker/open/specification.js';
 import { openRunChecker, type RunChecker, serializeTrace, traceForValidation } from './conformance.js';
 import type { Seeds, SimulationPlan } from './options.js';
 
@@ -80,7 +80,7 @@ export async function openRunContext(plan: SimulationPlan, protocol?: Protocol):
 /** Opens a suite that counts the covered states and transitions of the plan's model, if coverage was requested. */
 export async function openCoverageSuite(plan: SimulationPlan): Promise<RunContext['suite']> {
   if (!plan.coverage || plan.model === undefined) return undefined;
-  const { graph, spec, name } = await openBundled(plan.project, plan.model);
+  const { graph, spec, name } = await openBundled(plan.project, plan.model, staleExportHook);
   return coverageSuite({ graph: graph(), spec, against: name });
 }
 
@@ -204,7 +204,7 @@ export async function explainRun(
   const target =
     model === undefined
       ? await typeScriptTarget(project, 'Paxos', undefined, undefined)
-      : await openBundled(project, model);
+      : await openBundled(project, model, staleExportHook);
   const engine = model === undefined ? 'model' : 'graph';
   return reportTrace(trace, target, [file], { engine });
 }

@@ -7,12 +7,13 @@ import {
   validateAgainstSpace,
   validateTrace,
 } from '@synod/conformance/internal';
+import { openBundled } from '@synod/models/internal';
 import { Paxos } from '@synod/paxos';
 import { none } from '@synod/roles';
 import { type Run, type SimulatedEvent, traceOf } from '@synod/simulator';
 import { instantiate } from '@synod/spec';
 import { interval } from '@synod/tla';
-import { openBundled } from '../../checker/open/specification.js';
+import { staleExportHook } from '../../checker/open/specification.js';
 import type { SimulationPlan } from './options.js';
 
 /** The result of checking a run. */
@@ -31,7 +32,8 @@ export type RunChecker = (run: Run) => RunVerdict;
  * TypeScript transcription, instantiated with each run's ballots.
  */
 export async function openRunChecker(plan: SimulationPlan): Promise<RunChecker> {
-  const model = plan.model === undefined ? undefined : await openBundled(plan.project, plan.model);
+  const model =
+    plan.model === undefined ? undefined : await openBundled(plan.project, plan.model, staleExportHook);
   const validate =
     model === undefined
       ? validateAgainstTypeScript

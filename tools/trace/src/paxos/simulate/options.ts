@@ -1,10 +1,9 @@
 import { didYouMean } from '@synod/conformance/internal';
-import { type ModelEntry, openModel, type Project } from '@synod/models/internal';
+import { chooseModels, type ModelEntry, openModel, type Project } from '@synod/models/internal';
 import { type Cluster, clusterOf, type LearningMode, type Timing } from '@synod/roles';
 import { makeFolder } from '@synod/runtime';
 import { type FaultName, faultNames } from '@synod/simulator';
 import { InputError, key, TlaSet, type TlaValue } from '@synod/tla';
-import { chooseModels } from '../../checker/open/specification.js';
 
 export interface SimulateOptions {
   readonly seeds: string;

@@ -9,6 +9,7 @@ import {
   openEngine,
 } from '@synod/conformance/internal';
 import {
+  chooseModels,
   folderOf,
   isTranscribed,
   type Model,
@@ -21,7 +22,6 @@ import { InputError, thousands } from '@synod/tla';
 import { specFile } from '@synod/tla/node';
 import { sourcesOf } from '@synod/tlc';
 import { bundledChecklist, graphOnlyPolicy } from '../../checker/open/bundled-checklist.js';
-import { chooseModels } from '../../checker/open/specification.js';
 import { certifyWithTlc } from '../../checker/open/tlc-export.js';
 import { type Progress, terminalProgress, wrapToTerminal } from '../../terminal/display.js';
 

@@ -1,7 +1,5 @@
-import { openModel, openProject } from '@synod/models/internal';
+import { chooseModels, explainBundled, openModel, openProject } from '@synod/models/internal';
 import type { Host } from '@synod/mutants';
-import { explainBundled } from '../../checker/open/explain-bundled.js';
-import { chooseModels } from '../../checker/open/specification.js';
 import { committedExport } from '../../checker/open/tlc-export.js';
 
 /** Provides the models to the mutation workers. */

@@ -1,6 +1,5 @@
-import { openProject } from '@synod/models/internal';
+import { guardExplainerFactory, openProject } from '@synod/models/internal';
 import type { GuardsOf } from '@synod/mutants';
-import { guardExplainerFactory } from '../../checker/open/explain-bundled.js';
 
 /** Provides the guards of Paxos.tla to the workers that test protocol mutants. */
 export async function guards(dir: string): Promise<GuardsOf> {

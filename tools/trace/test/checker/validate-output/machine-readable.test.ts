@@ -1,4 +1,6 @@
 import { basename, dirname } from 'node:path';
+import type { TraceReport } from '@synod/conformance';
+import { concludeReports } from '@synod/validate/internal';
 import { describe, expect, it, vi } from 'vitest';
 import { annotations, reportsJunit } from '../../../src/checker/validate/ci-reports.js';
 import { reportsJson } from '../../../src/checker/validate/print-reports.js';
@@ -6,6 +8,9 @@ import { hostile } from './hostile-report.js';
 import { longLanes, twoCuts } from './lane-reports.js';
 import { reportsSchema } from './report-schema.js';
 import * as reports from './reports.js';
+
+const jsonOf = (executions: readonly TraceReport[]): string =>
+  reportsJson({ executions, skippedFiles: [], conclusion: concludeReports(executions, [], false) });
 
 const allReports = [
   reports.conforming,
@@ -22,7 +27,7 @@ const allReports = [
 
 describe('the JSON report', () => {
   it('includes every field of every report', () => {
-    const json: unknown = JSON.parse(reportsJson(allReports));
+    const json: unknown = JSON.parse(jsonOf(allReports));
     expect(reportsSchema.parse(json)).toEqual(json);
     expect(json).toEqual({
       format: 1,
@@ -39,7 +44,7 @@ describe('the JSON report', () => {
     ['could not tell', [reports.conforming, reports.inconclusive]],
     ['could not tell', []],
   ])('has the overall verdict %s', (verdict, executions) => {
-    expect(JSON.parse(reportsJson(executions))).toMatchObject({ verdict });
+    expect(JSON.parse(jsonOf(executions))).toMatchObject({ verdict });
   });
 });
 

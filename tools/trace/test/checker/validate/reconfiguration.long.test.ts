@@ -2,9 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
 import { openProject, validateLogs } from '@synod/models/internal';
+import { separateReplicatedLogRuns, traceFiles } from '@synod/validate/internal';
 import { beforeAll, expect, it } from 'vitest';
-import { separateReplicatedLogRuns } from '../../../src/checker/validate/executions.js';
-import { traceFiles } from '../../../src/checker/validate/trace-files.js';
 import { terminalProgress } from '../../../src/terminal/display.js';
 import { root } from '../../synod.js';
 import { createFixture } from './fixtures.js';
@@ -46,7 +45,7 @@ async function runReconfiguration(): Promise<void> {
 
 async function verdicts(): Promise<readonly string[]> {
   const { files, ambiguousFiles } = traceFiles([traces]);
-  const options = { together: true, color: false };
+  const options = { together: true };
   const { runs } = await separateReplicatedLogRuns(files, options, ambiguousFiles);
   const context = { expired: () => false, progress: terminalProgress() };
   const reports = await validateLogs(() => openProject(root), runs, options, context);

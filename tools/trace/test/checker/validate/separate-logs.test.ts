@@ -1,6 +1,6 @@
 import { join } from 'node:path';
+import { separateReplicatedLogRuns } from '@synod/validate/internal';
 import { describe, expect, it } from 'vitest';
-import { separateReplicatedLogRuns } from '../../../src/checker/validate/executions.js';
 import { createFixture } from './fixtures.js';
 
 const { dir, write } = createFixture();
@@ -17,7 +17,7 @@ describe('a run of the replicated log', () => {
       string,
     ];
     const ambiguousFiles = new Set([notesPath]);
-    const options = { color: false };
+    const options = {};
     expect(await separateReplicatedLogRuns([logPath, paxosPath], options, ambiguousFiles)).toEqual({
       runs: [[logPath]],
       files: [paxosPath],

@@ -8,7 +8,6 @@ import {
   inconclusiveVerdict,
   type MatchReport,
   type ModelValidation,
-  type SearchOptions,
   strictReasons,
   type TlcModel,
   type TlcRunner,
@@ -21,10 +20,9 @@ import {
 import { InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { tlcRunner } from '@synod/tlc/internal';
-import type { Progress } from '../../terminal/display.js';
 import type { Target } from './choose-target.js';
-import type { ValidateOptions } from './command.js';
-import { type Execution, reportOptions } from './executions.js';
+import { reportOptions, type ValidationContext } from './context.js';
+import type { Execution } from './executions.js';
 import { openTlcChecks, type TlcChecks } from './tlc-checks.js';
 
 /** An execution to validate with TLC. */
@@ -33,12 +31,6 @@ export interface TlcCase {
   readonly model: TlcModel;
   /** The same model for a built-in engine, if available. It is used to explain a divergence that TLC finds. */
   readonly target: Target | undefined;
-}
-
-export interface ValidationContext {
-  readonly options: ValidateOptions;
-  readonly search: SearchOptions & { readonly expired: Deadline };
-  readonly progress: Progress;
 }
 
 /**

@@ -3,9 +3,10 @@ import { reportTrace } from '@synod/conformance';
 import { openProject } from '@synod/models/internal';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createTargetChooser, type Target } from './choose-target.js';
+import { searchOptions } from './context.js';
 import { type Execution, readExecutions } from './executions.js';
 
-const root = join(import.meta.dirname, '../../../../..');
+const root = join(import.meta.dirname, '../../..');
 const options = { shrink: true, suggestHidden: true };
 
 describe('a diverging trace', () => {
@@ -14,9 +15,12 @@ describe('a diverging trace', () => {
   beforeAll(async () => {
     const file = join(root, 'traces/executions/consensus-two-values.ndjson');
     [execution] = (await readExecutions([file], {})) as [Execution];
-    const choice = await createTargetChooser(() => openProject(root), { color: false, engine: 'graph' })(
-      execution.trace,
-    );
+    const choice = await createTargetChooser({
+      options: { engine: 'graph' },
+      search: searchOptions({}),
+      progress: () => {},
+      host: { openProject: () => openProject(root) },
+    })(execution.trace);
     target = choice.target as Target;
   });
 

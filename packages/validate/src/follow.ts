@@ -1,4 +1,4 @@
-import { type Conclusion, waivers } from '@synod/checklist/internal';
+import { waivers } from '@synod/checklist/internal';
 import {
   type Deadline,
   deadlineAt,
@@ -13,63 +13,37 @@ import {
   type Trace,
   type TraceEvent,
   type TraceHeader,
+  type TraceReport,
   tail,
   validateAgainstModel,
   withoutViolations,
 } from '@synod/conformance/internal';
-import { escapeInvisible } from '@synod/conformance/text';
-import type { Project } from '@synod/models/internal';
 import { counted, InputError } from '@synod/tla';
-import { colours, terminalProgress } from '../../terminal/display.js';
 import { createTargetChooser, type Target } from './choose-target.js';
-import type { ValidateOptions } from './command.js';
-import { openTraceStream, reportOptions, searchOptions } from './executions.js';
-import { printReports } from './print-reports.js';
+import { reportOptions, type ValidationContext } from './context.js';
+import { openTraceStream } from './executions.js';
+import type { Settings } from './options.js';
 import { untilAborted } from './until-aborted.js';
+import { untilStopped } from './until-stopped.js';
 
 /**
- * `synod validate TRACE --follow`: validates a trace while it is being written, until it diverges, the timeout expires
- * or the process is interrupted. Standard input is read to its end.
+ * Validates a trace while it is being written, until it diverges, the timeout expires or the signal is aborted. Standard
+ * input is read to its end.
  *
- * @returns after an interrupt, the verdict so far
+ * @returns after the signal, the verdict so far
  */
-export async function followCommand(
-  openProject: () => Promise<Project>,
-  file: string,
-  options: ValidateOptions,
-): Promise<Conclusion> {
-  const stop = new AbortController();
-  const interrupt = (): void => stop.abort();
-  process.once('SIGINT', interrupt);
-  process.once('SIGTERM', interrupt);
-  const { timeout } = options;
-  const timer = timeout === undefined ? undefined : setTimeout(() => stop.abort('timeout'), timeout * 1000);
-  const progress = terminalProgress();
+export async function followFile(file: string, context: ValidationContext): Promise<TraceReport> {
   try {
-    const report = await follow(openProject, file, options, stop, progress);
-    return await printReports([report], options, colours(options.color));
+    return await untilStopped(context, (stop) => follow(file, context, stop));
   } finally {
-    progress.done();
-    clearTimeout(timer);
-    stop.abort();
     // The writing process may still hold standard input open.
     if (file === '-') process.stdin.destroy();
-    process.removeListener('SIGINT', interrupt);
-    process.removeListener('SIGTERM', interrupt);
   }
 }
 
-type Report = ReturnType<typeof reportTrace>;
-
 /** Validates events as they arrive, until one is rejected or `stop` is aborted. */
-async function follow(
-  openProject: () => Promise<Project>,
-  file: string,
-  options: ValidateOptions,
-  stop: AbortController,
-  progress: ReturnType<typeof terminalProgress>,
-): Promise<Report> {
-  const search = searchOptions(options);
+async function follow(file: string, context: ValidationContext, stop: AbortController): Promise<TraceReport> {
+  const { options, search, progress } = context;
   const hooks: { onIdle?: () => void } = {};
   const dataLossWarnings = new Set<string>();
   const listener = {
@@ -89,13 +63,13 @@ async function follow(
     warnings: [...warnings, ...dataLossWarnings],
     leftOut: isRejected ? markRotatedLines(received.at(-1) as TraceEvent, skippedLines) : skippedLines,
   });
-  const choice = await createTargetChooser(openProject, options, search)(trace());
+  const choice = await createTargetChooser(context)(trace());
   const { target } = choice;
   if (target === undefined)
     throw new InputError('options', '--follow requires a state graph or a model: specify one');
   const validateEvent = createEventValidator(header, target, search);
   const finalOptions = { ...reportOptions(options, withGrace(search)), engine: choice.engine };
-  const reportNow = (): Report => reportTrace(trace(), target, [file], finalOptions);
+  const reportNow = (): TraceReport => reportTrace(trace(), target, [file], finalOptions);
   let satisfiesInvariants = createInvariantValidator(header, target, reportOptions(options, search));
   let validatedEvents = 0;
   hooks.onIdle = () => {
@@ -115,14 +89,12 @@ async function follow(
       satisfiesInvariants = undefined;
       const { verdict, invariants = [] } = reportNow();
       if (verdict === 'diverges') break;
-      progress.done();
-      for (const { message } of escapeInvisible(invariants)) console.error(`synod: warning: ${message}`);
+      for (const { message } of invariants) options.onWarning?.(message);
     }
     progress(`${name}: ${received.length} events conform so far; waiting for more`);
     // After an interrupt, drain everything already written. After a timeout, stop immediately.
     if (stop.signal.reason === 'timeout') break;
   }
-  progress.done();
   const timeout = `${name}: timed out after ${counted(received.length, 'event')}; increase --timeout`;
   return withUnreadLines(
     reportNow(),
@@ -139,11 +111,11 @@ function withGrace(search: SearchOptions & { readonly expired: Deadline }): Sear
 
 /** Accounts for the part of a conforming trace that was not read, because of the timeout or a log rotation. */
 function withUnreadLines(
-  report: Report,
+  report: TraceReport,
   timeout: string | undefined,
   [loss]: readonly string[],
-  { strict }: ValidateOptions,
-): Report {
+  { strict }: Settings,
+): TraceReport {
   const reason = timeout ?? loss;
   if (reason === undefined || report.verdict !== 'conforms') return report;
   if (timeout !== undefined || strict === true) return { ...report, verdict: 'could not tell', reason };

@@ -11,7 +11,9 @@ import {
   withRelativePath,
 } from '@synod/conformance/internal';
 import type { ExplainedDivergence } from '@synod/conformance/text';
-import { type Model, type Project, transcriptionOf } from '@synod/models/internal';
+import type { Model } from '../model.js';
+import type { Project } from '../project.js';
+import { transcriptionOf } from '../transcriptions.js';
 
 /** Explains each divergence in a model that ships with Synod, by finding the conjuncts that cause it. */
 export async function explainBundled(

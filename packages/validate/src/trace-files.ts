@@ -1,10 +1,10 @@
 import { type Dirent, readdirSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { TraceReport } from '@synod/conformance';
 import { describeFileError, InputError } from '@synod/tla';
-import type { ReadResult, SkippedFile } from './executions.js';
+import type { ReadResult } from './executions.js';
+import type { SkippedFile } from './result.js';
 
-/** The files that the command-line arguments expand to. */
+/** The files that the given paths expand to. */
 export interface TraceFiles {
   /** The files to read, in argument order. */
   readonly files: readonly string[];
@@ -102,11 +102,6 @@ function readSortedEntries(dir: string): readonly Dirent[] {
   }
 }
 
-/** Whether the files total less than 1 MB. */
-export function areSmall(files: readonly string[]): boolean {
-  return files.reduce((sum, file) => sum + (tryStat(file)?.size ?? Infinity), 0) < 1_000_000;
-}
-
 function tryStat(path: string): Stats | undefined {
   try {
     return statSync(path, { throwIfNoEntry: false });
@@ -123,8 +118,6 @@ function realPath(path: string): string | undefined {
     return undefined;
   }
 }
-
-const maxFilesListed = 5;
 
 /** Returns the files and directories that were skipped because of their names. */
 export function skippedByName({ skipped }: TraceFiles): readonly SkippedFile[] {
@@ -144,20 +137,4 @@ export function separateNonTraces(results: readonly ReadResult[]): {
       : [],
   );
   return { executions, skipped };
-}
-
-/** Formats `2 files were skipped: notes.md, run.bin`. Returns undefined if none were skipped. */
-export function skippedFilesText(skipped: readonly SkippedFile[]): string | undefined {
-  if (skipped.length === 0) return undefined;
-  const names = skipped.slice(0, maxFilesListed).map(({ file }) => file);
-  const more = skipped.length > names.length ? ` and ${skipped.length - names.length} more` : '';
-  return `${skipped.length === 1 ? '1 file was' : `${skipped.length} files were`} skipped: ${names.join(', ')}${more}`;
-}
-
-/** Formats `3 lines skipped`, to print next to a verdict. Returns undefined if none were skipped. */
-export function skippedLinesText({
-  leftOut: skippedLines = [],
-}: Pick<TraceReport, 'leftOut'>): string | undefined {
-  const count = skippedLines.reduce((sum, lines) => sum + lines.count, 0);
-  return count === 0 ? undefined : `${count} ${count === 1 ? 'line' : 'lines'} skipped`;
 }

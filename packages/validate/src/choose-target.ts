@@ -4,22 +4,23 @@ import {
   getOrCreate,
   headerConstants,
   type Model,
-  type SearchOptions,
   type TlcModel,
   type Trace,
   type TraceValidator,
 } from '@synod/conformance/internal';
-import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
-import { InputError, key } from '@synod/tla';
-import { createModelCache } from '../open/cache.js';
 import {
   chooseModels,
+  folderOf,
+  type ModelEntry,
   noSpecificationError,
   openBundled,
-  openFromOptions,
+  openSelected,
+  type Project,
   restrictToBundled,
-} from '../open/specification.js';
-import type { ValidateOptions } from './command.js';
+} from '@synod/models/internal';
+import { InputError, key } from '@synod/tla';
+import type { ValidationContext } from './context.js';
+import type { Settings } from './options.js';
 
 /** The model that a trace is validated against. */
 export type Target = Model | TraceValidator;
@@ -38,11 +39,11 @@ export type EngineChoice =
     };
 
 /** Returns a function that selects the engine and target for a trace. Opened targets are shared between traces. */
-export function createTargetChooser(
-  openProject: () => Promise<Project>,
-  options: ValidateOptions,
-  { expired }: SearchOptions = {},
-): (trace: Trace) => Promise<EngineChoice> {
+export function createTargetChooser({
+  options,
+  search: { expired },
+  host,
+}: ValidationContext): (trace: Trace) => Promise<EngineChoice> {
   const targets = new Map<string, Promise<Target>>();
   const once = (name: string, open: () => Promise<Target>): Promise<Target> =>
     getOrCreate(targets, name, open);
@@ -57,8 +58,7 @@ export function createTargetChooser(
         const message = `--engine ${selectedEngine} cannot be used with --spec alone; omit --engine to compile the specification`;
         throw new InputError('options', message);
       }
-      const target = (): Promise<Target> =>
-        once('user', () => openFromOptions(openProject, options, expired));
+      const target = (): Promise<Target> => once('user', () => openSelected(host, options, expired));
       if (selectedEngine !== 'tlc')
         return { engine: selectedEngine, target: withDisplayName(await target(), selectedEngine) };
       return {
@@ -67,11 +67,10 @@ export function createTargetChooser(
         target: graph === undefined ? undefined : await target(),
       };
     }
-    const project = await openProject();
+    const project = await host.openProject();
     const name = options.model ?? trace.header.model;
     const openTypeScript = async (module: string, base?: ModelEntry): Promise<Target> => {
-      const { typeScriptTarget } = await import('../open/typescript-target.js');
-      const { openModel } = await import('@synod/models/internal');
+      const { openModel, typeScriptTarget } = await import('@synod/models/internal');
       return typeScriptTarget(project, module, base && (await openModel(project, base)), options.ballots);
     };
     if (name === undefined) {
@@ -79,8 +78,7 @@ export function createTargetChooser(
       return { engine: 'model', target: await once(module, () => openTypeScript(module)) };
     }
     const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
-    const cache = createModelCache(name, options.fresh === true);
-    const openGraph = (): Promise<Target> => once(`graph ${name}`, () => openBundled(project, name, cache));
+    const openGraph = (): Promise<Target> => once(`graph ${name}`, () => openBundled(project, name, host));
     const hasExportedGraph = existsSync(join(project.traces, name, 'manifest.json'));
     if (engine === 'tlc') {
       const model = await bundledTlcModel(project, entry, trace);
@@ -101,7 +99,7 @@ export function createTargetChooser(
     const file = join(folderOf(project, entry), `${name}.tla`);
     const { openSpecification } = await import('@synod/conformance');
     const target = await once(`spec ${name}`, () =>
-      openSpecification({ spec: file, name, keep: cache, expired }).then((model) =>
+      openSpecification({ spec: file, name, keep: host.cacheFor?.(name), expired }).then((model) =>
         restrictToBundled(model, entry),
       ),
     );
@@ -114,7 +112,7 @@ export function createTargetChooser(
  *
  * @throws InputError unless the module is bundled and the `model` engine was requested
  */
-async function bundledModuleOf({ header }: Trace, engine: ValidateOptions['engine']): Promise<string> {
+async function bundledModuleOf({ header }: Trace, engine: Settings['engine']): Promise<string> {
   const error = noSpecificationError('given for this trace', header.place.file);
   const { transcribedModules } = await importTranscriptions();
   if (header.spec === undefined || !transcribedModules.includes(header.spec)) throw error;
@@ -148,7 +146,7 @@ async function bundledTlcModel(project: Project, entry: ModelEntry, trace: Trace
   };
 }
 
-function userTlcModel({ spec, cfg, library }: ValidateOptions): TlcModel {
+function userTlcModel({ spec, cfg, library }: Settings): TlcModel {
   if (spec === undefined) {
     throw new InputError(
       'options',

@@ -5,11 +5,11 @@ import {
   reportTrace,
   type SpecificationSource,
 } from '@synod/conformance';
-import { transcriptionOf } from '@synod/models/internal';
 import { modelValue, set } from '@synod/tla';
 import { expect, it } from 'vitest';
+import { transcriptionOf } from '../src/transcriptions.js';
 
-const file = (name: string): URL => new URL(`../../../../../${name}`, import.meta.url);
+const file = (name: string): URL => new URL(`../../../${name}`, import.meta.url);
 const trace = (name: string) =>
   readExecutionSync(readFileSync(file(`traces/executions/${name}`), 'utf8'), name);
 

@@ -9,9 +9,11 @@ import {
   type Validation,
   validateAgainstSpace,
 } from '@synod/conformance/internal';
-import { type Model, type Project, transcriptionOf } from '@synod/models/internal';
 import { type Constants, instantiate } from '@synod/spec';
 import { InputError, interval, key, TlaSet, type TlaValue } from '@synod/tla';
+import type { Model } from '../model.js';
+import type { Project } from '../project.js';
+import { transcriptionOf } from '../transcriptions.js';
 import { guardExplainerFactory } from './explain-bundled.js';
 import { findMentions, inferConstants, inferredConstantsText } from './infer-constants.js';
 

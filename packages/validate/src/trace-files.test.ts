@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { strictReasons } from '@synod/conformance/internal';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readExecutions } from './executions.js';
-import { separateNonTraces, skippedByName, skippedFilesText, traceFiles } from './trace-files.js';
+import { separateNonTraces, skippedByName, traceFiles } from './trace-files.js';
 
 const dir = mkdtempSync(join(realpathSync(tmpdir()), 'synod-files-'));
 afterAll(() => rmSync(dir, { recursive: true }));
@@ -57,9 +57,10 @@ describe('expanding a directory', () => {
     });
     const { skipped } = separateNonTraces(results);
     expect(inFolder(skipped.map(({ file }) => file))).toEqual(['a/report.json']);
-    expect(skippedFilesText([...skippedByName(expanded), ...skipped])).toMatch(
-      /^4 files were skipped: .*notes\.md/,
+    expect(inFolder(skippedByName(expanded).map(({ file }) => file))).toContainEqual(
+      expect.stringContaining('notes.md'),
     );
+    expect(skippedByName(expanded)).toHaveLength(3);
   });
 
   it('reports errors instead of skipping if no file is a trace', async () => {

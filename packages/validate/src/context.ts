@@ -1,0 +1,46 @@
+import {
+  type Deadline,
+  deadlineAt,
+  type ModelValidation,
+  type ReportOptions,
+  type SearchOptions,
+  type TraceReport,
+} from '@synod/conformance/internal';
+import type { ModelCatalogue } from '@synod/models/internal';
+import type { Settings } from './options.js';
+
+/** What the command line adds to a validation. None of it affects the verdict. */
+export interface ValidationHost extends ModelCatalogue {
+  /** Called with the trace files, before they are read. */
+  readonly beforeReading?: (files: readonly string[]) => void;
+  /** Called when they have been read. */
+  readonly beforeMatching?: () => void;
+  /** Receives each report of a built-in engine, with the states behind it. */
+  readonly onValidated?: ((report: TraceReport, result: ModelValidation | undefined) => void) | undefined;
+}
+
+export interface ValidationContext {
+  readonly options: Settings;
+  readonly search: SearchOptions & { readonly expired: Deadline };
+  readonly progress: (status: string) => void;
+  readonly host: ValidationHost;
+}
+
+/** Returns the search limits. The timeout starts now. */
+export function searchOptions({
+  timeoutMs = Number.POSITIVE_INFINITY,
+  maxFrontier,
+}: Pick<Settings, 'timeoutMs' | 'maxFrontier'>): ValidationContext['search'] {
+  return {
+    expired: deadlineAt(performance.now() + timeoutMs),
+    ...(maxFrontier === undefined ? {} : { maxFrontier }),
+  };
+}
+
+/** Returns the options of `reportTrace`. */
+export function reportOptions(
+  { strict, invariants, suggestHidden, shrink }: Settings,
+  search: SearchOptions,
+): ReportOptions {
+  return { ...search, strict, invariants, suggestHidden, shrink };
+}

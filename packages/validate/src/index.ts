@@ -1,0 +1,10 @@
+/**
+ * Validates trace files, logs and a store's trace directories, as `synod validate` does. Start with `validateTraces`.
+ *
+ * @packageDocumentation
+ */
+
+export type { TraceReport } from '@synod/conformance';
+export type { ValidateTracesOptions } from './options.js';
+export type { SkippedFile, ValidateTracesResult } from './result.js';
+export { validateTraces } from './validate-traces.js';

@@ -1,0 +1,146 @@
+import { type FileReference, oneOf, pathOf } from '@synod/conformance/internal';
+import { InputError } from '@synod/tla';
+import { checkOptions, type OptionKinds } from '@synod/tla/internal';
+
+const engines = ['graph', 'model', 'spec', 'tlc', 'window'] as const;
+
+/** The options of `validateTraces`. Most have the meaning of the `synod validate` option of the same name. */
+export interface ValidateTracesOptions {
+  /** The TLA+ module to compile, or the module that `graph` was exported from. */
+  readonly spec?: FileReference | undefined;
+  /** The module's cfg file. Default: the file of the same name beside it. */
+  readonly cfg?: FileReference | undefined;
+  /** Additional directories and archives to search for modules. */
+  readonly library?: readonly string[] | undefined;
+  /** A state graph that TLC exported. */
+  readonly graph?: FileReference | undefined;
+  /** TLC's console output from the run that exported `graph`. */
+  readonly tlcOutput?: FileReference | undefined;
+  /** The variable names, for a `graph` that does not include them. */
+  readonly variables?: readonly string[] | undefined;
+  /** The name of a bundled model. Without `spec`, `graph` or `model`, each trace's header selects the model. */
+  readonly model?: string | undefined;
+  /** The directory that contains `specs/models.json`. Default: the bundled specifications. */
+  readonly project?: FileReference | undefined;
+  /** Default: chosen from the other options and from each trace's header. */
+  readonly engine?: 'graph' | 'model' | 'spec' | 'tlc' | 'window' | undefined;
+  /** With the engine `model`: the highest allowed ballot number. */
+  readonly ballots?: number | undefined;
+  /** A mapping file that converts the lines of a log to events. */
+  readonly map?: FileReference | undefined;
+  /** Treats all inputs as one run: one trace per process, or a store's trace directories. */
+  readonly together?: boolean | undefined;
+  /** Files in the input directories that are neither validated nor reported as skipped. */
+  readonly exclude?: readonly FileReference[] | undefined;
+  /** Makes the result inconclusive if a file or a part of a trace was skipped, or could not be compared. */
+  readonly strict?: boolean | undefined;
+  /** `true` enforces invariants and safety properties, and `false` skips them. Default: violated invariants are warnings. */
+  readonly invariants?: boolean | undefined;
+  /** On a divergence, searches for an unrecorded action that would make the trace conform. */
+  readonly suggestHidden?: boolean | undefined;
+  /** On a divergence, searches for a minimal subtrace that diverges for the same reason. */
+  readonly shrink?: boolean | undefined;
+  /** Gives up on a trace when more states than this match it so far. */
+  readonly maxFrontier?: number | undefined;
+  /** The time limit for the whole validation. Default: none. */
+  readonly timeoutMs?: number | undefined;
+  /** Keeps reading as one trace, or a store's trace directories, grow: until a divergence, `signal` or `timeoutMs`. */
+  readonly follow?: boolean | undefined;
+  /** With `follow`: stops following. What was written until then is validated, and the promise resolves to its verdict. */
+  readonly signal?: AbortSignal | undefined;
+  /** Receives a one-line status, possibly for every event. */
+  readonly onProgress?: ((status: string) => void) | undefined;
+  /** With `follow`: receives a warning, such as a gap in a store's traces, as soon as it is found. The result has it too. */
+  readonly onWarning?: ((message: string) => void) | undefined;
+}
+
+const optionKinds: OptionKinds<ValidateTracesOptions> = {
+  spec: 'path',
+  cfg: 'path',
+  library: 'strings',
+  graph: 'path',
+  tlcOutput: 'path',
+  variables: 'strings',
+  model: 'string',
+  project: 'path',
+  engine: oneOf(engines),
+  ballots: 'count',
+  map: 'path',
+  together: 'boolean',
+  exclude: 'paths',
+  strict: 'boolean',
+  invariants: 'boolean',
+  suggestHidden: 'boolean',
+  shrink: 'boolean',
+  maxFrontier: 'count',
+  timeoutMs: ['a positive number', (value) => typeof value === 'number' && value > 0],
+  follow: 'boolean',
+  signal: 'signal',
+  onProgress: 'function',
+  onWarning: 'function',
+};
+
+const fileOptions = ['spec', 'cfg', 'graph', 'tlcOutput', 'project', 'map'] as const;
+
+type FileOption = (typeof fileOptions)[number];
+
+/** Checked options: each file is a path, and an omitted option is absent. */
+export type Settings = {
+  readonly [Name in keyof ValidateTracesOptions]?: Name extends FileOption
+    ? string
+    : NonNullable<ValidateTracesOptions[Name]>;
+};
+
+/** @throws InputError `unknown-option`, `options` */
+export function settingsOf(options: ValidateTracesOptions): Settings {
+  checkOptions(options, optionKinds, 'validateTraces');
+  // JavaScript callers may pass null for an omitted option, or for no options.
+  const given = Object.entries({ ...options }).filter(([, value]) => value !== undefined && value !== null);
+  const isFile = (name: string): boolean => fileOptions.includes(name as FileOption);
+  const settings: Settings = Object.fromEntries(
+    given.map(([name, value]) => [name, isFile(name) ? pathOf(value as FileReference) : value]),
+  );
+  if (settings.signal !== undefined && settings.follow !== true)
+    rejectOptions(
+      '"signal" for validateTraces requires "follow"; use "timeoutMs" to limit other validations',
+    );
+  return settings;
+}
+
+/**
+ * Rejects options that conflict with each other, or with the files.
+ *
+ * @throws InputError `options`
+ */
+export function assertValidOptions(files: readonly string[], options: Settings): void {
+  const { model, graph, engine, spec, cfg, tlcOutput, map, variables, follow, together, ballots } = options;
+  if (model !== undefined && graph !== undefined)
+    rejectOptions('specify either --model or --graph, not both');
+  if (graph !== undefined && engine === 'model') {
+    rejectOptions('--engine model supports only bundled specifications: use --model instead of --graph');
+  }
+  if (graph !== undefined && engine === 'spec')
+    rejectOptions('--engine spec compiles the module: use --spec without --graph');
+  if (model !== undefined && spec !== undefined)
+    rejectOptions('--spec cannot be used with --model: a bundled model has its own module');
+  if (spec === undefined && cfg !== undefined && graph === undefined)
+    rejectOptions('--cfg requires --spec or --graph');
+  if (graph === undefined && (tlcOutput ?? variables) !== undefined)
+    rejectOptions('--tlc-output and --variables require --graph');
+  if (ballots !== undefined && ((graph ?? spec) !== undefined || (engine ?? 'model') !== 'model'))
+    rejectOptions("--ballots applies only to --engine model: other engines use their model's ballots");
+  if (files.filter((file) => file === '-').length > 1)
+    rejectOptions('standard input (-) can be read only once');
+  if (follow === true && (files.length !== 1 || together === true))
+    rejectOptions('--follow requires exactly one trace');
+  if (engine === 'window' && (model ?? graph ?? spec ?? map) !== undefined)
+    rejectOptions('--engine window always uses ReplicatedLog: omit --model, --graph, --spec and --map');
+  if (follow === true && engine === 'window')
+    rejectOptions('--follow cannot be used with --engine window, which validates only complete runs');
+  if (follow === true && engine === 'tlc')
+    rejectOptions('--follow requires --engine graph, model or spec: TLC validates only complete traces');
+}
+
+export function rejectOptions(message: string): never {
+  throw new InputError('options', message);
+}

@@ -1,0 +1,23 @@
+import type { TraceReport } from '@synod/conformance';
+
+/** The result of `validateTraces`. */
+export interface ValidateTracesResult {
+  /**
+   * `diverges` if any execution does. Otherwise `could not tell` if anything is undecided or there was no event to
+   * validate, and `conforms` if not.
+   */
+  readonly verdict: TraceReport['verdict'];
+  /** One report per execution. A store's traces have one per configuration, and one per membership change. */
+  readonly executions: readonly TraceReport[];
+  /** The files in the input directories that were not validated. */
+  readonly skippedFiles: readonly SkippedFile[];
+  /** What the verdict does not cover, and why. */
+  readonly unchecked: NonNullable<TraceReport['unchecked']>;
+}
+
+/** A file in an input directory that was not validated. */
+export interface SkippedFile {
+  readonly file: string;
+  /** Why it was skipped, such as `not a trace file name`. */
+  readonly reason: string;
+}

@@ -1,0 +1,96 @@
+import type { Conclusion } from '@synod/checklist/internal';
+import { type FileReference, pathOf, reportedVerdicts, type TraceReport } from '@synod/conformance/internal';
+import { openProject, segmentName } from '@synod/models/internal';
+import { concludeReports } from './conclude.js';
+import { searchOptions, type ValidationContext, type ValidationHost } from './context.js';
+import { readExecutions } from './executions.js';
+import { separateReplicatedLogRuns } from './log-runs.js';
+import { assertValidOptions, rejectOptions, settingsOf, type ValidateTracesOptions } from './options.js';
+import type { ValidateTracesResult } from './result.js';
+import { followsDirectories, validateRotatingTraces } from './segments.js';
+import { separateNonTraces, skippedByName, traceFiles } from './trace-files.js';
+import { validateExecutions } from './validate-executions.js';
+
+/**
+ * Does what `synod validate` does, without printing: finds the traces, chooses an engine for each, and validates them.
+ * The traces of `synod serve --trace` need no specification. A trace that cannot be read or decided has a report with
+ * the verdict `could not tell`.
+ *
+ * @param paths trace files and directories; `-` is standard input
+ * @throws InputError if the options are invalid, a directory has no traces, or the specification cannot be opened
+ */
+export async function validateTraces(
+  paths: readonly FileReference[],
+  options: ValidateTracesOptions = {},
+): Promise<ValidateTracesResult> {
+  const { conclusion, ...found } = await concludeTraces(paths, options);
+  return { verdict: reportedVerdicts[conclusion.verdict], ...found, unchecked: conclusion.unchecked };
+}
+
+type Findings = Pick<ValidateTracesResult, 'executions' | 'skippedFiles'>;
+
+/** The reports of a validation, and the conclusion that follows from them. */
+export interface ConcludedTraces extends Findings {
+  readonly conclusion: Conclusion;
+}
+
+/** `validateTraces` for the command line, which derives its exit code from the conclusion. */
+export async function concludeTraces(
+  paths: readonly FileReference[],
+  given: ValidateTracesOptions,
+  host?: ValidationHost,
+): Promise<ConcludedTraces> {
+  const options = settingsOf(given);
+  if (!arePaths(paths)) rejectOptions('validateTraces expects a non-empty array of paths or file URLs');
+  const found = await validatePaths(paths.map(pathOf), {
+    options,
+    search: searchOptions(options),
+    progress: options.onProgress ?? (() => {}),
+    host: host ?? { openProject: () => openProject(options.project) },
+  });
+  return {
+    ...found,
+    conclusion: concludeReports(found.executions, found.skippedFiles, options.strict === true),
+  };
+}
+
+function arePaths(paths: unknown): boolean {
+  const isPath = (path: unknown): boolean => typeof path === 'string' || 'href' in Object(path);
+  return Array.isArray(paths) && paths.length > 0 && paths.every(isPath);
+}
+
+async function validatePaths(paths: readonly string[], context: ValidationContext): Promise<Findings> {
+  const { options, search, progress, host } = context;
+  if (followsDirectories(paths, options))
+    return { executions: await validateRotatingTraces(paths, context), skippedFiles: [] };
+  const { map, graph, spec, cfg, tlcOutput, exclude = [] } = options;
+  const inputs = traceFiles(paths, [map, graph, spec, cfg, tlcOutput, ...exclude.map(pathOf)]);
+  const { ambiguousFiles } = inputs;
+  const files = inputs.files.filter((file) => segmentName(file) === undefined);
+  const hasSegments = files.length < inputs.files.length;
+  if (hasSegments && options.follow === true)
+    rejectOptions('to follow the traces of "synod serve", pass their directory with --together');
+  assertValidOptions(files, options);
+  if (options.follow === true) {
+    const { followFile } = await import('./follow.js');
+    return { executions: [await followFile(files[0] as string, context)], skippedFiles: [] };
+  }
+  host.beforeReading?.(files);
+  const { expired } = search;
+  const separated = await separateReplicatedLogRuns(files, options, ambiguousFiles);
+  const runs: TraceReport[] = hasSegments ? [...(await validateRotatingTraces(paths, context))] : [];
+  if (separated.runs.length > 0) {
+    const { validateLogs } = await import('@synod/models/internal');
+    runs.push(...(await validateLogs(host.openProject, separated.runs, options, { expired, progress })));
+  }
+  const { executions, skipped } = separateNonTraces(
+    separated.files.length === 0
+      ? []
+      : await readExecutions(separated.files, { ...options, ambiguousFiles, expired }),
+  );
+  host.beforeMatching?.();
+  return {
+    executions: [...runs, ...(await validateExecutions(executions, context))],
+    skippedFiles: [...skippedByName(inputs), ...separated.skipped, ...skipped],
+  };
+}
