@@ -10,10 +10,15 @@ export interface LiveDigest {
   release(): void;
 }
 
-/** Adds a safe integer to a 32-bit digest, with the step of FNV-1a applied to each half. */
+/** Adds 32 bits to a digest. The step is invertible, so a change of any one word changes the final digest. */
+export function mixWord(digest: number, word: number): number {
+  const product = Math.imul(digest ^ word, 0x9e3779b1);
+  return (product << 13) | (product >>> 19);
+}
+
+/** Adds a safe integer to a digest. */
 export function mix(digest: number, value: number): number {
-  const low = Math.imul(digest ^ value, 16_777_619);
-  return Math.imul(((low << 13) | (low >>> 19)) ^ (value / 2 ** 32), 16_777_619) >>> 0;
+  return mixWord(mixWord(digest, value), value / 2 ** 32) >>> 0;
 }
 
 export function mixBytes(digest: number, bytes: Uint8Array | string): number {

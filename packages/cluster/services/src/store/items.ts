@@ -106,11 +106,9 @@ export function storedLengthAt(buffers: SlabBuffers, ref: number): number {
   return headerBytes + keyLength(buffers, ref) + valueLength(buffers, ref) + id;
 }
 
-/** A view of an item's stored form in its slab. It is overwritten once the item is freed. */
-export function storedBytesOf(buffers: SlabBuffers, ref: number): Uint8Array {
-  const { buffer, byteOffset } = buffers[slabOf(ref)] as Buffer;
-  // Faster than `Buffer.subarray`.
-  return new Uint8Array(buffer, byteOffset + startOf(ref) + linkBytes, storedLengthAt(buffers, ref));
+/** The offset of an item's stored form in its slab. */
+export function storedStartOf(ref: number): number {
+  return startOf(ref) + linkBytes;
 }
 
 /** Copies the stored form of an item into a snapshot buffer. */

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { type LiveDigest, mix, mixBytes } from '../state/live-digest.js';
+import { type LiveDigest, mix, mixBytes, mixWord } from '../state/live-digest.js';
 import {
   changedItem,
   type History,
@@ -8,9 +8,9 @@ import {
   revisionOf,
   snapshotHistory,
 } from './history.js';
-import { numericField, type SlabBuffers, storedBytesOf } from './items.js';
+import { numericField, type SlabBuffers, storedLengthAt, storedStartOf } from './items.js';
 import { snapshotItems } from './key-index.js';
-import { pinBuffers } from './slabs.js';
+import { pinBuffers, slabOf } from './slabs.js';
 import { oldestWatchable, type State } from './state.js';
 
 /** The work of one step, in bytes. A visit to an item costs about as much as `itemCost` bytes. */
@@ -53,12 +53,14 @@ function* digestItems(
   live: readonly Uint32Array[],
   history: History,
 ): Generator<undefined, number> {
-  let digest = initial;
+  let digest = initial | 0;
   let work = 0;
+  const views = buffers.map((): DataView | undefined => undefined);
   const add = (ref: number): void => {
-    const bytes = storedBytesOf(buffers, ref);
-    digest = crc32(bytes, digest);
-    work += itemCost + bytes.length;
+    const view = (views[slabOf(ref)] ??= viewOf(buffers[slabOf(ref)] as Buffer));
+    const length = storedLengthAt(buffers, ref);
+    digest = mixRange(digest, view, storedStartOf(ref), length);
+    work += itemCost + length;
   };
   const isStepDone = (): boolean => {
     if (work < stepBytes) return false;
@@ -70,7 +72,7 @@ function* digestItems(
   const addOlder = (ref: number): void => {
     const mod = ref === 0 ? 0 : numericField(buffers, ref, 'mod');
     if (ref !== 0 && mod < firstRevision) add(ref);
-    else digest = mix(digest, mod);
+    else digest = mixWord(digest, mod);
     work += itemCost / 4;
   };
   for (const refs of live)
@@ -79,11 +81,27 @@ function* digestItems(
       if (isStepDone()) yield;
     }
   for (let change = history.start; change < history.end; change += 1) {
-    digest = mix(digest, revisionOf(history, change));
+    digest = mixWord(digest, revisionOf(history, change));
     addOlder(itemBefore(history, change));
     const ref = changedItem(history, change);
     if (ref !== 0) add(ref);
     if (isStepDone()) yield;
   }
-  return digest;
+  return digest >>> 0;
+}
+
+const viewOf = ({ buffer, byteOffset }: Buffer): DataView => new DataView(buffer, byteOffset);
+
+/** Below this length, a call of `crc32` costs more than a loop. */
+const minCrcBytes = 512;
+
+function mixRange(initial: number, view: DataView, start: number, length: number): number {
+  if (length >= minCrcBytes)
+    return crc32(new Uint8Array(view.buffer, view.byteOffset + start, length), initial >>> 0) | 0;
+  const end = start + length;
+  let digest = initial;
+  for (let offset = start; offset + 4 < end; offset += 4)
+    digest = mixWord(digest, view.getInt32(offset, true));
+  // The last word may overlap the previous one. An item is always longer than a word.
+  return mixWord(digest, view.getInt32(end - 4, true));
 }
