@@ -15,6 +15,7 @@ import { maintainStore } from './store/server/maintenance.js';
 import { maxStoreCommandBytes } from './store/settings.js';
 import type { State } from './store/state.js';
 import { stateQuery, type store, storeV2 } from './store/state-machine.js';
+import { sampleWatches } from './store/watch/trace/sampler.js';
 
 export type StoreMember = ServiceMember<StoreCommand, StoreResult, StoreQuery, StoreReply>;
 
@@ -56,17 +57,6 @@ async function startStore(
   log: NodeLog,
 ): Promise<ServedStore> {
   let member: StoreMember | undefined;
-  const gauges = (): Gauges => {
-    const status = member?.readStale({ type: 'status' });
-    return status !== undefined && 'quota' in status
-      ? {
-          bytes: status.bytes + (status.sessionBytes ?? 0),
-          quota: status.quota,
-          keys: status.keys,
-          revision: status.revision,
-        }
-      : {};
-  };
   const [
     settings,
     { etcd, etcdProgress, maxRangeMemoryBytes, heartbeatIntervalMs, electionTimeoutMs, ...rest },
@@ -93,19 +83,22 @@ async function startStore(
     ...rest,
     ...election,
     log: server === undefined ? log : logAndDetectJoining,
-    gauges,
+    gauges: () => gaugesOf(member),
     check: false,
     stopOnError: true,
     maxCommandBytes: maxStoreCommandBytes,
   } as ReplicateOptions;
-  const trace = createTraceRecords(options, [], (machine) => digestStore(machine.query(stateQuery) as State));
+  const trace = createTraceRecords(options, ['watches'], (machine) =>
+    digestStore(machine.query(stateQuery) as State),
+  );
   // When the state format changes, take a snapshot. Earlier versions reject that snapshot, so they cannot replay the
   // later commands and get different results.
   const create = (): unknown => storeV2(() => setImmediate(() => member?.takeSnapshot()));
   const opened = await openMember(
     create as typeof store,
     options,
-    (service, stopped) => reportAlarms(maintainStore(service, settings, log, stopped), log, stopped),
+    (service, stopped) =>
+      reportAlarms(maintainStore(sampleWatches(service), settings, log, stopped), log, stopped),
     server?.metrics,
     trace,
   ).catch(async (error: unknown) => {
@@ -127,4 +120,16 @@ async function startStore(
     stopped,
     stop: () => server.close().then(() => opened.member.stop()),
   };
+}
+
+function gaugesOf(member: StoreMember | undefined): Gauges {
+  const status = member?.readStale({ type: 'status' });
+  return status !== undefined && 'quota' in status
+    ? {
+        bytes: status.bytes + (status.sessionBytes ?? 0),
+        quota: status.quota,
+        keys: status.keys,
+        revision: status.revision,
+      }
+    : {};
 }

@@ -17,6 +17,7 @@ import { createStoreClient, type StoreService } from '../src/store/client/connec
 /** An in-process service. Its log is an array, and its connections can be dropped. */
 export interface MemoryService {
   readonly machine: SessionStateMachine;
+  readonly service: Service;
   /** All entries of the log. */
   readonly entries: readonly Entry[];
   /** Called before each entry is appended. If it throws, the entry is lost. */
@@ -69,6 +70,7 @@ export function memoryService(create: () => unknown): MemoryService {
   };
   const fake: MemoryService = {
     machine: state,
+    service,
     entries,
     before: () => {},
     after: (_, outcome) => outcome,

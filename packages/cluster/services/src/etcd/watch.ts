@@ -1,4 +1,5 @@
 import { hasCode } from '../protocol/errors.js';
+import type { TracedWatch } from '../server/watch-tracer.js';
 import type { StoreEvent } from '../store/commands.js';
 import type { WatchReplyV2 } from '../store/commands-v2.js';
 import { checkAlarms } from './alarms.js';
@@ -87,6 +88,7 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
     // Send nothing if a watch starts at a future revision, because its client would resume from the current one.
     if (watches.length === 0 || watches.some(({ request }) => request.start_revision > revision)) return;
     for (const watch of watches) watch.send();
+    for (const watch of watches) watch.traced?.onProgress(revision);
     this.call.send({ header: this.member.header(revision), watch_id: id });
   }
 
@@ -150,6 +152,7 @@ class Watch {
   readonly request: Incoming<'WatchCreate'>;
   /** Whether no events have been sent in the current progress interval. */
   isIdle = true;
+  readonly traced: TracedWatch | undefined;
   readonly #stream: WatchStream;
   readonly #id: string;
   /** The first revision that the watch has not received. */
@@ -165,6 +168,16 @@ class Watch {
     this.#id = id;
     this.request = request;
     this.#nextRevision = next;
+    this.traced = stream.member.context.service.watchTracer?.trace({
+      protocol: 'etcd',
+      key: startKey(request),
+      rangeEnd: request.range_end,
+      start: next,
+      omitsPuts: request.filters.includes('NOPUT'),
+      omitsDeletions: request.filters.includes('NODELETE'),
+      isSynced: () =>
+        this.#unsubscribe !== undefined && !stream.unsynced.has(this) && this.#unsent.length === 0,
+    });
   }
 
   subscribe(): void {
@@ -195,7 +208,10 @@ class Watch {
   }
 
   stop(): void {
-    if (!this.#isStopped) this.#stream.member.context.service.watches.release();
+    if (!this.#isStopped) {
+      this.#stream.member.context.service.watches.release();
+      this.traced?.onEnd();
+    }
     this.#isStopped = true;
     this.#unsubscribe?.();
     this.#stream.watches.delete(this.#id);
@@ -279,12 +295,18 @@ class Watch {
     this.#stream.call.setBufferedBytes(this.#stream.bufferedBytes);
     this.#buffered = { revisions: 0, bytes: 0 };
     if (events.length === 0) return;
-    const { member, call } = this.#stream;
-    const header = member.header(this.#nextRevision - 1);
+    const header = this.#stream.member.header(this.#nextRevision - 1);
     const fragments = this.request.fragment ? toFragments(events) : [events];
     for (const [i, fragment] of fragments.entries())
-      call.send({ header, watch_id: this.#id, events: fragment, fragment: i < fragments.length - 1 });
+      this.#respond({ header, watch_id: this.#id, events: fragment, fragment: i < fragments.length - 1 });
     this.isIdle = false;
+  }
+
+  #respond(response: Response): void {
+    this.#stream.call.send(response);
+    if (this.traced === undefined) return;
+    for (const { kv } of response.events ?? []) this.traced.onEvents(kv?.mod_revision ?? 0, 1);
+    this.traced.onProgress(response.header?.revision ?? 0);
   }
 }
 

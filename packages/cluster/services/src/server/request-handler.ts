@@ -16,6 +16,7 @@ import type { SessionStateMachine } from '../state/machine.js';
 import { createQueryScheduler, type QueryQueue } from './query-scheduler.js';
 import { sendBackup } from './send-backup.js';
 import type { Service } from './service.js';
+import type { TracedSubscription } from './watch-tracer.js';
 
 /** The maximum number of in-flight requests per client, and separately of watches. Further requests are rejected. */
 const maxRequestsPerClient = 16_384;
@@ -235,13 +236,14 @@ function admitWatch(service: Service, client: Client, request: ServiceRequest): 
  * consumed what was sent. The backlog is thus read from the store's history and needs no separate queue.
  */
 function streamEvents(
-  { machine, readBarrier, watches }: Service,
+  { machine, readBarrier, watches, watchTracer }: Service,
   { respond, streams, flow, queries }: Client,
   { id, body }: ServiceRequest,
 ): void {
   let unackedBytes = 0;
   let unsubscribe = noop;
   let isReservedUntilStop = false;
+  let traced: TracedSubscription | undefined;
   const hasEnded = (): boolean => streams.get(id) !== stream;
   const stream: OpenStream = {
     acknowledge(count) {
@@ -251,6 +253,7 @@ function streamEvents(
       if (hasEnded()) return;
       streams.delete(id);
       watches.release();
+      traced?.onEnd();
       if (isReservedUntilStop) flow.release(body.length);
       // The application may be iterating over its subscribers right now.
       queueMicrotask(() => unsubscribe());
@@ -266,17 +269,24 @@ function streamEvents(
     if (hasEnded()) return false;
     const encoded = encodedResults.get(event as object) ?? encodeQueryResult(() => event);
     const fits = flow.canSend(encoded.length);
-    if (fits) respond({ type: 'result', id, body: encoded });
+    if (fits) {
+      respond({ type: 'result', id, body: encoded });
+      traced?.onSent(event);
+    }
     unackedBytes += encoded.length;
     if (!fits || unackedBytes > maxUnackedBytes) end();
     return !hasEnded();
   };
+  const subscribe = (query: unknown): (() => void) => machine.subscribe(query, send, () => end());
   const start = (isUpToDate: boolean): 0 => {
     if (!isUpToDate || machine.index === undefined) end();
     isReservedUntilStop = !hasEnded() && body.length > smallWatchBytes;
     if (!isReservedUntilStop) flow.release(body.length);
+    if (hasEnded()) return 0;
     try {
-      if (!hasEnded()) unsubscribe = machine.subscribe(decodeData(body), send, () => end());
+      const query = decodeData(body);
+      traced = watchTracer?.traceSubscription(query);
+      unsubscribe = traced?.subscribe(query, subscribe) ?? subscribe(query);
     } catch (error) {
       end({ type: 'result', id, body: encodeData(toRejection(error)) });
     }

@@ -1,6 +1,6 @@
 // Bugs between the log and the client, and between the log and the disk. One member suffices to show each of them.
 import type { TraceReport } from '@synod/conformance';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { type Patch, type TracedStore, tracedStore } from './traced-store.js';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -34,6 +34,29 @@ const snapshotAndRestart: SeededBug['workload'] = async (store, restart) => {
   await vi.waitUntil(() => /"Saved"[^]*"Snapshot"/.test(store.traces()), { timeout: 60_000 });
   await restart();
   await store.etcd('a1', 'kv/range', { key });
+};
+
+/** Writes revisions 2 and 3 under a prefix watch that is still open when the member stops. */
+const watchEtcd: SeededBug['workload'] = async (store) => {
+  const body = JSON.stringify({ create_request: { key, range_end: btoa('q') } });
+  const response = await fetch(`${store.etcdUrl('a1')}/v3/watch`, { method: 'POST', body });
+  await response.body?.getReader().read();
+  for (const value of ['private 1', 'private 2'])
+    await store.etcd('a1', 'kv/put', { key, value: btoa(value) });
+};
+
+const watchNatively: SeededBug['workload'] = async (store) => {
+  const client = await store.connect();
+  onTestFinished(() => client.close());
+  await client.watch({ prefix: 'private' }, { progress: true }).next();
+  for (const value of ['private 1', 'private 2'])
+    await store.etcd('a1', 'kv/put', { key, value: btoa(value) });
+};
+
+const skipEveryThirdRevision: Patch = {
+  file: 'services/dist/store/watch/registry.js',
+  find: 'if (matching.length > 0)',
+  replace: 'if (matching.length > 0 && state.revision % 3 !== 0)',
 };
 
 /** Not a bug: every entry reaches the log twice, as if its client had sent it again. */
@@ -154,6 +177,33 @@ const bugs: readonly SeededBug[] = [
     action: 'Restored',
     condition: 'RestoreChangesNothing',
   },
+  {
+    name: 'an etcd watch that skips its last event',
+    patches: [skipEveryThirdRevision],
+    workload: watchEtcd,
+    action: 'Watch',
+    condition: 'NoSkip',
+  },
+  {
+    name: 'a native watch that skips its last event',
+    patches: [skipEveryThirdRevision],
+    workload: watchNatively,
+    action: 'Watch',
+    condition: 'NoSkip',
+  },
+  {
+    name: 'a watch that is sent an event twice',
+    patches: [
+      {
+        file: 'services/dist/etcd/watch.js',
+        find: 'this.#buffer(events);',
+        replace: 'this.#buffer([...events, ...events]);',
+      },
+    ],
+    workload: watchEtcd,
+    action: 'Watch',
+    condition: 'NoRepeat',
+  },
 ];
 
 async function run(patches: readonly Patch[], workload: SeededBug['workload']): Promise<TracedStore> {
@@ -194,6 +244,8 @@ test('a comparison that is wrong on every member is named as out of reach', asyn
 
 test('without a bug, the same workloads conform, and the traces have no keys or values', async () => {
   const store = await run([resendEverything], async (started, restart) => {
+    await watchEtcd(started, restart);
+    await watchNatively(started, restart);
     await started.use();
     await snapshotAndRestart(started, restart);
   });
@@ -201,7 +253,7 @@ test('without a bug, the same workloads conform, and the traces have no keys or 
   const { executions } = JSON.parse(stdout) as { readonly executions: readonly TraceReport[] };
   const checked = executions[0]?.covered?.records?.filter(({ status }) => status === 'checked');
   expect(checked?.map(({ name }) => name)).toEqual(
-    expect.arrayContaining(['reads', 'syncs', 'retries', 'restores']),
+    expect.arrayContaining(['reads', 'syncs', 'retries', 'restores', 'watches']),
   );
   expect(code).toBe(0);
   const traces = store.traces();

@@ -27,6 +27,7 @@ export interface TracedStore {
   use(): Promise<void>;
   /** Calls a member's etcd API through the JSON gateway, such as `kv/range`. */
   etcd(id: string, path: string, request?: object): Promise<Record<string, unknown>>;
+  etcdUrl(id: string): string;
   /** The contents of all trace files. */
   traces(): string;
   synod(...args: string[]): Promise<{ readonly code: number; readonly stdout: string }>;
@@ -81,6 +82,7 @@ export async function tracedStore(ids: readonly string[]): Promise<TracedStore> 
       expect(response.status).toBe(200);
       return (await response.json()) as Record<string, unknown>;
     },
+    etcdUrl: (id) => `http://${addressOf(id, 2)}`,
     traces: () =>
       readdirSync(join(cwd, 'traces'))
         .map((name) => readFileSync(join(cwd, 'traces', name), 'utf8'))

@@ -29,10 +29,10 @@ export class TransientError extends ServiceError {
 }
 
 /** The gRPC statuses CANCELLED, DEADLINE_EXCEEDED and UNAVAILABLE, which etcd returns during an election or a shutdown. */
-const unavailableStatuses = ['1', '4', '14'];
+const unavailableStatuses = new Set(['1', '4', '14']);
 
 /** The HTTP statuses of a proxy that cannot reach etcd. */
-const gatewayStatuses = [429, 502, 503, 504];
+const gatewayStatuses = new Set([429, 502, 503, 504]);
 
 /** etcd's errors for a token that has expired, or that predates a change to users or roles. */
 const staleTokenPattern = /invalid auth token|user name is empty|revision (of auth store|in header) is old/;
@@ -109,7 +109,7 @@ export class EtcdClient {
 
   #rejected(status: string, reason: string): ServiceError {
     const message = `${this.url} rejected a request: ${reason}.`;
-    if (unavailableStatuses.includes(status))
+    if (unavailableStatuses.has(status))
       return new TransientError('etcd-rejected', message, { fault: 'unavailable', reason });
     if (this.token !== undefined && staleTokenPattern.test(reason))
       return new TransientError('etcd-rejected', message, { fault: 'stale-token', reason });
@@ -135,7 +135,7 @@ export class EtcdClient {
     if (status === undefined) {
       const httpStatus = Number(metadata[':status'] ?? 200);
       if (httpStatus === 200) throw new Error('the response ended without a gRPC status');
-      const fault = gatewayStatuses.includes(httpStatus) ? 'unavailable' : undefined;
+      const fault = gatewayStatuses.has(httpStatus) ? 'unavailable' : undefined;
       throw this.#unreachable(`HTTP status ${httpStatus} without a gRPC status`, fault);
     }
     if (status !== '0') throw this.#rejected(status, percentDecode(text).replace(/\.$/, ''));

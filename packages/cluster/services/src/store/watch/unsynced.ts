@@ -91,7 +91,10 @@ export function createUnsyncedWatchers(onSynced: (state: State, watcher: Watcher
       if (!unsynced.delete(watcher)) continue;
       // Changes after the view may have been compacted. The client learns that when it resubscribes.
       if (watcher.from < state.compacted) watcher.end();
-      else if (catchUp(state, watcher)) onSynced(state, watcher);
+      else if (catchUp(state, watcher)) {
+        watcher.onBehind?.(false);
+        onSynced(state, watcher);
+      }
       yield '';
     }
   }
@@ -105,6 +108,7 @@ export function createUnsyncedWatchers(onSynced: (state: State, watcher: Watcher
   return {
     add(state, watcher, first) {
       unsynced.set(watcher, { state, first });
+      watcher.onBehind?.(true);
       if (!isRunning) void run();
     },
     remove: (watcher) => void unsynced.delete(watcher),
@@ -194,6 +198,14 @@ function* buildReply(
   return { revision, events };
 }
 
+/** The number of events in each reply of `encodeReply`. */
+const encodedCounts = new WeakMap<WatchReply, number>();
+
+/** Equals `reply.events.length`, but does not decode the events of a reply that is already encoded. */
+export function eventCount(reply: WatchReply): number {
+  return encodedCounts.get(reply) ?? reply.events.length;
+}
+
 /** MessagePack's marker for an array with a 32-bit length. An empty array is a single byte. */
 const array32Marker = 0xdd;
 
@@ -234,6 +246,7 @@ function* encodeReply(
       return eventsFrom(0);
     },
   };
+  encodedCounts.set(reply, changes.length);
   encodedResults.set(
     reply,
     bytes > maxResultBytes ? encodeTooLarge(revision) : joinEvents(revision, changes.length, parts),

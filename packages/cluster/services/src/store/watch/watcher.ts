@@ -19,7 +19,12 @@ export interface Watcher {
   readonly send: (event: WatchReplyV2) => boolean;
   /** Makes the client resubscribe. */
   readonly end: () => void;
+  /** Called when the watcher starts to catch up asynchronously, and when it has caught up. */
+  readonly onBehind?: ((isBehind: boolean) => void) | undefined;
 }
+
+/** The field of a watch query that holds `Watcher.onBehind`. It is a symbol, so remote clients cannot send it. */
+export const onBehindField: unique symbol = Symbol('onBehind');
 
 /**
  * A change to one key, as references to two items (stored versions of the key): the new one, or 0 for a deletion, and the

@@ -4,9 +4,17 @@ import type { RecordClass } from './record-class.js';
 import { restores } from './restores.js';
 import { retries } from './retries.js';
 import { syncs } from './syncs.js';
+import { watches } from './watches.js';
 
 /** Every class of record that the validator knows, in the order of the report. */
-export const recordClasses: readonly RecordClass[] = [readResponses, syncs, retries, restores, leases];
+export const recordClasses: readonly RecordClass[] = [
+  readResponses,
+  syncs,
+  retries,
+  restores,
+  leases,
+  watches,
+];
 
 /** What no trace can show. Every report lists these. */
 export const outOfReach: readonly { readonly subject: string; readonly reason: string }[] = [
