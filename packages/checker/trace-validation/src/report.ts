@@ -51,7 +51,14 @@ export interface CoveredRange {
     readonly time: string;
     readonly ballot: number;
     readonly slot: number;
+    /** Set if this is the checkpoint of a restart, and the crash lost the last events before it. */
+    readonly afterCrash?: boolean;
   }[];
+  /**
+   * The number of events after the longest consistent prefix, and the members whose files end too early for them, as in a
+   * copy of a running cluster. These events were checked only in part, and are not counted in the report's `events`.
+   */
+  readonly leftOut?: { readonly events: number; readonly members: readonly string[] };
   /** The numbers of checked read responses, compared digests and installed snapshots. */
   readonly checked: {
     readonly reads: number;

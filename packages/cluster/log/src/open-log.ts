@@ -10,6 +10,8 @@ import { memoryLogDisk } from './memory-store.js';
 import { checkLogOptions, type LogOptions, parseMembers } from './options.js';
 import type { BallotPosition, LogStatus } from './status.js';
 import { type MemberDisk, memoryMemberDisk, openMemberDisk } from './storage/member-disk.js';
+import { logTraceGap } from './trace/segment-writer.js';
+import { startTraceQueue } from './trace/writer-process.js';
 import { createTcpTransport, suppressExpectedMismatches } from './transport.js';
 
 /** One member of a replicated log. */
@@ -99,11 +101,17 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
     joined?.transport ?? options.transport ?? createTcpTransport({ ...options, log }, members);
   options.metrics?.connections(transport.statistics);
   const applyStream = new ApplyStream(maxUnreadBytes);
+  const traceQueue = options.rotatingTrace && (await startTraceQueue(options.rotatingTrace, options.id));
   const shutdown = createShutdown({
     idle: async () => replicatedLog?.idle(),
     async close(isFailure) {
       const reason = isFailure ? { error: failure } : undefined;
-      await replicatedLog?.stop(reason);
+      try {
+        await replicatedLog?.stop(reason);
+      } finally {
+        const error = await traceQueue?.close();
+        if (error !== undefined) logTraceGap(log, error, 'The member stops without waiting for the disk.');
+      }
       applyStream.end(reason);
     },
   });
@@ -123,6 +131,7 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
       logStart: joined?.logStart ?? stored?.logStart,
       applyStream,
       log,
+      traceQueue,
       fail,
       onRequest(request, respond, disconnected, flow) {
         if (replicatedLog === undefined) return;

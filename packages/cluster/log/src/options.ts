@@ -15,7 +15,10 @@ import type { MemoryLogDisk } from './memory-store.js';
 import type { Chunks } from './snapshots/chunks.js';
 import type { LogMetrics } from './status.js';
 
-/** Trace recording in production. It can be enabled at any time and has a size limit. A failed write never stops the member. */
+/**
+ * Trace recording in production. It can be enabled at any time and has a size limit. A separate process writes the files, so a
+ * disk that fails or hangs never stops the member.
+ */
 export interface RotatingTraceOptions {
   /** The directory for the trace's segments. Members may share it. */
   readonly directory: string;

@@ -167,6 +167,7 @@ test('a node that waits to be added while no member is up writes no trace file f
   while (early.status().joining === undefined) await new Promise((resolve) => setTimeout(resolve, 20));
   await cluster.change({ type: 'add', id: 'a2', address });
   await cluster.waitForState('a2', 'x');
+  await Promise.all([a1.stop(), early.stop()]);
   const files = readdirSync(directory).toSorted();
   expect(files).toEqual(['a1.c1.000001.ndjson', 'a1.c2.000001.ndjson', 'a2.c2.000001.ndjson']);
   for (const file of files)

@@ -122,11 +122,6 @@ describe('a later checkpoint', () => {
 });
 
 test.each<[string, (script: Script) => Script, string]>([
-  [
-    'a truncated trace',
-    (s) => s.skip('a2', 1).send('a2', 'a1').commit('a1', 'a3', 0, 2),
-    'events of a2 that are missing from the trace files',
-  ],
   ['a corrupt line', (s) => s.line('a2', '{"clock":[1,2'), 'a2.c1.000001.ndjson:4: this line is corrupt'],
   [
     'a deleted line',

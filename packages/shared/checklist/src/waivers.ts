@@ -18,6 +18,7 @@ export const waivers = {
   'no-responses': 'no operation has a known outcome',
   'not-recorded': 'the traces have no records of this class',
   'nothing-to-check': 'the traces have no case to check',
+  'after-prefix': 'these events follow the longest consistent prefix of the traces',
   'out-of-reach': 'no trace can show this',
   liveness: 'liveness is not proved',
   'open-theorem': 'there is no proof yet; it is only model-checked',

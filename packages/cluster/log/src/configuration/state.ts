@@ -4,6 +4,7 @@ import type { ApplyStream } from '../apply/stream.js';
 import type { LogOptions, Members } from '../options.js';
 import type { LogStatus } from '../status.js';
 import type { MemberDisk } from '../storage/member-disk.js';
+import type { TraceQueue } from '../trace/trace-queue.js';
 import type { Configuration, ConfigurationStart } from './configuration.js';
 import { clusterIdentity } from './probe-peers.js';
 import type { SealedLog } from './replay.js';
@@ -18,6 +19,7 @@ export interface ReconfigurableLogOptions {
   readonly logStart: ConfigurationStart | undefined;
   readonly applyStream: ApplyStream;
   readonly log: NodeLog;
+  readonly traceQueue: TraceQueue | undefined;
   readonly onRequest: ByteRequestHandler;
   readonly fail: (error: unknown) => void;
 }

@@ -63,6 +63,7 @@ function recoverReplica({
   store,
   handshake,
   log,
+  traceQueue,
 }: MemberOptions): Pick<Components, 'recorder'> & ReturnType<typeof openReplica> {
   const { id, trace, rotatingTrace, limits, timing } = options;
   const { recovered, beginning: logStart } = store;
@@ -91,7 +92,7 @@ function recoverReplica({
     },
     { ...recovered, ...traced, before: priorCommands },
   );
-  if (rotatingTrace === undefined) return { recorder, ...opened };
+  if (rotatingTrace === undefined || traceQueue === undefined) return { recorder, ...opened };
   const { replica } = opened;
   const dataDirectoryId = store.origin.identity;
   const dataDirectoryIdOf = (member: string): string =>
@@ -108,7 +109,8 @@ function recoverReplica({
     records: replica.checkpoint(),
     syncs: isSyncSource(store) ? store : undefined,
   };
-  const context = { id, cluster, configuration, priorCommands, log, ...state };
+  const channel = traceQueue.channel(configuration);
+  const context = { id, cluster, configuration, priorCommands, channel, log, ...state };
   return { recorder: new RotatingTrace(rotatingTrace, context), ...opened };
 }
 

@@ -52,6 +52,12 @@ const diskCheckTicks = 20;
 /** How often a newly added member requests its initial snapshot. */
 const snapshotRequestTicks = 10;
 
+/**
+ * How often a member tells its peers that it cannot write its trace. Without their record of it, a trace that has stopped
+ * would look like an early copy.
+ */
+const traceGapTicks = 20;
+
 /** Creates a member from its recovered state and starts it. */
 export function startMember(context: MemberOptions): Member {
   const [components, start] = createComponents(context, (effect): void =>
@@ -64,6 +70,7 @@ export function startMember(context: MemberOptions): Member {
   const { tickMs, reachableTicks } = timingOf(context.options);
   const peerIds = context.cluster.acceptors.filter((other) => other !== id);
   let now = 0;
+  let droppingTicks = 0;
   // When a suspended process resumes, only one tick fires, not one for each missed interval.
   const ticker = setInterval(() => {
     filter.tick();
@@ -71,6 +78,9 @@ export function startMember(context: MemberOptions): Member {
     transfers.tick();
     versions.tick(components.diskSpace.isFull);
     now += 1;
+    if (recorder.isDropping !== true) droppingTicks = 0;
+    else if (droppingTicks++ % traceGapTicks === 0)
+      for (const peer of peerIds) components.peers.send(peer, { type: 'trace-gap' });
     if (now % diskCheckTicks === 0) void components.diskSpace.check();
     if (components.diskSpace.isPausedForSpace && components.replica.status.role === 'leading')
       transferLeadership(components, reachableTicks);
@@ -160,6 +170,8 @@ function handlePeerMessage(
       return;
     case 'gone-on': // The next configuration has committed its first slot.
       return context.onSuccessorActive();
+    case 'trace-gap':
+      return components.recorder.receive(from, undefined);
     case 'offer': // Snapshot transfer.
     case 'pull':
     case 'piece':

@@ -3,6 +3,7 @@ import type { Handshake } from '@synod/runtime/internal';
 import type { ApplyStream } from '../apply/stream.js';
 import type { LogOptions, Members } from '../options.js';
 import type { LogStore } from '../store.js';
+import type { TraceQueue } from '../trace/trace-queue.js';
 
 /** The dependencies of a member for one membership configuration. */
 export interface MemberOptions extends Pick<Members, 'cluster'> {
@@ -16,6 +17,8 @@ export interface MemberOptions extends Pick<Members, 'cluster'> {
   readonly channel: ByteChannel;
   readonly handshake: Handshake;
   readonly log: NodeLog;
+  /** Set if the member records a rotating trace. */
+  readonly traceQueue?: TraceQueue | undefined;
   readonly fail: (error: unknown) => void;
   /** Called when a reconfiguration seals the log after `index` commands. `next` is the encoded next configuration. */
   readonly onStopExecuted: (index: number, next: Uint8Array) => void;

@@ -8,7 +8,7 @@ import { decodePeerMessage, encodePeerMessage, type PeerMessage } from './wire.j
 
 /** Exchanges messages with the other members. */
 export interface Peers {
-  /** Sends a message. The trace is flushed first, so no peer observes an action that has not been recorded. */
+  /** Sends a message. The trace is flushed first, so a crash cannot lose an action that a peer has observed. */
   send(to: NodeId, message: PeerMessage): void;
   /** Decodes a message. Returns undefined if it is malformed or its sender is not accepted; it then counts as lost. */
   read(from: NodeId, bytes: Uint8Array): PeerMessage | undefined;

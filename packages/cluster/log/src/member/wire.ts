@@ -20,7 +20,9 @@ export type PeerMessage =
    */
   | ({ readonly type: 'versions'; readonly isFull: boolean } & Versions)
   /** The next configuration is active: it has committed its first slot, so the removed members may exit. */
-  | { readonly type: 'gone-on' };
+  | { readonly type: 'gone-on' }
+  /** The sender cannot write its trace. The receiver records that in its own. */
+  | { readonly type: 'trace-gap' };
 
 /** The highest version of each format that a release supports. */
 export interface Versions {
@@ -39,6 +41,7 @@ const kinds = {
   want: [5],
   versions: [6, 'wire', 'ledger', 'isFull'],
   'gone-on': [7],
+  'trace-gap': [12],
 } as const;
 
 /**

@@ -9,9 +9,9 @@ import type { SyncSource, WrittenRecords } from '../storage/sync-report.js';
 import { type ApplicationRecords, applicationRecordsOf } from './application-records.js';
 import { ReadIndexTracker } from './read-index-tracker.js';
 import { type ReadRecorder, ReadTracker } from './read-tracker.js';
-import { type SegmentFiles, segmentFiles } from './segment-files.js';
 import { type SegmentCause, SegmentWriter } from './segment-writer.js';
 import { TraceSummary } from './summary.js';
+import type { TraceChannel } from './trace-queue.js';
 
 /** What a member needs from its trace, which is either a single file or a set of rotating segments. */
 export interface MemberTrace extends Pick<Recorder, 'stamp' | 'flush' | 'close'> {
@@ -23,6 +23,8 @@ export interface MemberTrace extends Pick<Recorder, 'stamp' | 'flush' | 'close'>
   onInput?(input: LogInput): void;
   /** Called when the application has applied a slot, or has restored a snapshot that ends at it. */
   onApplied?(slot: number): void;
+  /** Whether events are being dropped, because the trace cannot be written. */
+  readonly isDropping?: boolean;
 }
 
 export interface RotatingTraceContext {
@@ -44,10 +46,9 @@ export interface RotatingTraceContext {
   readonly records: readonly LogRecord[];
   /** Undefined if the member keeps its log in memory. */
   readonly syncs?: SyncSource | undefined;
+  readonly channel: TraceChannel;
   readonly log: NodeLog;
 }
-
-const defaultMaxBytes = 268_435_456;
 
 /** Bounds the buffer: during catch-up, a member records many slots without sending a message. */
 const maxPendingLength = 8192;
@@ -82,14 +83,13 @@ export class RotatingTrace implements MemberTrace {
   #stateIndex = -1;
 
   constructor(options: RotatingTraceOptions, context: RotatingTraceContext) {
-    const { directory, maxBytes = defaultMaxBytes, digests } = options;
-    const { id, cluster, configuration, maxBal, base, records, log } = context;
-    const files = segmentFiles(directory, id, configuration, maxBytes);
+    const { digests } = options;
+    const { id, cluster, maxBal, base, records, channel, log } = context;
     // The records hold the whole recovered log, so they must not be retained.
     this.#context = { ...context, records: [] };
     this.#members = cluster.acceptors;
     this.#self = this.#members.indexOf(id);
-    this.#initialClockValue = initialClockValue(files);
+    this.#initialClockValue = initialClockValue(channel.clockUpperBound);
     this.#clock = this.#members.map((member) => (member === id ? this.#initialClockValue : 0));
     this.#summary = new TraceSummary(maxBal, base, records);
     this.#digests = digests;
@@ -109,7 +109,7 @@ export class RotatingTrace implements MemberTrace {
     }
     this.#application = application;
     context.syncs?.reportSyncsTo((written, method) => this.#recordSync(written, method));
-    this.#writer = new SegmentWriter(files, (cause) => this.#header(cause), log);
+    this.#writer = new SegmentWriter(channel, (cause) => this.#header(cause), log);
     this.#ensureStarted();
   }
 
@@ -167,6 +167,10 @@ export class RotatingTrace implements MemberTrace {
 
   flush(): void {
     if (this.#ensureStarted()) this.#writer.flush();
+  }
+
+  get isDropping(): boolean {
+    return this.#writer.isDropping;
   }
 
   close(): void {
@@ -233,6 +237,8 @@ export class RotatingTrace implements MemberTrace {
   }
 
   #header(cause: SegmentCause): string {
+    // The end of a gap must come after the `trace-gap` messages that were sent during it, even if no event was dropped.
+    if (cause.cause === 'gap') this.#clock[this.#self] = this.#ownClockValue + 1;
     const { id, cluster, configuration, priorCommands, disk, executed } = this.#context;
     const header = {
       segment: 1,
@@ -265,14 +271,9 @@ export class RotatingTrace implements MemberTrace {
  * those events were lost, so it is derived from the time: 100 per millisecond since 2025. Messages encode the entry in
  * 48 bits.
  */
-function initialClockValue(files: SegmentFiles): number {
+function initialClockValue(upperBound: number): number {
   const fromTime = Math.min(Math.max(1, (Date.now() - Date.UTC(2025, 0)) * 100), 2 ** 47);
-  try {
-    return Math.max(fromTime, Math.min(files.clockUpperBound() + 1, 2 ** 47 + 2 ** 46));
-  } catch {
-    // The writer reports the unusable directory.
-    return fromTime;
-  }
+  return Math.max(fromTime, Math.min(upperBound + 1, 2 ** 47 + 2 ** 46));
 }
 
 /** The parameters of an action, except for the acceptor, which is always this member. */

@@ -1,15 +1,14 @@
 import { closeSync, mkdirSync, openSync, readdirSync, readSync, rmSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The trace segments of one member in one configuration: `DIR/ID.cCONFIGURATION.NUMBER.ndjson`. */
+/**
+ * The trace segments of one member in one configuration: `DIR/ID.cCONFIGURATION.NUMBER.ndjson`. Every call may block, so
+ * only the trace writer process makes them.
+ */
 export interface SegmentFiles {
-  /** An upper bound on the member's own vector clock entry in the existing segments, or 0 if there are none. */
-  clockUpperBound(): number;
   /** Closes the current segment, deletes the oldest ones to make room, and starts the next. */
   open(header: string): void;
-  write(lines: string): void;
-  /** Whether the current segment has reached its size limit. */
-  readonly isFull: boolean;
+  write(lines: Uint8Array): void;
   /** Never throws. */
   close(): void;
 }
@@ -27,6 +26,10 @@ const segmentsPerLimit = 8;
 /** Each restart adds a segment, so a crash loop would otherwise fill the directory with small files. */
 const maxSegments = 256;
 
+export function segmentBytesOf(maxBytes: number): number {
+  return maxBytes / segmentsPerLimit;
+}
+
 /** @param maxBytes the size limit of this member's segments, in all configurations together */
 export function segmentFiles(
   directory: string,
@@ -34,16 +37,10 @@ export function segmentFiles(
   configuration: number,
   maxBytes: number,
 ): SegmentFiles {
-  const segmentBytes = maxBytes / segmentsPerLimit;
   let file: number | undefined;
-  let size = 0;
   let number = 0;
-  const newest = (all: readonly Segment[]): Segment | undefined =>
-    all.findLast((segment) => segment.configuration === configuration);
-  const write = (lines: string): void => {
-    const bytes = Buffer.from(lines);
-    for (let offset = 0; offset < bytes.length; ) offset += writeSync(file as number, bytes, offset);
-    size += bytes.length;
+  const write = (lines: Uint8Array): void => {
+    for (let offset = 0; offset < lines.length; ) offset += writeSync(file as number, lines, offset);
   };
   const close = (): void => {
     try {
@@ -54,32 +51,42 @@ export function segmentFiles(
     file = undefined;
   };
   return {
-    clockUpperBound() {
-      const last = newest(listSegments(directory, id));
-      // Each event increments the clock entry by one and takes more than one byte, so the file size bounds the increase.
-      return last === undefined ? 0 : maxHeaderClockValue(last.path) + last.size;
-    },
     open(header) {
       close();
       const existing = listSegments(directory, id);
-      number = Math.max(number, newest(existing)?.number ?? 0) + 1;
-      deleteOldest(existing, maxBytes - segmentBytes);
+      const previous = existing.findLast((segment) => segment.configuration === configuration);
+      number = Math.max(number, previous?.number ?? 0) + 1;
+      deleteOldest(existing, maxBytes - segmentBytesOf(maxBytes));
       const path = join(directory, `${id}.c${configuration}.${String(number).padStart(6, '0')}.ndjson`);
       file = openSync(path, 'wx');
-      size = 0;
       try {
-        write(header);
+        // With this size, the validator can tell a truncated file from one whose last events were lost in a crash.
+        write(Buffer.from(`${header.slice(0, -2)},"previousBytes":${previous?.size ?? 0}}\n`));
       } catch (error) {
         rmSync(path, { force: true });
         throw error;
       }
     },
     write,
-    get isFull() {
-      return size >= segmentBytes;
-    },
     close,
   };
+}
+
+/** For each configuration, an upper bound on the member's own vector clock entry in its segments. Never throws. */
+export function clockUpperBounds(directory: string, id: string): Readonly<Record<number, number>> {
+  try {
+    const newest = new Map(listSegments(directory, id).map((segment) => [segment.configuration, segment]));
+    // Each event increments the clock entry by one and takes more than one byte, so the file size bounds the increase.
+    return Object.fromEntries(
+      Array.from(newest, ([configuration, { path, size }]) => [
+        configuration,
+        maxHeaderClockValue(path) + size,
+      ]),
+    );
+  } catch {
+    // The first attempt to open a segment reports the unusable directory.
+    return {};
+  }
 }
 
 /** A member's segments, oldest first. Creates the directory, which the operator may have deleted. */

@@ -1,114 +1,130 @@
 import type { NodeLog } from '@synod/runtime';
-import type { SegmentFiles } from './segment-files.js';
+import type { TraceChannel } from './trace-queue.js';
 
 /** Why a trace segment (file) was started. `gap` means that earlier events were lost because they could not be written. */
 export type SegmentCause =
   | { readonly cause: 'start' | 'rotation' }
   | { readonly cause: 'gap'; readonly error: string };
 
-/** How long recording is suspended after a failed write, and after slow ones. */
-const retryMs = { failed: 1000, slow: 30_000 };
+/** How long recording is suspended after a failure. */
+const retryMs = 1000;
+
+/** How often an event gets the wall-clock time, from which the validator tells how far apart the members' traces end. */
+const wallTimeIntervalMs = 5000;
 
 /**
- * Writes are synchronous and block the member, so a slow disk is treated as failed. This takes several slow writes in a
- * row, because a single one may just be a process pause.
- */
-const slowWriteMs = 250;
-const maxSlowWrites = 3;
-
-/**
- * Buffers lines and writes them to rotating segments. It never throws: after a failure it drops lines, and later resumes
- * in a new segment.
+ * Buffers the lines of one configuration's trace, and queues them as rotating segments. It never throws: after a failure
+ * it drops lines, and later resumes in a new segment.
  */
 export class SegmentWriter {
-  readonly #files: SegmentFiles;
+  readonly #channel: TraceChannel;
   readonly #header: (cause: SegmentCause) => string;
   readonly #log: NodeLog;
   readonly #now: () => number;
   #pending = '';
-  #slowWrites = 0;
-  #failure: { readonly error: string; readonly retryAt: number } | undefined;
-  /** Whether any segment has been started. */
-  #hasStarted = false;
-  #isClosed = false;
+  #segmentLength = 0;
+  #wallTime = 0;
+  /** Set while lines are dropped. */
+  #failure: { readonly error: string; readonly time: number } | undefined;
+  /** Whether the last message in the log is `trace-gap`. */
+  #isGapLogged = false;
+  #isOpen = false;
 
   /** @param header returns a segment's first line, which records the member's state after all events added so far */
   constructor(
-    files: SegmentFiles,
+    channel: TraceChannel,
     header: (cause: SegmentCause) => string,
     log: NodeLog,
     now: () => number = Date.now,
   ) {
-    this.#files = files;
+    this.#channel = channel;
     this.#header = header;
     this.#log = log;
     this.#now = now;
   }
 
   start(): void {
-    this.#open({ cause: 'start' });
+    this.#isOpen = true;
+    this.#channel.listen({ onFailed: (error) => this.#suspend(error), onResumed: () => this.#logResumed() });
+    const { blockedBy } = this.#channel;
+    if (blockedBy === undefined) this.#open({ cause: 'start' });
+    else this.#suspend(blockedBy);
   }
 
+  /** @param line a JSON object and a newline */
   add(line: string): void {
-    if (this.#failure === undefined && !this.#isClosed) this.#pending += line;
+    if (this.#failure !== undefined || !this.#isOpen) return;
+    this.#pending += this.#pending === '' ? this.#withWallTime(line) : line;
   }
 
   get pendingLength(): number {
     return this.#pending.length;
   }
 
+  get isDropping(): boolean {
+    return this.#failure !== undefined;
+  }
+
   flush(): void {
-    if (this.#failure !== undefined) return this.#retry(this.#failure);
-    if (this.#pending === '') return;
-    const startedAt = this.#now();
-    try {
-      this.#files.write(this.#pending);
-    } catch (error) {
-      return this.#suspend(error, retryMs.failed);
+    if (this.#failure !== undefined) {
+      // The system clock may have been set back.
+      if (Math.abs(this.#now() - this.#failure.time) >= retryMs) this.#resume();
+      return;
     }
+    const lines = this.#pending;
+    if (lines === '') return;
     this.#pending = '';
-    this.#slowWrites = this.#now() - startedAt > slowWriteMs ? this.#slowWrites + 1 : 0;
-    if (this.#slowWrites >= maxSlowWrites)
-      this.#suspend(`${maxSlowWrites} writes in a row took more than ${slowWriteMs} ms`, retryMs.slow);
-    else if (this.#files.isFull) this.#open({ cause: 'rotation' });
+    this.#segmentLength += lines.length;
+    this.#channel.write(lines);
+    if (this.#segmentLength >= this.#channel.segmentBytes && !this.isDropping)
+      this.#open({ cause: 'rotation' });
   }
 
   close(): void {
+    if (!this.#isOpen) return;
     this.flush();
-    this.#isClosed = true;
-    this.#files.close();
+    // This is the last chance to record a gap.
+    this.#resume();
+    this.#isOpen = false;
+    this.#channel.close();
   }
 
-  #open(cause: SegmentCause): boolean {
-    try {
-      this.#files.open(this.#header(cause));
-      this.#hasStarted = true;
-      return true;
-    } catch (error) {
-      this.#suspend(error, retryMs.failed);
-      return false;
-    }
+  #withWallTime(line: string): string {
+    const now = this.#now();
+    if (Math.abs(now - this.#wallTime) < wallTimeIntervalMs) return line;
+    this.#wallTime = now;
+    return `${line.slice(0, -2)},"wallTime":${now}}\n`;
   }
 
-  #retry({ error, retryAt }: { readonly error: string; readonly retryAt: number }): void {
-    // A remaining time above `retryMs.slow` means that the system clock was set back, so retry immediately.
-    const remainingMs = retryAt - this.#now();
-    if (this.#isClosed || (remainingMs > 0 && remainingMs <= retryMs.slow)) return;
-    if (!this.#open({ cause: 'gap', error })) return;
+  #open(cause: SegmentCause): void {
+    const header = this.#header(cause);
+    this.#segmentLength = header.length;
+    this.#wallTime = this.#now();
+    this.#channel.open(cause.cause === 'gap' ? 'resume' : 'open', header);
+  }
+
+  #resume(): void {
+    if (this.#failure === undefined || !this.#isOpen || this.#channel.blockedBy !== undefined) return;
+    const { error } = this.#failure;
     this.#failure = undefined;
+    this.#open({ cause: 'gap', error });
+  }
+
+  #suspend(error: string): void {
+    this.#failure ??= { error, time: this.#now() };
+    this.#pending = '';
+    if (!this.#isGapLogged) logTraceGap(this.#log, error, 'The member keeps running and retries.');
+    this.#isGapLogged = true;
+  }
+
+  #logResumed(): void {
+    if (this.isDropping) return;
+    this.#isGapLogged = false;
     this.#log({ level: 'info', event: 'trace-resumed', fields: {}, message: 'trace recording has resumed' });
   }
+}
 
-  #suspend(cause: unknown, durationMs: number): void {
-    const error = cause instanceof Error ? cause.message : String(cause);
-    const isNew = this.#failure === undefined;
-    this.#failure = { error, retryAt: this.#now() + durationMs };
-    this.#pending = '';
-    this.#slowWrites = 0;
-    this.#files.close();
-    if (!isNew) return;
-    const effect = this.#hasStarted ? 'the trace will have a gap' : 'recording has not started';
-    const message = `cannot write the trace (${error}): ${effect}. The member keeps running and retries.`;
-    this.#log({ level: 'warn', event: 'trace-gap', fields: { error }, message });
-  }
+export function logTraceGap(log: NodeLog, error: string, consequence: string): void {
+  const message = `cannot write the trace (${error}): the trace will have a gap. ${consequence}`;
+  log({ level: 'warn', event: 'trace-gap', fields: { error }, message });
 }

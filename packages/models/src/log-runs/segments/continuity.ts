@@ -13,6 +13,15 @@ type HeaderEntry = Entry & { readonly type: 'header' };
 const maxRestarts = 16;
 
 /**
+ * The most events that a crash may lose without leaving a gap. They are lost only if the member's trace writer is killed
+ * too, and its pipe holds about this many.
+ */
+const maxLostEvents = 2000;
+
+/** A restart whose checkpoint is trusted, because the crash lost the last events before it. */
+export type LostTailListener = (cursor: MemberCursor, restart: Restart) => void;
+
+/**
  * Checks the checkpoints in segment headers. A member's first checkpoint is trusted, and so is one that follows a gap. All
  * others are checked against the preceding events. No checkpoint may show that the member has lost a promise or a vote.
  *
@@ -21,8 +30,11 @@ const maxRestarts = 16;
 export class ContinuityCheck {
   readonly #window: CheckpointWindow;
   readonly #onGap: (message: string) => void;
+  readonly #onLostTail: LostTailListener;
 
-  constructor(window: CheckpointWindow, onGap: (message: string) => void) {
+  /** @param onLostTail called before the checkpoint is trusted */
+  constructor(window: CheckpointWindow, onGap: (message: string) => void, onLostTail: LostTailListener) {
+    this.#onLostTail = onLostTail;
     this.#window = window;
     this.#onGap = onGap;
   }
@@ -63,18 +75,44 @@ export class ContinuityCheck {
 
   consumeAfterGap(cursor: MemberCursor, entry: HeaderEntry, reason: string): Problem | undefined {
     const problem = this.#trust(cursor, entry);
-    if (problem === undefined) this.#reportGap(cursor, entry, reason);
+    if (problem === undefined && cursor.truncation !== 'copy') this.#reportGap(cursor, entry, reason);
     return problem;
   }
 
-  /** Reports a gap if a peer's clock refers to an event that preceded a restart but is missing from the member's trace. */
+  /**
+   * Consumes a restart whose recovered state does not follow from the trace. That is a gap, unless there is a sign that a
+   * crash has lost the last events of the member, or of the leader whose message it recovered.
+   */
+  consumeUnexplainedRestart(
+    cursor: MemberCursor,
+    entry: HeaderEntry,
+    cursors: readonly MemberCursor[],
+  ): Problem | undefined {
+    const restart = this.#restartAt(cursor, entry, false);
+    const isObserved = cursors.some(({ head }) => {
+      const clock = head?.type === 'event' ? (head.event.clock[cursor.index] as number) : 0;
+      return isSkipped(cursor, restart, clock) && isInLostTail(restart, clock);
+    });
+    if (!isObserved && !(restart.isPreviousWhole && hasLeaderCrashed(cursor, cursors)))
+      return this.consumeAfterGap(
+        cursor,
+        entry,
+        'its recovered state includes more unrecorded steps than a crash can explain',
+      );
+    restart.hasLostTail = true;
+    this.#onLostTail(cursor, restart);
+    const problem = this.#trust(cursor, entry);
+    if (problem === undefined) cursor.restarts.splice(-1, 1, restart);
+    return problem;
+  }
+
+  /** Handles a peer's clock that refers to an event that preceded a restart but is missing from the member's trace. */
   checkObservedClock(cursor: MemberCursor, observedClock: number, position: FilePosition): void {
-    for (const restart of cursor.restarts)
-      if (
-        observedClock > restart.clockBefore &&
-        observedClock < (restart.header.clock[cursor.index] as number)
-      )
-        this.#markRestartAsGap(cursor, restart, `${formatPosition(position)} depends on them`);
+    for (const restart of cursor.restarts) {
+      if (!isSkipped(cursor, restart, observedClock)) continue;
+      if (isInLostTail(restart, observedClock)) this.#markLostTail(cursor, restart);
+      else this.#markRestartAsGap(cursor, restart, `${formatPosition(position)} depends on them`);
+    }
   }
 
   /** Handles a peer's report that a member sent a message without tracing it, after the member's own clock reached `after`. */
@@ -110,8 +148,8 @@ export class ContinuityCheck {
       if (problem !== undefined) return problem;
       steps.pop();
     }
-    this.#window.rewind(cursor.member);
     this.#beginSegment(cursor, entry);
+    this.#window.rewind(cursor.member);
     return undefined;
   }
 
@@ -131,10 +169,10 @@ export class ContinuityCheck {
   }
 
   #beginSegment(cursor: MemberCursor, entry: HeaderEntry, isGap = false): void {
-    const { header, file, line } = entry;
+    const { header } = entry;
     const ownClock = header.clock[cursor.index] as number;
     if (cursor.header !== undefined && ownClock > cursor.ownClock)
-      cursor.restarts.push({ clockBefore: cursor.ownClock, header, file, line, isGap });
+      cursor.restarts.push(this.#restartAt(cursor, entry, isGap));
     if (cursor.restarts.length > maxRestarts) cursor.restarts.shift();
     if (cursor.untracedMessage !== undefined && isGap && ownClock > cursor.untracedMessage.after)
       cursor.untracedMessage = undefined;
@@ -145,14 +183,32 @@ export class ContinuityCheck {
     cursor.isCorrupt = false;
   }
 
+  #restartAt(cursor: MemberCursor, entry: HeaderEntry, isGap: boolean): Restart {
+    const { header, file, line, isPreviousWhole = false } = entry;
+    const { done: doneBefore } = this.#window.stateOf(cursor.member);
+    const clockBefore = cursor.ownClock;
+    return { clockBefore, header, file, line, isGap, isPreviousWhole, doneBefore, hasLostTail: false };
+  }
+
   /** Called when events turn out to be missing before a restart that was already accepted. */
   #markRestartAsGap(cursor: MemberCursor, restart: Restart, reason: string): void {
     if (restart.isGap) return;
     restart.isGap = true;
-    // The checkpoint's votes were checked at the restart.
-    this.#window.trust(cursor.member, checkpointOf(restart.header));
-    cursor.trustedHeader = restart.header;
+    if (!restart.hasLostTail) this.#trustRestart(cursor, restart);
     this.#reportGap(cursor, restart, reason);
+  }
+
+  #markLostTail(cursor: MemberCursor, restart: Restart): void {
+    if (restart.isGap || restart.hasLostTail) return;
+    restart.hasLostTail = true;
+    this.#onLostTail(cursor, restart);
+    this.#trustRestart(cursor, restart);
+  }
+
+  #trustRestart(cursor: MemberCursor, { header }: Restart): void {
+    // The checkpoint's votes were checked at the restart.
+    this.#window.trust(cursor.member, checkpointOf(header));
+    cursor.trustedHeader = header;
   }
 
   #reportGap({ member }: MemberCursor, position: FilePosition, reason: string): void {
@@ -162,12 +218,41 @@ export class ContinuityCheck {
   }
 }
 
+/** Whether a value of the member's clock entry belongs to an event that is missing before a restart. */
+function isSkipped({ index }: MemberCursor, { clockBefore, header }: Restart, clock: number): boolean {
+  return clock > clockBefore && clock < (header.clock[index] as number);
+}
+
+function isInLostTail({ isPreviousWhole, clockBefore }: Restart, clock: number): boolean {
+  return isPreviousWhole && clock - clockBefore <= maxLostEvents;
+}
+
+/** Whether the next recovery step answers a leader that has restarted since it began that ballot. */
+function hasLeaderCrashed({ recoverySteps }: MemberCursor, cursors: readonly MemberCursor[]): boolean {
+  const params = recoverySteps?.at(-1)?.params;
+  if (params === undefined || !('b' in params)) return false;
+  const { head, restarts } = cursors[params.b % cursors.length] as MemberCursor;
+  return [...restarts, ...(head?.type === 'header' ? [head] : [])].some(
+    ({ header, isPreviousWhole }) =>
+      header.cause === 'start' && isPreviousWhole === true && header.checkpoint.maxBal >= params.b,
+  );
+}
+
+/** Whether a header follows a segment whose end is missing from the file, although the member wrote it. */
+export function followsTruncatedFile(cursor: MemberCursor, entry: HeaderEntry): boolean {
+  const { header, number, isPreviousWhole } = entry;
+  if (cursor.header === undefined || cursor.isCorrupt || number !== cursor.segment + 1) return false;
+  const skipsEvents = header.cause === 'rotation' && (header.clock[cursor.index] as number) > cursor.ownClock;
+  return isPreviousWhole === undefined ? skipsEvents : !isPreviousWhole;
+}
+
 /** Why events are missing before a header. Undefined if there is no evidence of a gap. */
 function gapReason(cursor: MemberCursor, { header, number }: HeaderEntry): string | undefined {
   const { cause, error, clock } = header;
   const ownClock = clock[cursor.index] as number;
   if (cause === 'gap') return `it could not write its trace (${String(error)})`;
   if (cursor.isCorrupt) return 'the previous file is corrupt';
+  if (cursor.truncation !== undefined) return 'a file was deleted or truncated';
   if (cause === 'rotation')
     return ownClock === cursor.ownClock ? undefined : 'a file was deleted or truncated';
   // The clock jumps at a restart, so it cannot reveal a missing file.

@@ -54,6 +54,8 @@ export interface SegmentHeader extends SegmentStart {
   readonly untraced: readonly string[];
   /** The classes of record that the member writes in addition to the log's events. */
   readonly records?: readonly string[];
+  /** The size of the preceding segment on the member's disk, or 0 if there is none. */
+  readonly previousBytes?: number;
   readonly checkpoint: Omit<AcceptorCheckpoint, 'votes'> & { readonly votes: readonly VoteRun[] };
 }
 
@@ -61,7 +63,7 @@ export interface SegmentHeader extends SegmentStart {
  * A line after the header. `Ask`, `Confirm` and `Answer` are the request, leadership confirmation and response of a read.
  * A line may also be a record of one of the `recordClasses`, which only the check of its class interprets.
  */
-export type SegmentEvent = { readonly clock: Clock } & (
+export type SegmentEvent = { readonly clock: Clock; readonly wallTime?: number } & (
   | { readonly action: 'Phase1a' | 'Phase1b'; readonly b: number }
   | { readonly action: 'Phase2a' | 'Phase2b'; readonly b: number; readonly s: number; readonly v: string }
   | { readonly action: 'Execute'; readonly s: number; readonly v: string; readonly digest?: number }
@@ -128,6 +130,7 @@ function parseObject(text: string): Fields | undefined {
 export function parseEvent(text: string, memberCount: number): SegmentEvent | undefined {
   const fields = parseObject(text);
   if (fields === undefined || !isCounts(fields['clock'], memberCount)) return undefined;
+  if (!isCount(fields['wallTime'] ?? 0)) return undefined;
   return eventChecks.get(fields['action'])?.(fields) === true ? (fields as SegmentEvent) : undefined;
 }
 
@@ -142,6 +145,7 @@ export function parseHeader(text: string, name: SegmentName): SegmentHeader | un
     before = 0,
     identity = '',
     started = 0,
+    previousBytes = 0,
     records = [],
     written = [0, 0],
     recovered,
@@ -157,7 +161,7 @@ export function parseHeader(text: string, name: SegmentName): SegmentHeader | un
     isCounts(clock, members.length) &&
     [cluster, identity, disk, time].every((value) => typeof value === 'string') &&
     (cause === 'start' || cause === 'rotation' || cause === 'gap') &&
-    [before, started, recovered].every(isCount) &&
+    [before, started, previousBytes, recovered].every(isCount) &&
     isStringArray(untraced) &&
     isStringArray(records) &&
     isCounts(written, 2) &&

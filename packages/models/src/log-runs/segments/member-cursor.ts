@@ -20,6 +20,12 @@ export interface Restart extends FilePosition {
   readonly header: SegmentHeader;
   /** Whether events are missing from the trace before this restart. */
   isGap: boolean;
+  /** Whether the previous segment is as the member left it, so that only a crash can have lost its last events. */
+  readonly isPreviousWhole: boolean;
+  /** The last slot that the trace shows as executed before this restart. */
+  readonly doneBefore: number;
+  /** Whether the checkpoint is trusted, because the crash lost the last events before it. */
+  hasLostTail: boolean;
 }
 
 /** A cursor over one member's trace in one configuration, with the validation state for that member. */
@@ -55,6 +61,12 @@ export class MemberCursor {
   isCorrupt = false;
   /** Why the validator stopped waiting for this member's events. Cleared when its trace resumes. */
   absenceReason: string | undefined;
+  /** Set if this member's files are taken to be an early copy. Nothing more is read from them. */
+  isCut = false;
+  /** The highest value of this member's clock entry in the events of others, once it is absent. */
+  observedClock = 0;
+  /** If `head` follows a segment whose end is missing: what that is taken for. Undefined while the end may still arrive. */
+  truncation: 'gap' | 'copy' | undefined;
   /** Set if this member sent a peer a message without tracing it, some time after its own clock reached `after`. */
   untracedMessage: (FilePosition & { readonly after: number }) | undefined;
 
@@ -64,14 +76,14 @@ export class MemberCursor {
   }
 
   peek(): Entry | undefined {
-    this.head ??= this.reader.next();
+    if (!this.isCut) this.head ??= this.reader.next();
     return this.head;
   }
 
   advance(): void {
     if (this.recent.push(this.head as Entry) > 64) this.recent.splice(0, 56);
     this.consumedCount += 1;
-    this.head = this.recoverySteps = this.violation = this.blockedSince = undefined;
+    this.head = this.recoverySteps = this.violation = this.blockedSince = this.truncation = undefined;
   }
 }
 

@@ -12,6 +12,9 @@ import type { Entry } from './reader.js';
 import { uncheckedProperties } from './records/unchecked.js';
 import type { ConfigurationValidator } from './run.js';
 
+type Trusted = CoveredRange['trusted'][number];
+type TrustedHeader = NonNullable<MemberCursor['firstHeader']>;
+
 /** The number of recent events that a divergence report shows for each member. */
 const contextEvents = 4;
 
@@ -26,7 +29,8 @@ export function configurationReport(
   incompleteReasons: readonly string[],
   module: ModuleText | undefined,
 ): Omit<TraceReport, 'seconds'> {
-  const { divergedCursor, events, cursors } = validator;
+  const { divergedCursor, cursors, prefix } = validator;
+  const { events } = divergedCursor === undefined ? (prefix ?? validator) : validator;
   const omitted = validator.gapCount - validator.gaps.length;
   const gaps = [
     ...validator.gaps,
@@ -52,7 +56,7 @@ export function configurationReport(
       divergence: divergenceOf(validator, divergedCursor, module),
     };
   const covered = coveredRange(validator, gaps);
-  const unchecked = uncheckedProperties(covered.records ?? [], covered.configuration);
+  const unchecked = uncheckedProperties(covered);
   if (gaps.length === 0) {
     const undecided = unchecked.find(({ status }) => status === 'undecided');
     if (undecided === undefined) return { ...report, covered, unchecked, verdict: 'conforms' };
@@ -70,19 +74,32 @@ function moreText(count: number, noun: string): string {
 
 /** Summarizes what was validated. `trusted` lists the members' initial checkpoints, which are assumed to be correct. */
 function coveredRange(validator: ConfigurationValidator, gaps: readonly string[]): CoveredRange {
-  const { window, cursors, lastSlot: to, header } = validator;
-  const from = Math.max(window.trustedThrough, validator.lastAssumedSlot) + 1;
-  const isCovered = from <= to && cursors.every(({ firstHeader }) => firstHeader !== undefined);
-  const trusted = cursors.flatMap(({ member, firstHeader }) => {
-    if (firstHeader === undefined) return [];
-    const { checkpoint, time } = firstHeader.header;
-    const { maxBal: ballot, done: slot } = checkpoint;
-    return ballot < 0 && slot === 0 ? [] : [{ member, file: firstHeader.file, time, ballot, slot }];
+  const { cursors, header, coveredSlots: slots, prefix } = validator;
+  const checkpointOf = (member: string, { file, header: { checkpoint, time } }: TrustedHeader): Trusted => ({
+    member,
+    file,
+    time,
+    ballot: checkpoint.maxBal,
+    slot: checkpoint.done,
   });
+  const trusted = [
+    ...cursors
+      .flatMap(({ member, firstHeader }) =>
+        firstHeader === undefined ? [] : checkpointOf(member, firstHeader),
+      )
+      .filter(({ ballot, slot }) => ballot >= 0 || slot > 0),
+    ...validator.lostTails.map(({ member, restart }) => ({
+      ...checkpointOf(member, restart),
+      afterCrash: true,
+    })),
+  ];
   return {
     configuration: header.configuration,
     members: header.members,
-    ...(isCovered && { slots: { from, to } }),
+    ...(slots !== undefined && { slots }),
+    ...(prefix !== undefined && {
+      leftOut: { events: validator.events - prefix.events, members: [...prefix.members] },
+    }),
     trusted,
     checked: {
       reads: validator.reads.checkedCount,
@@ -91,7 +108,7 @@ function coveredRange(validator: ConfigurationValidator, gaps: readonly string[]
       snapshotInstalls: validator.installCount,
     },
     records: validator.records.coverage(),
-    assumedEvents: window.assumedCount + validator.uncheckedCount + validator.reads.assumedCount,
+    assumedEvents: validator.assumedEvents,
     gaps,
   };
 }
@@ -184,7 +201,7 @@ function eventReport({ member }: MemberCursor, entry: Entry, index: number): Eve
     const action = entry.type === 'header' && entry.header.cause === 'start' ? 'Start' : 'Checkpoint';
     return { ...common, action, text: `${action}(${member})` };
   }
-  const { clock: _, action, ...params } = entry.event;
+  const { clock: _, wallTime: __, action, ...params } = entry.event;
   const values = Object.entries(params).map(
     ([name, value]) => `${name} = ${typeof value === 'object' ? JSON.stringify(value) : String(value)}`,
   );

@@ -7,16 +7,34 @@ import {
   type WindowLimits,
 } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
-import { ContinuityCheck } from './continuity.js';
+import { ContinuityCheck, followsTruncatedFile } from './continuity.js';
+import type { CopySkew } from './copy-skew.js';
 import { diagnoseLateVotes, ExecutionCheck } from './executions.js';
 import type { SegmentEvent, SegmentHeader, SegmentName } from './format.js';
-import { formatPosition, MemberCursor, type Violation } from './member-cursor.js';
+import { formatPosition, MemberCursor, type Restart, type Violation } from './member-cursor.js';
 import type { Entry } from './reader.js';
 import { ReadCheck } from './reads.js';
 import { RecordChecks } from './records/dispatch.js';
 import type { ClusterCheck } from './same-cluster.js';
+import { type Diagnosis, diagnoseStall, isAwaited, type StallContext } from './stall.js';
 
 type EventEntry = Entry & { readonly type: 'event' };
+
+interface SlotRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The longest consistent prefix of the traces, if events follow it that depend on the missing end of a member's files. */
+interface Prefix {
+  readonly events: number;
+  readonly slots: SlotRange | undefined;
+  readonly assumedEvents: number;
+  /** Whether the configuration ends within the prefix. */
+  readonly hasEnded: boolean;
+  /** The members whose files end early. */
+  readonly members: Set<string>;
+}
 
 /** The number of entries that a cursor may consume in each round. */
 const entriesPerRound = 256;
@@ -40,6 +58,9 @@ export class ConfigurationValidator {
   readonly gaps: string[] = [];
   readonly starts: LogStart[] = [];
   readonly ends: LogEnd[] = [];
+  /** The first restarts at which a crash had lost the last events. */
+  readonly lostTails: { readonly member: string; readonly restart: Restart }[] = [];
+  prefix: Prefix | undefined;
   gapCount = 0;
   events = 0;
   installCount = 0;
@@ -54,17 +75,24 @@ export class ConfigurationValidator {
   readonly #continuity: ContinuityCheck;
   readonly #onGap: (message: string) => void;
   readonly #checkCluster: ClusterCheck;
+  readonly #copySkew: CopySkew;
+  /** The slots that were covered before the last lost tail. */
+  #earlierSlots: SlotRange | undefined;
+  /** The window's `trustedThrough` when no member was absent. */
+  #trustedThrough = 0;
 
   /** @param header any header of the configuration */
   constructor(
     header: SegmentHeader,
     checkCluster: ClusterCheck,
+    copySkew: CopySkew,
     onGap: (message: string) => void,
     limits?: Partial<WindowLimits>,
   ) {
     const { members } = header;
     this.header = header;
     this.#checkCluster = checkCluster;
+    this.#copySkew = copySkew;
     this.cursors = members.map((member, index) => new MemberCursor(member, index));
     const leaderOf = (ballot: number): string | undefined => members[ballot % members.length];
     const quorums = subsets(members, Math.floor(members.length / 2) + 1);
@@ -77,7 +105,23 @@ export class ConfigurationValidator {
       if (this.gaps.length < maxGaps) this.gaps.push(message);
       onGap(message);
     };
-    this.#continuity = new ContinuityCheck(this.window, this.#onGap);
+    this.#continuity = new ContinuityCheck(this.window, this.#onGap, ({ member }, restart) => {
+      this.#earlierSlots = this.#slotsThrough(Math.min(this.lastSlot, restart.doneBefore));
+      if (this.prefix === undefined && this.lostTails.length < maxGaps)
+        this.lostTails.push({ member, restart });
+    });
+  }
+
+  /** The latest range of slots in which every step of every member was checked. */
+  get coveredSlots(): SlotRange | undefined {
+    return this.prefix === undefined ? this.#slotsThrough(this.lastSlot) : this.prefix.slots;
+  }
+
+  /** The number of events that could be checked only in part. */
+  get assumedEvents(): number {
+    return (
+      this.prefix?.assumedEvents ?? this.window.assumedCount + this.uncheckedCount + this.reads.assumedCount
+    );
   }
 
   /**
@@ -112,77 +156,68 @@ export class ConfigurationValidator {
     return this.cursors.every((cursor) => cursor.peek() === undefined || cursor.reader.isPastReadLimit);
   }
 
-  /**
-   * Called when all cursors are blocked. If a gap in the traces could explain the stall, assumes one such gap.
-   * Otherwise records a divergence.
-   *
-   * @param isExpected whether a member without files in this configuration is known to have recorded a trace before
-   */
-  resolveStall(isExpected: (member: string) => boolean): void {
-    if (this.#markAwaitedMemberAbsent() || this.#treatRestartAsGap() || this.#skipUncheckable()) return;
-    const incompleteCursor = this.cursors.find(
-      (cursor) =>
-        cursor.absenceReason === undefined &&
-        cursor.head === undefined &&
-        incompleteTraceReason(cursor, isExpected) !== undefined,
-    );
-    if (incompleteCursor !== undefined)
-      return this.#continuity.markAbsent(
-        incompleteCursor,
-        incompleteTraceReason(incompleteCursor, isExpected) as string,
-      );
-    // Prefer an invariant or checkpoint violation: another member's guard may be false merely because the violating
-    // member is blocked.
-    const rejected = this.cursors.filter(({ violation }) => violation !== undefined);
-    this.divergedCursor =
-      rejected.find(
-        ({ head, violation }) => head?.type === 'header' || violation?.problem.type === 'violated',
-      ) ?? rejected[0];
-    if (this.divergedCursor !== undefined) return diagnoseLateVotes(this.divergedCursor, this.cursors);
-    const head = this.cursors.find((cursor) => cursor.head !== undefined)?.head;
-    throw new InputError('trace-order', 'the clocks of the members form a causal cycle here.', head);
+  /** Called when all cursors are blocked. Makes one assumption about missing events, or records a divergence. */
+  resolveStall(context: StallContext): void {
+    if (Number.isFinite(this.window.trustedThrough)) this.#trustedThrough = this.window.trustedThrough;
+    const state = { trustedThrough: this.#trustedThrough, hasGaps: this.gapCount > 0 };
+    const diagnosis = diagnoseStall(this.cursors, { ...context, ...state });
+    switch (diagnosis.type) {
+      case 'wait':
+        return;
+      case 'missing':
+      case 'truncated':
+        return this.#continueWithout(diagnosis);
+      case 'restart':
+        return this.#acceptUnexplainedRestart(diagnosis.cursor);
+      case 'uncheckable':
+        return this.#skipUncheckable(diagnosis.cursor);
+      case 'violation':
+        this.divergedCursor = diagnosis.cursor;
+        return diagnoseLateVotes(diagnosis.cursor, this.cursors);
+    }
   }
 
   close(): void {
     for (const { reader } of this.cursors) reader.close();
   }
 
-  #markAwaitedMemberAbsent(): boolean {
-    for (const { head, index } of this.cursors) {
-      if (head?.type !== 'event') continue;
-      const awaited = this.cursors.find(
-        (cursor) => cursor.head === undefined && isAwaited(cursor, index, head.event),
-      );
-      if (awaited === undefined) continue;
-      const message = `${formatPosition(head)}: this event depends on events of ${awaited.member} that are missing from the trace files.`;
-      this.#continuity.markAbsent(awaited, message);
-      return true;
+  #slotsThrough(to: number): SlotRange | undefined {
+    const from = Math.max(this.window.trustedThrough, this.lastAssumedSlot) + 1;
+    const isCovered = from <= to && this.cursors.every(({ firstHeader }) => firstHeader !== undefined);
+    return isCovered ? { from, to } : this.#earlierSlots;
+  }
+
+  /** Later events are still checked, as far as the missing ones cannot have enabled them. */
+  #continueWithout({ type, cursor, message, isCopy }: Diagnosis & { type: 'missing' | 'truncated' }): void {
+    if (isCopy) {
+      // All cursors are blocked, so the consumed events are the longest consistent prefix.
+      const { events, coveredSlots: slots, assumedEvents, ends } = this;
+      this.prefix ??= { events, slots, assumedEvents, hasEnded: ends.length > 0, members: new Set() };
+      this.prefix.members.add(cursor.member);
+      this.#copySkew.start(message);
     }
-    return false;
+    if (type === 'missing') {
+      cursor.isCut = isCopy;
+      this.#continuity.markAbsent(cursor, message);
+    } else {
+      cursor.truncation = isCopy ? 'copy' : 'gap';
+      cursor.reader.skipPrevious();
+    }
   }
 
-  #treatRestartAsGap(): boolean {
-    const cursor = this.cursors.find(({ recoverySteps }) => recoverySteps !== undefined);
-    if (cursor?.head?.type !== 'header') return false;
-    const problem = this.#continuity.consumeAfterGap(
-      cursor,
-      cursor.head,
-      'its recovered state includes more unrecorded steps than a crash can explain',
-    );
-    if (problem === undefined) this.#acceptHeader(cursor, cursor.head.header);
+  #acceptUnexplainedRestart(cursor: MemberCursor): void {
+    const entry = cursor.head as Entry & { readonly type: 'header' };
+    const problem = this.#continuity.consumeUnexplainedRestart(cursor, entry, this.cursors);
+    if (problem === undefined) this.#acceptHeader(cursor, entry.header);
     else cursor.violation = { module: 'ReplicatedLog', problem };
-    return true;
   }
 
-  #skipUncheckable(): boolean {
-    const cursor = this.cursors.find(({ violation }) => violation?.problem.type === 'unjudged');
-    if (cursor?.head?.type !== 'event' || cursor.violation?.problem.type !== 'unjudged') return false;
-    this.#onGap(
-      `${formatPosition(cursor.head)}: this event cannot be checked: ${cursor.violation.problem.because}.`,
-    );
-    this.#force(cursor, cursor.head.event);
-    this.#accept(cursor, cursor.head);
-    return true;
+  #skipUncheckable(cursor: MemberCursor): void {
+    const entry = cursor.head as EventEntry;
+    const { because } = cursor.violation?.problem as { readonly because: string };
+    this.#onGap(`${formatPosition(entry)}: this event cannot be checked: ${because}.`);
+    this.#force(cursor, entry.event);
+    this.#accept(cursor, entry);
   }
 
   #force({ member }: MemberCursor, event: SegmentEvent): void {
@@ -212,6 +247,11 @@ export class ConfigurationValidator {
     if (members.join() !== this.header.members.join()) this.#rejectOtherCluster(entry);
     // Only the recovery steps of a restart can become enabled later.
     if (cursor.violation !== undefined && cursor.recoverySteps === undefined) return false;
+    if (cursor.truncation === undefined && followsTruncatedFile(cursor, entry)) {
+      if (!cursor.reader.resumePrevious()) return false;
+      cursor.head = cursor.blockedSince = undefined;
+      return true;
+    }
     const isFirst = cursor.header === undefined;
     const problem = this.#continuity.consumeHeader(cursor, entry);
     if (problem !== undefined) {
@@ -232,6 +272,12 @@ export class ConfigurationValidator {
 
   #acceptHeader(cursor: MemberCursor, header: SegmentHeader): true {
     this.records.onHeader(cursor, header);
+    return this.#advance(cursor);
+  }
+
+  #advance(cursor: MemberCursor): true {
+    const gap = this.#copySkew.observe(cursor, cursor.head as Entry);
+    if (gap !== undefined) this.#onGap(gap);
     cursor.advance();
     return true;
   }
@@ -240,6 +286,8 @@ export class ConfigurationValidator {
     const { event } = entry;
     for (const other of this.cursors) {
       if (isAwaited(other, cursor.index, event)) return false;
+      if (other.absenceReason !== undefined)
+        other.observedClock = Math.max(other.observedClock, event.clock[other.index] as number);
       if (other !== cursor && other.restarts.length > 0)
         this.#continuity.checkObservedClock(other, event.clock[other.index] as number, entry);
     }
@@ -283,8 +331,7 @@ export class ConfigurationValidator {
     if (event.action === 'Execute') this.lastSlot = Math.max(this.lastSlot, event.s);
     this.events += 1;
     cursor.ownClock += 1;
-    cursor.advance();
-    return true;
+    return this.#advance(cursor);
   }
 
   #recordUntraced(observer: MemberCursor, member: string, clock: readonly number[], entry: Entry): void {
@@ -304,27 +351,6 @@ export class ConfigurationValidator {
     const message = `this file does not belong to configuration ${configuration} of cluster "${cluster}" (${members.join(', ')}): use a separate trace directory for each cluster.`;
     throw new InputError('together', message, { file });
   }
-}
-
-/** Whether an event of the member at `index` happens after an unconsumed event of `cursor`. */
-function isAwaited(cursor: MemberCursor, index: number, { clock }: SegmentEvent): boolean {
-  return (
-    cursor.index !== index &&
-    (clock[cursor.index] as number) > cursor.ownClock &&
-    cursor.absenceReason === undefined
-  );
-}
-
-/** The reason why the end of a member's trace is missing, or undefined if the trace is complete. */
-export function incompleteTraceReason(
-  cursor: MemberCursor,
-  isExpected: (member: string) => boolean,
-): string | undefined {
-  const { member, untracedMessage, header, absenceReason } = cursor;
-  if (untracedMessage !== undefined)
-    return `${formatPosition(untracedMessage)}: ${member} is running without recording a trace.`;
-  if (header === undefined && !isExpected(member)) return `the trace of ${member} is missing.`;
-  return absenceReason;
 }
 
 /** Converts an event of member `a`. Returns undefined if it is not an action of ReplicatedLog.tla. */

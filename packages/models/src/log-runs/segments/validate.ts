@@ -1,4 +1,4 @@
-import { join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import type { TraceReport } from '@synod/conformance';
 import type { WindowLimits } from '@synod/multipaxos';
@@ -6,11 +6,13 @@ import { counted, formatError, InputError } from '@synod/tla';
 import { readModuleText } from '@synod/tla/node';
 import type { Project } from '../../project.js';
 import { type ConfigurationBoundaries, reconfigurationReports } from '../reconfiguration.js';
+import { CopySkew, maxCopySkewMs } from './copy-skew.js';
 import { type SegmentHeader, type SegmentName, segmentName } from './format.js';
 import { SegmentReader } from './reader.js';
 import { configurationReport } from './report.js';
-import { ConfigurationValidator, incompleteTraceReason } from './run.js';
+import { ConfigurationValidator } from './run.js';
 import { createClusterCheck } from './same-cluster.js';
+import { incompleteTraceReason, type StallContext } from './stall.js';
 
 export interface SegmentOptions {
   /** Lists the current files. Files that are not trace segments are ignored. */
@@ -22,7 +24,10 @@ export interface SegmentOptions {
   readonly progress?: (message: string) => void;
   /** Called as soon as a gap is found. */
   readonly onGap?: (message: string) => void;
-  /** With `follow`: how long a blocked event waits for the files of other members, which may be copied with a delay. */
+  /**
+   * With `follow`: how long a blocked event waits for the files of other members, which may be copied with a delay. By
+   * default, it waits 60 s for events that its clock refers to, and otherwise 5 s.
+   */
   readonly graceMs?: number;
   readonly limits?: Partial<WindowLimits>;
 }
@@ -47,6 +52,7 @@ export async function validateSegments(
   try {
     if (options.follow !== undefined) await follow(cluster, options, options.follow);
     await drain(cluster, options);
+    if (!cluster.hasDiverged) cluster.verifyFiles();
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     failure = formatError(error);
@@ -59,13 +65,15 @@ export async function validateSegments(
 }
 
 async function follow(cluster: ClusterValidation, options: SegmentOptions, stop: AbortSignal): Promise<void> {
-  const { graceMs = defaultGraceMs, progress } = options;
+  const { graceMs, progress } = options;
   while (!stop.aborted && !cluster.hasDiverged) {
     cluster.update();
     let isIdle = true;
     for (const validator of cluster.validators.values()) {
       if (runTimeSlice(validator, () => false)) isIdle = false;
-      if (isStalled(validator, graceMs)) cluster.resolveStall(validator);
+      const stalledMs = stallDuration(validator);
+      if (stalledMs >= (graceMs ?? defaultGraceMs))
+        cluster.resolveStall(validator, stalledMs < (graceMs ?? maxCopySkewMs) ? 'wait' : 'gap');
     }
     cluster.retire();
     progress?.(`${counted(cluster.events, 'event')} checked; waiting for more`);
@@ -73,14 +81,15 @@ async function follow(cluster: ClusterValidation, options: SegmentOptions, stop:
   }
 }
 
-/** Whether each member is either at the end of its trace or has been blocked for the grace period, and at least one is blocked. */
-function isStalled(validator: ConfigurationValidator, graceMs: number): boolean {
-  if (validator.step()) return false;
+/** How long each member has been blocked, unless it is at the end of its trace. Negative if none is blocked. */
+function stallDuration(validator: ConfigurationValidator): number {
+  if (validator.step()) return -1;
   const now = performance.now();
   const blocked = validator.cursors.filter(({ head }) => head !== undefined);
-  for (const cursor of blocked) cursor.blockedSince ??= now;
   // An entry that was read a moment ago may depend on a file that has not been listed yet.
-  return blocked.length > 0 && blocked.every(({ blockedSince = now }) => now - blockedSince >= graceMs);
+  return blocked.length === 0
+    ? -1
+    : now - Math.max(...blocked.map((cursor) => (cursor.blockedSince ??= now)));
 }
 
 /** Validates the files' current contents, plus any later events that these contents depend on. */
@@ -92,8 +101,7 @@ async function drain(cluster: ClusterValidation, { expired, progress }: SegmentO
   for (const validator of validators) {
     while (!validator.isAtReadLimit && validator.divergedCursor === undefined) {
       cluster.update();
-      // A member writes its events before others can depend on them, so listing the files again finds them.
-      if (!runTimeSlice(validator, () => validator.isAtReadLimit)) cluster.resolveStall(validator);
+      if (!runTimeSlice(validator, () => validator.isAtReadLimit)) cluster.resolveStall(validator, 'copy');
       progress?.(`${counted(cluster.events, 'event')} checked`);
       if (expired?.() === true)
         throw new InputError(
@@ -145,7 +153,12 @@ class ClusterValidation {
   readonly #firstTraced = new Map<string, number>();
   /** Maps each configuration that has no valid header yet to one of its files. */
   readonly #unreadable = new Map<number, string>();
+  /** The last configuration in which each member has a file. */
+  readonly #lastTraced = new Map<string, number>();
+  /** The readers of the finished validators. Their files may still be replaced. */
+  readonly #retiredReaders: SegmentReader[] = [];
   readonly #checkCluster = createClusterCheck();
+  readonly #copySkew = new CopySkew();
 
   constructor(options: SegmentOptions) {
     this.#options = options;
@@ -163,8 +176,10 @@ class ClusterValidation {
   /** Lists the files. @param isLast whether data appended after this call may be ignored */
   update(isLast = false): void {
     const names = listSegments(this.#options.list());
-    for (const { member, configuration } of names)
+    for (const { member, configuration } of names) {
       this.#firstTraced.set(member, Math.min(configuration, this.#firstTraced.get(member) ?? Infinity));
+      this.#lastTraced.set(member, Math.max(configuration, this.#lastTraced.get(member) ?? 0));
+    }
     for (const number of new Set(names.map(({ configuration }) => configuration))) {
       if (this.#retired.has(number)) continue;
       const segments = names.filter(({ configuration }) => configuration === number);
@@ -173,10 +188,18 @@ class ClusterValidation {
     }
   }
 
-  resolveStall(validator: ConfigurationValidator): void {
-    validator.resolveStall(
-      (member) => (this.#firstTraced.get(member) ?? Infinity) < validator.header.configuration,
-    );
+  resolveStall(validator: ConfigurationValidator, missingEnd: StallContext['missingEnd']): void {
+    const { configuration } = validator.header;
+    validator.resolveStall({
+      missingEnd,
+      isExpected: (member) => (this.#firstTraced.get(member) ?? Infinity) < configuration,
+      laterConfigurations: (member) => (this.#lastTraced.get(member) ?? 0) - configuration,
+    });
+  }
+
+  /** @throws InputError if a file no longer contains what was validated */
+  verifyFiles(): void {
+    for (const reader of this.#retiredReaders) reader.verify();
   }
 
   /** Closes finished validators and keeps their results: `complete` if given, or else every idle one at least two configurations old. */
@@ -191,6 +214,7 @@ class ClusterValidation {
       )
         continue;
       validator.close();
+      this.#retiredReaders.push(...validator.cursors.map(({ reader }) => reader));
       const report = configurationReport(
         validator,
         [...this.#missingTraceReasons(validator), ...this.#missingSuccessorReasons(validator)],
@@ -228,12 +252,25 @@ class ClusterValidation {
     if (problem !== undefined) return [...reports, inconclusive(this.#options.list(), problem)];
     if (this.hasDiverged) return reports;
     if (reports.length === 0) return [inconclusive([], 'no member has written a trace.')];
-    const all = [...reports, ...reconfigurationReports(coveredBoundaries(retired))];
+    const all = [...reports, ...reconfigurationReports(coveredBoundaries(this.#withinPrefix(retired)))];
     if (reports.some(({ covered }) => covered?.slots !== undefined)) return all;
     const reason = "no slot is covered by every member's trace yet: write to the store, and validate again.";
     return all.map((report) =>
       report.verdict === 'conforms' ? { ...report, verdict: 'could not tell', reason } : report,
     );
+  }
+
+  /** Omits the configurations that only new members have reached, because the files of all others were copied before. */
+  #withinPrefix(results: readonly ConfigurationResult[]): readonly ConfigurationResult[] {
+    const last = results.findIndex(({ report: { covered }, boundaries }, i) => {
+      const { configuration = 0, members = [] } = covered ?? {};
+      return (
+        boundaries.ends.length === 0 &&
+        members.every((member) => this.#lastTraced.get(member) === configuration) &&
+        results.slice(i + 1).every(({ report }) => report.covered?.slots === undefined)
+      );
+    });
+    return last < 0 ? results : results.slice(0, last + 1);
   }
 
   #createValidator(number: number, segments: readonly SegmentName[]): ConfigurationValidator | undefined {
@@ -246,6 +283,7 @@ class ClusterValidation {
     const validator = new ConfigurationValidator(
       header,
       this.#checkCluster,
+      this.#copySkew,
       this.#options.onGap ?? (() => {}),
       this.#options.limits,
     );
@@ -263,8 +301,8 @@ class ClusterValidation {
   }
 
   /** A stop command (the log entry that ends a configuration) proves that the configuration has a successor, even if the successor has no trace files. */
-  #missingSuccessorReasons({ ends: [end] }: ConfigurationValidator): readonly string[] {
-    if (end === undefined) return [];
+  #missingSuccessorReasons({ ends: [end], prefix }: ConfigurationValidator): readonly string[] {
+    if (end === undefined || prefix?.hasEnded === false) return [];
     const { number, members } = end;
     const known = [...this.validators.keys(), ...this.#retired.keys()];
     if (known.includes(number)) return [];
@@ -278,7 +316,8 @@ class ClusterValidation {
 
 /** @throws InputError if two directories have the same segment */
 function listSegments(files: readonly string[]): readonly SegmentName[] {
-  const names = files.flatMap((file) => segmentName(file) ?? []);
+  // Copying tools write to hidden files, and rename them.
+  const names = files.flatMap((file) => (basename(file).startsWith('.') ? [] : (segmentName(file) ?? [])));
   const seen = new Map<string, string>();
   for (const { file, member, configuration, number } of names) {
     const key = `${member} ${configuration} ${number}`;

@@ -3,11 +3,21 @@ import { counted, thousands } from '@synod/tla';
 
 /** Formats the slot range covered by the traces of one membership configuration, and what the validation had to assume. */
 export function coveredRangeText(covered: CoveredRange): string {
-  const { configuration, members, slots, trusted, checked, records = [], assumedEvents, gaps } = covered;
+  const {
+    configuration,
+    members,
+    slots,
+    trusted,
+    checked,
+    records = [],
+    assumedEvents,
+    leftOut,
+    gaps,
+  } = covered;
   const range = slots === undefined ? 'no slot' : `slots ${thousands(slots.from)} to ${thousands(slots.to)}`;
   const checkpoints = trusted.map(
-    ({ member, file, time, ballot, slot }) =>
-      `the state of ${member} at ${time}, after slot ${thousands(slot)} in ballot ${ballot} (${file})`,
+    ({ member, file, time, ballot, slot, afterCrash }) =>
+      `the state of ${member} at ${time}, after slot ${thousands(slot)} in ballot ${ballot} (${file})${afterCrash === true ? ': a crash lost the last events before it' : ''}`,
   );
   const assumed = `${counted(assumedEvents, 'event')}, to the extent that they depend on unrecorded steps`;
   const counts = [
@@ -20,6 +30,7 @@ export function coveredRangeText(covered: CoveredRange): string {
   const skippedCounts = records.flatMap(({ unit, skipped }) => (skipped > 0 ? counted(skipped, unit) : []));
   const rows = [
     ['covered', range],
+    ...(leftOut === undefined ? [] : [['omitted', leftOutText(leftOut)]]),
     ['checked', counts.join(', ')],
     ...(recordCounts.length > 0 ? [['checked', recordCounts.join(', ')]] : []),
     ...(skippedCounts.length > 0
@@ -30,4 +41,8 @@ export function coveredRangeText(covered: CoveredRange): string {
   ];
   const lines = rows.map(([label = '', text]) => `  ${label.padEnd(7)}  ${text}`);
   return [`configuration ${configuration} (${members.join(', ')})`, ...lines].join('\n');
+}
+
+function leftOutText({ events, members }: NonNullable<CoveredRange['leftOut']>): string {
+  return `${counted(events, 'later event')} left out, because the files of ${members.join(', ')} end earlier`;
 }

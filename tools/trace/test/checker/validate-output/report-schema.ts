@@ -137,8 +137,10 @@ const execution = z.strictObject({
           time: z.string(),
           ballot: z.int(),
           slot: z.int(),
+          afterCrash: z.boolean().optional(),
         }),
       ),
+      leftOut: z.strictObject({ events: z.int(), members: z.array(z.string()) }).optional(),
       checked: z.strictObject({
         reads: z.int(),
         resultDigests: z.int(),

@@ -16,6 +16,8 @@ export interface TracedMembers {
   stop(id: string): Promise<void>;
   /** Proposes `count` commands, each followed by a read, then waits until all running members have applied them. */
   write(count: number): Promise<void>;
+  /** Removes a member that is not the leader, and waits until it has stopped. */
+  removeFollower(): Promise<void>;
   files(): readonly string[];
 }
 
@@ -47,7 +49,9 @@ export function tracedMembers(maxBytes?: number, common: Partial<LogOptions> = {
         ...common,
       });
       logs.set(id, log);
-      void apply(log, state);
+      apply(log, state).catch((error: unknown) => {
+        if ((error as { readonly code?: string }).code !== 'removed') throw error;
+      });
     },
     async stop(id) {
       await logs.get(id)?.stop();
@@ -61,6 +65,15 @@ export function tracedMembers(maxBytes?: number, common: Partial<LogOptions> = {
         await retry(() => log.barrier());
       }
       for (const log of running) await retry(async () => log.applied(await log.barrier()));
+    },
+    async removeFollower() {
+      const leader = [...logs.values()].find((log) => log.status().role === 'leading') as ReplicatedLog;
+      const id = ids.find((other) => other !== leader.status().member) as string;
+      const removed = logs.get(id)?.stopped.catch(() => {});
+      await leader.changeMembers({ type: 'remove', id });
+      await retry(() => leader.propose('secret'));
+      await removed;
+      logs.delete(id);
     },
     files: () =>
       readdirSync(directory)
@@ -86,9 +99,10 @@ async function retry(request: () => Promise<unknown>): Promise<unknown> {
   }
 }
 
+/** Returns the first report whose verdict is not `conforms`, or else the first report. */
 export async function validate(files: readonly string[]): Promise<TraceReport> {
-  const [report] = await validateSegments(() => openProject(join(import.meta.dirname, '../../../../..')), {
+  const reports = await validateSegments(() => openProject(join(import.meta.dirname, '../../../../..')), {
     list: () => files,
   });
-  return report as TraceReport;
+  return (reports.find(({ verdict }) => verdict !== 'conforms') ?? reports[0]) as TraceReport;
 }

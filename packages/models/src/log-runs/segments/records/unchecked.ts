@@ -1,13 +1,14 @@
 import { Checklist, type Unchecked } from '@synod/checklist/internal';
-import type { RecordCoverage } from '@synod/conformance';
+import type { CoveredRange } from '@synod/conformance';
 import { counted } from '@synod/tla';
 import { outOfReach } from './classes.js';
 
 /** The properties that a configuration's verdict does not cover. An `undecided` one makes it inconclusive. */
-export function uncheckedProperties(
-  coverage: readonly RecordCoverage[],
-  configuration: number,
-): readonly Unchecked[] {
+export function uncheckedProperties({
+  records: coverage = [],
+  configuration,
+  leftOut,
+}: CoveredRange): readonly Unchecked[] {
   const checklist = new Checklist();
   const where = `in configuration ${configuration}`;
   for (const { subject, status, examined, skipped, notRecordedBy } of coverage) {
@@ -21,6 +22,11 @@ export function uncheckedProperties(
         skipped === 0 ? 'nothing to check' : `only ${counted(skipped, 'case')} that the files cannot decide`;
       checklist.waive(check, 'nothing-to-check', `${reason} ${where}`);
     } else checklist.leaveUndecided(check, 'this version of Synod does not know the class: use a later one');
+  }
+  if (leftOut !== undefined) {
+    const check = { kind: 'property', name: 'the end of the traces' } as const;
+    checklist.add(check);
+    checklist.waive(check, 'after-prefix', `the files of ${leftOut.members.join(', ')} end early ${where}`);
   }
   for (const { subject, reason } of outOfReach) {
     const check = { kind: 'property', name: subject } as const;

@@ -1,0 +1,42 @@
+import { thousands } from '@synod/tla';
+import type { MemberCursor } from './member-cursor.js';
+import type { Entry } from './reader.js';
+
+/** How far apart in time the members' files may have been copied. */
+export const maxCopySkewMs = 60_000;
+
+/** The limit for segments whose events have no wall-clock times. */
+const maxUntimedEvents = 100_000;
+
+/**
+ * The files of a running cluster cannot be copied at one instant, so one member's trace ends before events on which the
+ * others depend. So does a trace that has stopped, or has lost its newest segments. Only the length of what follows tells
+ * them apart. This class measures it, across configurations, and on each member's own wall clock.
+ */
+export class CopySkew {
+  /** Describes the first missing events. */
+  #cause: string | undefined;
+  /** For each member, the first wall-clock time after the consistent prefix. */
+  readonly #firstTimes = new Map<string, number>();
+  #untimedEvents = 0;
+  #isReported = false;
+
+  /** Called when the consistent prefix ends. */
+  start(cause: string): void {
+    this.#cause ??= cause;
+  }
+
+  /** Call this for each accepted entry. @returns the message of a gap, once, if the traces go on for too long */
+  observe({ member, header }: MemberCursor, entry: Entry): string | undefined {
+    if (this.#cause === undefined || this.#isReported || entry.type === 'corrupt') return undefined;
+    if (header?.previousBytes === undefined) this.#untimedEvents += 1;
+    const time =
+      entry.type === 'header' ? Date.parse(entry.header.time) : (entry.event.wallTime ?? Number.NaN);
+    if (!Number.isNaN(time) && !this.#firstTimes.has(member)) this.#firstTimes.set(member, time);
+    const isLate = Math.abs(time - (this.#firstTimes.get(member) ?? time)) > maxCopySkewMs;
+    if (!isLate && this.#untimedEvents <= maxUntimedEvents) return undefined;
+    this.#isReported = true;
+    const length = isLate ? `${maxCopySkewMs / 1000} s` : `${thousands(maxUntimedEvents)} events`;
+    return `${this.#cause} The traces go on for more than ${length} after that: the member has stopped recording, its newest segments were deleted, or its files were copied too early.`;
+  }
+}
