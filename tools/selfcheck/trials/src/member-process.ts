@@ -12,6 +12,7 @@ import type {
   StoreResult,
 } from '@synod/services';
 import type { MemberMessage, MemberTask, ReadResponse } from './cluster.js';
+import { installFailedAllocation } from './faults/failed-allocation.js';
 import { faultyDisk, faultyTransport, installClockSkew, noFaults } from './faults/in-process.js';
 
 type Store = ServiceMember<StoreCommand, StoreResult, StoreQuery, StoreReply>;
@@ -112,6 +113,7 @@ async function runStore(task: MemberTask): Promise<void> {
     ...(isFaulty ? await faultyIo(task, log, currentFaults) : { check: false }),
   });
   member = started;
+  installFailedAllocation(() => started.readStale({ type: 'status' }));
   let divergence: unknown;
   started.events.once('different', (details) => {
     divergence = details;

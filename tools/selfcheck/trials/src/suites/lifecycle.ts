@@ -1,12 +1,13 @@
 import { execFile } from 'node:child_process';
-import { mkdirSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import type { LogStatus } from '@synod/log';
-import { backUp, connectStore, replicate, restoreBackup, type StoreClient, store } from '@synod/services';
+import { connectStore, type StoreClient } from '@synod/services';
 import { thousands } from '@synod/tla';
+import { readFromBackup } from '../checks/backup.js';
 import { withCheckedCluster } from '../checks/members.js';
 import type { TestCluster } from '../cluster.js';
 import { injectFault } from '../faults/nemesis.js';
@@ -14,6 +15,7 @@ import type { FaultTestHost } from '../host.js';
 import { ensureEmptyDirectory, eventually } from '../processes.js';
 import { createFindings, type FaultTestOptions, type FaultTestResult, formatReport } from '../report.js';
 import { openClients, runWorkload } from '../workload/clients.js';
+import { failedCommandEvents } from './failed-command.js';
 
 export interface LifecycleTestOptions extends FaultTestOptions {
   readonly minutes: number;
@@ -26,7 +28,7 @@ const settleMs = 1000;
 
 /**
  * Runs the lifecycle test, `synod cluster --lifecycle`. Clients use all services while the members of a store are upgraded,
- * killed, paused and replaced, a disk fills up, and a backup is restored. Then it checks the clients' histories and the
+ * killed, paused and replaced, commands fail halfway, a disk fills up, and a backup is restored. Then it checks the clients' histories and the
  * members' traces.
  */
 export async function runLifecycleTest(options: LifecycleTestOptions): Promise<FaultTestResult> {
@@ -162,6 +164,7 @@ function lifecycleEvents(options: LifecycleEventOptions): readonly LifecycleEven
     ...perMember('killed', (id) => injectFault('kill', { members, id, durationMs: 3000 }, createFindings())),
     ...perMember('paused', (id) => injectFault('pause', { members, id, durationMs: 2000 }, createFindings())),
     ...perMember('replaced', (id) => wipeAndReplace(options, id)),
+    ...failedCommandEvents({ ...options, replace: (id) => wipeAndReplace(options, id) }),
     { name: 'a2 runs out of disk space', run: () => fillDisk(options, 'a2') },
     { name: 'a backup is restored to a new cluster', run: () => restoreToNewCluster(options) },
   ];
@@ -234,24 +237,9 @@ async function restoreToNewCluster({ host, members, folder }: LifecycleEventOpti
   const client = await connectStore(addresses);
   const { revision } = await client.put('before the backup', 'yes');
   await client.close();
-  const dir = join(folder, 'restored');
-  mkdirSync(dir, { recursive: true });
-  const file = join(dir, 'backup');
-  await backUp(addresses, file);
-  const [port] = await host.freePorts(1);
-  const address = `127.0.0.1:${port}`;
-  const data = join(dir, 'b1');
-  await restoreBackup(store, file, { id: 'b1', data, address, cluster: 'restored' });
-  const member = await replicate(store, { id: 'b1', members: { b1: address }, cluster: 'restored', data });
-  try {
-    const restoredClient = await connectStore([address]);
-    const entry = await restoredClient.get('before the backup');
-    await restoredClient.close();
-    if (entry?.value.toString() !== 'yes')
-      throw new Error(
-        `the restored store is missing revision ${revision}, which was acknowledged before the backup.`,
-      );
-  } finally {
-    await member.stop();
-  }
+  const [value] = await readFromBackup(host, addresses, join(folder, 'restored'), ['before the backup']);
+  if (value !== 'yes')
+    throw new Error(
+      `the restored store is missing revision ${revision}, which was acknowledged before the backup.`,
+    );
 }
