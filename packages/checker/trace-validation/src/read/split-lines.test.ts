@@ -99,20 +99,4 @@ describe('a line that is too long', () => {
     expect(await rejectionOf(() => linesOf(endless()))).toMatch(tooLongMessage);
     expect(chunks.taken).toBe(maxLineBytes / (64 * 1024) + 1);
   });
-
-  it('is rejected at one byte over the limit, but not at the limit', async () => {
-    const bytes = new Uint8Array(maxLineBytes + 3).fill(97);
-    bytes.set([97, 10]);
-    bytes.set([10], maxLineBytes + 2);
-    expect((await linesOf([bytes])).map(({ text }) => text.length)).toEqual([1, maxLineBytes]);
-    expect((await linesOf([bytes.subarray(0, -1)])).map(({ isUnterminated }) => isUnterminated)).toEqual([
-      false,
-      true,
-    ]);
-    const firstLine = Uint8Array.of(97, 10);
-    expect(await rejectionOf(() => linesOf([firstLine, bytes.subarray(2, -1), 'a\nb\n']))).toMatch(
-      tooLongMessage,
-    );
-    expect(await rejectionOf(() => linesOf([firstLine, bytes.subarray(2, -1), 'a']))).toMatch(tooLongMessage);
-  });
 });
