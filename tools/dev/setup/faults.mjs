@@ -1,6 +1,6 @@
 // `node tools/dev/setup/faults.mjs [text]` injects each bug listed in faults.json, or only those whose file path contains the text,
-// into a copy of the repository and runs the quick tests. Exit code 0: every bug is detected. 1: a bug survives. 2:
-// inconclusive.
+// into a copy of the repository and runs its test, which may be a long one. Exit code 0: every bug is detected. 1: a bug
+// survives. 2: inconclusive.
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -64,7 +64,7 @@ function verdictOf(dir, { file, before, after, test }) {
   }
 }
 
-/** The number of failing quick tests in these files, or undefined if they did not run. */
+/** The number of failing tests in these files, or undefined if they did not run. */
 function run(dir, tests) {
   const report = join(dir, 'report.json');
   rmSync(report, { force: true });

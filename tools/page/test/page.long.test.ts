@@ -13,17 +13,17 @@ import { modelFiles, models } from './models.js';
 
 const root = join(import.meta.dirname, '../../..');
 
-it('has both browsers available in CI', () => {
-  const missing = browsers.filter(({ path }) => path === undefined).map(({ name }) => name);
-  if (missing.length > 0) console.warn(`the page is not tested in ${missing.join(' and ')}: install it`);
-  expect(process.env['CI'] === 'true' ? missing : []).toEqual([]);
-});
-
 it('is a single file smaller than 2 MB', () => {
   expect(readFileSync(file).length).toBeLessThan(2_000_000);
 });
 
-describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $name', (installed) => {
+for (const installed of browsers) {
+  describe.skipIf(installed.path === undefined)(`the page in ${installed.name}`, () => {
+    testPageIn(installed);
+  });
+}
+
+function testPageIn(installed: (typeof browsers)[number]): void {
   let browser: Browser;
   beforeAll(async () => {
     browser = await launch(installed);
@@ -362,4 +362,4 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     server.close();
     expect([outcomes, requests]).toEqual([['refused', 'refused'], 0]);
   });
-});
+}

@@ -5,7 +5,7 @@ export interface Random {
   pick<T>(from: readonly T[]): T;
 }
 
-/** SYNOD_SEED changes the test inputs (see `tools/dev/setup/seed.mjs`). Without it they are the same in every run. */
+/** SYNOD_SEED changes the test inputs (see `tools/dev/setup/vitest/seed.mjs`). Without it they are the same in every run. */
 const seedOffset = (Number(process.env['SYNOD_SEED'] ?? 1) || 1) - 1;
 
 /** Scales the iteration count of a randomized test by SYNOD_RUNS. */

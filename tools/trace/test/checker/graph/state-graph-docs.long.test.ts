@@ -41,8 +41,8 @@ describe('docs/state-graph-format.md', () => {
   ]);
   const hasPython = spawnSync('python3', ['--version']).status === 0;
 
-  it.each(commands)('shows what `%s` prints', { timeout: 60_000 }, (command = '', shown = '') => {
-    if (command.includes('python3') && !hasPython) return;
+  it.for(commands)('shows what `%s` prints', { timeout: 60_000 }, ([command = '', shown = ''], { skip }) => {
+    skip(command.includes('python3') && !hasPython, 'needs Python');
     expect(output(command)).toBe(shown);
   });
 

@@ -17,9 +17,3 @@ if (requestedSeed !== 'new') {
     throw new Error(`invalid SYNOD_SEED: expected an integer or "new", got ${requestedSeed}.`);
   configureGlobal({ ...readConfigureGlobal(), seed });
 }
-
-// Test files share a process. Restore the real timers, because a leaked fake one would make the next file hang.
-const { setTimeout, clearTimeout, setInterval, clearInterval, setImmediate, clearImmediate, Date } =
-  globalThis;
-const clocks = { setTimeout, clearTimeout, setInterval, clearInterval, setImmediate, clearImmediate, Date };
-Object.assign(globalThis, (globalThis[Symbol.for('synod.clocks')] ??= clocks));
