@@ -19,7 +19,7 @@ const testCommands = (seed) => {
   const synod = './synod';
   const interop = 'node tools/dev/bench/dist/interop/main.js';
   return [
-    // Checks that the quick tests detect the seeded bugs in faults.json.
+    // Checks that the tests detect the seeded bugs in faults.json.
     ['faults', 'node tools/dev/setup/faults.mjs'],
     ['properties', `SYNOD_SEED=${seed} SYNOD_RUNS=20 npm run test:all`],
     ['simulate', `${synod} simulate --seeds ${seed}..${seed + 9_999}`],
@@ -70,8 +70,9 @@ const testCommands = (seed) => {
       'SYNOD_MODELS=all npx vitest run --mode all compiler/test/models.long graph-open.long state-graph-docs.long',
     ],
     ['installations', 'SYNOD_INSTALL=all npx vitest run --mode all install.long publish.long'],
-    ['Node 22', '.ci/under-node 22'],
-    ['Node 24', '.ci/under-node 24'],
+    ['Node 20.19', ".ci/under-node 20.19.0 sh -c 'npm run conform -- --fresh && npm test'"],
+    ['Node 22', ".ci/under-node 22 sh -c 'npm run conform -- --fresh && .ci/check-package && npm test'"],
+    ['Node 24', '.ci/run node24'],
   ];
 };
 

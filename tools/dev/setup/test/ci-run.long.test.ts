@@ -1,0 +1,158 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { type RunResult, root, run } from './run.js';
+
+// The logic of .ci/run, with small stages. A prerequisite is a file in the working directory.
+const script = String.raw`
+source '${root}/.ci/runner.sh'
+prepare() { [ ! -e broken-build ]; }
+prerequisite free 'advice on free'
+has_free() { [ -e free ]; }
+prerequisite rare 'advice on rare'
+has_rare() { [ -e rare ]; }
+install_prerequisites() { touch free; false; }
+
+stage first 'free' 'the first stage'
+stage_first() { echo "ran first, missing [$SYNOD_CI_MISSING]"; }
+stage second 'free rare' 'the second stage'
+stage_second() { echo "ran second, missing [$SYNOD_CI_MISSING]"; }
+background_stage side '' 'a background stage'
+stage_side() { source ./side.sh; }
+stage last '' 'the last stage'
+stage_last() { source ./last.sh; }
+main "$@"
+`;
+
+let dir = '';
+const write = (name: string, text = ''): void => writeFileSync(join(dir, name), text);
+const ci = (...args: string[]): Promise<RunResult> => run('bash', ['ci', ...args], dir);
+const ran = ({ output }: RunResult): readonly string[] => output.match(/(?<=^ran ).*/gm) ?? [];
+
+beforeEach(() => {
+  dir = mkdtempSync(join(tmpdir(), 'synod-ci-'));
+  write('ci', script);
+  for (const name of ['side', 'last']) write(`${name}.sh`, `echo ran ${name}`);
+});
+afterEach(() => rmSync(dir, { recursive: true }));
+
+describe('a prerequisite', () => {
+  it('is installed if possible', async () => {
+    const result = await ci('first');
+    expect([result.status, ran(result)]).toEqual([0, ['first, missing []']]);
+  });
+
+  it.each([[[]], [['--allow-missing', 'free']]])('that is missing stops all stages: %j', async (args) => {
+    const result = await ci(...args);
+    expect([result.status, ran(result)]).toEqual([2, []]);
+    expect(result.output).toContain('the prerequisite rare is missing: advice on rare');
+    expect(result.output).toContain('pass --allow-missing rare\n');
+  });
+
+  it('may be missing if the option names it, which the tests are told', async () => {
+    const result = await ci('second', '--allow-missing=free,rare');
+    expect([result.status, ran(result)]).toEqual([0, ['second, missing [rare,]']]);
+    expect(result.output).toMatch(/^missing: rare$/m);
+  });
+});
+
+describe('the stages', () => {
+  it('all run by default, and their times are printed', async () => {
+    write('rare');
+    const result = await ci();
+    expect([result.status, ran(result)]).toEqual([
+      0,
+      ['first, missing []', 'second, missing []', 'last', 'side'],
+    ]);
+    expect(result.output.match(/^\w+(?= +\d+ s {2}passed$)/gm)).toEqual([
+      'prepare',
+      'first',
+      'second',
+      'side',
+      'last',
+    ]);
+  });
+
+  it('do not run if the build fails', async () => {
+    write('broken-build');
+    const result = await ci('last');
+    expect([result.status, ran(result)]).toEqual([1, []]);
+  });
+
+  it.each([
+    ['last', '(exit 2); echo ran on'],
+    ['last', 'false | cat; echo ran on'],
+    ['last', 'kill -KILL 0'],
+    ['side', 'false; echo ran on'],
+  ])('fail the run if %s does `%s`', async (name, command) => {
+    write(`${name}.sh`, command);
+    const result = await ci('side', 'last');
+    expect(result.status).toBe(1);
+    expect(ran(result)).not.toContain('on');
+    expect(result.output).toMatch(new RegExp(`^${name} .* FAILED$`, 'm'));
+  });
+
+  it('can handle SIGINT, which a plain background job would ignore', async () => {
+    write('last.sh', `sh -c 'kill -INT $$; echo ran on' || true`);
+    expect(ran(await ci('last'))).toEqual([]);
+  });
+});
+
+describe('the descendants of a stage are stopped', () => {
+  const sleeper = 'sleep 1000 & echo $! >pid.new; mv pid.new pid; wait';
+  const expectStopped = (): void => {
+    const pid = readFileSync(join(dir, 'pid'), 'utf8').trim();
+    expect(spawnSync('ps', ['-o', 'stat=', '-p', pid], { encoding: 'utf8' }).stdout.trim()).toMatch(
+      /^(?:Z.*)?$/,
+    );
+  };
+
+  it('if another stage fails', async () => {
+    write('side.sh', sleeper);
+    write('last.sh', 'until [ -e pid ]; do sleep 0.05; done; false');
+    const { status, output } = await ci('side', 'last');
+    expect(status).toBe(1);
+    expect(output).toMatch(/^side .* stopped$/m);
+    expectStopped();
+  });
+
+  it.each([
+    ['SIGINT', 130],
+    ['SIGTERM', 143],
+  ] as const)('on %s', async (signal, status) => {
+    write('last.sh', sleeper);
+    const child = spawn('bash', ['ci', 'last'], { cwd: dir, stdio: 'ignore' });
+    await vi.waitUntil(() => existsSync(join(dir, 'pid')), 120_000);
+    child.kill(signal);
+    expect(await once(child, 'exit')).toEqual([status, null]);
+    expectStopped();
+  });
+});
+
+describe('.ci/run', () => {
+  it('lists its stages, each of which it defines', async () => {
+    const { status, output } = await run('bash', ['.ci/run', '--list']);
+    expect(status).toBe(0);
+    const defined = readFileSync(join(root, '.ci/run'), 'utf8').match(/(?<=^stage_)\w+/gm);
+    expect(output.match(/^\w+/gm)).toEqual(defined);
+    expect(defined).toEqual(expect.arrayContaining(['lint', 'tests', 'long']));
+  });
+
+  // With --list, a check that wrongly accepts the arguments does not start a run.
+  it.each([
+    [['lnt'], 'unknown stage "lnt"'],
+    [['lint tests'], 'unknown stage "lint tests"'],
+    [[''], 'unknown stage ""'],
+    [['--lits'], 'unknown option "--lits"'],
+    [['--allow-missing', 'tlc,rust'], 'unknown prerequisite "rust"'],
+    [['--allow-missing'], '--allow-missing needs'],
+  ])('rejects %j in one line', async (args, message) => {
+    const { status, output } = await run('bash', ['.ci/run', '--list', ...args]);
+    expect(status).toBe(2);
+    expect(output).toMatch(/^synod: [^\n]+\n$/);
+    expect(output).toContain(message);
+  });
+});

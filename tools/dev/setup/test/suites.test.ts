@@ -1,0 +1,52 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { packageDirs } from '../packages.mjs';
+import { isFileNamed, listedSkips, skipsWithout } from '../vitest/expected-skips.js';
+import { repositoryFiles } from './repository-files.js';
+import { root } from './run.js';
+
+const read = (file: string): string => readFileSync(join(root, file), 'utf8');
+const testFiles = repositoryFiles(/^(?:packages|tools)\/(?:[^/]+\/){1,2}(?:src|test)\/.*\.test\.ts$/);
+const isQuick = (file: string): boolean => !file.endsWith('.long.test.ts');
+const packagesWithout = (files: readonly string[]): readonly string[] =>
+  packageDirs(root).filter((dir) => !files.some((file) => file.startsWith(`${dir}/`)));
+
+it('every package has quick tests', () => {
+  expect(packagesWithout(testFiles.filter(isQuick))).toEqual([]);
+});
+
+it('in every package with a seeded bug, a quick test detects one', () => {
+  const faults = JSON.parse(read('tools/dev/setup/faults.json')) as readonly { readonly test: string }[];
+  const tests = faults.map(({ test }) => test);
+  expect(packagesWithout(tests.filter(isQuick))).toEqual(packagesWithout(tests));
+});
+
+const listedFiles = [...Object.values(skipsWithout).flat(), ...listedSkips.map(({ file }) => file)];
+
+// CI notices an unlisted skip only on a machine that lacks the prerequisite.
+it('every file that may skip a test is listed in vitest/expected-skips.ts', () => {
+  const skips = /^\s*(?:(?:it|test|describe)\.(?:skipIf|runIf|skip|todo)\b|(?:context\.|ctx\.)?skip\()/m;
+  const unlisted = testFiles.filter(
+    (file) => skips.test(read(file)) && !listedFiles.some((name) => isFileNamed(file, name)),
+  );
+  expect(unlisted).toEqual([]);
+});
+
+it('every entry of vitest/expected-skips.ts names one file', () => {
+  const filesNamed = (name: string): readonly string[] => testFiles.filter((file) => isFileNamed(file, name));
+  expect(listedFiles.filter((name) => filesNamed(name).length !== 1)).toEqual([]);
+  expect(listedSkips.filter(({ file, test }) => !read(filesNamed(file)[0] ?? '').includes(test))).toEqual([]);
+});
+
+it('.ci/run can check every prerequisite that a stage or a skip names', () => {
+  const script = read('.ci/run');
+  const captures = (pattern: RegExp): string[] =>
+    Array.from(script.matchAll(pattern), ([, text = '']) => text);
+  const needed = new Set(
+    captures(/^(?:background_)?stage \w+ '([^']+)' /gm).flatMap((names) => names.split(' ')),
+  );
+  expect(new Set(captures(/^prerequisite (\w+)/gm))).toEqual(needed);
+  expect(new Set(captures(/^has_(\w+)\(\)/gm))).toEqual(needed);
+  expect(Object.keys(skipsWithout).filter((name) => !needed.has(name))).toEqual([]);
+});
