@@ -344,6 +344,9 @@ importers:
       '@synod/conformance':
         specifier: workspace:*
         version: link:../../checker/conformance
+      '@synod/roles':
+        specifier: workspace:*
+        version: link:../roles
 
   packages/cluster/simulator:
     dependencies:

@@ -106,12 +106,17 @@ export interface LogOptions {
   readonly log?: NodeLog;
   /** Called when the leader changes, with undefined if none is known. */
   readonly onLeader?: (leader: string | undefined) => void;
+  /**
+   * Returns the members whose application state is known to be wrong. They keep voting, but neither lead nor send
+   * snapshots. It is called at each tick. `replicate` in `synod/services` supplies it automatically.
+   */
+  readonly quarantined?: () => readonly string[];
   /** Receives measurements of disk syncs, connections and snapshots. */
   readonly metrics?: LogMetrics;
 }
 
 const optionNames = namesOf<LogOptions>()(
-  'id members cluster data snapshot snapshotAside onRequest snapshotEvery unread reserve maxCommandBytes listen tls trace rotatingTrace transport tick timing limits log onLeader metrics',
+  'id members cluster data snapshot snapshotAside onRequest snapshotEvery unread reserve maxCommandBytes listen tls trace rotatingTrace transport tick timing limits log onLeader quarantined metrics',
 );
 
 const timingNames = namesOf<TimingOptions>()(

@@ -60,6 +60,8 @@ export interface LogStatus extends MemberStatus {
   readonly disk?: string;
   /** The identity of the cluster, once all members have completed the handshake. */
   readonly identity?: string;
+  /** The number of commands before this configuration's log. It is 0 on a member that joined from a snapshot. */
+  readonly startIndex?: number;
   /** All members of the configuration. A member's `disk` is empty until the ID of its data directory is known. */
   readonly members?: Readonly<Record<string, MemberInfo>>;
 }

@@ -23,7 +23,7 @@ export function tickElection(core: Core, random: number): void {
   if (state.isSealed) return;
   switch (role.type) {
     case 'follower':
-      if (state.electionElapsed >= state.electionTimeout && !isDiskStalled(core))
+      if (state.electionElapsed >= state.electionTimeout && canCampaign(core))
         becomePreCandidate(core, state.maxBal);
       break;
     case 'asking':
@@ -39,6 +39,17 @@ export function tickElection(core: Core, random: number): void {
       break;
     case 'leading':
   }
+}
+
+function canCampaign(core: Core): boolean {
+  return core.state.ineligibleSince === undefined && !isDiskStalled(core);
+}
+
+/** Bars this member from leadership, or lifts the bar. An election that it has started is abandoned. */
+export function setIneligible(core: Core, isOn: boolean): void {
+  const { state } = core;
+  state.ineligibleSince = isOn ? (state.ineligibleSince ?? state.now) : undefined;
+  if (isOn && state.role.type !== 'leading') abandonElection(core);
 }
 
 /** The `startup` timeout applies until this member has seen a leader or candidate (`contender`). */
@@ -138,7 +149,7 @@ export function campaignWithoutPreVote(
 ): void {
   const { state } = core;
   const { leader } = state;
-  if (state.isSealed || isDiskStalled(core) || leader?.id !== from?.id || leader?.bal !== from?.bal) return;
+  if (state.isSealed || !canCampaign(core) || leader?.id !== from?.id || leader?.bal !== from?.bal) return;
   stepDown(core);
   setLeader(core, undefined);
   startPhase1(core, state.maxBal, from?.id);
@@ -217,7 +228,8 @@ export function handleRejection(core: Core, from: NodeId, message: LogMessage & 
       return;
     // An implausibly high ballot must not depose this member.
     if (exceedsMaxJump(message.maxBal, role.bal)) return;
-    if (role.type === 'leading') return becomePreCandidate(core, message.maxBal);
+    if (role.type === 'leading' && state.ineligibleSince === undefined)
+      return becomePreCandidate(core, message.maxBal);
     const rival = cluster.proposers[message.maxBal % cluster.proposers.length] ?? from;
     becomeFollower(core, rival, message.maxBal);
     return;

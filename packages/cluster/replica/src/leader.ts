@@ -233,6 +233,7 @@ export function tickLeader(core: Core, leader: LeaderState): void {
   // Step down without a quorum: the others may have elected a new leader, and clients should go there. Also step down
   // if the local disk has stalled, because unwritten records accumulate in memory.
   if (!quorums.isQuorum(active) || isDiskStalled(core)) return stepDown(core);
+  if (state.now - (state.ineligibleSince ?? Infinity) > timing.electionTimeout.max) return stepDown(core);
   // Followers learn of commits from heartbeats, so send one early to avoid delaying their watch events.
   if (state.now % timing.heartbeat === 0 || leader.unannouncedBytes > 0) broadcastHeartbeat(core, leader);
   // Reset the preferred quorum periodically: another follower may be faster by now.

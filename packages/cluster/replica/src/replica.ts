@@ -7,6 +7,7 @@ import {
   handlePreVoteResponse,
   handlePromise,
   handleRejection,
+  setIneligible,
   tickElection,
 } from './election.js';
 import {
@@ -159,6 +160,8 @@ function handleInput(core: Core, input: LogInput): void {
     case 'throttle':
       core.state.throttledAt = input.isOn ? core.state.now : undefined;
       return;
+    case 'ineligible':
+      return setIneligible(core, input.isOn);
     case 'hand-over':
       return transferLeadership(core, input.to);
     case 'lead':

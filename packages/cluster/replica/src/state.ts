@@ -152,6 +152,8 @@ export class ReplicaState {
   probedAt = 0;
   /** The tick at which the host last signalled backpressure, or undefined if backpressure is off. */
   throttledAt: number | undefined;
+  /** The tick at which the host barred this member from leadership, or undefined if it may lead. */
+  ineligibleSince: number | undefined;
   /** Ticks since startup. */
   now = 0;
 }

@@ -27,6 +27,11 @@ export type LogInput =
    * counts as stalled after `requestTimeout` ticks.
    */
   | { readonly type: 'throttle'; readonly isOn: boolean }
+  /**
+   * Bars this member from leadership, or lifts the bar. It still promises and votes. A leader that is barred steps down
+   * after an election timeout, which leaves time for a transfer.
+   */
+  | { readonly type: 'ineligible'; readonly isOn: boolean }
   /** If this member is the leader, it transfers leadership to `to`, for example before a shutdown. */
   | { readonly type: 'hand-over'; readonly to: NodeId }
   /** Starts an election without a pre-vote, in a log that has never had a leader. */

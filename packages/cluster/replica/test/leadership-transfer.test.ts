@@ -90,3 +90,30 @@ describe('a leadership transfer', () => {
     ]);
   });
 });
+
+describe('a member that is barred from leadership', () => {
+  it('never campaigns, even on request, but still votes', () => {
+    const a1 = createMember();
+    a1.step({ type: 'ineligible', isOn: true }, { type: 'lead' });
+    a1.receive('a2', { type: '2a', bal: 1, slot: 1, batch: batch(1, 1, 'x'), chosen: 0 });
+    expect(a1.sent('2b')).toHaveLength(1);
+    a1.receive('a2', { type: 'lead', bal: 1 });
+    a1.tick(200);
+    expect([...a1.sent('ask'), ...a1.sent('1a')]).toEqual([]);
+    a1.step({ type: 'ineligible', isOn: false });
+    a1.tick(1);
+    expect(a1.sent('ask')).toHaveLength(2);
+  });
+
+  it('steps down if no transfer succeeds, although its followers respond', () => {
+    const a1 = createMember();
+    const bal = elect(a1);
+    a1.step({ type: 'ineligible', isOn: true });
+    expect(a1.replica.status.role).toBe('leading');
+    for (let round = 0; round < 200; round += 1) {
+      a1.receive('a2', { type: 'alive', bal, round, executed: 0 });
+      a1.tick(1);
+    }
+    expect(a1.replica.status.role).toBe('follower');
+  });
+});

@@ -2,11 +2,12 @@ import { EventEmitter } from 'node:events';
 import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
 import { createReopeningSession, type ReopeningSession } from './client/session.js';
 import { copyData } from './protocol/data.js';
-import { noQuorumError, ServiceError } from './protocol/errors.js';
+import { noQuorumError, quarantinedError, ServiceError } from './protocol/errors.js';
 import { bootstrapAdvice, type ServiceStatus } from './protocol/status.js';
 import { withAdmission } from './server/admission.js';
-import { startApplyLoop } from './server/apply-loop.js';
+import { type ApplyLoop, type ApplyLoopOptions, startApplyLoop } from './server/apply-loop.js';
 import { type ConnectedClients, trackClients } from './server/connected-clients.js';
+import { ConsistencySchedule, type ConsistencyScheduleOptions } from './server/consistency-schedule.js';
 import { createEventReporter, type EventReporter, warnIfJoining } from './server/event-reporter.js';
 import { stoppedOrFailed, withFailStop } from './server/fail-stop.js';
 import { monitorHealth } from './server/health-monitor.js';
@@ -19,15 +20,16 @@ import {
   toLogOptions,
   withCurrentOptionNames,
 } from './server/options.js';
+import { Quarantine } from './server/quarantine.js';
 import { handleRequest } from './server/request-handler.js';
-import { createService, type Service } from './server/service.js';
+import { createService, type Service, type ServiceOptions } from './server/service.js';
 import { recordCommands } from './server/trace-commands.js';
 import { traceDigests } from './server/trace-digests.js';
 import { createTraceRecords, type TraceRecords } from './server/trace-records.js';
-import { recordRestores } from './server/trace-restores.js';
+import { type RestoreRecorder, recordRestores } from './server/trace-restores.js';
 import { createApplication, type StateMachine } from './state/application.js';
 import { withShadowInstance } from './state/determinism-check.js';
-import { createStateMachine } from './state/machine.js';
+import { createStateMachine, type SessionStateMachine } from './state/machine.js';
 import { quotaPolicyOf } from './state/quota.js';
 import { checkSnapshotRoundTrip } from './state/snapshot-round-trip.js';
 
@@ -37,7 +39,7 @@ export interface ServiceMember<Command, Result, Query, Reply> {
   execute(command: Command): Promise<Result>;
   /** A linearizable read: the reply reflects every write that was acknowledged before the call. @throws ServiceError */
   read(query: Query): Promise<Reply>;
-  /** Reads this member's local state, which may be stale. */
+  /** Reads this member's local state, which may be stale. @throws ServiceError if the member is quarantined */
   readStale(query: Query): Reply;
   status(): ServiceStatus;
   readonly events: EventEmitter<ServiceEvents>;
@@ -101,13 +103,9 @@ export async function openMember<Command, Result, Query, Reply>(
   const trace = applicationTrace ?? createTraceRecords(options);
   const events = new EventEmitter<ServiceEvents>();
   const reporter = createEventReporter(options, events);
-  const failure = new AbortController();
-  const application = await prepareApplication(create, options, reporter, failure.signal);
-  const commands = trace && recordCommands(trace);
-  const observer = { ...reporter, stopOnError: options.stopOnError, failure };
-  const state = createStateMachine(application, observer, commands?.onCommand);
-  const restores = trace?.digestState && recordRestores(trace, state, trace.digestState);
+  const { state, application, snapshot, onRestored } = await createMachine(create, options, reporter, trace);
   let service: Service | undefined;
+  let quarantine: Quarantine | undefined;
   const healthServer = await maybeStartHealthServer(options, metrics);
   const monitor = monitorHealth(options);
   const clients = trackClients();
@@ -117,7 +115,8 @@ export async function openMember<Command, Result, Query, Reply>(
     ...logOptions,
     ...tracing.logOptions,
     metrics: monitor.wrapMetrics(healthServer?.log),
-    snapshot: () => (restores ?? state).snapshot(),
+    snapshot: () => snapshot(quarantine?.record.store(quarantine.self)),
+    quarantined: () => quarantine?.members() ?? [],
     snapshotAside: true,
     onLeader(leader) {
       monitor.onLeaderChange();
@@ -134,46 +133,80 @@ export async function openMember<Command, Result, Query, Reply>(
     throw error;
   });
   monitor.start(log);
-  const currentDivergence = (): EventReporter['divergence'] => reporter.divergence;
-  const leaseRecorder = trace && createLeaseRecorder(state, trace);
-  const baseService = createService(state, log, {
-    ...options,
-    currentDivergence,
-    health: monitor.health,
-    leaseRecorder,
-    trace,
+  quarantine = new Quarantine(log, reporter);
+  quarantine.onActive(() => {
+    state.endSubscriptions();
+    clients.notifyLeaderChange();
   });
-  // The apply loop's own log entries bypass the metrics. They have no result, and would count as failed requests.
-  const applyLoop = startApplyLoop({
+  const { baseService, applyLoop } = startService({
     state,
     log,
-    reporter,
-    send: baseService.send,
-    leaseRecorder,
     options,
     trace,
-    ...tracing,
-    async onRestored() {
-      commands?.onRestored();
-      await restores?.onRestored();
-    },
+    quarantine,
+    reporter,
+    onStateDigest: tracing.onStateDigest,
+    health: monitor.health,
+    onRestored,
   });
   const admitting = withAdmission(baseService, quotaPolicyOf(application), options);
   const extended = extend(withFailStop(admitting), stoppedOrFailed(applyLoop.stopped, state.failed));
   const instrumented = healthServer?.instrument(extended) ?? extended;
   service = instrumented;
   const lifecycle = trackLifecycle(applyLoop.stopped, reporter, () => healthServer?.close());
-  const session = createLocalSession(instrumented, lifecycle, options);
-  const member: ServiceMember<Command, Result, Query, Reply> = {
+  const parts = { service: instrumented, log, applyLoop, lifecycle, clients, events };
+  return { member: createMemberApi(parts, options), service: instrumented, log };
+}
+
+/** Creates the state machine, with the hooks that record its snapshots, restores and commands in the trace. */
+async function createMachine(
+  create: () => StateMachine,
+  options: ReplicateOptions,
+  reporter: EventReporter,
+  trace: TraceRecords | undefined,
+): Promise<RestoreRecorder & { readonly state: SessionStateMachine; readonly application: StateMachine }> {
+  const failure = new AbortController();
+  const application = await prepareApplication(create, options, reporter, failure.signal);
+  const commands = trace && recordCommands(trace);
+  const observer = { ...reporter, stopOnError: options.stopOnError, failure };
+  const state = createStateMachine(application, observer, commands?.onCommand);
+  const restores = trace?.digestState && recordRestores(trace, state, trace.digestState);
+  return {
+    state,
+    application,
+    snapshot: (divergence) => (restores ?? state).snapshot(divergence),
+    async onRestored() {
+      commands?.onRestored();
+      await restores?.onRestored();
+    },
+  };
+}
+
+interface MemberParts {
+  readonly service: Service;
+  readonly log: ReplicatedLog;
+  readonly applyLoop: ApplyLoop;
+  readonly lifecycle: Lifecycle;
+  readonly clients: ConnectedClients;
+  readonly events: EventEmitter<ServiceEvents>;
+}
+
+function createMemberApi<Command, Result, Query, Reply>(
+  { service, log, applyLoop, lifecycle, clients, events }: MemberParts,
+  options: ReplicateOptions,
+): ServiceMember<Command, Result, Query, Reply> {
+  const session = createLocalSession(service, lifecycle, options);
+  return {
     async execute(command) {
       if (lifecycle.error !== undefined) throw lifecycle.error;
+      if (service.quarantine.isActive) throw quarantinedError(options.id);
       return (await session.current()).execute(command) as Promise<Result>;
     },
-    read: createReader(instrumented, lifecycle) as (query: Query) => Promise<Reply>,
-    readStale: (query) => copyData(state.query(query)) as Reply,
-    status: instrumented.status,
+    read: createReader(service, lifecycle) as (query: Query) => Promise<Reply>,
+    readStale: (query) => readLocal(service, query) as Reply,
+    status: service.status,
     events,
-    timeToLive: state.timeToLive,
+    timeToLive: service.machine.timeToLive,
     changeMembers: (change) => log.changeMembers(change),
     takeSnapshot: () => log.takeSnapshot(),
     async stop() {
@@ -184,7 +217,31 @@ export async function openMember<Command, Result, Query, Reply>(
     },
     stopped: applyLoop.stopped,
   };
-  return { member, service: instrumented, log };
+}
+
+/** Starts applying the log, and creates the service on top of it. */
+function startService(
+  context: Omit<ApplyLoopOptions, 'send' | 'consistency'> &
+    Pick<ConsistencyScheduleOptions, 'onStateDigest'> &
+    Pick<ServiceOptions, 'health'> & { readonly reporter: EventReporter },
+): { readonly baseService: Service; readonly applyLoop: ApplyLoop } {
+  const { state, log, options, quarantine, reporter, health, trace } = context;
+  const consistency = new ConsistencySchedule(context);
+  const leaseRecorder = trace && createLeaseRecorder(state, trace);
+  const baseService = createService(state, log, {
+    ...options,
+    quarantine,
+    verifyState: () => consistency.verifyState(),
+    currentDivergence: () => quarantine.divergence() ?? reporter.localDivergence,
+    health,
+    leaseRecorder,
+    trace,
+  });
+  // The apply loop's own log entries bypass the metrics. They have no result, and would count as failed requests.
+  return {
+    baseService,
+    applyLoop: startApplyLoop({ ...context, consistency, leaseRecorder, send: baseService.send }),
+  };
 }
 
 function createLocalSession(
@@ -267,9 +324,10 @@ async function maybeStartHealthServer(
 }
 
 function createReader(
-  { readBarrier, machine: state, status, trace }: Service,
+  service: Service,
   lifecycle: Readonly<Lifecycle>,
 ): (query: unknown) => Promise<unknown> {
+  const { readBarrier, machine, status, trace } = service;
   let pendingReads = 0;
   return async (query) => {
     if (pendingReads >= maxPendingReads)
@@ -285,8 +343,13 @@ function createReader(
     } finally {
       pendingReads -= 1;
     }
-    read?.respond(state.index);
-    // Copy the reply, because a caller that mutated part of the state would make this member diverge.
-    return copyData(state.query(query));
+    read?.respond(machine.index);
+    return readLocal(service, query);
   };
+}
+
+function readLocal({ machine, quarantine, status }: Service, query: unknown): unknown {
+  if (quarantine.isActive) throw quarantinedError(status().member);
+  // Copy the reply, because a caller that mutated part of the state would make this member diverge.
+  return copyData(machine.query(query));
 }

@@ -6,6 +6,7 @@ import { limitConnections } from './server/client-limits.js';
 import { electionOptions } from './server/election-timing.js';
 import type { Gauges } from './server/metrics.js';
 import type { ReplicateOptions } from './server/options.js';
+import type { Service } from './server/service.js';
 import { createTraceRecords } from './server/trace-records.js';
 import type { StoreCommand, StoreQuery, StoreReply, StoreResult } from './store/commands.js';
 import { digestStore } from './store/live-digest.js';
@@ -57,6 +58,7 @@ async function startStore(
   log: NodeLog,
 ): Promise<ServedStore> {
   let member: StoreMember | undefined;
+  let service: Service | undefined;
   const [
     settings,
     { etcd, etcdProgress, maxRangeMemoryBytes, heartbeatIntervalMs, electionTimeoutMs, ...rest },
@@ -83,7 +85,7 @@ async function startStore(
     ...rest,
     ...election,
     log: server === undefined ? log : logAndDetectJoining,
-    gauges: () => gaugesOf(member),
+    gauges: () => gaugesOf(service),
     check: false,
     stopOnError: true,
     maxCommandBytes: maxStoreCommandBytes,
@@ -97,8 +99,7 @@ async function startStore(
   const opened = await openMember(
     create as typeof store,
     options,
-    (service, stopped) =>
-      reportAlarms(maintainStore(sampleWatches(service), settings, log, stopped), log, stopped),
+    (base, stopped) => reportAlarms(maintainStore(sampleWatches(base), settings, log, stopped), log, stopped),
     server?.metrics,
     trace,
   ).catch(async (error: unknown) => {
@@ -106,6 +107,7 @@ async function startStore(
     throw error;
   });
   member = opened.member;
+  service = opened.service;
   if (server === undefined) return member;
   server.serve({
     service: opened.service,
@@ -122,8 +124,8 @@ async function startStore(
   };
 }
 
-function gaugesOf(member: StoreMember | undefined): Gauges {
-  const status = member?.readStale({ type: 'status' });
+function gaugesOf(service: Service | undefined): Gauges {
+  const status = service?.machine.query({ type: 'status' }) as StoreReply | undefined;
   return status !== undefined && 'quota' in status
     ? {
         bytes: status.bytes + (status.sessionBytes ?? 0),

@@ -108,10 +108,13 @@ test('distinguishes a member of an earlier version from a slow one', async () =>
   expect(readdirSync(dir)).toEqual([]);
 });
 
+const healthy = { quarantine: { isActive: false, onActive() {} }, verifyState: async () => undefined };
+
 test('a member respects flow control, and limits concurrent backups', async () => {
   const state = createStateMachine(store() as never);
   fill(state, 100);
   const source = {
+    ...healthy,
     machine: state,
     readBarrier: async () => {},
     status: () => ({ cluster: 'log', member: 'a1', configuration: 1 }),
@@ -144,6 +147,7 @@ test('a member respects flow control, and limits concurrent backups', async () =
 test('the snapshot is taken after the read barrier', async () => {
   const state = createStateMachine(store() as never);
   const source = {
+    ...healthy,
     machine: state,
     readBarrier: async () => fill(state, 3),
     status: () => ({ cluster: 'log', member: 'a1', configuration: 1 }),

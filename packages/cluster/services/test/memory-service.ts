@@ -41,6 +41,8 @@ export function memoryService(create: () => unknown): MemoryService {
   const service: Service = {
     machine: state,
     watches: createWatchLimit(),
+    quarantine: { isActive: false, onActive() {} },
+    verifyState: async () => undefined,
     async send(bytes) {
       const entry = decodeEntry(bytes) as Entry;
       try {

@@ -95,7 +95,11 @@ it('upgrades for the first command that needs it, but not while a member runs an
     applied: async () => {},
     status: () => status,
   };
-  const { send } = createService(state, log as never, { members: [] } as never);
+  const { send } = createService(
+    state,
+    log as never,
+    { members: [], quarantine: { isActive: false } } as never,
+  );
   const result = async (command: object) => {
     const outcome = await send(entryOf(command));
     return outcome.type === 'answered' && decodeData(outcome.answer);

@@ -40,11 +40,16 @@ export async function changeMembers(
   const address = 'address' in change && change.address !== '' ? change.address : members[change.id]?.address;
   const joiner =
     change.type === 'remove' || address === undefined ? undefined : await getStatus(address, options);
+  const quarantined = options.quarantined?.() ?? [];
   const next = nextConfiguration(
     {
       configuration,
       live: new Set([id, ...reachable]),
       outdated: reachable.filter((peer) => versions.versionsOf(peer).ledger < minWalVersion),
+      quarantined,
+      unconfined: reachable.filter(
+        (peer) => quarantined.includes(peer) && versions.versionsOf(peer).ledger < quarantineVersion,
+      ),
       ...(joiner && {
         node: { member: joiner.member, disk: joiner.disk, isWaitingToJoin: joiner.joining !== undefined },
       }),
@@ -54,11 +59,15 @@ export async function changeMembers(
   // Another change may have completed in the meantime. This one would then reuse a configuration number.
   if (state.current !== current)
     throw new LogError('not-executed', `The membership has just changed. Retry the request on ${id}.`);
-  return proposeStop(state, { ...next, first: chooseFirstLeader(next, configuration, [id, ...reachable]) });
+  const eligible = [id, ...reachable].filter((member) => !quarantined.includes(member));
+  return proposeStop(state, { ...next, first: chooseFirstLeader(next, configuration, eligible) });
 }
 
 /** The first WAL format version (`ledger` in a member's version report) that supports membership changes. */
 const minWalVersion = 2;
+
+/** The first WAL format version whose members observe their quarantine. */
+const quarantineVersion = 5;
 
 /** The time allowed for a member to acknowledge a heartbeat and to report the format versions that it supports. */
 const healthCheckTimeoutMs = 1500;

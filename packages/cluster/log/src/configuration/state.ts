@@ -81,7 +81,8 @@ export function statusOf(state: ReconfigurationState): LogStatus {
   const disk = store.origin.identity;
   if (state.isWaitingToJoin) return waitingStatus(state.options.id, state.members.cluster.name, disk);
   const { identity, members } = currentConfiguration(state);
-  return { ...member.status, disk, ...(identity !== '' && { identity }), members };
+  const startIndex = store.beginning?.index ?? 0;
+  return { ...member.status, disk, startIndex, ...(identity !== '' && { identity }), members };
 }
 
 export function waitingStatus(member: string, cluster: string, disk: string): LogStatus {

@@ -82,3 +82,13 @@ test.each([
   expect(message).toMatch(/^Membership change rejected: /);
   expect(message).toMatch(reason);
 });
+
+test('a change must keep a correct state, and must not let an earlier version spread a wrong one', () => {
+  const quarantined = ['a1'];
+  expect(resultOf('12', '12', { type: 'remove', id: 'a2' }, { quarantined })).toContain('no running member');
+  expect(resultOf('12', '12', { type: 'remove', id: 'a1' }, { quarantined })).toBe('a2 h2 d2');
+  expect(resultOf('123', '12', replace, { ...joining('a3'), quarantined })).toContain('a3 h3 new');
+  const unconfined = { ...joining('a3'), quarantined, unconfined: quarantined };
+  expect(resultOf('123', '12', replace, unconfined)).toContain('could send its state to a3');
+  expect(resultOf('123', '123', { type: 'remove', id: 'a1' }, unconfined)).toBe('a2 h2 d2, a3 h3 d3');
+});

@@ -9,6 +9,10 @@ export interface ChangeContext {
   readonly live: ReadonlySet<NodeId>;
   /** The members whose version does not support membership changes. */
   readonly outdated: readonly NodeId[];
+  /** The members whose state is known to be wrong. */
+  readonly quarantined?: readonly NodeId[];
+  /** The reachable quarantined members whose version would still send their state to a new member. */
+  readonly unconfined?: readonly NodeId[];
   /** The status of the joining node. */
   readonly node?: {
     readonly member: NodeId;
@@ -37,6 +41,7 @@ export function nextConfiguration(context: ChangeContext, change: MemberChange):
   }
   const next = { number: number + 1, identity, members: applyChange(context, change) };
   checkQuorumRemains(context, next);
+  checkCorrectStateRemains(context, change, next);
   return next;
 }
 
@@ -100,6 +105,25 @@ function checkQuorumRemains({ live, configuration }: ChangeContext, { members }:
       `a copy of the state, but a quorum requires ${quorumSize}. ` +
       `Start or remove ${missing.join(' or ')} first.`,
   );
+}
+
+/** Rejects a change that would leave only wrong copies of the state, or could spread one. */
+function checkCorrectStateRemains(
+  { live, configuration, quarantined = [], unconfined = [] }: ChangeContext,
+  change: MemberChange,
+  { members }: Configuration,
+): void {
+  if (quarantined.length === 0) return;
+  const hasCorrectState = (id: NodeId): boolean =>
+    live.has(id) && !quarantined.includes(id) && members[id]?.disk === configuration.members[id]?.disk;
+  if (!Object.keys(members).some(hasCorrectState))
+    throw changeRejected(
+      `no running member with a correct state would remain. Replace the quarantined ${quarantined.join(' and ')} first.`,
+    );
+  if (change.type !== 'remove' && unconfined.length > 0)
+    throw changeRejected(
+      `${unconfined.join(' and ')} has diverged, and its version could send its state to ${change.id}. Stop or remove it first.`,
+    );
 }
 
 function changeRejected(reason: string): RuntimeError {

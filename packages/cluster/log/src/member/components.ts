@@ -14,6 +14,7 @@ import { type ExternalEffect, Host } from './host.js';
 import { createInputFilter, type InputFilter } from './input-filter.js';
 import type { MemberOptions } from './options.js';
 import { createPeers, type Peers } from './peers.js';
+import { maySendSnapshot } from './quarantine.js';
 import { createPendingRequests, type PendingRequests } from './requests.js';
 import { noTrace, type OpenedTrace, openTrace } from './trace.js';
 import { createVersionTracker, type VersionTracker } from './versions.js';
@@ -151,6 +152,7 @@ export function createComponents(
   const { cluster, options, store, handshake, fail } = context;
   const { id, snapshot, snapshotEvery = defaults.snapshotEveryBytes } = options;
   const { recorder, replica, start } = recoverReplica(context);
+  const recoveredIndex = replica.status.index;
   const peers = createPeers(context, recorder);
   const requests = createPendingRequests();
   const beforeSync = (): void => {
@@ -168,6 +170,7 @@ export function createComponents(
     logAllowanceBytes: (options.limits?.behindBytes ?? defaultReplicaLimits.behindBytes) / 4,
     staggerFactor: 1 + cluster.acceptors.indexOf(id) / cluster.acceptors.length,
     send: (member, message) => peers.send(member, message),
+    maySend: () => maySendSnapshot(context, recoveredIndex),
     flushTrace: () => recorder.flush(),
     executed: () => replica.status.slot,
     hasSpaceFor: (bytes) => hasSpaceFor(context, bytes),

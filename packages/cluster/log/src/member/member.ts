@@ -5,6 +5,7 @@ import { timingOf } from '../timing.js';
 import { type Components, createComponents, hasState, resume } from './components.js';
 import type { ExternalEffect } from './host.js';
 import type { MemberOptions } from './options.js';
+import { isQuarantined } from './quarantine.js';
 import type { OutcomeCallback } from './requests.js';
 import type { VersionTracker } from './versions.js';
 import type { PeerMessage } from './wire.js';
@@ -67,12 +68,14 @@ export function startMember(context: MemberOptions): Member {
   const { recorder, host, requests, filter, versions } = components;
   const { transfers } = components.snapshots;
   const { id } = context.options;
-  const { tickMs, reachableTicks } = timingOf(context.options);
+  const { tickMs } = timingOf(context.options);
   const peerIds = context.cluster.acceptors.filter((other) => other !== id);
+  const updateEligibility = trackEligibility(context, components);
   let now = 0;
   let droppingTicks = 0;
   // When a suspended process resumes, only one tick fires, not one for each missed interval.
   const ticker = setInterval(() => {
+    updateEligibility();
     filter.tick();
     if (context.options.rotatingTrace !== undefined) recorder.flush();
     transfers.tick();
@@ -82,8 +85,9 @@ export function startMember(context: MemberOptions): Member {
     else if (droppingTicks++ % traceGapTicks === 0)
       for (const peer of peerIds) components.peers.send(peer, { type: 'trace-gap' });
     if (now % diskCheckTicks === 0) void components.diskSpace.check();
-    if (components.diskSpace.isPausedForSpace && components.replica.status.role === 'leading')
-      transferLeadership(components, reachableTicks);
+    const shouldNotLead = components.diskSpace.isPausedForSpace || isQuarantined(context, id);
+    if (shouldNotLead && components.replica.status.role === 'leading')
+      transferLeadership(context, components);
     if (!hasState(components) && transfers.incoming === undefined && now % snapshotRequestTicks === 1) {
       const peer = peerIds[Math.floor(now / snapshotRequestTicks) % peerIds.length];
       if (peer !== undefined) components.peers.send(peer, { type: 'want' });
@@ -96,7 +100,7 @@ export function startMember(context: MemberOptions): Member {
       else filter.step({ type: 'propose', id: request, command, ...(isStop && { ends: isStop }) });
     },
     campaign: () => filter.step({ type: 'lead' }),
-    transferLeadership: (to) => transferLeadership(components, reachableTicks, to),
+    transferLeadership: (to) => transferLeadership(context, components, to),
     announceSuccessorActive() {
       for (const other of peerIds) components.peers.send(other, { type: 'gone-on' });
     },
@@ -131,18 +135,32 @@ export function startMember(context: MemberOptions): Member {
   };
 }
 
+/** Returns a function that bars the replica from leadership while this member is quarantined. */
+function trackEligibility(context: MemberOptions, { host }: Components): () => void {
+  let isOn = false;
+  const update = (): void => {
+    if (isOn === isQuarantined(context, context.options.id)) return;
+    isOn = !isOn;
+    host.step({ type: 'ineligible', isOn });
+  };
+  update();
+  return update;
+}
+
 function transferLeadership(
+  context: MemberOptions,
   { replica, versions, host }: Components,
-  reachableTicks: number,
   to?: NodeId,
 ): boolean {
+  const { reachableTicks } = timingOf(context.options);
   const { diskFullByPeer } = versions;
   // A candidate must be reachable, have free disk space, and support leadership transfer (wire version 2 or later).
   const candidates = replica.status.members.filter(
     ({ id, silence: ticksSinceContact }) =>
       ticksSinceContact < reachableTicks &&
       versions.versionsOf(id).wire > 1 &&
-      diskFullByPeer.get(id) !== true,
+      diskFullByPeer.get(id) !== true &&
+      !isQuarantined(context, id),
   );
   const next = candidates
     .toSorted((a, b) => a.silence - b.silence || b.executed - a.executed)

@@ -21,6 +21,8 @@ export interface SnapshotOptions {
   /** Multiplies the threshold. It differs between members, so that they do not all take a snapshot at the same time. */
   readonly staggerFactor: number;
   readonly send: (to: NodeId, message: PeerMessage) => void;
+  /** Whether snapshots may be sent to other members now. */
+  readonly maySend: () => boolean;
   /** Flushes the trace to the operating system. */
   readonly flushTrace: () => void;
   /** Returns the last executed slot. */

@@ -5,6 +5,8 @@ import type { LogStore, SnapshotMeta, SnapshotWriter, StoredSnapshot } from '../
 export interface TransferOptions {
   readonly store: Pick<LogStore, 'readSnapshot' | 'writeSnapshot'>;
   readonly send: (to: NodeId, message: PeerMessage) => void;
+  /** Whether snapshots may be sent now. If not, a transfer in progress stalls, and its receiver turns to another member. */
+  readonly maySend: () => boolean;
   /** The last slot of the latest snapshot that may be offered to peers. A snapshot must be recorded in the trace first. */
   readonly offeredSlot: () => number;
   /** Returns the last executed slot. */
@@ -67,7 +69,12 @@ export function createTransfers(options: TransferOptions): Transfers {
   const send: TransferOptions['send'] = (to, message) => {
     if (!isStopped) options.send(to, message);
   };
-  const sender = createSender({ ...options, send });
+  const sender = createSender({
+    ...options,
+    send(to, message) {
+      if (options.maySend()) send(to, message);
+    },
+  });
   const receiver = createReceiver({ ...options, send });
   const track = (work: () => Promise<void>): void => {
     if (isStopped) return;

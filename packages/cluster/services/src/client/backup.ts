@@ -6,6 +6,7 @@ import { checkOptions, type OptionKinds } from '@synod/runtime/internal';
 import type { BackupInfo, BackupMessage } from '../protocol/backup.js';
 import { ServiceError } from '../protocol/errors.js';
 import type { ServiceResponse } from '../protocol/messages.js';
+import type { ServiceStatus } from '../protocol/status.js';
 import { unlessAborted } from '../util/async.js';
 import { connectToCluster } from './cluster-connection.js';
 import {
@@ -84,10 +85,12 @@ export async function backUpFromAny(
     ...(leaderAddress === undefined ? [] : [leaderAddress]),
     ...addresses,
   ]);
+  // A member of an earlier version would send a backup even though it has diverged.
+  const diverged = status === undefined ? [] : divergedMembers(status);
   let lastError: unknown;
   for (const address of candidates) {
     try {
-      return await download(address, dial, target);
+      return await download(address, dial, target, diverged);
     } catch (error) {
       signal?.throwIfAborted();
       if (error instanceof RuntimeError && error.code.startsWith('disk-')) throw error;
@@ -97,13 +100,24 @@ export async function backUpFromAny(
   throw lastError;
 }
 
+/** The members whose state is known or suspected to differ from that of the others. */
+function divergedMembers({ quarantined = [], different }: ServiceStatus): readonly string[] {
+  const isBetweenMembers = different?.in === 'answers' || different?.in === 'state';
+  return [...quarantined, ...(isBetweenMembers ? different.members : [])];
+}
+
 /** Downloads a backup from one member. */
 async function download(
   address: string,
   dial: Dial,
   { file, timeout, signal }: BackupTarget,
+  diverged: readonly string[],
 ): Promise<BackupResult> {
   const channel = await dial(address, signal);
+  if (diverged.includes(channel.node)) {
+    await channel.close();
+    throw backupError(channel.node, 'diverged');
+  }
   const connection = createMemberConnection(channel);
   const timeoutController = new AbortController();
   const startTimer = (): ReturnType<typeof setTimeout> =>
@@ -184,11 +198,12 @@ function createBackupWriter(file: string): {
 }
 
 /** The last response received from a member. */
-type LastResponse = ServiceResponse['type'] | 'none' | 'disconnected' | 'unsupported';
+type LastResponse = ServiceResponse['type'] | 'none' | 'disconnected' | 'unsupported' | 'diverged';
 
 function backupError(member: string, lastResponse: LastResponse): ServiceError {
   const reasons: Readonly<Partial<Record<LastResponse, string>>> = {
     unsupported: `${member} runs an older version that does not support backups. Upgrade it to this version.`,
+    diverged: `no backup was taken: the state of ${member} differs from that of another member. Run "synod status".`,
     disconnected: `lost the connection to ${member} before the backup was complete. Try again.`,
     unavailable: `${member} could not confirm that its state is up to date. Check that a majority of the members is running.`,
     result: `the backup received from ${member} is incomplete or corrupt. Try again.`,

@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { RuntimeError } from '@synod/runtime';
-import type { ServiceStatus } from '../protocol/status.js';
+import { isQuarantined, type ServiceStatus } from '../protocol/status.js';
 import {
   createMemberConnection,
   type Dial,
@@ -81,7 +81,9 @@ export function createLeaderDiscovery(
   };
 }
 
-export function rankOf({ role, leader }: ServiceStatus): ConnectedMember['rank'] {
+export function rankOf(status: ServiceStatus): ConnectedMember['rank'] {
+  const { role, leader } = status;
+  if (isQuarantined(status)) return 0;
   if (role === 'leading') return 2;
   return leader === undefined ? 0 : 1;
 }

@@ -12,13 +12,16 @@ function raisedAlarms(member: EtcdMember): readonly Alarm[] {
   return member.metadata().alarms;
 }
 
-/** The raised alarms, plus a CORRUPT alarm for each member that has diverged. */
+/**
+ * The raised alarms, plus a CORRUPT alarm for each member that has diverged. As in etcd, the member ID is 0 if there is
+ * no majority.
+ */
 export function activeAlarms(member: EtcdMember): readonly Alarm[] {
-  const diverged = member.status.different?.members ?? [];
-  return [
-    ...raisedAlarms(member),
-    ...diverged.map((name) => ({ memberID: String(member.idOf(name)), alarm: 'CORRUPT' }) as const),
-  ];
+  const { different: divergence, quarantined = [] } = member.status;
+  const isDisputed = divergence?.isDisputed === true;
+  const diverged = new Set([...quarantined, ...(isDisputed ? [] : (divergence?.members ?? []))]);
+  const ids = [...Array.from(diverged, (name) => member.idOf(name)), ...(isDisputed ? [0] : [])];
+  return [...raisedAlarms(member), ...ids.map((id) => ({ memberID: String(id), alarm: 'CORRUPT' }) as const)];
 }
 
 function alarmNoteName({ alarm, memberID }: Alarm): string {

@@ -100,7 +100,8 @@ export function clusterHandlers(member: EtcdMember): ClusterHandlers {
 async function moveLeader(member: EtcdMember, id: number, call: Call): ReturnType<Handlers['MoveLeader']> {
   if (member.refreshStatus().role !== 'leading') throw etcdError('not-leader');
   const { name } = listMembers(member).find(({ ID, hasJoined }) => ID === id && hasJoined) ?? {};
-  if (name === undefined) throw etcdError('bad-transferee');
+  if (name === undefined || member.status.quarantined?.includes(name) === true)
+    throw etcdError('bad-transferee');
   for (
     const deadline = performance.now() + member.timeouts.requestMs;
     member.refreshStatus().leader !== name;

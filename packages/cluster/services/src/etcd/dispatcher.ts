@@ -11,7 +11,7 @@ import type { EtcdMember } from './member.js';
 import { WatchStream } from './watch.js';
 import type { Call, Listener } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/errors.js';
-import { type Handlers, isClientStreaming, isOpenEnded, type Method } from './wire/methods.js';
+import { type Handlers, isClientStreaming, isDiagnostic, isOpenEnded, type Method } from './wire/methods.js';
 import type { Incoming } from './wire/schema.js';
 
 type Unary = (request: object, call: Call) => Promise<object>;
@@ -40,6 +40,10 @@ export class Dispatcher {
       ...maintenanceHandlers(member),
       Watch: (call) => new WatchStream(member, call, progressIntervalMs),
     } satisfies Handlers;
+    member.context.service.quarantine.onActive(() => {
+      member.refreshStatus();
+      for (const [call, method] of this.#calls) if (!isDiagnostic(method)) call.fail(quarantineError(method));
+    });
   }
 
   begin(method: Method, call: Call): Listener<object> {
@@ -72,6 +76,8 @@ export class Dispatcher {
     else if (handlers === undefined)
       call.fail(new EtcdError('unavailable', 'synod: this member is waiting to be added to the cluster.'));
     else if (handler === undefined) call.fail(etcdError('learner'));
+    else if (member?.context.service.quarantine.isActive === true && !isDiagnostic(method))
+      call.fail(quarantineError(method));
     else if (
       call.needsLeader &&
       member !== undefined &&
@@ -112,6 +118,13 @@ export class Dispatcher {
     // Let the last responses be written.
     await sleep(10);
   }
+}
+
+/** etcd's clients reopen a watch or a keep-alive stream on another endpoint only if the member is unavailable. */
+function quarantineError(method: Method): EtcdError {
+  return isClientStreaming(method)
+    ? new EtcdError('unavailable', etcdError('corrupt').message)
+    : etcdError('corrupt');
 }
 
 function createListener(method: Method, handler: unknown, call: Call, timeoutMs: number): Listener<object> {

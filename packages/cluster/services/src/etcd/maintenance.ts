@@ -37,6 +37,8 @@ type MaintenanceHandlers = Pick<
 export function maintenanceHandlers(member: EtcdMember): MaintenanceHandlers {
   // Cache the last hash: tools that compare members request the same revision from each, sometimes twice.
   let lastHash: Outgoing<'HashResponse'> | undefined;
+  const servingStatus = (): 'SERVING' | 'NOT_SERVING' =>
+    member.context.service.quarantine.isActive ? 'NOT_SERVING' : 'SERVING';
   return {
     Status: async () => statusResponse(member),
     async Defragment() {
@@ -63,10 +65,10 @@ export function maintenanceHandlers(member: EtcdMember): MaintenanceHandlers {
     Authenticate: () => Promise.reject(etcdError('auth-disabled')),
     async Check({ service }) {
       if (service !== '') throw new EtcdError('notFound', 'unknown service');
-      return { status: 'SERVING' };
+      return { status: servingStatus() };
     },
     WatchHealth: (call) => ({
-      onRequest: ({ service }) => call.send({ status: service === '' ? 'SERVING' : 'SERVICE_UNKNOWN' }),
+      onRequest: ({ service }) => call.send({ status: service === '' ? servingStatus() : 'SERVICE_UNKNOWN' }),
     }),
   };
 }

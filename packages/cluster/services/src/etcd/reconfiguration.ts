@@ -103,6 +103,7 @@ export async function admitMember(
  */
 export async function publishUrl(member: EtcdMember): Promise<void> {
   const { url, service } = member.context;
+  if (service.quarantine.isActive) return;
   const { member: localName, ledger: formatVersion = 1 } = member.status;
   // Notes need WAL format 3. Until all members support it, this write would wait, and block the client commands queued behind it.
   if (!service.machine.isUpgraded && formatVersion < 3) return;
@@ -112,7 +113,7 @@ export async function publishUrl(member: EtcdMember): Promise<void> {
 
 /** Publishes this member's URL, admits pending members, and deletes the notes of removed members. */
 export async function reconcileMetadata(member: EtcdMember): Promise<void> {
-  if (member.status.leader === undefined) return;
+  if (member.status.leader === undefined || member.context.service.quarantine.isActive) return;
   await publishUrl(member);
   if (staleNotes(member).length > 0) {
     await member.readBarrier();

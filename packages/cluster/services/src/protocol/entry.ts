@@ -34,6 +34,26 @@ export type Entry =
       readonly results: number;
       readonly state?: number | undefined;
     }
+  /**
+   * Like `digest`, from a member whose state is an unverified copy. `origins` identifies the members that it was copied
+   * from (see `replicaNumber`). Earlier versions ignore this entry, and so do not count the member as a witness either.
+   */
+  | {
+      readonly type: 'copy-digest';
+      readonly member: number;
+      readonly checkpoint: number;
+      readonly results: number;
+      readonly state?: number | undefined;
+      readonly origins: readonly number[];
+    }
+  /** Quarantines a member (see `replicaNumber`) that differs from the majority since, or since before, `index`. */
+  | {
+      readonly type: 'quarantine';
+      readonly replica: number;
+      readonly index: number;
+      readonly isFirst: boolean;
+      readonly isStateOnly: boolean;
+    }
   /** A member's cumulative digest of the command results, one per entry, starting at index `from`. */
   | {
       readonly type: 'digests';
@@ -104,6 +124,38 @@ const codecs: { readonly [Type in NumericEntryType]: Codec<Type> } = {
     Infinity,
     ({ member, from, digests }) => [member, from, ...digests],
     ([member = 0, from = 0, ...digests]) => ({ member, from, digests }),
+  ],
+  // The state digest is stored plus one, so that 0 can stand for none.
+  'copy-digest': [
+    20,
+    4,
+    Infinity,
+    ({ member, checkpoint, results, state = -1, origins }) => [
+      member,
+      checkpoint,
+      results,
+      state + 1,
+      ...origins,
+    ],
+    ([member = 0, checkpoint = 0, results = 0, state = 0, ...origins]) => ({
+      member,
+      checkpoint,
+      results,
+      state: state === 0 ? undefined : state - 1,
+      origins,
+    }),
+  ],
+  quarantine: [
+    21,
+    4,
+    4,
+    ({ replica, index, isFirst, isStateOnly }) => [replica, index, Number(isFirst), Number(isStateOnly)],
+    ([replica = 0, index = 0, isFirst, isStateOnly]) => ({
+      replica,
+      index,
+      isFirst: isFirst === 1,
+      isStateOnly: isStateOnly === 1,
+    }),
   ],
   'low-disk': [
     10,

@@ -56,6 +56,14 @@ export function noQuorumError(reason: string | undefined): ServiceError {
   );
 }
 
+/** The error for a request to a member whose state differs from that of the majority. */
+export function quarantinedError(member: string): ServiceError {
+  return new ServiceError(
+    'not-executed',
+    `${member} is quarantined, because its state has diverged. Use another member.`,
+  );
+}
+
 /** The error for calls after `close`. */
 export function clientClosedError(): ServiceError {
   return new ServiceError('not-executed', 'the client is closed. Create a new client.');

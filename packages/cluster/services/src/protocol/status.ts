@@ -5,6 +5,8 @@ export interface ServiceStatus extends LogStatus, MemberHealth {
   readonly sessions: number;
   /** Set if replicas have diverged. */
   readonly different?: Divergence;
+  /** The members that differ from a clear majority, if any. They only vote, until they are replaced. */
+  readonly quarantined?: readonly string[];
   readonly addresses: Readonly<Record<string, string>>;
   /**
    * Whether the member supports client-confirmed reads, in which the client itself confirms the leader with a quorum
@@ -67,8 +69,17 @@ export interface Divergence {
   readonly index: number;
   /** False if the divergence may have started before `index`; otherwise absent. */
   readonly isFirst?: false;
-  /** The members that differ from the majority, or all members if there is no majority. */
+  /** The members that differ from the majority, or all members that were compared if `isDisputed` is set. */
   readonly members: readonly string[];
+  /** Set if there is no clear majority. Any of the `members` may then hold the only correct state. */
+  readonly isDisputed?: true;
+}
+
+export function isQuarantined({
+  member,
+  quarantined,
+}: Pick<ServiceStatus, 'member' | 'quarantined'>): boolean {
+  return quarantined?.includes(member) === true;
 }
 
 /**
@@ -76,7 +87,7 @@ export interface Divergence {
  * partitioned, which only a linearizable read reveals.
  */
 export function unavailableReason(
-  status: LogStatus & { readonly different?: Divergence },
+  status: LogStatus & Pick<ServiceStatus, 'different' | 'quarantined'>,
 ): string | undefined {
   const {
     member,
@@ -87,6 +98,7 @@ export function unavailableReason(
     leader,
     different: divergence,
   } = status;
+  if (isQuarantined(status)) return 'it is quarantined, because its state differs from that of the majority';
   if (missingPeer !== undefined) return `it is waiting for the initial handshake with ${missingPeer}`;
   if (joining !== undefined) return 'it has not received the state yet and is not participating';
   if (isPaused === true && isDiskFull === true) return 'it is paused because its disk is nearly full';
@@ -94,7 +106,9 @@ export function unavailableReason(
     return 'it is paused because its backlog of unapplied commands exceeds the memory limit';
   if (leader === undefined) return 'it has no leader';
   if (divergence?.members.includes(member) === true)
-    return 'its state has diverged from that of other members';
+    return divergence.isDisputed === true
+      ? 'it is not known which member has the correct state'
+      : 'its state has diverged from that of other members';
   return undefined;
 }
 

@@ -10,28 +10,17 @@ function leader(): { sent: unknown[]; status: Record<string, unknown>; state: Re
   const send = async (entry: Uint8Array): Promise<void> => void sent.push(decodeEntry(entry));
   const log = { status: () => ({ ...status }), entries: () => ({ [Symbol.asyncIterator]: () => endless }) };
   const endless = { next: () => new Promise(() => {}) };
-  startApplyLoop({ state, log, send, reporter: {}, options: { id: 'a1' } } as unknown as ApplyLoopOptions);
+  const idle = { tick() {} };
+  startApplyLoop({
+    state,
+    log,
+    send,
+    quarantine: idle,
+    consistency: idle,
+    options: { id: 'a1' },
+  } as unknown as ApplyLoopOptions);
   return { sent, status, state };
 }
-
-test('checks consistency early under heavy load, before the retained digests are overwritten', async () => {
-  vi.useFakeTimers();
-  try {
-    const { sent, status, state } = leader();
-    Object.assign(state, { digest: 1 });
-    Object.assign(status, { applied: 30_004 });
-    await vi.advanceTimersByTimeAsync(100);
-    expect(sent).toEqual([]);
-    Object.assign(status, { applied: 30_005 });
-    await vi.advanceTimersByTimeAsync(100);
-    Object.assign(state, { digest: 2 });
-    await vi.advanceTimersByTimeAsync(100);
-    expect(sent).toEqual([{ type: 'compare', state: false }]);
-  } finally {
-    vi.clearAllTimers();
-    vi.useRealTimers();
-  }
-});
 
 test('enters low-disk mode only if all members support it, but leaves it regardless', async () => {
   vi.useFakeTimers();

@@ -12,8 +12,8 @@ export interface EventReporter extends Required<Observer> {
   /** Reports that the member has failed. @returns the error with which all later requests are rejected */
   readonly onFailure: (error: unknown) => ServiceError;
   readonly onDivergence: (divergence: Divergence) => void;
-  /** The last divergence detected, if any. */
-  divergence: Divergence | undefined;
+  /** The last divergence that the determinism check has found within this member, if any. */
+  localDivergence: Divergence | undefined;
 }
 
 function describeDivergence({ in: kind, index, isFirst }: Divergence): string {
@@ -26,11 +26,19 @@ function describeDivergence({ in: kind, index, isFirst }: Divergence): string {
     : `command ${index} returned different results`;
 }
 
-function adviceFor({ in: kind }: Divergence): string {
-  return kind === 'snapshot'
-    ? '"snapshot" and "restore" must preserve the entire state; ' +
-        'JSON, for example, does not preserve Map, Set or Date values'
-    : '"apply" must be deterministic and depend only on the state and the command';
+function adviceFor({ in: kind, isDisputed }: Divergence): string {
+  if (kind === 'snapshot')
+    return (
+      '"snapshot" and "restore" must preserve the entire state; ' +
+      'JSON, for example, does not preserve Map, Set or Date values'
+    );
+  const cause = '"apply" must be deterministic and depend only on the state and the command';
+  if (kind === 'repetition') return cause;
+  const consequence =
+    isDisputed === true
+      ? 'no clear majority shows which state is correct, so keep every data directory'
+      : 'they differ from the majority, and are quarantined until they are replaced';
+  return `${consequence}. The cause is faulty hardware or a bug: ${cause}`;
 }
 
 /** Removal from the cluster is not a failure. */
@@ -62,8 +70,9 @@ export function createEventReporter(
 ): EventReporter {
   const { log = createWarningLogger() } = options;
   const report: EventReporter['report'] = (level, event, detail) => log({ level, event, fields: { detail } });
+  const reported = { local: '', cluster: '' };
   const reporter: EventReporter = {
-    divergence: undefined,
+    localDivergence: undefined,
     report,
     onLeaderChange: (leader) => defer(() => events.emit('leader', leader)),
     onSessionEnded: (session) => defer(() => events.emit('ended', session)),
@@ -79,8 +88,10 @@ export function createEventReporter(
       return new ServiceError('not-executed', detail);
     },
     onDivergence(divergence) {
-      if (JSON.stringify(divergence) === JSON.stringify(reporter.divergence)) return;
-      reporter.divergence = divergence;
+      const scope = divergence.in === 'repetition' || divergence.in === 'snapshot' ? 'local' : 'cluster';
+      if (reported[scope] === JSON.stringify(divergence)) return;
+      reported[scope] = JSON.stringify(divergence);
+      if (scope === 'local') reporter.localDivergence = divergence;
       const { index, members } = divergence;
       const detail = `${describeDivergence(divergence)} (${members.join(', ')}): ${adviceFor(divergence)}`;
       log({ level: 'error', event: 'different', fields: { index, members: members.join(' '), detail } });

@@ -4,7 +4,7 @@ import type { LogMetrics } from '@synod/log';
 import type { Statistics, TlsFiles } from '@synod/runtime';
 import { connectionLimiter } from '@synod/runtime/internal';
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
-import { alarmTypes } from '../protocol/status.js';
+import { alarmTypes, isQuarantined } from '../protocol/status.js';
 import type { WatchLimit } from './client-limits.js';
 import type { Service } from './service.js';
 
@@ -140,16 +140,14 @@ function registerGauges(registry: Registry, { tls, gauges }: MetricsOptions): Ga
     'Number of commands that may have been acknowledged to clients, ' +
       'but that this member has not applied yet.',
   );
-  const diskFree = gauge(
-    'disk_free_bytes',
-    'Free space on the disk that holds the data directory, in bytes.',
-  );
+  const diskFree = gauge('disk_free_bytes', 'Free space on the disk of the data directory, in bytes.');
   const diskFull = gauge(
     'disk_full',
     'Whether disk space is so low that this member participates only if needed for a quorum (1) or not (0).',
   );
   const dataSize = gauge('data_bytes', 'Size of the data directory, in bytes.');
   const diverged = gauge('state_different', 'Whether the replica states have diverged (1) or not (0).');
+  const quarantined = gauge('quarantined', 'Whether this member is quarantined (1) or not (0).');
   const alarm = gauge('alarm', 'Whether this alarm is active (1) or not (0).', ['type']);
   const sessions = gauge('sessions', 'Number of open sessions: one per client and one per lease.');
   const watches = gauge('watches', 'Number of active watches on this member.');
@@ -190,6 +188,7 @@ function registerGauges(registry: Registry, { tls, gauges }: MetricsOptions): Ga
       diskFull.set(status.full === true ? 1 : 0);
       dataSize.set(status.space?.data ?? Number.NaN);
       diverged.set(status.different === undefined ? 0 : 1);
+      quarantined.set(isQuarantined(status) ? 1 : 0);
       if (status.alarms !== undefined)
         for (const type of alarmTypes) alarm.set({ type }, status.alarms.includes(type) ? 1 : 0);
       sessions.set(machine.sessions.size);

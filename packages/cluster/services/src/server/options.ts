@@ -6,7 +6,10 @@ import type { Gauges } from './metrics.js';
 
 /** A member's options. They include all log options that `replicate` does not set itself. */
 export interface ReplicateOptions
-  extends Omit<LogOptions, 'snapshot' | 'snapshotAside' | 'onRequest' | 'onLeader' | 'metrics'> {
+  extends Omit<
+    LogOptions,
+    'snapshot' | 'snapshotAside' | 'onRequest' | 'onLeader' | 'quarantined' | 'metrics'
+  > {
   /** The version of the program. `status()` reports it, which shows the progress of a rolling upgrade. */
   readonly program?: string;
   /**

@@ -24,6 +24,7 @@ function connectClient() {
   const service = {
     machine: state,
     watches: createWatchLimit(1),
+    quarantine: { isActive: false },
     readBarrier: async () => {},
     send: async () => ({ type: 'unknown' }),
     status: () => ({}),

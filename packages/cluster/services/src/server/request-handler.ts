@@ -168,7 +168,7 @@ function encodeRejection(code: string, message: string): Uint8Array {
 }
 
 async function serve(
-  { machine, send, unconfirmedReadPosition, readBarrier, trace }: Service,
+  { machine, send, unconfirmedReadPosition, readBarrier, quarantine, trace }: Service,
   client: Client,
   request: UnaryRequest,
 ): Promise<void> {
@@ -192,6 +192,7 @@ async function serve(
     // A snapshot may have begun to replace the state while the query waited. `index` is then undefined.
     if (
       client.isDisconnected ||
+      quarantine.isActive ||
       (machine.index === undefined && (type !== 'stale-read' || machine.failed.aborted))
     )
       return finish({ type: 'unavailable', id });
@@ -236,7 +237,7 @@ function admitWatch(service: Service, client: Client, request: ServiceRequest): 
  * consumed what was sent. The backlog is thus read from the store's history and needs no separate queue.
  */
 function streamEvents(
-  { machine, readBarrier, watches, watchTracer }: Service,
+  { machine, readBarrier, watches, watchTracer, quarantine }: Service,
   { respond, streams, flow, queries }: Client,
   { id, body }: ServiceRequest,
 ): void {
@@ -279,7 +280,7 @@ function streamEvents(
   };
   const subscribe = (query: unknown): (() => void) => machine.subscribe(query, send, () => end());
   const start = (isUpToDate: boolean): 0 => {
-    if (!isUpToDate || machine.index === undefined) end();
+    if (!isUpToDate || quarantine.isActive || machine.index === undefined) end();
     isReservedUntilStop = !hasEnded() && body.length > smallWatchBytes;
     if (!isReservedUntilStop) flow.release(body.length);
     if (hasEnded()) return 0;

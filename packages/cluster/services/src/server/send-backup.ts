@@ -5,9 +5,10 @@ import { encodeData } from '../protocol/data.js';
 import { ServiceError } from '../protocol/errors.js';
 import { type Result, toRejection } from '../protocol/results.js';
 import type { SessionStateMachine } from '../state/machine.js';
+import type { Service } from './service.js';
 
 /** The parts of a member that a backup needs. */
-export interface BackupSource {
+export interface BackupSource extends Pick<Service, 'verifyState' | 'quarantine'> {
   readonly machine: Pick<SessionStateMachine, 'snapshot' | 'index'>;
   readonly readBarrier: () => Promise<void>;
   readonly status: () => Pick<BackupInfo, 'cluster' | 'member' | 'configuration'>;
@@ -58,7 +59,7 @@ export function sendBackup(
   const streamSnapshot = async (): Promise<void> => {
     // The first message only tells the client that this member supports backups.
     await send(null);
-    await source.readBarrier();
+    await verify(source, () => sendResult({ answer: null }));
     const { index } = machine;
     if (index === undefined) throw new Error('the state is being replaced by a snapshot');
     const { cluster, member, configuration } = source.status();
@@ -74,6 +75,7 @@ export function sendBackup(
         await send(part);
       }
     }
+    if (source.quarantine.isActive) throw noBackupError(`${member} has just been quarantined`);
     await send({ bytes, checksum });
   };
   const count = activeBackups.get(machine) ?? 0;
@@ -104,6 +106,24 @@ export function sendBackup(
     },
     done: run(),
   };
+}
+
+/** The interval between the empty messages that keep the client from timing out while large states are compared. */
+const keepAliveMs = 1000;
+
+/**
+ * Catches up, and compares the state with that of the other members. The periodic check may not have seen a divergence yet, and this
+ * backup may replace the last good one.
+ */
+async function verify({ readBarrier, verifyState }: BackupSource, keepAlive: () => void): Promise<void> {
+  await readBarrier();
+  const timer = setInterval(keepAlive, keepAliveMs);
+  const problem = await verifyState().finally(() => clearInterval(timer));
+  if (problem !== undefined) throw noBackupError(problem);
+}
+
+function noBackupError(reason: string): ServiceError {
+  return new ServiceError('no-backup', `no backup was taken: ${reason}. Run "synod status".`);
 }
 
 function noop(): void {}

@@ -6,7 +6,7 @@ import type { DigestState, TraceRecords } from './trace-records.js';
 export interface RestoreRecorder {
   /** Replaces the machine's `snapshot`, for the snapshots of the log. */
   readonly snapshot: SessionStateMachine['snapshot'];
-  onRestored(): Promise<void>;
+  readonly onRestored: () => Promise<void>;
 }
 
 /** Records a digest of the live state at each snapshot and after each restore. */
@@ -28,8 +28,8 @@ export function recordRestores(
     return [application, finish];
   };
   return {
-    snapshot() {
-      const chunks = machine.snapshot();
+    snapshot(divergence) {
+      const chunks = machine.snapshot(divergence);
       return withDigest(chunks, ...start('Saved'));
     },
     async onRestored() {

@@ -1,69 +1,95 @@
+import type { LogStatus } from '@synod/log';
 import { expect, test } from 'vitest';
-import { encodeEntry } from '../protocol/entry.js';
-import type { Divergence } from '../protocol/status.js';
-import { type ConsistencyCheck, createConsistencyCheck } from './consistency-check.js';
+import { decodeEntry, encodeEntry } from '../protocol/entry.js';
+import { Quarantine } from '../server/quarantine.js';
+import { ConsistencyCheck } from './consistency-check.js';
 
-/** Members that apply the same log. `digests` returns a member's digests after an entry. */
-function createCluster(
-  members: readonly string[],
-  digests: (member: string, index: number) => { readonly results: number; readonly state?: number },
-  configuration: readonly string[] = ['a1', 'a2', 'a3'],
-): {
-  readonly append: (entry: Uint8Array) => Promise<void>;
-  readonly divergences: Map<string, Divergence[]>;
-  readonly reconfigure: () => void;
-  /** Restarts a member from a snapshot at this index. */
-  readonly restart: (member: string, snapshot: number) => void;
-} {
-  const divergences = new Map<string, Divergence[]>(members.map((id) => [id, []]));
-  const proposed: Uint8Array[] = [];
-  let index = 0;
-  const start = (id: string): ConsistencyCheck =>
-    createConsistencyCheck({
-      id,
-      members: () => configuration,
-      propose: (entry) => proposed.push(encodeEntry(entry)),
-      stateDigest: async () => digests(id, index).state ?? 0,
-      onDivergence: (difference) => divergences.get(id)?.push(difference),
-      retainedDigests: 200,
-    });
-  const checks = new Map(members.map((id) => [id, start(id)]));
-  return {
-    divergences,
-    reconfigure() {
-      for (const check of checks.values()) check.reset();
-    },
-    restart(id, snapshot) {
-      const restartedMember = start(id);
-      restartedMember.restart(snapshot, digests(id, snapshot).results);
-      for (let i = snapshot + 1; i <= index; i += 1)
-        restartedMember.onApplied(i, digests(id, i).results, command);
-      checks.set(id, restartedMember);
-    },
-    async append(entry) {
-      for (let next: Uint8Array | undefined = entry; next !== undefined; next = proposed.shift()) {
-        index += 1;
-        for (const [id, check] of checks) check.onApplied(index, digests(id, index).results, next);
-        if (next !== command) for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
-      }
-    },
-  };
-}
+type Digests = (member: string, index: number) => { readonly results: number; readonly state?: number };
 
 const command = encodeEntry({ type: 'renew', sessions: [] });
 const compare = encodeEntry({ type: 'compare', state: true });
 
-test('all members report the first command with different results, and the member that diverged', async () => {
-  const { append, divergences } = createCluster(['a1', 'a2', 'a3'], (member, index) => ({
+/** Members that apply the same log. `digests` returns a member's digests after an entry. */
+function createCluster(running: readonly string[], digests: Digests, ids = ['a1', 'a2', 'a3']) {
+  const log: Uint8Array[] = [];
+  const proposed: Uint8Array[] = [];
+  const disks = Object.fromEntries(ids.map((id) => [id, { disk: 'first' }]));
+  const cluster = { configuration: 1, startIndex: 0, members: disks };
+  const start = (id: string) => {
+    const status = () =>
+      ({ ...cluster, member: id, disk: disks[id]?.disk, index: 0 }) as unknown as LogStatus;
+    const quarantine = new Quarantine({ status, takeSnapshot() {} }, { onDivergence() {}, report() {} });
+    const check = new ConsistencyCheck({
+      id,
+      self: quarantine.self,
+      record: quarantine.record,
+      membership: () => quarantine.membership(),
+      propose: (entry) => proposed.push(encodeEntry(entry)),
+      stateDigest: async () => digests(id, log.length).state ?? 0,
+      onChange: () => quarantine.onChange(),
+      retainedDigests: 200,
+    });
+    return { quarantine, check };
+  };
+  const members = new Map(running.map((id) => [id, start(id)]));
+  const member = (id: string) => members.get(id) as ReturnType<typeof start>;
+  /** Starts a member from the snapshot of another, or from its own, and replays the entries after it. */
+  const restart = (id: string, { from = id, index = log.length } = {}): void => {
+    const { quarantine } = member(from);
+    const stored = quarantine.record.store(quarantine.self);
+    members.set(id, start(id));
+    member(id).quarantine.onRestore(stored, index);
+    member(id).check.restart(index, digests(id, index).results);
+    for (const [i, entry] of log.slice(index).entries())
+      member(id).check.onApplied(index + i + 1, digests(id, index + i + 1).results, entry);
+  };
+  return {
+    log,
+    member,
+    restart,
+    start: (id: string) => void members.set(id, start(id)),
+    replace: (id: string, from: string): void => {
+      disks[id] = { disk: `after ${log.length}` };
+      Object.assign(cluster, { configuration: cluster.configuration + 1, startIndex: log.length });
+      restart(id, { from });
+    },
+    append: async (entry: Uint8Array): Promise<void> => {
+      for (let next: Uint8Array | undefined = entry; next !== undefined; next = proposed.shift()) {
+        log.push(next);
+        for (const [id, { check }] of members)
+          check.onApplied(log.length, digests(id, log.length).results, next);
+        if (next !== command) for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
+      }
+    },
+    /** What all members report, once their findings have settled. It fails if they disagree. */
+    finding: () => {
+      const findings = [...members.values()].map(({ quarantine }) => {
+        quarantine.tick(60_000);
+        return { quarantined: quarantine.members(), ...quarantine.divergence() };
+      });
+      for (const other of findings) expect(other).toEqual(findings[0]);
+      return findings[0];
+    },
+  };
+}
+
+const all = ['a1', 'a2', 'a3'];
+
+/** The digests of members with equal results, of which those in `wrong` have the same wrong state. */
+const statesOf =
+  (wrong: readonly string[]): Digests =>
+  (member, index) => ({ results: index, state: wrong.includes(member) ? 5 : 6 });
+
+test('all members quarantine the member that diverged, and report the first command with different results', async () => {
+  const { append, finding } = createCluster(all, (member, index) => ({
     results: member === 'a3' && index >= 12 ? 7 : index,
   }));
   await append(command);
   await append(compare);
-  expect([...divergences.values()].flat()).toEqual([]);
+  expect(finding()).toEqual({ quarantined: [] });
   for (let count = 0; count < 9; count += 1) await append(command);
   await append(compare);
-  for (const differences of divergences.values())
-    expect(differences.at(-1)).toEqual({ in: 'answers', index: 12, members: ['a3'] });
+  expect(finding()).toEqual({ in: 'answers', index: 12, members: ['a3'], quarantined: ['a3'] });
 });
 
 test.each([
@@ -73,58 +99,109 @@ test.each([
   ['the divergence is at the first index after a snapshot', 198, 'a3', 99, { index: 100 }],
 ])(
   'reports an index as exact only if it is known to be the first divergence: %s',
-  async (_, count, restartedMember, snapshot, expected) => {
-    const { append, divergences, restart } = createCluster(['a1', 'a2', 'a3'], (member, index) => ({
-      results: member === 'a3' && index >= 100 ? 1_000_000 + index : index,
+  async (_, count, restartedMember, index, expected) => {
+    const { append, finding, restart } = createCluster(all, (member, at) => ({
+      results: member === 'a3' && at >= 100 ? 1_000_000 + at : at,
     }));
     for (let i = 0; i < count; i += 1) await append(command);
-    if (restartedMember !== undefined) restart(restartedMember, snapshot);
+    if (restartedMember !== undefined) restart(restartedMember, { index });
     await append(compare);
-    for (const differences of divergences.values())
-      expect(differences.at(-1)).toEqual({ in: 'answers', ...expected, members: ['a3'] });
+    expect(finding()).toEqual({ in: 'answers', ...expected, members: ['a3'], quarantined: ['a3'] });
   },
 );
 
-test('a restarted member learns that it has diverged, although the others reported their digests earlier', async () => {
-  const { append, divergences, restart } = createCluster(['a1', 'a2', 'a3'], (member, index) => ({
-    results: member === 'a3' && index >= 2 ? 1_000_000 + index : index,
-  }));
-  for (let time = 0; time < 2; time += 1) await append(compare);
-  const [before] = divergences.get('a1')?.slice(-1) ?? [];
-  restart('a3', 3);
-  divergences.get('a3')?.splice(0);
-  for (let time = 0; time < 3; time += 1) await append(compare);
-  expect(divergences.get('a3')?.at(-1)).toMatchObject({ in: 'answers', isFirst: false, members: ['a3'] });
-  expect(divergences.get('a1')?.at(-1)).toEqual(before);
-});
-
-test('reports all members if there is no majority', async () => {
-  const { append, divergences } = createCluster(['a1', 'a2'], (member, index) => ({
-    results: member === 'a1' ? 1 : index,
-  }));
-  await append(compare);
-  await append(compare);
-  expect(divergences.get('a1')?.at(-1)).toEqual({ in: 'answers', index: 2, members: ['a1', 'a2'] });
-});
-
 test('compares the states if all results agree', async () => {
-  const { append, divergences } = createCluster(['a1', 'a2', 'a3'], (member, index) => ({
-    results: index,
-    state: member === 'a1' ? 5 : 6,
-  }));
+  const { append, finding } = createCluster(all, statesOf(['a1']));
   await append(command);
   await append(compare);
-  expect(divergences.get('a2')?.at(-1)).toEqual({ in: 'state', index: 2, isFirst: false, members: ['a1'] });
+  expect(finding()).toEqual({ in: 'state', index: 2, isFirst: false, members: ['a1'], quarantined: ['a1'] });
 });
 
-test('keeps member names through a reconfiguration, and detects the divergence again', async () => {
-  const configuration = ['a1', 'a2', 'a3'];
-  const digests = (member: string): { results: number } => ({ results: member === 'a3' ? 1 : 2 });
-  const { append, divergences, reconfigure } = createCluster(['a2', 'a3', 'a4'], digests, configuration);
-  configuration.splice(0, 3, 'a2', 'a3', 'a4');
-  for (let time = 1; time < 3; time += 1) {
+test('a quarantine survives restarts and the replacement of others, and ends with the replacement of the member', async () => {
+  const wrong = ['a1'];
+  const { append, finding, restart, replace } = createCluster(all, statesOf(wrong));
+  await append(compare);
+  for (const id of all) restart(id);
+  replace('a3', 'a2');
+  expect(finding()).toMatchObject({ quarantined: ['a1'] });
+  await append(compare);
+  expect(finding()).toMatchObject({ quarantined: ['a1'], members: ['a1'] });
+  wrong.pop();
+  replace('a1', 'a2');
+  // The reports of the former a1 are replayed, and must not be held against its replacement.
+  restart('a2', { index: 0 });
+  await append(compare);
+  expect(finding()).toEqual({ quarantined: [] });
+});
+
+test('a member that has missed its quarantine is told again', async () => {
+  const { append, start, member } = createCluster(all, statesOf(['a1']));
+  await append(compare);
+  start('a1');
+  await append(encodeEntry({ type: 'compare', state: false }));
+  expect(member('a1').quarantine.isActive).toBe(true);
+});
+
+test('blames nobody without a majority, until the third member decides', async () => {
+  const { append, finding, start, restart } = createCluster(['a1', 'a2'], statesOf(['a1']));
+  await append(compare);
+  restart('a2');
+  expect(finding()).toMatchObject({ members: ['a1', 'a2'], isDisputed: true, quarantined: [] });
+  start('a3');
+  await append(compare);
+  expect(finding()).toEqual({ in: 'state', index: 1, isFirst: false, members: ['a1'], quarantined: ['a1'] });
+});
+
+test('a dispute about states ends when all states are equal again', async () => {
+  const wrong = ['a1'];
+  const { append, finding } = createCluster(['a1', 'a2'], statesOf(wrong), ['a1', 'a2']);
+  await append(compare);
+  wrong.pop();
+  await append(encodeEntry({ type: 'compare', state: false }));
+  expect(finding()).toMatchObject({ isDisputed: true });
+  await append(compare);
+  expect(finding()).toEqual({ quarantined: [] });
+});
+
+test('the copy of a wrong state does not outvote the correct member, even after restarts', async () => {
+  const { append, finding, replace, restart } = createCluster(all, statesOf(['a1', 'a3']));
+  replace('a3', 'a1');
+  for (let round = 0; round < 2; round += 1) {
+    await append(encodeEntry({ type: 'compare', state: false }));
     await append(compare);
-    expect(divergences.get('a2')?.splice(0).at(-1)).toMatchObject({ in: 'answers', members: ['a3'] });
-    reconfigure();
+    expect(finding()).toMatchObject({ members: all, isDisputed: true, quarantined: [] });
+    for (const id of all) restart(id);
   }
+});
+
+test('a copy becomes an independent witness once a comparison has confirmed it', async () => {
+  const wrong: string[] = [];
+  const { append, finding, replace, log } = createCluster(all, statesOf(wrong));
+  replace('a3', 'a1');
+  await append(compare);
+  expect(log.map((entry) => decodeEntry(entry)?.type)).toEqual([
+    'compare',
+    'digest',
+    'digest',
+    'copy-digest',
+  ]);
+  wrong.push('a2');
+  await append(compare);
+  expect(finding()).toMatchObject({ quarantined: ['a2'] });
+});
+
+test('a second fault in a cluster of five is quarantined too', async () => {
+  const five = [...all, 'a4', 'a5'];
+  const { append, finding } = createCluster(
+    five,
+    (member, index) => ({
+      results: (member === 'a1' && index > 1) || (member === 'a4' && index > 40) ? 0 : index,
+    }),
+    five,
+  );
+  for (let round = 0; round < 2; round += 1) {
+    for (let i = 0; i < 20; i += 1) await append(command);
+    await append(compare);
+  }
+  expect(finding()).toEqual({ in: 'answers', index: 2, members: ['a1', 'a4'], quarantined: ['a1', 'a4'] });
 });

@@ -8,6 +8,7 @@ import { type Outcome, type Result, toRejection, unsendableResult } from '../pro
 import type { CommandContext, QueryContext, StateMachine } from './application.js';
 import { optionalMethods } from './application.js';
 import { ApplyFailedError, isAllocationFailure, isUnencodable } from './apply-failure.js';
+import type { StoredDivergenceRecord } from './divergence-record.js';
 import { chargedSessionBytes, quotaPolicyOf } from './quota.js';
 import { type Session, type SessionState, SessionTable } from './sessions.js';
 import { decodeSessions, encodeSessions, snapshotChunks, splitSnapshot } from './snapshot.js';
@@ -40,14 +41,24 @@ export interface SessionStateMachine extends SessionState {
    */
   subscribe(query: unknown, send: (event: unknown) => boolean, end: () => void): () => void;
   subscriberCount(): number;
+  /** Makes all subscribers resubscribe. */
+  endSubscriptions(): void;
   /** The outcome of an entry that was applied at this index. */
   outcomeOf(index: number, entry: Uint8Array): Outcome;
   /** The index of the last applied entry; undefined while a snapshot is being restored, and after a failure. */
   index: number | undefined;
-  snapshot(): AsyncIterable<Uint8Array | string>;
+  /** @param divergence this member's own record, for its data directory. Without it, all members write the same bytes */
+  snapshot(divergence?: StoredDivergenceRecord): AsyncIterable<Uint8Array | string>;
   /** @param index the index of the last entry that the snapshot includes */
-  restore(chunks: AsyncIterable<Uint8Array>, index?: number): Promise<void>;
+  restore(
+    chunks: AsyncIterable<Uint8Array>,
+    index?: number,
+    onDivergenceRecord?: RecordListener,
+  ): Promise<void>;
 }
+
+/** Receives the divergence record of a snapshot, before the application's state is restored. */
+type RecordListener = (stored: StoredDivergenceRecord | undefined) => void;
 
 /** Receives notifications from a state machine. It must not change the state. */
 export interface Observer {
@@ -126,16 +137,17 @@ export function createStateMachine(
     needsUpgrade: (entry) => !state.isUpgraded && needsUpgrade(application, entry),
     subscribe: subscribers.subscribe,
     subscriberCount: subscribers.subscriberCount,
+    endSubscriptions: subscribers.end,
     outcomeOf: (index, entry) =>
       failed.aborted ? { type: 'unknown' } : lookUpOutcome(state, index, decodeEntry(entry)),
-    snapshot() {
+    snapshot(divergence) {
       failed.throwIfAborted();
-      return snapshotChunks(encodeSessions(state), application);
+      return snapshotChunks(encodeSessions(state, divergence), application);
     },
-    async restore(chunks, index = 0) {
+    async restore(chunks, index = 0, onDivergenceRecord = () => {}) {
       state.index = undefined;
       const { sessionTable, rest } = await splitSnapshot(chunks);
-      decodeSessions(sessionTable, state);
+      onDivergenceRecord(decodeSessions(sessionTable, state));
       await application.restore(rest);
       state.index = index;
       subscribers.end();
@@ -228,6 +240,8 @@ function createApplier(
       case 'compare':
       case 'digest':
       case 'digests':
+      case 'copy-digest':
+      case 'quarantine':
       case undefined:
     }
   };
@@ -385,9 +399,10 @@ export async function restoreMachine(
   state: SessionStateMachine,
   chunks: AsyncIterable<Uint8Array>,
   index: number,
+  onDivergenceRecord?: RecordListener,
 ): Promise<void> {
   try {
-    await state.restore(chunks, index);
+    await state.restore(chunks, index, onDivergenceRecord);
   } catch (error) {
     if (error instanceof RuntimeError || error instanceof ServiceError) throw error;
     const detail = error instanceof Error ? error.message : String(error);

@@ -1,6 +1,7 @@
 import { decodeData, encodeData } from '../protocol/data.js';
 import { ServiceError } from '../protocol/errors.js';
 import type { StateMachine } from './application.js';
+import type { StoredDivergenceRecord } from './divergence-record.js';
 import type { SessionState } from './sessions.js';
 
 /** The session table at the start of a snapshot. Its property names are part of the stored format. */
@@ -19,6 +20,8 @@ interface StoredSessions {
   readonly digest: number;
   /** Whether low-disk mode is on (`SessionState.isLowDisk`). */
   readonly isShort?: true;
+  /** Only in the snapshots of a data directory. Earlier versions ignore it. */
+  readonly divergence?: StoredDivergenceRecord;
 }
 
 /**
@@ -27,7 +30,10 @@ interface StoredSessions {
  */
 const formats = { first: 1, upgraded: 2 };
 
-export function encodeSessions({ sessions, ended, digest, isLowDisk, isUpgraded }: SessionState): Uint8Array {
+export function encodeSessions(
+  { sessions, ended, digest, isLowDisk, isUpgraded }: SessionState,
+  divergence?: StoredDivergenceRecord,
+): Uint8Array {
   const stored: StoredSessions = {
     format: isUpgraded ? formats.upgraded : formats.first,
     sessions: Array.from(sessions, ([id, { ttl, activity, lastSequence, results }]) => [
@@ -40,12 +46,18 @@ export function encodeSessions({ sessions, ended, digest, isLowDisk, isUpgraded 
     ended: [...ended],
     digest,
     ...(isLowDisk && { isShort: true }),
+    ...(divergence && { divergence }),
   };
   return encodeData(stored);
 }
 
-/** Replaces all sessions with the stored ones. @throws ServiceError if their format is too new */
-export function decodeSessions(bytes: Uint8Array, to: SessionState): void {
+/**
+ * Replaces all sessions with the stored ones.
+ *
+ * @returns the divergence record that is stored with them
+ * @throws ServiceError if their format is too new
+ */
+export function decodeSessions(bytes: Uint8Array, to: SessionState): StoredDivergenceRecord | undefined {
   const stored = decodeData(bytes) as Partial<StoredSessions>;
   if (stored.format !== formats.first && stored.format !== formats.upgraded)
     throw new ServiceError(
@@ -70,6 +82,7 @@ export function decodeSessions(bytes: Uint8Array, to: SessionState): void {
     to.cached.bytes += size;
   }
   for (const [id, lastSequence] of ended) to.ended.set(id, lastSequence);
+  return stored.divergence;
 }
 
 /**

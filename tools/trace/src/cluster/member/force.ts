@@ -73,6 +73,7 @@ function dataLossWarning(node: string, { known: committed, voted: uncommitted }:
     `${node} has ${counted(committed, 'committed command')}${uncommittedNote}.`,
     'Commands stored only on the other members will be lost, even if they were acknowledged to clients.',
     "If another member's disk survived, run this command there too, and confirm on the member with the most commands.",
+    'Do not choose a member that was quarantined, unless no other member and no backup is left: its state is wrong.',
     'The new cluster gets a new identity, and rejects the members and client sessions of the old one.',
   ].join('\n');
 }

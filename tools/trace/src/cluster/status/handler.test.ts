@@ -68,7 +68,7 @@ it('reports each alarm once, with its remedy, until the healthy members have cle
     problems: [expect.stringMatching(/^alarm NOSPACE .*kv quota BYTES --config synod.json.*alarm disarm/)],
   });
   const partitioned = member('a1', { alarms: ['CORRUPT'] }, 'no leader');
-  expect(problemTexts([partitioned, member('a2')]).at(-1)).toMatch(/^alarm CORRUPT .*synod member replace/);
+  expect(problemTexts([partitioned, member('a2')]).at(-1)).toMatch(/^alarm CORRUPT .*etcdctl alarm disarm/);
   expect(assessHealth([partitioned, member('a2', { alarms: [] })]).alarms).toEqual([]);
   expect(describeChanges(full, assessHealth([member('a1'), member('a2')]))).toContain(
     'alarm NOSPACE is cleared',
@@ -129,13 +129,6 @@ it('is healthy only if every member can serve linearizable reads and there is no
     'a1 has a slow disk, which is delaying commands',
     'a1 is far behind the leader',
   ]);
-  const different = { in: 'answers', index: 7000, members: ['a3'] } as const;
-  expect(problemTexts([member('a1', { different }), member('a2')])).toEqual([
-    'the state of a3 diverged at index 7,000',
-  ]);
-  expect(problemTexts([member('a1', { different: { ...different, isFirst: false } })])).toEqual([
-    'the state of a3 diverged at or before index 7,000',
-  ]);
   expect(problemTexts([member('a1'), member('b1', { cluster: 'bank' })])).toEqual([
     'the members belong to different clusters: shop and bank',
   ]);
@@ -169,6 +162,28 @@ it('is healthy only if every member can serve linearizable reads and there is no
   const size = { revision: 1, compacted: 0, keys: 1, history: 0, historyQuota: 1 };
   const full = { ...member('a2'), store: { ...size, bytes: 0.95 * gib, quota: gib } };
   expect(problemTexts([full])).toEqual(['the store is nearly full: 1.0 GB of 1.1 GB used']);
+});
+
+it('advises deleting data only for a quarantined member', () => {
+  const different = { in: 'answers', index: 7000, members: ['a3'] } as const;
+  const alarms = ['CORRUPT'] as const;
+  expect(problemTexts([member('a1', { different, quarantined: ['a3'], alarms }), member('a2')])).toEqual([
+    'the state of a3 diverged at index 7,000',
+    'a3 is quarantined: stop it, move its data directory aside, start it again, and run "synod member replace a3"',
+    'alarm CORRUPT is raised: the members named above reject key requests from etcd clients',
+  ]);
+  const disputed = { ...different, isFirst: false, members: ['a1', 'a2'], isDisputed: true } as const;
+  const texts = problemTexts([member('a1', { different: disputed, alarms }), member('a2')]);
+  expect(texts[0]).toMatch(
+    /^the states of a1 and a2 came to differ at or before index 7,000, and there is no clear/,
+  );
+  // An earlier version names a member without a quarantine, and a client can raise the alarm by hand.
+  texts.push(
+    ...problemTexts([member('a1', { different, alarms })]),
+    ...problemTexts([member('a1', { alarms })]),
+  );
+  expect(texts.filter((text) => text.includes('do not delete a data directory'))).toHaveLength(2);
+  expect(texts.join('\n')).not.toMatch(/member replace|empty data directory/);
 });
 
 it('trusts the higher ballot if two members claim to be the leader', () => {

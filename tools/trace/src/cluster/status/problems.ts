@@ -1,14 +1,6 @@
 import type { AlarmType, MemberReport, Trouble } from '@synod/services';
-import { thousands } from '@synod/tla';
-
-/** A health problem of a store. */
-export interface Problem {
-  /** Identifies the problem for as long as it lasts. */
-  readonly key: string;
-  readonly text: string;
-  /** The message to print when the problem is resolved. Omitted if another message already implies the resolution. */
-  readonly resolved?: string;
-}
+import { divergenceProblems } from './divergence.js';
+import type { Problem } from './problem.js';
 
 /** The health of a store, derived from its members' reports. */
 export interface ClusterHealth {
@@ -50,11 +42,14 @@ export function assessHealth(members: readonly MemberReport[], flags = ''): Clus
     statuses.find(({ member }) => member === leader) ??
     byBallot.find(({ configuration }) => configuration > 0);
   const alarms = activeAlarms(members);
+  const divergence = divergenceProblems(statuses, flags);
   const problems = [
     ...(leader === undefined ? [{ key: 'leader', text: 'no leader' }] : []),
     ...members.flatMap((member) => memberProblems(member, authoritative?.addresses ?? {}, flags)),
     ...clusterProblems(members),
-    ...alarms.map((alarm) => alarmProblem(alarm, flags)),
+    ...divergence,
+    // The advice on a divergence explains its alarm.
+    ...alarms.map((alarm) => alarmProblem(alarm, divergence.length > 0, flags)),
   ];
   return {
     exitCode: problems.length === 0 ? 0 : 1,
@@ -76,10 +71,12 @@ function activeAlarms(members: readonly MemberReport[]): readonly AlarmType[] {
   ];
 }
 
-function alarmProblem(alarm: AlarmType, flags: string): Problem {
+function alarmProblem(alarm: AlarmType, hasDiverged: boolean, flags: string): Problem {
   const advice: Readonly<Record<AlarmType, string>> = {
     NOSPACE: `puts and new leases from etcd clients are rejected. Delete keys and run "etcdctl compaction REVISION", revoke unused leases, or raise the quota with "synod kv quota BYTES${flags}". Then run "etcdctl alarm disarm"`,
-    CORRUPT: `key requests from etcd clients are rejected. Restart the affected member with an empty data directory and run "synod member replace ID${flags}". If the alarm remains, run "etcdctl alarm disarm"`,
+    CORRUPT: hasDiverged
+      ? 'the members named above reject key requests from etcd clients'
+      : 'a client activated it, and key requests from etcd clients are rejected. Clear it with "etcdctl alarm disarm"',
   };
   return {
     key: alarm,
@@ -157,14 +154,6 @@ function clusterProblems(members: readonly MemberReport[]): readonly Problem[] {
   if (statuses.some(({ short: isLowOnSpace }) => isLowOnSpace === true)) {
     const text = 'too few members have free disk space: writes that would grow the store are rejected';
     problems.push({ key: 'disk-space', text, resolved: 'enough members have free disk space again' });
-  }
-  const divergence = statuses.find((status) => status.different !== undefined)?.different;
-  if (divergence !== undefined) {
-    const names = divergence.members.join(' and ');
-    // States are compared only periodically, so the exact point of divergence is unknown.
-    const isFirst = divergence.isFirst !== false && divergence.in !== 'state';
-    const text = `the state of ${names} diverged ${isFirst ? 'at' : 'at or before'} index ${thousands(divergence.index)}`;
-    problems.push({ key: 'diverged', text, resolved: 'no member reports diverged states any more' });
   }
   const store = members.find((member) => member.store !== undefined)?.store;
   const usedBytes = (store?.bytes ?? 0) + (store?.sessionBytes ?? 0);

@@ -1,5 +1,5 @@
 import type { LogStatus } from '@synod/log';
-import type { MemberReport } from '@synod/services';
+import type { MemberReport, ServiceStatus } from '@synod/services';
 import { thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
 import { resultJson } from '../../terminal/json-result.js';
@@ -82,11 +82,15 @@ export function statusJson({ exitCode, problems, ...health }: ClusterHealth, ind
  *
  * @param problem the reason why the member cannot serve clients, if that was checked
  */
-export function stateText(status: LogStatus | undefined, problem?: string): string {
+export function stateText(
+  status: (LogStatus & Pick<ServiceStatus, 'quarantined'>) | undefined,
+  problem?: string,
+): string {
   if (status === undefined) return 'unreachable';
   const { role, leader, joining, configuration, waitsFor, paused = false } = status;
   if (configuration === 0 || waitsFor !== undefined) return 'waiting';
   if (joining !== undefined) return joiningText(joining);
+  if (status.quarantined?.includes(status.member) === true) return 'quarantined';
   if (role === 'preparing') return 'candidate';
   if (role !== 'leading' && leader === undefined) return 'no leader';
   if (problem !== undefined || paused) return 'waiting';

@@ -96,5 +96,24 @@ export function isOpenEnded({ name, isStream }: Method): boolean {
   return isStream || name === 'Lock' || name === 'Campaign';
 }
 
+/** The methods that a quarantined member still serves, because operators need them to diagnose and replace it. */
+const diagnosticMethods: ReadonlySet<Method['name']> = new Set([
+  'Alarm',
+  'AuthStatus',
+  'Authenticate',
+  'Check',
+  'Defragment',
+  'Hash',
+  'HashKV',
+  'MemberList',
+  'MoveLeader',
+  'Status',
+  'WatchHealth',
+]);
+
+export function isDiagnostic({ name }: Method): boolean {
+  return diagnosticMethods.has(name);
+}
+
 /** Starts handling a call. */
 export type StartHandler = (method: Method, call: Call) => Listener<object>;

@@ -1,0 +1,77 @@
+import { createHash } from 'node:crypto';
+import type { Divergence } from '../protocol/status.js';
+
+/** Where a divergence began. */
+export interface Onset extends Pick<Divergence, 'index' | 'isFirst'> {
+  readonly in: 'answers' | 'state';
+}
+
+/** A divergence without a clear majority. */
+interface Dispute {
+  readonly onset: Onset;
+  /** The replicas that were compared. */
+  readonly replicas: readonly number[];
+}
+
+/** A `DivergenceRecord` in a snapshot. Its property names are part of the stored format. */
+export interface StoredDivergenceRecord {
+  /** The replica that wrote the snapshot, followed by those of which its state was an unverified copy. */
+  readonly origins: readonly number[];
+  readonly quarantined: readonly (readonly [replica: number, onset: Onset])[];
+  readonly dispute?: Dispute;
+}
+
+/** The origin of a snapshot from an earlier version, which does not name its writer. It may be any member. */
+export const unknownOrigin = 0;
+
+/** Identifies a member together with its data directory, so that the replacement of a member is a different replica. */
+export function replicaNumber(id: string, disk: string): number {
+  return createHash('sha256').update(`${id} ${disk}`).digest().readUIntBE(0, 6);
+}
+
+/**
+ * What a member knows about divergence. It is stored in the member's snapshots, so it survives restarts and reaches new
+ * members. It is not part of the replicated state: digests and backups leave it out, and earlier versions ignore it.
+ */
+export class DivergenceRecord {
+  readonly quarantined: Map<number, Onset> = new Map();
+  dispute: Dispute | undefined;
+  /** The replicas of which this member's state is a copy, until a comparison of states has confirmed it. */
+  origins: readonly number[] = [];
+
+  /** Quarantines a replica, or moves the onset of its divergence back. */
+  quarantine(replica: number, onset: Onset): void {
+    this.quarantined.set(replica, earlierOnset(this.quarantined.get(replica), onset));
+  }
+
+  store(self: number): StoredDivergenceRecord {
+    const { origins, quarantined, dispute } = this;
+    return { origins: [self, ...origins], quarantined: [...quarantined], ...(dispute && { dispute }) };
+  }
+
+  /**
+   * Adds what a snapshot records. A quarantine is never lifted by a snapshot, whose writer may not have known of it.
+   *
+   * @param stored undefined for a snapshot of an earlier version, a restored backup or an import
+   * @param wasReceived whether the snapshot is known to come from another member
+   */
+  restore(self: number, stored: StoredDivergenceRecord | undefined, wasReceived: boolean): void {
+    const origins = stored?.origins ?? (wasReceived ? [unknownOrigin] : []);
+    this.origins = origins.filter((origin) => origin !== self);
+    for (const [replica, onset] of stored?.quarantined ?? []) this.quarantine(replica, onset);
+    this.dispute ??= stored?.dispute;
+  }
+
+  /** Starts afresh, in a cluster that an operator has forced from this member's state. */
+  clear(): void {
+    this.quarantined.clear();
+    this.dispute = undefined;
+    this.origins = [];
+  }
+}
+
+/** The onset with the lower index, or the exact one if the indexes are equal. */
+export function earlierOnset(known: Onset | undefined, onset: Onset): Onset {
+  if (known === undefined || onset.index < known.index) return onset;
+  return onset.index === known.index && onset.isFirst !== false ? onset : known;
+}

@@ -1,0 +1,41 @@
+import type { ServiceStatus } from '@synod/services';
+import { thousands } from '@synod/tla';
+import type { Problem } from './problem.js';
+
+/**
+ * Reports a divergence with its remedy. Only a quarantine justifies deleting data: an earlier version reports a
+ * divergence without one, and may name the only correct member.
+ */
+export function divergenceProblems(all: readonly ServiceStatus[], flags: string): readonly Problem[] {
+  // A member that has missed a membership change may still report one that has been replaced.
+  const latest = Math.max(...all.map(({ configuration }) => configuration));
+  const statuses = all.filter(({ configuration }) => configuration === latest);
+  const quarantined = [...new Set(statuses.flatMap((status) => status.quarantined ?? []))].toSorted();
+  const divergences = statuses.flatMap(({ different }) => different ?? []);
+  const divergence = divergences.find(({ isDisputed }) => isDisputed) ?? divergences[0];
+  if (divergence === undefined) return [];
+  const resolved = 'no member reports diverged states any more';
+  const isSettled = divergence.members.some((id) => quarantined.includes(id));
+  const advice =
+    'Any of them may hold the only correct state, so do not delete a data directory. Start the members that are down, ' +
+    'whose state may decide it. Otherwise see "Diverged members" in docs/operations.md';
+  const isBetweenMembers = divergence.in === 'answers' || divergence.in === 'state';
+  const text = `${describe(divergence)}${isBetweenMembers && !isSettled ? `. ${advice}` : ''}`;
+  return [
+    { key: 'diverged', text, resolved },
+    ...quarantined.map((id) => ({
+      key: `${id} quarantined`,
+      text: `${id} is quarantined: stop it, move its data directory aside, start it again, and run "synod member replace ${id}${flags}"`,
+    })),
+  ];
+}
+
+function describe(divergence: NonNullable<ServiceStatus['different']>): string {
+  const { in: kind, index, isFirst, members, isDisputed } = divergence;
+  const names = members.join(' and ');
+  // States are compared only periodically, so the exact point of divergence is unknown.
+  const where = `${isFirst !== false && kind !== 'state' ? 'at' : 'at or before'} index ${thousands(index)}`;
+  return isDisputed === true
+    ? `the states of ${names} came to differ ${where}, and there is no clear majority`
+    : `the state of ${names} diverged ${where}`;
+}
