@@ -7,6 +7,8 @@ type WriteRecord = (action: string, fields: string) => void;
 export class ApplicationRecords {
   /** The classes of record that the application writes. Each segment header lists them. */
   readonly classes: readonly string[];
+  /** Fields for every later segment header. They outlive the segment in which they were first recorded. */
+  readonly headerFields: Record<string, unknown> = {};
   readonly reads: ReadResponses = new ReadResponses((action, fields) => this.write(action, fields));
   readonly #flushes: (() => void)[] = [];
   #write: WriteRecord | undefined;

@@ -260,6 +260,7 @@ export class RotatingTrace implements MemberTrace {
         ...(this.#application?.classes ?? []),
       ],
       written: this.#written,
+      ...this.#application?.headerFields,
       checkpoint: this.#summary.checkpoint(),
     };
     return `${JSON.stringify(header)}\n`;

@@ -16,14 +16,17 @@ export function recordRestores(
   digestApplication: DigestState,
 ): RestoreRecorder {
   /** @returns the digest, and a function that completes and records it */
-  const start = (action: string): readonly [LiveDigest, () => Promise<void>] => {
+  const start = (action: 'Saved' | 'Restored'): readonly [LiveDigest, () => Promise<void>] => {
     const { index = 0 } = machine;
     const sessions = digestSessions(machine);
     const application = digestApplication(machine);
     const finish = async (): Promise<void> => {
       let digest = application.step();
       for (; digest === undefined; digest = application.step()) await nextTurn();
-      trace.write(action, `"index":${index},"digest":${mix(sessions, digest)}`);
+      const total = mix(sessions, digest);
+      // A large state has few snapshots, so the segment with this record may be deleted before the restore.
+      if (action === 'Saved') trace.headerFields['saved'] = [index, total];
+      trace.write(action, `"index":${index},"digest":${total}`);
     };
     return [application, finish];
   };

@@ -29,11 +29,19 @@ export function mixBytes(digest: number, bytes: Uint8Array | string): number {
 export function digestSessions({
   sessions,
   ended,
+  cached,
   digest: results,
   isLowDisk,
   isUpgraded,
 }: SessionState): number {
-  let digest = [sessions.size, ended.size, Number(isLowDisk), Number(isUpgraded)].reduce(mix, results);
+  let digest = [
+    sessions.size,
+    ended.size,
+    cached.count,
+    cached.bytes,
+    Number(isLowDisk),
+    Number(isUpgraded),
+  ].reduce(mix, results);
   for (const [id, session] of sessions) {
     digest = mix(mix(mix(digest, id), session.ttl), session.activity);
     digest = mix(mix(digest, session.lastSequence), session.resultBytes);

@@ -148,6 +148,7 @@ export function parseHeader(text: string, name: SegmentName): SegmentHeader | un
     previousBytes = 0,
     records = [],
     written = [0, 0],
+    saved = [0, 0],
     recovered,
     checkpoint,
   } = fields;
@@ -165,6 +166,7 @@ export function parseHeader(text: string, name: SegmentName): SegmentHeader | un
     isStringArray(untraced) &&
     isStringArray(records) &&
     isCounts(written, 2) &&
+    isCounts(saved, 2) &&
     isCheckpoint(checkpoint);
   return isValid ? (fields as unknown as SegmentHeader) : undefined;
 }

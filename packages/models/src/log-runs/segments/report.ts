@@ -52,6 +52,11 @@ export function configurationReport(
     return {
       ...report,
       warnings: gaps,
+      // The rest of the files has not been read, so it may have cases of any class.
+      unchecked: uncheckedProperties({
+        configuration: validator.header.configuration,
+        records: validator.records.coverage(),
+      }).filter(({ waiver }) => waiver !== 'nothing-to-check'),
       verdict: 'diverges',
       divergence: divergenceOf(validator, divergedCursor, module),
     };

@@ -147,6 +147,19 @@ const execution = z.strictObject({
         stateDigests: z.int(),
         snapshotInstalls: z.int(),
       }),
+      records: z
+        .array(
+          z.strictObject({
+            name: z.string(),
+            subject: z.string(),
+            unit: z.string(),
+            status: z.enum(['checked', 'nothing-to-check', 'not-recorded', 'unknown']),
+            examined: z.int(),
+            skipped: z.int(),
+            notRecordedBy: z.array(z.string()),
+          }),
+        )
+        .optional(),
       assumedEvents: z.int(),
       gaps: z.array(z.string()),
     })

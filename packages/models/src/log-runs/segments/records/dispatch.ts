@@ -48,15 +48,15 @@ export class RecordChecks {
         this.#receivers.set(action, [...(this.#receivers.get(action) ?? []), index]);
   }
 
-  /** Call this for each accepted header. */
-  onHeader({ index }: MemberCursor, header: SegmentHeader): void {
+  /** Call this for each accepted header, while it is the cursor's head. */
+  onHeader({ index, head }: MemberCursor, header: SegmentHeader): void {
     const { cause, clock, records = [] } = header;
     const member = this.#members[index] as MemberRecords;
     const isFirst = member.ownClock === undefined;
     if (cause !== 'rotation' || clock[index] !== member.ownClock)
       for (const check of member.checks) {
         if (!isFirst) check.interrupt(cause === 'start' ? 'restart' : 'gap');
-        check.begin?.(header);
+        check.begin?.(header, head as Entry);
       }
     member.isListed = this.#classes.map(({ name }) => records.includes(name));
     member.ownClock = clock[index];

@@ -14,6 +14,8 @@ export interface Position {
 export interface SegmentStart {
   /** The highest ballot and slot that the member had written to its disk since it started, if it records its syncs. */
   readonly written?: readonly [bal: number, slot: number];
+  /** The member's last `Saved` record since it started. */
+  readonly saved?: readonly [index: number, digest: number];
 }
 
 /** A condition that a record violates. The report adds the member, the file and the line. */
@@ -46,7 +48,7 @@ export interface MemberCheck<R extends TraceRecord> {
   check(record: R, position: Position): RecordViolation | undefined;
   interrupt(cause: Interruption): void;
   /** Called with the member's first header, and with each one that follows an interruption. */
-  begin?(header: SegmentStart): void;
+  begin?(header: SegmentStart, position: Position): void;
 }
 
 /** A class of records, and the property that they let the validator check. */

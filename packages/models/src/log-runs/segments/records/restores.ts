@@ -1,5 +1,5 @@
 import { type Fields, isCount } from '../fields.js';
-import type { MemberCheck, Position, RecordClass, RecordViolation } from './record-class.js';
+import type { MemberCheck, Position, RecordClass, RecordViolation, SegmentStart } from './record-class.js';
 
 /** The digest of a member's live state after command `index`, when it took a snapshot or had restored one. */
 interface StateDigest {
@@ -40,6 +40,10 @@ class RestoreCheck implements MemberCheck<StateDigest> {
   constructor(member: string, snapshots: Map<number, readonly Saved[]>) {
     this.#member = member;
     this.#snapshots = snapshots;
+  }
+
+  begin({ saved }: SegmentStart, position: Position): void {
+    if (saved !== undefined) this.check({ action: 'Saved', index: saved[0], digest: saved[1] }, position);
   }
 
   check({ action, index, digest }: StateDigest, { file, line }: Position): RecordViolation | undefined {

@@ -8,7 +8,7 @@ export function uncheckedProperties({
   records: coverage = [],
   configuration,
   leftOut,
-}: CoveredRange): readonly Unchecked[] {
+}: Pick<CoveredRange, 'records' | 'configuration' | 'leftOut'>): readonly Unchecked[] {
   const checklist = new Checklist();
   const where = `in configuration ${configuration}`;
   for (const { subject, status, examined, skipped, notRecordedBy } of coverage) {
