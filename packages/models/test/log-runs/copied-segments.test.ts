@@ -118,6 +118,26 @@ describe('a segment whose end is missing', () => {
     expect((await crashed(2000, 0).validate()).reason).toContain('events of a2 are missing');
   });
 
+  test('is a gap if all members have restarted after a ballot that no trace shows', async () => {
+    const script = fromStart();
+    for (const member of ['a1', 'a2', 'a3']) {
+      const previousBytes = statSync(script.fileOf(member)).size;
+      script.header(
+        member,
+        'start',
+        {
+          maxBal: 3,
+          votes: [
+            [1, 1, 3, 0],
+            [2, 2, 3, 3],
+          ],
+        },
+        { previousBytes },
+      );
+    }
+    expect((await script.validate()).reason).toContain('more unrecorded steps than a crash can explain');
+  });
+
   test('explains a recovered vote without a proposal only if the leader has crashed too', async () => {
     const restart = (script: Script, member: string, state: object): Script =>
       script.header(member, 'start', state, { previousBytes: statSync(script.fileOf(member)).size });

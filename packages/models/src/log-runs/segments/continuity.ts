@@ -17,6 +17,7 @@ const maxRestarts = 16;
  * too, and its pipe holds about this many.
  */
 const maxLostEvents = 2000;
+const eventsPerSlot = 10;
 
 /** A restart whose checkpoint is trusted, because the crash lost the last events before it. */
 export type LostTailListener = (cursor: MemberCursor, restart: Restart) => void;
@@ -93,7 +94,8 @@ export class ContinuityCheck {
       const clock = head?.type === 'event' ? (head.event.clock[cursor.index] as number) : 0;
       return isSkipped(cursor, restart, clock) && isInLostTail(restart, clock);
     });
-    if (!isObserved && !(restart.isPreviousWhole && hasLeaderCrashed(cursor, cursors)))
+    const { maxBal } = this.#window.stateOf(cursor.member);
+    if (!isObserved && !(restart.isPreviousWhole && lacksOnlyLostProposals(cursor, maxBal, cursors)))
       return this.consumeAfterGap(
         cursor,
         entry,
@@ -227,14 +229,23 @@ function isInLostTail({ isPreviousWhole, clockBefore }: Restart, clock: number):
   return isPreviousWhole && clock - clockBefore <= maxLostEvents;
 }
 
-/** Whether the next recovery step answers a leader that has restarted since it began that ballot. */
-function hasLeaderCrashed({ recoverySteps }: MemberCursor, cursors: readonly MemberCursor[]): boolean {
-  const params = recoverySteps?.at(-1)?.params;
-  if (params === undefined || !('b' in params)) return false;
-  const { head, restarts } = cursors[params.b % cursors.length] as MemberCursor;
-  return [...restarts, ...(head?.type === 'header' ? [head] : [])].some(
-    ({ header, isPreviousWhole }) =>
-      header.cause === 'start' && isPreviousWhole === true && header.checkpoint.maxBal >= params.b,
+/** Whether a crash can have lost the proposals of the member's recovered votes: they are few, and their leader has restarted. */
+function lacksOnlyLostProposals(
+  { recoverySteps = [], index }: MemberCursor,
+  ballot: number,
+  cursors: readonly MemberCursor[],
+): boolean {
+  const leader = cursors[ballot % cursors.length];
+  if (leader === undefined || leader.index === index) return false;
+  const { head, restarts } = leader;
+  return (
+    recoverySteps.length <= maxLostEvents / eventsPerSlot &&
+    // A vote in a later ballot would mean that the cluster went on without a trace.
+    recoverySteps.every(({ action, params }) => action === 'Phase2b' && params.b === ballot) &&
+    [...restarts, ...(head?.type === 'header' ? [head] : [])].some(
+      ({ header, isPreviousWhole }) =>
+        header.cause === 'start' && isPreviousWhole === true && header.checkpoint.maxBal >= ballot,
+    )
   );
 }
 

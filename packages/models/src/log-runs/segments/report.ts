@@ -93,10 +93,12 @@ function coveredRange(validator: ConfigurationValidator, gaps: readonly string[]
         firstHeader === undefined ? [] : checkpointOf(member, firstHeader),
       )
       .filter(({ ballot, slot }) => ballot >= 0 || slot > 0),
-    ...validator.lostTails.map(({ member, restart }) => ({
-      ...checkpointOf(member, restart),
-      afterCrash: true,
-    })),
+    ...validator.lostTails
+      .filter(({ restart }) => !restart.isGap)
+      .map(({ member, restart }) => ({
+        ...checkpointOf(member, restart),
+        afterCrash: true,
+      })),
   ];
   return {
     configuration: header.configuration,

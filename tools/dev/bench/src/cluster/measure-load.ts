@@ -1,4 +1,4 @@
-import { type ChildProcess, type ChildProcessByStdio, spawn } from 'node:child_process';
+import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
@@ -43,8 +43,8 @@ export async function measureLoad(
     ...(operation && { operation }),
   });
   const cpuTimes = (): readonly [number, number] => [
-    servers.reduce((sum, server) => sum + cpuSeconds(server.process), 0),
-    cpuSeconds(process),
+    servers.reduce((sum, server) => sum + cpuSeconds(server.process.pid), 0),
+    cpuSeconds(process.pid),
   ];
   let before = cpuTimes();
   let after = before;
@@ -122,13 +122,18 @@ export function startLoad(
   return process;
 }
 
-/** The CPU time that a process has used. Linux reports it in hundredths of a second; other systems yield NaN. */
-function cpuSeconds({ pid }: ChildProcess): number {
+/**
+ * The CPU time that a process and its running children, such as a member's trace writer, have used. Linux reports it in
+ * hundredths of a second; other systems yield NaN.
+ */
+function cpuSeconds(pid: number | undefined): number {
   try {
     const text = readFileSync(`/proc/${pid}/stat`, 'utf8');
     // The second field is the command name in parentheses, which may contain spaces.
     const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
-    return (Number(fields[11]) + Number(fields[12])) / 100;
+    const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? [];
+    const own = (Number(fields[11]) + Number(fields[12])) / 100;
+    return Array.from(children, Number).reduce((sum, child) => sum + cpuSeconds(child), own);
   } catch {
     return Number.NaN;
   }

@@ -1,4 +1,4 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -21,6 +21,8 @@ export type StoreClient = Awaited<ReturnType<typeof connectStore>>;
 export interface TracedStore {
   start(id: string, ...patches: readonly Patch[]): Promise<void>;
   kill(id: string, signal?: NodeJS.Signals): Promise<void>;
+  /** Kills a member together with its trace writer, as the end of a container does. */
+  killWithWriter(id: string): Promise<void>;
   /** Opens a native client. The caller closes it. */
   connect(): Promise<StoreClient>;
   /** Writes and reads some keys. */
@@ -56,6 +58,14 @@ export async function tracedStore(ids: readonly string[]): Promise<TracedStore> 
   const connect = (): Promise<StoreClient> => connectStore(Object.values(members), { cluster: 'traced' });
   return {
     kill,
+    async killWithWriter(id) {
+      const writer = Number(
+        execFileSync('pgrep', ['-P', String(children.get(id)?.pid)], { encoding: 'utf8' }),
+      );
+      const exited = kill(id);
+      process.kill(writer, 'SIGKILL');
+      await exited;
+    },
     connect,
     async start(id, ...patches) {
       const loader = ['--import', new URL('seeded-bug-loader.mjs', import.meta.url).href];
