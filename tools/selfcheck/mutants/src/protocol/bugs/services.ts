@@ -50,6 +50,12 @@ lease/own-clock (leases on all members): Each member expires leases by its local
 - isLeading: () => status.role === 'leading'
 + isLeading: () => true
 @ server/apply-loop.js
+- hasLeader: () => status.leader !== undefined
++ hasLeader: () => true
+@ server/apply-loop.js
+- deriveTimeouts(status).leaseGraceMs
++ 0
+@ server/apply-loop.js
 - propose,
 -         tickMs,
 + propose: async (entry) => state.apply(log.status().applied, encodeEntry(entry)),
